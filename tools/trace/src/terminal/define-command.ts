@@ -1,41 +1,41 @@
 import type { Project } from '@synod/models/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 
-/** The options that stand before every command. */
+/** Options that apply to every command. */
 export interface GlobalOptions {
   readonly color: boolean;
-  /** Opens the folder with the bundled models. Most commands do without it. */
+  /** Opens the directory with the bundled models. Most commands do not need it. */
   readonly project: () => Promise<Project>;
 }
 
-/** Does the work of a command; its exit code becomes the program's. */
-export type CommandRunner = (work: (global: GlobalOptions) => Promise<number>) => Promise<void>;
+/** Runs a command's handler and sets the process exit code to its result. */
+export type CommandRunner = (handler: (global: GlobalOptions) => Promise<number>) => Promise<void>;
 
-/** Gives a command its description, its options and its work. */
+/** Registers a command's description, options and handler. */
 export type CommandDefinition = (command: Command, run: CommandRunner) => void;
 
 /**
- * Gives a command its description, arguments, options and examples, from a text that reads as its help does: a line for each. The
- * help of an option also says how it is read: by the name of its value, by "(required)" and "(hidden)", and by the name that it had in earlier
- * versions, which goes on working.
+ * Defines a command's description, arguments, options and examples from its help text, one per line. An option's line
+ * also determines its parsing: the value's placeholder selects the parser, "(required)" and "(hidden)" apply as they
+ * say, and "(formerly --name)" keeps an old name working.
  *
- * @param special changes options by their names, for what the text cannot say
+ * @param overrides adjustments by option name, for settings that the help text cannot express
  */
 export function applyHelpText(
   command: Command,
   help: string,
-  special: Readonly<Record<string, (option: Option) => Option>> = {},
+  overrides: Readonly<Record<string, (option: Option) => Option>> = {},
 ): Command {
   const examples: string[] = [];
   for (const line of help.trim().split('\n')) {
-    const [term = '', about = ''] = line.split(/ {2,}/);
+    const [term = '', description = ''] = line.split(/ {2,}/);
     if (term.startsWith('-')) {
-      const option = optionOf(term, about);
-      command.addOption(special[option.name()]?.(option) ?? option);
-      // TLC calls it so.
+      const option = createOption(term, description);
+      command.addOption(overrides[option.name()]?.(option) ?? option);
+      // TLC's name for this option.
       if (term === '--cfg <file>')
         command.addOption(new Option('--config <file>', 'another name of --cfg').hideHelp());
-    } else if (/^[<[]/.test(term)) command.argument(term, about);
+    } else if (/^[<[]/.test(term)) command.argument(term, description);
     else if (/^(?:synod|source) /.test(term)) examples.push(`  ${term}`);
     else command.description(term);
   }
@@ -47,52 +47,54 @@ export function applyHelpText(
 }
 
 /**
- * A command that is described by its help.
+ * Defines a command from its help text and handler.
  *
- * @param work is given the arguments and the options
- * @param prepare adds what comes before the options of the text
+ * @param handler receives the global options, the arguments and the command's options
+ * @param prepare configures the command before the help text is applied
  */
 export function defineCommand(
   help: string,
-  work: (global: GlobalOptions, ...given: never[]) => Promise<number>,
-  special?: Parameters<typeof applyHelpText>[2],
+  handler: (global: GlobalOptions, ...args: never[]) => Promise<number>,
+  overrides?: Parameters<typeof applyHelpText>[2],
   prepare: (command: Command) => Command = (command) => command,
 ): CommandDefinition {
   return (command, run) => {
-    // Commander adds the command to the arguments and the options.
-    applyHelpText(prepare(command), help, special).action((...given: unknown[]) =>
-      run((global) => work(global, ...(given.slice(0, -1) as never[]))),
+    // Commander passes the command itself as an extra last argument.
+    applyHelpText(prepare(command), help, overrides).action((...args: unknown[]) =>
+      run((global) => handler(global, ...(args.slice(0, -1) as never[]))),
     );
   };
 }
 
-/** The readers of values, by the names that the help has for these. */
-const readers: Readonly<Record<string, (text: string, before: unknown) => unknown>> = {
-  n: wholeNumber,
-  seconds: positive,
-  minutes,
-  percent,
-  port,
-  actions: names,
-  constants: names,
-  path: (path, before = []) => [...(before as readonly string[]), path],
+/** Value parsers, keyed by the placeholder in the help text. */
+const parsers: Readonly<Record<string, (text: string, previous: unknown) => unknown>> = {
+  n: parseInteger,
+  seconds: parseSeconds,
+  minutes: parseMinutes,
+  percent: parsePercentOption,
+  port: parsePort,
+  actions: parseList,
+  constants: parseList,
+  path: (path, previous = []) => [...(previous as readonly string[]), path],
 };
 
-function optionOf(flags: string, about: string): Option {
-  const earlier = /\(formerly --(\w+)\)$/.exec(about)?.[1];
+function createOption(flags: string, description: string): Option {
+  const formerName = /\(formerly --(\w+)\)$/.exec(description)?.[1];
   const option = new Option(
-    earlier === undefined ? flags : `--${earlier}, ${flags}`,
-    about.replace(/ \((?:required|hidden)\)$/, ''),
+    formerName === undefined ? flags : `--${formerName}, ${flags}`,
+    description.replace(/ \((?:required|hidden)\)$/, ''),
   )
-    .makeOptionMandatory(about.endsWith(' (required)'))
-    .hideHelp(about.endsWith(' (hidden)'));
-  const read = readers[/<([a-z]+)>/.exec(flags)?.[1] ?? ''];
-  if (read !== undefined) option.argParser(read);
-  // The help shows the new name alone; the value keeps the earlier one.
-  return earlier === undefined ? option : Object.assign(option, { flags, attributeName: () => earlier });
+    .makeOptionMandatory(description.endsWith(' (required)'))
+    .hideHelp(description.endsWith(' (hidden)'));
+  const parser = parsers[/<([a-z]+)>/.exec(flags)?.[1] ?? ''];
+  if (parser !== undefined) option.argParser(parser);
+  // The help shows only the new name, but the parsed value stays under the old one.
+  return formerName === undefined
+    ? option
+    : Object.assign(option, { flags, attributeName: () => formerName });
 }
 
-const specification = `
+const specificationHelp = `
 --spec <file>        a specification of your own: its TLA+ module, NAME.tla
 --model <name>       one that comes with synod: "synod models" lists them
 --fresh              with --model: read it again, even if it has not changed since the last time
@@ -102,59 +104,60 @@ const specification = `
 --tlc-output <file>  with --graph: a file with what TLC printed; it shows whether the graph is complete (formerly --log)
 --variables <names>  with --graph: the variables in their order, separated by commas, if the graph does not name them`;
 
-/** Says which specification is meant, in the same words for each command. */
+/** Adds the options that select a specification, which are the same for every command. */
 export function addSpecification(command: Command): Command {
-  return applyHelpText(command.optionsGroup('The specification:'), specification).optionsGroup('Options:');
+  return applyHelpText(command.optionsGroup('The specification:'), specificationHelp).optionsGroup(
+    'Options:',
+  );
 }
 
-/** Names with commas between them. */
-function names(text: string): readonly string[] {
+function parseList(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim());
 }
 
-function wholeNumber(text: string): number {
+function parseInteger(text: string): number {
   if (/^\d{1,9}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('it must be a whole number.');
 }
 
-function positive(text: string): number {
-  return timeIn(text, 'seconds');
+function parseSeconds(text: string): number {
+  return parseDuration(text, 'seconds');
 }
 
-/** A time, or 0 for none. */
+/** Parses a positive number of seconds, or 0 for none. */
 export function parseSecondsOrZero(text: string): number {
-  return Number(text) === 0 && text.trim() !== '' ? 0 : positive(text);
+  return Number(text) === 0 && text.trim() !== '' ? 0 : parseSeconds(text);
 }
 
-function minutes(text: string): number {
-  return timeIn(text, 'minutes');
+function parseMinutes(text: string): number {
+  return parseDuration(text, 'minutes');
 }
 
-function timeIn(text: string, unit: string): number {
+function parseDuration(text: string, unit: string): number {
   const time = Number(text);
   if (text.trim() !== '' && Number.isFinite(time) && time > 0) return time;
   throw new InvalidArgumentError(`it must be a number of ${unit}.`);
 }
 
-function port(text: string): number {
+function parsePort(text: string): number {
   const number = Number(text);
   if (/^\d{1,5}$/.test(text) && number >= 1 && number <= 65_535) return number;
   throw new InvalidArgumentError('it must be a port: a whole number from 1 to 65535.');
 }
 
-function percent(text: string): number {
-  const read = readPercent(text);
-  if (read !== undefined) return read;
+function parsePercentOption(text: string): number {
+  const value = readPercent(text);
+  if (value !== undefined) return value;
   throw new InvalidArgumentError('it must be a percentage from 0 to 100, such as 95 or 99.5.');
 }
 
-/** A count of things, of which there must be one. */
-export function atLeastOne(text: string): number {
+/** Parses a positive integer. */
+export function parsePositiveInteger(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('it must be a whole number from 1 up.');
 }
 
-/** Reads `95` or `99.5`; undefined if it is not a number from 0 to 100. */
+/** Parses `95` or `99.5`. Returns undefined unless the text is a number from 0 to 100. */
 export function readPercent(text: string): number | undefined {
   const isPercent = /^\d{1,3}(?:\.\d{1,9})?$/.test(text) && Number(text) <= 100;
   return isPercent ? Number(text) : undefined;

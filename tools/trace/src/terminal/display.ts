@@ -2,22 +2,22 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Colours } from '@synod/conformance/text';
 import pc from 'picocolors';
 
-/** So wide a terminal must be to be given a table that is wider than itself: there people know how to scroll. */
-export const wide = 100;
+/** In a terminal at least this wide, output is never rewrapped, even if it overflows. */
+export const wideTerminalColumns = 100;
 
 /**
- * Sentences and figures for people. In a narrow terminal, lines that would be broken there are broken between words, and go on below
- * the text that they begin with: below the last column if they have two or three.
+ * Word-wraps text in a narrow terminal. Continuation lines are indented to the start of the text, or to the last column
+ * of a line with two or three columns.
  */
-export function wrapToTerminal(text: string, columns: number = columnsHere()): string {
-  if (columns >= wide) return text;
+export function wrapToTerminal(text: string, columns: number = terminalColumns()): string {
+  if (columns >= wideTerminalColumns) return text;
   return text
     .split('\n')
-    .flatMap((line) => (width(line) <= columns ? [line] : fittedLine(line, columns)))
+    .flatMap((line) => (width(line) <= columns ? [line] : wrapLine(line, columns)))
     .join('\n');
 }
 
-function fittedLine(line: string, columns: number): readonly string[] {
+function wrapLine(line: string, columns: number): readonly string[] {
   const start = /^ *(?:- )?(?:\S+(?: \S+)? {2,}){0,2}/.exec(stripVTControlCharacters(line))?.[0].length ?? 0;
   const indent = ' '.repeat(start < columns / 2 ? start : 2);
   const lines: string[] = [];
@@ -30,41 +30,44 @@ function fittedLine(line: string, columns: number): readonly string[] {
   return lines;
 }
 
-/** How many columns the terminal has. */
-export const columnsHere = (): number => (process.stdout.isTTY ? process.stdout.columns || wide : wide);
+export const terminalColumns = (): number =>
+  process.stdout.isTTY ? process.stdout.columns || wideTerminalColumns : wideTerminalColumns;
 
-/** How many columns a text takes: colours take none. */
+/** Returns the width of a string in columns, ignoring colour codes. */
 export const width = (text: string): number => stripVTControlCharacters(text).length;
 
 export type { Colours };
 
-/** Colours where standard output is a terminal and nobody has asked for none. */
-export function colours(wanted: boolean): Colours {
-  // Decided here: picocolors would colour a pipe too where CI is set.
+/**
+ * Returns the colour functions. They are active only if enabled, stdout is a terminal and the environment allows
+ * colour.
+ */
+export function colours(enabled: boolean): Colours {
+  // Decided here because picocolors would also colour a pipe when CI is set.
   const { NO_COLOR, TERM } = process.env;
-  if (!wanted || !process.stdout.isTTY || NO_COLOR || TERM === 'dumb') return pc.createColors(false);
+  if (!enabled || !process.stdout.isTTY || NO_COLOR || TERM === 'dumb') return pc.createColors(false);
   return pc.createColors(true);
 }
 
-/** Says on standard error what is being done, where somebody is looking: one line that is written over. */
+/** Shows a status on standard error, as a single line that is overwritten. */
 export interface Progress {
-  (doing: string): void;
+  (status: string): void;
   /** Clears the line. */
   done(): void;
 }
 
-/** How often the line is written at the most, in milliseconds: a terminal is slow. */
-const interval = 100;
+/** Updates are throttled because terminals are slow. */
+const minUpdateIntervalMs = 100;
 
-/** Progress on a terminal; nothing where standard error is a file or a pipe. */
+/** Creates a progress line. It does nothing if the stream is a file or a pipe. */
 export function terminalProgress(stream: NodeJS.WriteStream = process.stderr): Progress {
   if (!stream.isTTY) return Object.assign(() => {}, { done: () => {} });
-  let last = 0;
-  const show = (doing: string): void => {
+  let lastUpdate = 0;
+  const show = (status: string): void => {
     const now = performance.now();
-    if (now - last < interval) return;
-    last = now;
-    stream.write(`\r\x1b[K${doing.slice(0, Math.max(20, stream.columns - 1))}`);
+    if (now - lastUpdate < minUpdateIntervalMs) return;
+    lastUpdate = now;
+    stream.write(`\r\x1b[K${status.slice(0, Math.max(20, stream.columns - 1))}`);
   };
   return Object.assign(show, { done: () => void stream.write('\r\x1b[K') });
 }

@@ -2,16 +2,16 @@ import type { Path, StateValues } from '@synod/conformance';
 import type { ExplainedDivergence } from '@synod/conformance/text';
 import { key } from '@synod/tla';
 
-/** A divergence as plain data. */
+/** Converts a divergence to JSON data. */
 export function divergenceJson({ divergence, conjuncts }: ExplainedDivergence): unknown {
   const plain = Object.entries(divergence).map(([field, value]: [string, unknown]) => [
     field,
-    plainly(field, value),
+    fieldJson(field, value),
   ]);
   return { ...Object.fromEntries(plain), decides: conjuncts };
 }
 
-function plainly(field: string, value: unknown): unknown {
+function fieldJson(field: string, value: unknown): unknown {
   switch (field) {
     case 'path':
       return pathJson(value as Path);
@@ -38,7 +38,7 @@ function pathJson({ initial, steps }: Path): unknown {
   };
 }
 
-/** A state as an object from variables to canonical text. */
+/** Converts a state to an object that maps each variable to its canonical text. */
 export function stateJson(state: StateValues): { readonly [variable: string]: string } {
   return Object.fromEntries(Object.entries(state).map(([variable, value]) => [variable, key(value)]));
 }

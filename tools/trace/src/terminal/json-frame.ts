@@ -1,50 +1,48 @@
-/** Whether a command is asked for JSON. What stands behind `--` is another program's. */
+/** Whether the arguments contain `--json`. Arguments after `--` belong to another program. */
 export function hasJsonFlag(args: readonly string[]): boolean {
   const end = args.indexOf('--');
   return (end < 0 ? args : args.slice(0, end)).includes('--json');
 }
 
-/** The words for the exit codes of a command that checks something. */
+/** The default verdict for each exit code of a checking command. */
 function verdictOf(exitCode: number): string {
   if (exitCode === 0) return 'conforms';
   return exitCode === 1 ? 'diverges' : 'could not tell';
 }
 
 /**
- * A result for programs. That of every command begins with `format`, `exitCode` and `verdict`.
+ * Formats a JSON result. Every command's result starts with `format`, `exitCode` and `verdict`.
  *
- * @param exitCode the one that the command ends with
- * @param own what only this command has; a `verdict` in it takes the place of the usual one
- * @param indent 0 for one line
+ * @param fields the command-specific fields; a `verdict` among them overrides the default
+ * @param indent 0 for a single line
  */
-export function resultJson(exitCode: number, own: object, indent: number = 2): string {
-  return JSON.stringify({ format: 1, exitCode, verdict: verdictOf(exitCode), ...own }, undefined, indent);
+export function resultJson(exitCode: number, fields: object, indent: number = 2): string {
+  return JSON.stringify({ format: 1, exitCode, verdict: verdictOf(exitCode), ...fields }, undefined, indent);
 }
 
-/** The same for a command that checks nothing, but answers a question. */
-export function doneJson(own: object, indent?: number): string {
-  return resultJson(0, { verdict: 'done', ...own }, indent);
+/** Formats the JSON result of a command that checks nothing. Its verdict is `done`. */
+export function doneJson(fields: object, indent?: number): string {
+  return resultJson(0, { verdict: 'done', ...fields }, indent);
 }
 
-/**
- * Prints the answer of a command: as JSON if it was asked for that; else as text, which says on standard error why the exit code is 1.
- */
+/** Prints a command's result as JSON or as text. With exit code 1, the text goes to standard error. */
 export function printResult<Code extends 0 | 1>(
   isJson: boolean | undefined,
   exitCode: Code,
-  own: object,
+  fields: object,
   text?: string,
 ): Code {
-  if (isJson === true) console.log(resultJson(exitCode, exitCode === 0 ? { verdict: 'done', ...own } : own));
+  if (isJson === true)
+    console.log(resultJson(exitCode, exitCode === 0 ? { verdict: 'done', ...fields } : fields));
   else if (exitCode === 1) console.error(`synod: ${text}`);
   else if (text !== undefined) console.log(text);
   return exitCode;
 }
 
 /**
- * The JSON for a command that has no result. It holds the line that people read on standard error.
+ * Formats the JSON output of a command that failed without a result.
  *
- * @param message that line, without the program's name
+ * @param message the error printed on standard error, without the program name
  */
 export function failureJson(message: string): string {
   return resultJson(2, { error: message });

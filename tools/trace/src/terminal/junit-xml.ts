@@ -2,18 +2,17 @@
 export interface JunitCase {
   readonly name: string;
   readonly seconds: number;
-  /** The failure that was found. */
   readonly failure?: { readonly message: string; readonly text: string };
-  /** Why it could not be told. */
+  /** Why the result is inconclusive. */
   readonly error?: string;
-  /** Further output. */
+  /** Additional output, written as `system-err`. */
   readonly output?: string;
 }
 
 /**
- * A report in the form that CI servers read. What is wrong is a failure; what could not be told is an error.
+ * Formats a JUnit XML report. A violation is a failure; an inconclusive result is an error.
  *
- * @param command such as `check`: it names the suite and the class
+ * @param command the name of the suite and the class, such as `check`
  */
 export function junitXml(command: string, cases: readonly JunitCase[]): string {
   const failures = cases.filter(({ failure }) => failure !== undefined).length;
@@ -44,6 +43,6 @@ const entities: { readonly [character: string]: string } = {
 };
 
 function escape(text: string): string {
-  // Characters that XML cannot hold at all are left out.
+  // Drop characters that XML cannot represent.
   return text.replace(/[&<>"]/g, (c) => entities[c] ?? c).replace(/[^\t\n\r\x20-\ud7ff\ue000-\ufffd]/g, '');
 }

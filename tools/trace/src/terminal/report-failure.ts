@@ -4,9 +4,10 @@ import { CommanderError } from 'commander';
 import { failureJson, hasJsonFlag } from './json-frame.js';
 
 /**
- * Says what is wrong in one line. Anything but a user's mistake is a defect: it keeps its stack, and is no verdict either.
+ * Prints an error as one line and returns the exit code. Anything other than a user error is a bug: its stack trace is
+ * printed, and it is not a verdict either.
  *
- * @param isPrinted whether the command has printed its result, as JSON: that stands alone
+ * @param isPrinted whether the command has already printed its JSON result, which must be the only JSON output
  */
 export function reportFailure(error: unknown, isPrinted: boolean): number {
   const fail = (message: string): number => {
@@ -16,14 +17,14 @@ export function reportFailure(error: unknown, isPrinted: boolean): number {
   };
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return 0;
-    // Called with no command: the help has been shown.
+    // No command was given, and the help has been printed.
     if (error.code === 'commander.help') return 2;
     return fail(error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' '));
   }
   if (error instanceof InputError) return fail(describe(error));
   if (error instanceof SynodError) return fail(error.message);
   const { code, path, syscall } = error as NodeJS.ErrnoException;
-  if (code === 'ERR_WORKER_OUT_OF_MEMORY') return fail(memoryRanOut());
+  if (code === 'ERR_WORKER_OUT_OF_MEMORY') return fail(outOfMemoryMessage());
   if (isOutOfMemory(error)) {
     return fail(`this is too much for the memory (${(error as Error).message}): take a smaller input`);
   }
@@ -32,8 +33,8 @@ export function reportFailure(error: unknown, isPrinted: boolean): number {
   return fail('this is a defect of synod: please report it, with the lines above');
 }
 
-/** All threads have the same limit. */
-function memoryRanOut(): string {
+/** All threads have the same heap limit, so this thread's limit also applies to workers. */
+function outOfMemoryMessage(): string {
   const megabytes = Math.round(getHeapStatistics().heap_size_limit / 2 ** 20);
   return `memory ran out at ${megabytes} MB: take a smaller input, or give Node more with NODE_OPTIONS=--max-old-space-size=${megabytes * 2}`;
 }

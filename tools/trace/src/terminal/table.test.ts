@@ -9,17 +9,17 @@ const rows = [
   ['MCConsensus', '4', '2 in 8 values', 'none above', '2', '0.8 s', 'conforms'],
   ['MCPaxosTiny', '3,921', '22 in 247,023 values', 'V 22,994, V!C 22,994', '2', '6.2 s', 'diverges'],
 ];
-const shown = (columns: number, colours = pc.createColors(false)): string =>
+const render = (columns: number, colours = pc.createColors(false)): string =>
   plainTable(head, rows, colours, columns);
 
-it('a table is as wide as it is in a pipe and in a wide terminal', () => {
-  expect(shown(100)).toBe(`\
+it('a table keeps its full width in a pipe or a wide terminal', () => {
+  expect(render(100)).toBe(`\
 model        states  operators             refinement steps      invariants   time  verdict
 MCConsensus       4  2 in 8 values         none above                     2  0.8 s  conforms
 MCPaxosTiny   3,921  22 in 247,023 values  V 22,994, V!C 22,994           2  6.2 s  diverges`);
 });
 
-it('in a narrow terminal it has short lines for each row, coloured or not', () => {
+it('in a narrow terminal, each row becomes short lines, with or without colour', () => {
   const narrow = `\
 MCConsensus  conforms
   states 4, operators 2 in 8 values
@@ -28,17 +28,17 @@ MCPaxosTiny  diverges
   states 3,921, operators 22 in 247,023 values
   refinement steps V 22,994, V!C 22,994, invariants 2
   time 6.2 s`;
-  expect(shown(55)).toBe(narrow);
-  expect(stripVTControlCharacters(shown(55, pc.createColors(true)))).toBe(narrow);
+  expect(render(55)).toBe(narrow);
+  expect(stripVTControlCharacters(render(55, pc.createColors(true)))).toBe(narrow);
 });
 
-it('a small table stays one in a narrow terminal', () => {
+it('a small table stays a table in a narrow terminal', () => {
   expect(plainTable(['action', 'steps'], [['Next', '3']], pc.createColors(false), 40)).toBe(
     'action  steps\nNext        3',
   );
 });
 
-it('a cell that is longer than the terminal is broken between words', () => {
+it('a cell wider than the terminal wraps between words', () => {
   const table = plainTable(
     ['model', 'constants'],
     [['One', 'Value = {v1}; Acceptor = {a1}']],
@@ -48,14 +48,14 @@ it('a cell that is longer than the terminal is broken between words', () => {
   expect(table).toBe('One\n  constants Value = {v1};\n  Acceptor = {a1}');
 });
 
-it('a list is printed as it is, and in a narrow terminal with the first cells in lines of their own', () => {
+it('a list is printed as is, and in a narrow terminal each first cell gets its own line', () => {
   const list = [
     ['no, 4  ', 'it fails after four steps'],
     ['endless', 'a run may go on for ever without an answer'],
   ];
   const printed = (columns: number): string => plainList(list, pc.createColors(false), columns);
-  const whole = 'no, 4    it fails after four steps\nendless  a run may go on for ever without an answer';
-  expect([printed(100), printed(51)]).toEqual([whole, whole]);
+  const unwrapped = 'no, 4    it fails after four steps\nendless  a run may go on for ever without an answer';
+  expect([printed(100), printed(51)]).toEqual([unwrapped, unwrapped]);
   expect(printed(40)).toBe(`\
 no, 4
   it fails after four steps
@@ -64,7 +64,7 @@ endless
   answer`);
 });
 
-it('a name that is longer than the terminal is broken between words or after a sign, else anywhere', () => {
+it('a name wider than the terminal wraps between words, after punctuation, or else anywhere', () => {
   const printed = (...row: readonly string[]): string => plainList([row], pc.createColors(false), 20);
   expect(printed('Next→the first only one', 'a guard')).toBe('Next→the first only\n    one\n  a guard');
   expect(printed('Next', 'src/voting/actions.ts:10')).toBe('Next\n  src/voting/\n  actions.ts:10');
@@ -73,7 +73,7 @@ it('a name that is longer than the terminal is broken between words or after a s
   );
 });
 
-it('a sentence is broken between words in a narrow terminal, and goes on below its beginning', () => {
+it('text wraps between words in a narrow terminal, with a hanging indent', () => {
   const { bold } = pc.createColors(true);
   const text = `${bold('Majority')}: the next step settles it\n  open   13  can still lead to different decisions\n\nshort`;
   expect(wrapToTerminal(text, 100)).toBe(text);
@@ -87,7 +87,7 @@ settles it
 short`);
 });
 
-it('gives two columns to the characters that take two, and none to an accent', () => {
+it('counts wide characters as two columns and combining accents as none', () => {
   const names = ['日本語', 'e\u0301te\u0301', 'plain'].map((name) => [name, '1']);
   expect(plainTable(['lock', 'n'], names, pc.createColors(false), 200).split('\n')).toEqual([
     'lock    n',

@@ -3,30 +3,30 @@ import { type FileHandle, open, realpath, rename, rm, stat } from 'node:fs/promi
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
 
-/** Pieces of text are put together to writes of this length. */
-const batch = 65_536;
+/** Chunks are coalesced into writes of at least this many characters. */
+const batchLength = 65_536;
 
 /**
- * Writes text to standard output, as fast as it is taken.
+ * Writes text to standard output, respecting backpressure.
  *
- * @param pieces made only when there is room for them
+ * @param chunks consumed lazily, as the stream drains
  */
-export async function writeToStandardOutput(pieces: Iterable<string>): Promise<void> {
-  for (const text of batches(pieces)) {
+export async function writeToStandardOutput(chunks: Iterable<string>): Promise<void> {
+  for (const text of batches(chunks)) {
     if (!process.stdout.write(text)) await once(process.stdout, 'drain');
   }
 }
 
 /**
- * Writes text to a file, wholly or not at all: it gets its name when all is written.
+ * Writes text to a file atomically, through a temporary file and a rename.
  *
  * @throws InputError if the file cannot be written
  */
-export async function writeToFile(file: string, pieces: Iterable<string>): Promise<void> {
+export async function writeToFile(file: string, chunks: Iterable<string>): Promise<void> {
   try {
-    const target = await place(file);
-    if (target.special) await writeAll(await open(target.path, 'w'), pieces);
-    else await replace(target.path, pieces);
+    const target = await resolveTarget(file);
+    if (target.special) await writeAll(await open(target.path, 'w'), chunks);
+    else await replaceAtomically(target.path, chunks);
   } catch (cause) {
     if (!(cause instanceof Error) || !('syscall' in cause)) throw cause;
     throw new InputError(
@@ -38,33 +38,33 @@ export async function writeToFile(file: string, pieces: Iterable<string>): Promi
   }
 }
 
-/** Where a file really lies, and whether it is something that cannot be replaced, such as a device. */
-async function place(file: string): Promise<{ readonly path: string; readonly special: boolean }> {
+/** Resolves symlinks, and detects special files such as devices, which cannot be replaced by a rename. */
+async function resolveTarget(file: string): Promise<{ readonly path: string; readonly special: boolean }> {
   try {
-    const found = await stat(file);
-    return { path: await realpath(file), special: !found.isFile() };
+    const stats = await stat(file);
+    return { path: await realpath(file), special: !stats.isFile() };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { path: file, special: false };
     throw error;
   }
 }
 
-async function replace(path: string, pieces: Iterable<string>): Promise<void> {
-  const draft = `${path}.${process.pid}.tmp`;
+async function replaceAtomically(path: string, chunks: Iterable<string>): Promise<void> {
+  const temporary = `${path}.${process.pid}.tmp`;
   await untilInterrupted(async (signal) => {
     try {
-      await writeAll(await open(draft, 'wx'), pieces, signal);
-      await rename(draft, path);
+      await writeAll(await open(temporary, 'wx'), chunks, signal);
+      await rename(temporary, path);
     } catch (error) {
-      await rm(draft, { force: true });
+      await rm(temporary, { force: true });
       throw error;
     }
   });
 }
 
-async function writeAll(handle: FileHandle, pieces: Iterable<string>, signal?: AbortSignal): Promise<void> {
+async function writeAll(handle: FileHandle, chunks: Iterable<string>, signal?: AbortSignal): Promise<void> {
   try {
-    for (const text of batches(pieces)) {
+    for (const text of batches(chunks)) {
       signal?.throwIfAborted();
       await handle.write(text);
     }
@@ -73,11 +73,11 @@ async function writeAll(handle: FileHandle, pieces: Iterable<string>, signal?: A
   }
 }
 
-function* batches(pieces: Iterable<string>): Iterable<string> {
+function* batches(chunks: Iterable<string>): Iterable<string> {
   let text = '';
-  for (const piece of pieces) {
-    text += piece;
-    if (text.length < batch) continue;
+  for (const chunk of chunks) {
+    text += chunk;
+    if (text.length < batchLength) continue;
     yield text;
     text = '';
   }

@@ -6,8 +6,8 @@ async function drive(...options: readonly string[]): Promise<Run> {
 }
 
 describe('synod drive --roles', () => {
-  it('takes steps through every state of MCPaxosTiny, and refuses all others', async () => {
-    // `npm run trials` has every step.
+  it('visits every state of MCPaxosTiny and rejects all disabled steps', async () => {
+    // `npm run trials` covers every transition.
     const { status, stdout, stderr } = await drive('--model', 'MCPaxosTiny', '--roles', '--cover', 'states');
     expect(stderr).toBe('');
     expect(stdout).toMatch(/^Paxos \(MCPaxosTiny\): conforms\n/);
@@ -15,15 +15,21 @@ describe('synod drive --roles', () => {
     expect(status).toBe(0);
   });
 
-  it('takes steps by chance while the roles crash, and prints JSON', async () => {
-    const byChance = ['--random', '20', '--seed', '3', '--length', '30', '--json'];
-    const { status, stdout } = await drive('--model', 'MCPaxosTiny', '--roles', '--restart', ...byChance);
+  it('takes random steps with crashes and restarts, and prints JSON', async () => {
+    const randomOptions = ['--random', '20', '--seed', '3', '--length', '30', '--json'];
+    const { status, stdout } = await drive(
+      '--model',
+      'MCPaxosTiny',
+      '--roles',
+      '--restart',
+      ...randomOptions,
+    );
     const report: unknown = JSON.parse(stdout);
     expect(report).toMatchObject({ verdict: 'conforms', behaviours: 20, steps: 600, seed: 3 });
     expect(status).toBe(0);
   });
 
-  it('takes those of a model with one acceptor', async () => {
+  it('covers a model with one acceptor', async () => {
     const { status, stdout } = await drive('--model', 'MCPaxosOne', '--roles', '--restart');
     expect(stdout).toContain('(100 %)');
     expect(status).toBe(0);
@@ -40,7 +46,7 @@ describe('synod drive --roles', () => {
     ],
     [['--model', 'MCPaxosTiny', '--roles', '--timeout', '1'], '--timeout is for a program'],
     [['--model', 'MCPaxosTiny', '--restart', '--', 'true'], '--restart is for --roles'],
-  ])('refuses %j in one line', async (options, message) => {
+  ])('rejects %j with a one-line error', async (options, message) => {
     const { status, stdout, stderr } = await drive(...options);
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toContain(message);

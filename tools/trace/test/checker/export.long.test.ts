@@ -6,50 +6,50 @@ import { InputError } from '@synod/tla';
 import { readManifest } from '@synod/tla/node';
 import { findTlc } from '@synod/tlc';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type ExportOwnOptions, exportOwnCommand } from '../../src/checker/export/user-spec.js';
+import { type ExportSpecOptions, exportSpecCommand } from '../../src/checker/export/user-spec.js';
 import { program } from '../../src/program.js';
 import { root } from '../synod.js';
 
-// Without a jar at hand these tests are skipped: nothing is fetched for them.
+// These tests are skipped if no TLC jar is available locally. Nothing is downloaded.
 const hasTlc = await findTlc({ offline: true }).then(
   () => true,
   () => false,
 );
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-foreign-'));
 const out = join(folder, 'export');
-const heard: string[] = [];
+const printed: string[] = [];
 
 beforeEach(() => {
-  heard.length = 0;
-  vi.spyOn(console, 'log').mockImplementation((text: string) => heard.push(text));
-  vi.spyOn(console, 'error').mockImplementation((text: string) => heard.push(text));
+  printed.length = 0;
+  vi.spyOn(console, 'log').mockImplementation((text: string) => printed.push(text));
+  vi.spyOn(console, 'error').mockImplementation((text: string) => printed.push(text));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A model in the folder, to be exported. */
-function model(name: string, body: string, cfg: string): ExportOwnOptions {
+/** Writes a model into the temporary directory and returns the options to export it. */
+function model(name: string, body: string, cfg: string): ExportSpecOptions {
   writeFileSync(join(folder, `${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Integers\n${body}\n====\n`);
   writeFileSync(join(folder, `${name}.cfg`), cfg);
   return { spec: join(folder, `${name}.tla`), out };
 }
 
-async function refusal(options: ExportOwnOptions, models: readonly string[] = []): Promise<InputError> {
-  const error: unknown = await exportOwnCommand(models, options).catch((reason: unknown) => reason);
-  if (!(error instanceof InputError)) throw new Error(`no refusal: ${String(error)}`);
+async function exportError(options: ExportSpecOptions, models: readonly string[] = []): Promise<InputError> {
+  const error: unknown = await exportSpecCommand(models, options).catch((reason: unknown) => reason);
+  if (!(error instanceof InputError)) throw new Error(`expected an InputError, got ${String(error)}`);
   return error;
 }
 
-/** The labels of the steps in the export. */
+/** Returns the transition labels in the export. */
 async function labels(): Promise<readonly string[]> {
   const { graph } = await openGraph(out);
   return graph.labels.map(({ key }) => key).toSorted();
 }
 
 describe.skipIf(!hasTlc)('synod export --spec, with the real TLC', { timeout: 60_000 }, () => {
-  it('writes what is committed for two-phase commit, the same bytes', async () => {
+  it('reproduces the committed two-phase commit export byte for byte', async () => {
     const example = join(root, 'examples/two-phase-commit');
-    expect(await exportOwnCommand([], { spec: join(example, 'MCTwoPhase.tla'), out, plain: true })).toBe(0);
-    expect(heard).toEqual([
+    expect(await exportSpecCommand([], { spec: join(example, 'MCTwoPhase.tla'), out, plain: true })).toBe(0);
+    expect(printed).toEqual([
       expect.stringMatching(/^MCTwoPhase: 416 states, exported to .* with TLC2 Version/),
     ]);
     expect(readdirSync(out)).toEqual(['manifest.json', 'states.txt', 'steps.dot']);
@@ -58,7 +58,7 @@ describe.skipIf(!hasTlc)('synod export --spec, with the real TLC', { timeout: 60
     }
   });
 
-  it('labels what ranges over a state without parameters, and says so', async () => {
+  it('omits state-dependent parameters from labels, with a warning', async () => {
     const options = model(
       'Mail',
       `CONSTANT Most
@@ -69,16 +69,15 @@ Move == (\\E n \\in 1..Most : Send(n)) \\/ (\\E m \\in sent : Get(m))
 Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
       'SPECIFICATION Behaviour\nCONSTANT Most = 2\nCHECK_DEADLOCK FALSE\n',
     );
-    await exportOwnCommand([], options);
-    expect(heard[0]).toMatch(/Mail\.tla: what the parameters of Get can be depends on the state/);
+    await exportSpecCommand([], options);
+    expect(printed[0]).toMatch(/Mail\.tla: what the parameters of Get can be depends on the state/);
     expect(await labels()).toEqual(['Get', 'Send(1)', 'Send(2)']);
     expect(readdirSync(out)).toEqual(['manifest.json', 'states.txt.gz', 'steps.dot.gz']);
   });
 
-  it('takes another cfg file, and names it in the manifest', async () => {
+  it('accepts another cfg file and records it in the manifest', async () => {
     const body = "CONSTANT Most\nVARIABLE x\nInit == x = 0\nUp == x < Most /\\ x' = x + 1\nNext == Up";
-    const cfg = (most: number): string =>
-      `CONSTANT Most = ${most}\nCHECK_DEADLOCK FALSE\nINIT Init\nNEXT Next`;
+    const cfg = (max: number): string => `CONSTANT Most = ${max}\nCHECK_DEADLOCK FALSE\nINIT Init\nNEXT Next`;
     const options = model('Up', body, cfg(1));
     const other = join(folder, 'five-steps.cfg');
     writeFileSync(other, cfg(5));
@@ -94,17 +93,19 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
     expect([exitCodes, graph().size, constants]).toEqual([[0], 6, { Most: 5 }]);
   });
 
-  it('refuses a Next with steps that have no name', async () => {
+  it('rejects a Next with unnamed steps', async () => {
     const body =
       "VARIABLE x\nInit == x = 0\nUp(n) == x = 0 /\\ x' = n\nNext == (\\E n \\in 1..2 : Up(n)) \\/ (x > 0 /\\ x' = 0)";
-    const { code, message } = await refusal(model('Inline', body, 'INIT Init\nNEXT Next\n'));
+    const { code, message } = await exportError(model('Inline', body, 'INIT Init\nNEXT Next\n'));
     expect(code).toBe('unnamed-steps');
     expect(message).toMatch(/give each disjunct of Next a name of its own$/);
   });
 
-  it('refuses a model that is wrong, in the words of TLC', async () => {
+  it("rejects a model that violates an invariant, with TLC's message", async () => {
     const body = "VARIABLE x\nInit == x = 0\nUp == x' = 1 - x\nNext == Up\nLow == x < 1";
-    const { code, message } = await refusal(model('Wrong', body, 'INIT Init\nNEXT Next\nINVARIANT Low\n'));
+    const { code, message } = await exportError(
+      model('Wrong', body, 'INIT Init\nNEXT Next\nINVARIANT Low\n'),
+    );
     expect(code).toBe('violation');
     expect(message).toContain('Invariant Low is violated');
   });
@@ -114,20 +115,20 @@ describe('synod export --spec', () => {
   const spec = join(root, 'examples/two-phase-commit/MCTwoPhase.tla');
 
   it.each([
-    ['no folder to write to', { spec }, [], /--out/],
-    ['a bundled model beside it', { spec, out }, ['MCPaxosTiny'], /leave out the name of the model/],
+    ['a missing --out', { spec }, [], /--out/],
+    ['a bundled model as well', { spec, out }, ['MCPaxosTiny'], /leave out the name of the model/],
     ['two cfg files', { spec, out, cfg: 'a.cfg', config: 'b.cfg' }, [], /--cfg and --config are the same/],
-    ['what is for bundled models', { spec, out, check: true }, [], /--compare/],
+    ['an option for bundled models', { spec, out, check: true }, [], /--compare/],
     ['a file that is not a module', { spec: join(root, 'README.md'), out }, [], /\.tla/],
-    ['a module that is not there', { spec: join(folder, 'None.tla'), out }, [], /None\.tla|cannot be read/],
+    ['a missing module', { spec: join(folder, 'None.tla'), out }, [], /None\.tla|cannot be read/],
     [
       'a module without its cfg',
       { spec: spec.replace('MCTwo', 'Two'), out },
       [],
       /TwoPhase\.cfg|no such file/i,
     ],
-  ])('refuses %s', async (_, options, models, words) => {
-    const { message, place } = await refusal(options, models);
-    expect(`${place.file ?? ''}: ${message}`).toMatch(words);
+  ])('rejects %s', async (_, options, models, pattern) => {
+    const { message, place } = await exportError(options, models);
+    expect(`${place.file ?? ''}: ${message}`).toMatch(pattern);
   });
 });

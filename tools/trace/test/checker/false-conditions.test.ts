@@ -77,7 +77,7 @@ Next == A0 \\/ A1
     'Steps.cfg': 'INIT Init NEXT Next',
     'run.ndjson': lines([
       { trace: 1, spec: 'Steps' },
-      ...events.map((one) => ({ action: `A${one.action}`, state: { x: one.x } })),
+      ...events.map((item) => ({ action: `A${item.action}`, state: { x: item.x } })),
     ]),
     'Reader.tla': `---- MODULE Reader ----
 EXTENDS Steps, Sequences, Json, TLC
@@ -110,7 +110,7 @@ function expectFalse(conjuncts: readonly Conjunct[], known: Values, context: str
   }
 }
 
-it('validate reports only conditions that are false, for the witness that the event logged', async () => {
+it('validate reports only false conditions, for the witness that the event recorded', async () => {
   let diverging = 0;
   for (const [index, sample] of samples.entries()) {
     writeFiles(sample, index);
@@ -128,7 +128,7 @@ it('validate reports only conditions that are false, for the witness that the ev
   expect(diverging).toBeGreaterThan(20);
 }, 60_000);
 
-it('explore reports only conditions that are false, for the action that the event logged', async () => {
+it('explore reports only false conditions, for the action that the event recorded', async () => {
   let unmatched = 0;
   for (const [index, sample] of samples.entries()) {
     writeFiles(sample, index);

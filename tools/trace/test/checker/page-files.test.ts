@@ -6,16 +6,16 @@ const example = join(import.meta.dirname, '../../../../examples/two-phase-commit
 const namesFor = (...files: string[]) =>
   contentOf(files.map((file) => join(example, file))).files?.map(({ name }) => name);
 
-it('a specification comes with its cfg file and the modules beside it that it names', () => {
+it('a specification includes its cfg file and the sibling modules that it mentions', () => {
   expect(namesFor('MCTwoPhase.tla')).toEqual(['MCTwoPhase.tla', 'TwoPhase.tla', 'MCTwoPhase.cfg']);
 });
 
-it('a cfg file that is given takes the place of the one beside', () => {
+it('an explicit cfg file replaces the default one', () => {
   const names = namesFor('MCTwoPhase.tla', '../../specs/MCRaft.cfg');
   expect(names).toEqual(['MCTwoPhase.tla', 'MCRaft.cfg', 'TwoPhase.tla']);
 });
 
-it('a name is that of a story or a model, and a mistyped one is refused', () => {
+it('a name selects a story or a model, and a mistyped name is rejected', () => {
   expect(contentOf(['duel'])).toEqual({ place: 'stories/duel' });
   expect(contentOf(['MCPaxosTiny'])).toEqual({ place: 'specification/MCPaxosTiny' });
   expect(() => contentOf(['MCPaxosTny'])).toThrow(

@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const example = 'examples/two-phase-commit';
 
 describe('synod types', () => {
-  it('writes the words of a bundled model', async () => {
+  it('writes the interface of a bundled model', async () => {
     const { status, stdout, stderr } = await synod(['types', '--model', 'MCPaxosTiny']);
     expect(stderr).toBe('');
     expect(stdout).toBe(
@@ -29,11 +29,11 @@ describe('synod types', () => {
     expect(status).toBe(0);
   });
 
-  it('writes those of an export to a file, which TypeScript accepts', async () => {
+  it('writes the interface of an export to a file that compiles', async () => {
     const out = join(folder, 'two-phase.ts');
     const { status, stdout } = await synod(['types', '--graph', `${example}/export`, '--out', out]);
     expect([status, stdout]).toEqual([0, '']);
-    // Without the module, nobody has named the parameters.
+    // Without the module, the parameter names are unknown.
     expect(readFileSync(out, 'utf8')).toContain('readonly CountYes: { readonly [parameter: string]: Json };');
     const named = ['--spec', `${example}/TwoPhase.tla`, '--out', out];
     expect((await synod(['types', '--graph', `${example}/export`, ...named])).status).toBe(0);
@@ -49,7 +49,7 @@ describe('synod types', () => {
     expect(tsc.status).toBe(0);
   });
 
-  it('finds the words of a module by itself', async () => {
+  it('derives the interface from a module alone', async () => {
     const { status, stdout, stderr } = await synod([
       'types',
       '--spec',
@@ -68,7 +68,7 @@ describe('synod types', () => {
     [['--model', 'MCNothing'], /MCNothing/],
     [['--graph', 'nowhere'], /nowhere: There is no such file/],
     [['--model', 'MCConsensus', '--out', '/nowhere/x.ts'], /\/nowhere\/x\.ts: The file cannot be written/],
-  ])('says in one line what is wrong: %j', async (args, message) => {
+  ])('reports a one-line error for %j', async (args, message) => {
     const { status, stdout, stderr } = await synod(['types', ...args]);
     expect(stderr).toMatch(message);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);

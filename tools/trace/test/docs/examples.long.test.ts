@@ -8,16 +8,16 @@ import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../synod.js';
 
-// The README's own commands are run by pages.test.ts, and the example copied elsewhere by installed.long.test.ts.
-describe('two-phase commit as processes', () => {
+// example-pages.long.test.ts runs the README's commands, and installed.long.test.ts tests a copy of the example.
+describe('two-phase commit as separate processes', () => {
   const example = join(root, 'examples/two-phase-commit');
-  const place = mkdtempSync(join(tmpdir(), 'synod-processes-'));
-  const program = join(place, 'run.mjs');
-  const out = join(place, 'traces');
+  const scratch = mkdtempSync(join(tmpdir(), 'synod-processes-'));
+  const program = join(scratch, 'run.mjs');
+  const out = join(scratch, 'traces');
   let model: Model;
 
   beforeAll(async () => {
-    // Each of its processes starts in a tenth of the time that tsx takes.
+    // Bundled, each process starts ten times faster than with tsx.
     buildSync({
       entryPoints: [join(example, 'src/run.ts')],
       outfile: program,
@@ -31,7 +31,7 @@ describe('two-phase commit as processes', () => {
       cfg: join(example, 'MCTwoPhase.cfg'),
     });
   });
-  afterAll(() => rmSync(place, { recursive: true }));
+  afterAll(() => rmSync(scratch, { recursive: true }));
 
   const run = (...args: readonly string[]) => {
     const command = [program, '--out', out, ...args];
@@ -39,8 +39,8 @@ describe('two-phase commit as processes', () => {
     return { status, stderr };
   };
 
-  /** The verdict on the logs of the last run, taken as one execution. */
-  async function judged(): Promise<string> {
+  /** Validates the traces of the last run as one execution. */
+  async function validateLastRun(): Promise<string> {
     const files = readdirSync(out);
     const parts = files.map((file) =>
       readExecution({ chunks: [readFileSync(join(out, file), 'utf8')], file, part: true }),
@@ -55,7 +55,7 @@ describe('two-phase commit as processes', () => {
   ])('conforms, %s', async (_, options) => {
     expect(run(...options)).toEqual({ status: 0, stderr: '' });
     expect(readdirSync(out)).toHaveLength(4);
-    expect(await judged()).toBe('conforms');
+    expect(await validateLastRun()).toBe('conforms');
   });
 
   it.each([
@@ -66,14 +66,14 @@ describe('two-phase commit as processes', () => {
       'CountYes(p2)',
       'false: [type |-> "yes", from |-> p] \\in mail ',
     ],
-  ])('is caught as a %s', async (mistake, options, step, conjunct) => {
-    expect(run('--broken', mistake, ...options)).toEqual({ status: 0, stderr: '' });
-    const text = await judged();
+  ])('detects the bug %s', async (bug, options, step, conjunct) => {
+    expect(run('--broken', bug, ...options)).toEqual({ status: 0, stderr: '' });
+    const text = await validateLastRun();
     expect(text).toContain(step);
     expect(text).toContain(conjunct);
   });
 
-  it('says in one line how it is run', () => {
+  it('prints a one-line usage message', () => {
     const { status, stderr } = run('--broken', 'everything');
     expect(stderr).toMatch(/^usage: run\.ts [^\n]*\n$/);
     expect(status).toBe(2);

@@ -7,7 +7,8 @@ import { runInOneProcess } from '../../../../examples/two-phase-commit/src/in-on
 import { broken, rules } from '../../../../examples/two-phase-commit/src/protocol.ts';
 import { root } from '../synod.js';
 
-// Their programs as processes, their READMEs and what they are when copied: examples.long.test.ts and pages.test.ts.
+// See also examples.long.test.ts (separate processes), example-pages.long.test.ts (READMEs) and installed.long.test.ts
+// (installed copies).
 describe('two-phase commit in one process', () => {
   const example = join(root, 'examples/two-phase-commit');
   const out = mkdtempSync(join(tmpdir(), 'synod-two-phase-'));
@@ -23,14 +24,14 @@ describe('two-phase commit in one process', () => {
   });
   afterAll(() => rmSync(out, { recursive: true }));
 
-  const ran = (seed: number, unable: readonly string[], followed = rules): string => {
-    runInOneProcess({ participants, unable, rules: followed, seed, out });
+  const runTrace = (seed: number, unable: readonly string[], activeRules = rules): string => {
+    runInOneProcess({ participants, unable, rules: activeRules, seed, out });
     return readFileSync(join(out, 'all.ndjson'), 'utf8');
   };
 
-  it('conforms in whatever order messages arrive, whoever is unable', () => {
+  it('conforms for any delivery order and any set of participants that cannot commit', () => {
     const runs = Array.from({ length: 16 }, (_, seed) =>
-      ran(
+      runTrace(
         seed,
         participants.filter((_name, index) => (seed >> index) & 1),
       ),
@@ -43,7 +44,7 @@ describe('two-phase commit in one process', () => {
     ['hasty-coordinator', [], 'false: d = "commit" => yes = Participant '],
     ['deaf-coordinator', ['p2'], 'false: [type |-> "yes", from |-> p] \\in mail '],
     ['impatient-participant', [], 'false: [type |-> "decision", is |-> d] \\in mail '],
-  ])('is caught as a %s', (mistake, unable, conjunct) => {
-    expect(() => expect(ran(1, unable, broken[mistake])).toConformTo(model)).toThrow(conjunct);
+  ])('detects the bug %s', (bug, unable, conjunct) => {
+    expect(() => expect(runTrace(1, unable, broken[bug])).toConformTo(model)).toThrow(conjunct);
   });
 });

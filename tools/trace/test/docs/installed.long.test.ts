@@ -7,15 +7,16 @@ import { packWhole } from '../../../dev/setup/test/tarballs.js';
 import { root } from '../synod.js';
 import { runAction, runWorkflow } from './workflow.js';
 
-// An example copied out of the clone is somebody's TypeScript project with vitest. There synod is installed, and `synod init` is run.
-describe('in a project of its own, from a tarball,', { timeout: 600_000 }, () => {
-  const place = mkdtempSync(join(realpathSync(tmpdir()), 'synod-installed-'));
-  const project = join(place, 'two-phase-commit');
+// Copies an example out of the repository as a standalone TypeScript project with vitest, installs synod there and runs
+// `synod init`.
+describe('in a standalone project, installed from a tarball,', { timeout: 600_000 }, () => {
+  const scratch = mkdtempSync(join(realpathSync(tmpdir()), 'synod-installed-'));
+  const project = join(scratch, 'two-phase-commit');
   const program = join(project, 'synod/tickets.mjs');
   let tarball = '';
   let standIn = '';
   let printed = '';
-  let whole = '';
+  let original = '';
 
   const run = (command: string): { readonly status: number | null; readonly output: string } => {
     const { GITHUB_ACTIONS: _, ...env } = process.env;
@@ -23,14 +24,14 @@ describe('in a project of its own, from a tarball,', { timeout: 600_000 }, () =>
     const { status, stdout, stderr } = spawnSync('bash', ['-c', command], options);
     return { status, output: stdout + stderr };
   };
-  /** Deletes the line that the program itself says to delete. */
-  const damage = (): void =>
-    writeFileSync(program, whole.replace(/(\/\/ Delete the next line to see red.*\n).*\n/, '$1'));
-  const repair = (): void => writeFileSync(program, whole);
+  /** Deletes the line that the example tells the user to delete. */
+  const injectBug = (): void =>
+    writeFileSync(program, original.replace(/(\/\/ Delete the next line to see red.*\n).*\n/, '$1'));
+  const repair = (): void => writeFileSync(program, original);
 
-  /** Packs a small package that starts the one installed above: to have npm install that again takes as long as all else here. */
+  /** Packs a small wrapper around the synod installed above, because installing it again would double the test time. */
   const packStandIn = (): string => {
-    const folder = join(place, 'stand-in');
+    const folder = join(scratch, 'stand-in');
     const installed = join(project, 'node_modules/synod/dist/trace/dist/bundle/synod.cjs');
     mkdirSync(folder);
     writeFileSync(
@@ -38,13 +39,13 @@ describe('in a project of its own, from a tarball,', { timeout: 600_000 }, () =>
       JSON.stringify({ name: 'synod', version: '0.0.1', bin: 'synod.cjs' }),
     );
     writeFileSync(join(folder, 'synod.cjs'), `#!/usr/bin/env node\nrequire(${JSON.stringify(installed)});\n`);
-    const { status, output } = run(`npm pack --silent --pack-destination ${place} ${folder}`);
+    const { status, output } = run(`npm pack --silent --pack-destination ${scratch} ${folder}`);
     if (status !== 0) throw new Error(output);
-    return join(place, output.trim());
+    return join(scratch, output.trim());
   };
 
   beforeAll(async () => {
-    tarball = await packWhole(place);
+    tarball = await packWhole(scratch);
     cpSync(join(root, 'examples/two-phase-commit'), project, {
       recursive: true,
       filter: (file) => !file.endsWith('node_modules'),
@@ -55,33 +56,33 @@ describe('in a project of its own, from a tarball,', { timeout: 600_000 }, () =>
       if (status !== 0) throw new Error(output);
       printed = output;
     }
-    whole = readFileSync(program, 'utf8');
+    original = readFileSync(program, 'utf8');
     standIn = packStandIn();
   }, 600_000);
-  afterAll(() => rmSync(place, { recursive: true, force: true }));
+  afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
   it('the example compiles, and its shorter tests pass', () => {
     expect(run('npx tsc -p .')).toEqual({ status: 0, output: '' });
-    // All of them are run by example-pages.long.test.ts.
+    // example-pages.long.test.ts runs all of them.
     const { status, output } = run('npx vitest run test/coverage.test.ts test/property.test.ts');
     expect(output).toMatch(/^ +Tests {2}5 passed \(5\)$/m);
     expect(status).toBe(0);
   });
 
-  it('the commands that synod init prints are green, and red when the marked line is deleted', () => {
+  it('the commands that synod init prints pass, and fail once the marked line is deleted', () => {
     const commands = Array.from(printed.matchAll(/^ {2}(.*)$/gm), ([, command = '']) => command);
     expect(commands).toHaveLength(3);
     expect(commands.map((command) => run(command).status)).toEqual([0, 0, 0]);
-    damage();
-    const [test, log, judged] = commands.map(run);
+    injectBug();
+    const [test, traceRun, validation] = commands.map(run);
     repair();
-    expect([test?.status, log?.status, judged?.status]).toEqual([1, 0, 1]);
+    expect([test?.status, traceRun?.status, validation?.status]).toEqual([1, 0, 1]);
     expect(test?.output).toContain('Pay("alice", "A1")');
-    expect(judged?.output).toContain('Tickets does not allow Pay(alice, A1) here');
-    expect(judged?.output).toContain('false: held[s] = b  (left is "bob", right is "alice")');
+    expect(validation?.output).toContain('Tickets does not allow Pay(alice, A1) here');
+    expect(validation?.output).toContain('false: held[s] = b  (left is "bob", right is "alice")');
   });
 
-  it('the workflow of synod init says that it needs to know where synod comes from, is green, and red', () => {
+  it('the generated workflow asks for the source of synod, then passes, and fails with the bug', () => {
     const workflow = join(project, '.github/workflows/synod.yml');
     const job = { folder: project };
     const text = readFileSync(workflow, 'utf8');
@@ -93,12 +94,12 @@ describe('in a project of its own, from a tarball,', { timeout: 600_000 }, () =>
     writeFileSync(workflow, text.replace(/SYNOD: ""(?= # <-)/, `SYNOD: ${JSON.stringify(tarball)}`));
     const green = runWorkflow(workflow, job);
     expect(green.status, green.output).toBe(0);
-    expect(green.leftOut.map((action) => action.replace(/@.*/, ''))).toEqual([
+    expect(green.skipped.map((action) => action.replace(/@.*/, ''))).toEqual([
       'actions/checkout',
       'actions/setup-node',
       'actions/upload-artifact',
     ]);
-    damage();
+    injectBug();
     const red = runWorkflow(workflow, { ...job, without: 'Install synod' });
     repair();
     expect([red.step, red.status]).toEqual(['Check the log against the specification', 1]);
@@ -107,8 +108,8 @@ describe('in a project of its own, from a tarball,', { timeout: 600_000 }, () =>
     expect(readFileSync(join(project, 'synod/report.html'), 'utf8')).toContain('<html');
   });
 
-  it('the Action judges a log, or several of one run', () => {
-    const env = { RUNNER_TEMP: join(place, 'runner') };
+  it('the GitHub Action validates one trace, or several traces of one run', () => {
+    const env = { RUNNER_TEMP: join(scratch, 'runner') };
     const act = (inputs: Readonly<Record<string, string>>, without?: string) =>
       runAction(join(root, 'action.yml'), {
         folder: project,
@@ -117,18 +118,23 @@ describe('in a project of its own, from a tarball,', { timeout: 600_000 }, () =>
         ...(without === undefined ? {} : { without }),
       });
     run('node synod/run.mjs');
-    const one = act({ traces: 'synod/trace.ndjson', spec: 'synod/Tickets.tla' });
-    expect(one.status, one.output).toBe(0);
-    expect(one.output).toMatch(/ conforms$/m);
+    const single = act({ traces: 'synod/trace.ndjson', spec: 'synod/Tickets.tla' });
+    expect(single.status, single.output).toBe(0);
+    expect(single.output).toMatch(/ conforms$/m);
 
     expect(run('npx tsx src/run.ts --broken hasty-coordinator --out traces').status).toBe(0);
-    const logs = { traces: 'traces/*.ndjson', graph: 'export', spec: 'TwoPhase.tla', cfg: 'MCTwoPhase.cfg' };
-    const several = act({ ...logs, together: 'true' }, 'Install synod');
+    const traceInputs = {
+      traces: 'traces/*.ndjson',
+      graph: 'export',
+      spec: 'TwoPhase.tla',
+      cfg: 'MCTwoPhase.cfg',
+    };
+    const several = act({ ...traceInputs, together: 'true' }, 'Install synod');
     expect(several.status, several.output).toBe(1);
     expect(several.output).toMatch(/^::error file=traces\/coordinator\.ndjson,line=5[,:].*Decide\(commit\)/m);
     expect(readFileSync(join(project, 'synod-report/report.html'), 'utf8')).toContain('<html');
 
-    const mistyped = act({ ...logs, together: 'yes' }, 'Install synod');
+    const mistyped = act({ ...traceInputs, together: 'yes' }, 'Install synod');
     expect([mistyped.status, mistyped.output.trim().split('\n').at(-1)]).toEqual([
       2,
       'synod: together must be true or false, not yes',

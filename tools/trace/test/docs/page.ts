@@ -17,28 +17,28 @@ import { findTlc } from '@synod/tlc';
 import { afterAll, describe, expect, it } from 'vitest';
 import { root } from '../synod.js';
 
-/** A folder to work in, and what somebody has on their PATH there. */
-export interface Desk {
+/** A temporary working directory with the commands that a reader would have on their PATH. */
+export interface Sandbox {
   readonly folder: string;
-  /** Runs a command line as a shell would; both outputs in one. */
+  /** Runs a shell command, merging standard error into standard output. */
   readonly run: (
     command: string,
     env?: NodeJS.ProcessEnv,
   ) => { readonly status: number; readonly output: string };
-  /** Removes the folder. */
+  /** Removes the directory. */
   readonly clear: () => void;
 }
 
-/** A scratch copy of a folder, if one is named, with `synod` and `npx` at hand, and all packages installed. */
-function desk(from?: string): Desk {
-  const place = mkdtempSync(join(realpathSync(tmpdir()), 'synod-page-'));
-  const folder = join(place, from === undefined ? 'project' : basename(from));
-  const bin = join(place, 'bin');
+/** Creates a sandbox, optionally as a copy of a directory, with `synod`, `npx` and all packages available. */
+function createSandbox(from?: string): Sandbox {
+  const scratch = mkdtempSync(join(realpathSync(tmpdir()), 'synod-page-'));
+  const folder = join(scratch, from === undefined ? 'project' : basename(from));
+  const bin = join(scratch, 'bin');
   if (from !== undefined) {
     cpSync(from, folder, { recursive: true, filter: (file) => !/node_modules|__pycache__/.test(file) });
   }
-  for (const made of [folder, bin]) mkdirSync(made, { recursive: true });
-  symlinkSync(installed(), join(place, 'node_modules'), 'dir');
+  for (const directory of [folder, bin]) mkdirSync(directory, { recursive: true });
+  symlinkSync(sharedNodeModules(), join(scratch, 'node_modules'), 'dir');
   const program = (name: string, line: string): void => {
     writeFileSync(join(bin, name), `#!/bin/sh\n${line}\n`);
     chmodSync(join(bin, name), 0o755);
@@ -47,8 +47,11 @@ function desk(from?: string): Desk {
   program('npx', 'exec "$@"');
   program('npm', 'exit 0');
   const tools = join(root, 'node_modules', '.bin');
-  // Files of the repository are named as they would be from the folder itself.
-  const [seen, meant] = [relative(folder, root), from === undefined ? root : relative(from, root)];
+  // Rewrite repository paths in the output as they would appear from the original directory.
+  const [actualRoot, expectedRoot] = [
+    relative(folder, root),
+    from === undefined ? root : relative(from, root),
+  ];
   const { GITHUB_ACTIONS: _, CI: __, ...inherited } = process.env;
   const path = [bin, tools, process.env['PATH']].join(delimiter);
   return {
@@ -59,26 +62,27 @@ function desk(from?: string): Desk {
         encoding: 'utf8',
         env: { ...inherited, PATH: path, NO_COLOR: '1', PYTHONDONTWRITEBYTECODE: '1', ...env },
       });
-      return { status: status ?? -1, output: stdout.replaceAll(`${seen}/`, `${meant}/`) };
+      return { status: status ?? -1, output: stdout.replaceAll(`${actualRoot}/`, `${expectedRoot}/`) };
     },
-    clear: () => rmSync(place, { recursive: true, force: true }),
+    clear: () => rmSync(scratch, { recursive: true, force: true }),
   };
 }
 
 let modules: string | undefined;
 
 /**
- * The folder `node_modules` that `npm install` would make, one for all desks: the packages that the repository uses as links, and `synod`
- * copied. Vitest transforms each file of a package that lies elsewhere, which takes several times as long as the tests.
+ * Builds a `node_modules` directory shared by all sandboxes, with links to the repository's dependencies and a copy of
+ * `synod`. It must be a copy, because vitest transforms every file of a linked package, which takes several times as
+ * long as the tests.
  */
-function installed(): string {
+function sharedNodeModules(): string {
   if (modules !== undefined) return modules;
   modules = join(mkdtempSync(join(realpathSync(tmpdir()), 'synod-installed-')), 'node_modules');
-  const there = join(root, 'node_modules');
+  const rootModules = join(root, 'node_modules');
   mkdirSync(join(modules, 'synod'), { recursive: true });
-  for (const name of readdirSync(there)) {
+  for (const name of readdirSync(rootModules)) {
     if (!name.startsWith('.') && name !== '@synod')
-      symlinkSync(join(there, name), join(modules, name), 'dir');
+      symlinkSync(join(rootModules, name), join(modules, name), 'dir');
   }
   const assembled = spawnSync(process.execPath, [join(root, 'tools/dev/setup/run.cjs'), 'whole'], {
     encoding: 'utf8',
@@ -90,72 +94,75 @@ function installed(): string {
   return modules;
 }
 
-/** Writes the files that a page shows, for one that goes on in the same folder. */
-function writeFilesOf(file: string, { folder }: Desk): void {
+/** Writes the files that a page shows, for a later page that continues in the same directory. */
+function writeFilesOf(file: string, { folder }: Sandbox): void {
   for (const [, name = '', content = ''] of readFileSync(file, 'utf8').matchAll(
     /^```(?!diff)\w+ (\S+)\n(.*?)^```$/gms,
   ))
     writeFileSync(join(folder, name), content);
 }
 
-/** Times differ from run to run, and the width of their column with them. */
-const timeless = (text: string): string =>
+/** Normalizes timings and the width of their column, which differ between runs. */
+const withoutTimings = (text: string): string =>
   text
     .replaceAll(/ +\d+\.\d s\b/g, ' T')
     .replaceAll(/ +time\b/g, ' time')
-    // Of vitest: when and how long it ran, and which tests were slow.
+    // vitest's start time, duration and list of slow tests.
     .replaceAll(/^(?: *(?:RUN|Start at|Duration) | {3,}✓ ).*\n/gm, '')
     .replaceAll(/ \d+ms$/gm, ' T')
     .replaceAll(/\n{2,}/g, '\n')
     .trim();
 
 /**
- * A page as it reads when it is worked through: its files are written, its changes made, its commands run. What it shows
- * of their output is replaced by what they print, unless only times differ.
+ * Executes a page and returns its updated text: writes its files, applies its diffs and runs its commands. The output
+ * shown is replaced by the actual output, unless only timings differ.
  *
- * A block ` ```tla Lock.tla ` is a file, ` ```diff lock.mjs ` a change of one; in ` ```console `, lines that begin with `$ `
- * are commands.
+ * A ` ```tla Lock.tla ` block is a file, and a ` ```diff lock.mjs ` block is a change to one. In a ` ```console
+ * ` block, lines that start with `$ ` are commands.
  */
-function workedThrough(file: string, { run, folder }: Desk): string {
+function executePage(file: string, { run, folder }: Sandbox): string {
   let status = 0;
-  const answered = (command: string, shown: string): string => {
-    if (command === 'echo $?') return timeless(shown) === `${status}` ? shown : `${status}\n`;
-    const ran = run(command);
-    status = ran.status;
-    return timeless(ran.output) === timeless(shown) ? shown : ran.output;
+  const outputFor = (command: string, shown: string): string => {
+    if (command === 'echo $?') return withoutTimings(shown) === `${status}` ? shown : `${status}\n`;
+    const result = run(command);
+    status = result.status;
+    return withoutTimings(result.output) === withoutTimings(shown) ? shown : result.output;
   };
   return readFileSync(file, 'utf8').replaceAll(
     /^```(\w+)(?: (\S+))?\n(.*?)^```$/gms,
     (block: string, language: string, name: string | undefined, content: string) => {
       if (name !== undefined) {
         const target = join(folder, name);
-        writeFileSync(target, language === 'diff' ? changed(readFileSync(target, 'utf8'), content) : content);
+        writeFileSync(
+          target,
+          language === 'diff' ? applyDiff(readFileSync(target, 'utf8'), content) : content,
+        );
         return block;
       }
       if (language !== 'console') return block;
       const lines = Array.from(content.matchAll(/^\$ (.*)\n((?:(?!\$ ).*\n)*)/gm));
-      const answers = lines.map(
-        ([, command = '', shown = '']) => `$ ${command}\n${answered(command, shown)}`,
+      const outputs = lines.map(
+        ([, command = '', shown = '']) => `$ ${command}\n${outputFor(command, shown)}`,
       );
-      return `\`\`\`console\n${answers.join('')}\`\`\``;
+      return `\`\`\`console\n${outputs.join('')}\`\`\``;
     },
   );
 }
 
-/** A text after a change, of which a page shows every line. */
-function changed(text: string, change: string): string {
-  const side = (gone: string): string =>
+/** Applies a diff whose lines a page shows in full. */
+function applyDiff(text: string, change: string): string {
+  const side = (omittedPrefix: string): string =>
     change
       .split('\n')
-      .filter((line) => !line.startsWith(gone))
+      .filter((line) => !line.startsWith(omittedPrefix))
       .map((line) => line.slice(1))
       .join('\n');
   const [before, after] = [side('+'), side('-')];
-  if (!text.includes(before)) throw new Error(`there is nothing to change:\n${before}`);
+  if (!text.includes(before)) throw new Error(`the diff does not apply:\n${before}`);
   return text.replace(before, () => after);
 }
 
-/** A page, the folder that its commands are for, the need for TLC or python3, and the page that it goes on from. */
+/** A page, the directory its commands run in, the tool it requires, and the page that it continues. */
 export type Page = readonly [
   page: string,
   folder?: string | undefined,
@@ -169,26 +176,26 @@ const tlc = await findTlc({ offline: true }).then(
 );
 const has = { TLC: tlc, python3: spawnSync('python3', ['--version']).status === 0 };
 
-/** Works through pages, each in a test of its own. */
+/** Defines one test per page. */
 export function testPages(pages: readonly Page[]): void {
-  describe('a page shows what its commands print (after a change, vitest -u writes it anew)', () => {
+  describe('a page shows the actual output of its commands (update it with vitest -u)', () => {
     afterAll(() => {
       if (modules !== undefined) rmSync(dirname(modules), { recursive: true, force: true });
-      // The next file of tests may be in the same process.
+      // The next test file may run in the same process.
       modules = undefined;
     });
     for (const [page, from, needs, before] of pages) {
       const skipped = needs !== undefined && !has[needs];
-      const why = skipped ? ` (skipped: ${needs} cannot be had here)` : '';
-      it.skipIf(skipped)(`${page}${why}`, { timeout: 600_000 }, async () => {
-        const place = desk(from === undefined ? undefined : join(root, from));
+      const skipNote = skipped ? ` (skipped: ${needs} is not available)` : '';
+      it.skipIf(skipped)(`${page}${skipNote}`, { timeout: 600_000 }, async () => {
+        const sandbox = createSandbox(from === undefined ? undefined : join(root, from));
         try {
-          if (before !== undefined) writeFilesOf(join(root, before), place);
-          const text = workedThrough(join(root, page), place);
+          if (before !== undefined) writeFilesOf(join(root, before), sandbox);
+          const text = executePage(join(root, page), sandbox);
           expect(text).toContain('```console\n$ ');
           await expect(text).toMatchFileSnapshot(join(root, page));
         } finally {
-          place.clear();
+          sandbox.clear();
         }
       });
     }

@@ -1,6 +1,6 @@
 import { testPages } from './page.js';
 
-// The pages of the examples are in example-pages.long.test.ts: so both run at once.
+// The examples' pages are in example-pages.long.test.ts, so that the two files run in parallel.
 testPages([
   ['docs/coverage.md', 'examples/logs'],
   ['docs/bring-your-own.md', undefined, 'TLC'],

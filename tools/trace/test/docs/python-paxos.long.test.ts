@@ -17,13 +17,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../synod.js';
 
 const python = spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 9))']).status === 0;
-const lacking = python ? '' : ' (skipped: there is no python3, 3.9 or later)';
+const skipNote = python ? '' : ' (skipped: needs Python 3.9 or later)';
 
-// The README's own commands are run by pages.test.ts. Here is what it says without showing it.
-describe.skipIf(!python)(`Paxos, in Python,${lacking}`, () => {
+// example-pages.long.test.ts runs the README's commands. This file tests the claims that the README does not
+// demonstrate.
+describe.skipIf(!python)(`Paxos in Python${skipNote}`, () => {
   const example = join(root, 'examples/python-paxos');
-  const place = mkdtempSync(join(tmpdir(), 'synod-python-'));
-  const traces = join(place, 'traces');
+  const scratch = mkdtempSync(join(tmpdir(), 'synod-python-'));
+  const traces = join(scratch, 'traces');
   let model: Model;
   let behaviours: ReturnType<typeof generateBehaviours>['behaviours'];
 
@@ -35,11 +36,11 @@ describe.skipIf(!python)(`Paxos, in Python,${lacking}`, () => {
     });
     ({ behaviours } = generateBehaviours(model.graph(), { cover: 'states' }));
   });
-  afterAll(() => rmSync(place, { recursive: true }));
+  afterAll(() => rmSync(scratch, { recursive: true }));
 
   const run = (...args: readonly string[]): string => {
     const env = { ...process.env, PYTHONDONTWRITEBYTECODE: '1', PYTHONPATH: example };
-    const { status, stdout, stderr } = spawnSync('python3', args, { cwd: place, encoding: 'utf8', env });
+    const { status, stdout, stderr } = spawnSync('python3', args, { cwd: scratch, encoding: 'utf8', env });
     expect(status, stderr).toBe(0);
     return stdout;
   };
@@ -47,8 +48,8 @@ describe.skipIf(!python)(`Paxos, in Python,${lacking}`, () => {
   const driven = (...args: readonly string[]) =>
     processAdapter('python3', ['-B', join(example, 'driven.py'), '--restart', ...args]);
 
-  /** All logs of the last run as one execution. */
-  async function judged(): Promise<TraceReport> {
+  /** Validates all traces of the last run as one execution. */
+  async function validateLastRun(): Promise<TraceReport> {
     const files = readdirSync(traces).filter((file) => file.endsWith('.ndjson'));
     const parts = files.map((file) =>
       readExecution({ chunks: [readFileSync(join(traces, file), 'utf8')], file, part: true }),
@@ -58,33 +59,33 @@ describe.skipIf(!python)(`Paxos, in Python,${lacking}`, () => {
 
   it.each(['calm', 'overtaken', 'restart', 'alone'])('conforms: %s', async (name) => {
     expect(scenario(name)).toMatch(/^ballot \d, prepare: promised by a1/);
-    expect(await judged()).toMatchObject({ verdict: 'conforms', warnings: [] });
+    expect(await validateLastRun()).toMatchObject({ verdict: 'conforms', warnings: [] });
   });
 
-  it('conforms when both ballots run at once and messages are lost', async () => {
+  it('conforms with concurrent ballots and message loss', async () => {
     for (const seed of ['1', '2', '3']) {
       scenario('race', '--seed', seed);
-      expect(await judged()).toMatchObject({ verdict: 'conforms' });
+      expect(await validateLastRun()).toMatchObject({ verdict: 'conforms' });
     }
   });
 
-  it('goes on with the trace that it has after it was killed', () => {
+  it('resumes its trace after being killed', () => {
     scenario('restart');
     const lines = readFileSync(join(traces, 'a1.ndjson'), 'utf8').trimEnd().split('\n').slice(1);
     expect(lines.map((line) => (JSON.parse(line) as { seq: number }).seq)).toEqual([0, 1]);
   });
 
-  it('logs after a crash what was stored and not logged, and drops half a line', () => {
+  it('after a crash, drops a torn line and traces the step that was stored but not traced', () => {
     scenario('takeover');
     const file = join(traces, 'a1.ndjson');
-    const whole = readFileSync(file, 'utf8');
-    writeFileSync(file, whole.slice(0, -20));
+    const intact = readFileSync(file, 'utf8');
+    writeFileSync(file, intact.slice(0, -20));
     const start = [
       'from pathlib import Path; from acceptor import Acceptor; from storage import File; from tracelog import Trace',
       "Acceptor('a1', Trace(Path('traces'), 'a1'), File(Path('traces/a1.json')))",
     ];
     expect(run('-c', start.join('; '))).toBe('');
-    expect(readFileSync(file, 'utf8')).toBe(whole);
+    expect(readFileSync(file, 'utf8')).toBe(intact);
   });
 
   it.each([
@@ -97,23 +98,23 @@ describe.skipIf(!python)(`Paxos, in Python,${lacking}`, () => {
       'after Phase1b(a1), the implementation shows a state that the specification does not have: msgs',
     ],
     ['ignores-votes', 'the implementation takes Phase2a(1, v2), which the specification does not allow here'],
-  ])('is caught by generated tests alone: %s', async (mistake, reason) => {
-    const adapter = driven('--broken', mistake);
+  ])('is caught by generated tests alone: %s', async (bug, reason) => {
+    const adapter = driven('--broken', bug);
     const { failure } = await driveBehaviours(model, adapter, behaviours);
     await adapter.close();
     expect(failure?.message).toContain(reason);
   });
 
-  it('takes one behaviour in eight of those through every state, and refuses all that are not allowed there', async () => {
-    // `npm run trials` has all steps.
+  it('conforms on every eighth state-covering behaviour and rejects all disabled steps', async () => {
+    // `npm run trials` covers every transition.
     const adapter = driven();
-    const some = behaviours.filter((_, index) => index % 8 === 0);
-    const report = await driveBehaviours(model, adapter, some);
+    const sample = behaviours.filter((_, index) => index % 8 === 0);
+    const report = await driveBehaviours(model, adapter, sample);
     await adapter.close();
     expect(report).toMatchObject({ verdict: 'conforms', refusals: 4857 });
   });
 
-  it('has no mistake that neither the README nor this file tries', () => {
+  it('has no seeded bug that neither the README nor this file tests', () => {
     const known = [
       'votes-below-promise',
       'forgets-promise',

@@ -12,18 +12,18 @@ const blocks = (file: string, language: string): readonly string[] =>
     (match) => match[1] ?? '',
   );
 
-/** Times and memory differ from run to run, and the width of their column with them. */
-const timeless = (text: string): string =>
+/** Normalizes timings, memory use and their column widths, which differ between runs. */
+const withoutTimings = (text: string): string =>
   text
     .replaceAll(/ +\d+\.\d s/g, ' T')
     .replaceAll(/ +time/g, ' time')
     .replaceAll(/^ *(?:time|memory) .*/gm, 'time');
 
-/** A command as a shell runs it in the clone. */
+/** Runs a command as a shell would in the repository root. */
 async function output(command: string): Promise<string> {
-  const own = /^\.\/synod (.*)$/.exec(command)?.[1];
-  if (own === undefined) return execFileSync('sh', ['-c', command], { cwd: root, encoding: 'utf8' });
-  return (await synod(Array.from(own.matchAll(/'([^']*)'|(\S+)/g), (m) => m[1] || m[2] || ''))).stdout;
+  const args = /^\.\/synod (.*)$/.exec(command)?.[1];
+  if (args === undefined) return execFileSync('sh', ['-c', command], { cwd: root, encoding: 'utf8' });
+  return (await synod(Array.from(args.matchAll(/'([^']*)'|(\S+)/g), (m) => m[1] || m[2] || ''))).stdout;
 }
 
 describe.each([
@@ -41,17 +41,17 @@ describe.each([
   it.each(
     commands.map((block) => [block.slice(2, block.indexOf('\n')), block.slice(block.indexOf('\n') + 1)]),
   )('shows what `%s` prints', { timeout: 300_000 }, async (command, shown) => {
-    // All models take long, and other tests expect the same rows.
+    // Checking all models is slow, and other tests assert the same rows.
     const isKnown = command === './synod check';
-    const [printed, wanted] = isKnown
+    const [printed, expected] = isKnown
       ? [checkedTable.join('\n'), rowsOf(shown).join('\n')]
-      : [timeless(await output(command)), timeless(shown)];
-    expect(printed).toContain(wanted);
+      : [withoutTimings(await output(command)), withoutTimings(shown)];
+    expect(printed).toContain(expected);
   });
 });
 
-describe('what is quoted', () => {
-  it('is the divergence that the test of Phase2b sees', () => {
+describe('quoted text', () => {
+  it('matches the divergence that the Phase2b test expects', () => {
     const divergence =
       blocks('docs/paxos-checks.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ?? '';
     expect(read('tools/trace/test/paxos/check.long.test.ts').replaceAll('\\\\', '\\')).toContain(
@@ -59,7 +59,7 @@ describe('what is quoted', () => {
     );
   });
 
-  it('is the specification and the code as they are', () => {
+  it('matches the current specification and code', () => {
     const [tla = ''] = blocks('docs/tour.md', 'tla');
     const [ts = ''] = blocks('docs/tour.md', 'ts');
     expect(read('specs/Paxos.tla')).toContain(tla);

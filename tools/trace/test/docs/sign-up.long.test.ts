@@ -12,15 +12,15 @@ const browserPath = process.env['CHROMIUM'] ?? '/usr/bin/chromium';
 const port = 8640;
 const ids = ['a1', 'a2', 'a3'];
 
-// CI installs the browser; elsewhere the test says that it did not run.
+// CI installs the browser. Without it, the suite is reported as skipped.
 describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', () => {
-  const place = mkdtempSync(join(tmpdir(), 'synod-sign-up-'));
+  const scratch = mkdtempSync(join(tmpdir(), 'synod-sign-up-'));
   const processes = new Map<string, ChildProcess>();
   let browser: Browser;
 
   async function start(id: string): Promise<void> {
     const child = spawn(process.execPath, ['sign-up.mjs', id, `${port}`], {
-      cwd: place,
+      cwd: scratch,
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     processes.set(id, child);
@@ -44,7 +44,7 @@ describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', (
   }
 
   async function signUp(page: Page, name: string, person: string): Promise<string> {
-    // Only one of several pages is in front: the others draw nothing, and what waits for that would wait for ever.
+    // Background pages do not render, so anything that waits for rendering would hang.
     await page.$eval('[name=name]', (input, text) => ((input as HTMLInputElement).value = text), name);
     await page.$eval('[name=person]', (input, text) => ((input as HTMLInputElement).value = text), person);
     await page.$eval('button', (button) => button.click());
@@ -62,7 +62,7 @@ describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', (
     const example = join(root, 'examples/sign-up');
     buildSync({
       entryPoints: [join(example, 'sign-up.mts')],
-      outfile: join(place, 'sign-up.mjs'),
+      outfile: join(scratch, 'sign-up.mjs'),
       bundle: true,
       format: 'esm',
       platform: 'node',
@@ -71,7 +71,7 @@ describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', (
         js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
       },
     });
-    copyFileSync(join(example, 'page.html'), join(place, 'page.html'));
+    copyFileSync(join(example, 'page.html'), join(scratch, 'page.html'));
     await Promise.all(ids.map(start));
     browser = await puppeteer.launch({ executablePath: browserPath, args: ['--no-sandbox'] });
   });
@@ -79,30 +79,30 @@ describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', (
   afterAll(async () => {
     await browser.close();
     await Promise.all(ids.map(kill));
-    rmSync(place, { recursive: true });
+    rmSync(scratch, { recursive: true });
   });
 
-  it('gives a name to one of two people who ask at the same time', async () => {
-    const [one, other] = await Promise.all([open('a1'), open('a2')]);
+  it('gives a name to exactly one of two concurrent requests', async () => {
+    const [first, second] = await Promise.all([open('a1'), open('a2')]);
     const answers = await Promise.all([
-      signUp(one, 'Ada', 'one@example.org'),
-      signUp(other, 'ada', 'other@example.org'),
+      signUp(first, 'Ada', 'one@example.org'),
+      signUp(second, 'ada', 'other@example.org'),
     ]);
     expect(answers.filter((answer) => answer.endsWith('is yours.'))).toHaveLength(1);
     expect(answers.filter((answer) => answer.startsWith('Somebody else has'))).toHaveLength(1);
   });
 
-  it('goes on while any one of its processes is killed', async () => {
+  it('stays available when any one process is killed', async () => {
     const pages = await Promise.all(ids.map(open));
     for (const id of ids) {
       await kill(id);
-      for (const [at, page] of pages.entries()) {
-        const name = `${id} gone ${at}`;
+      for (const [index, page] of pages.entries()) {
+        const name = `${id} gone ${index}`;
         expect(await signUp(page, name, 'me@example.org')).toBe(`${name} is yours.`);
       }
       await start(id);
     }
-    // The last one that came back has learned what it has missed.
+    // The last process to restart has caught up.
     await kill('a1');
     expect(await signUp(pages[2] as Page, 'a3 gone 0', 'other@example.org')).toContain('Somebody else');
   });

@@ -12,7 +12,7 @@ const blocks = (kind: string): readonly string[] =>
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-traces-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Writes texts as files, and says where they are. */
+/** Writes the page's code blocks of one kind to files, and returns their paths. */
 function files(kind: string): readonly string[] {
   return blocks(kind).map((text, index) => {
     const file = join(folder, `${kind.replace(' ', '-')}-${index}`);
@@ -21,10 +21,10 @@ function files(kind: string): readonly string[] {
   });
 }
 
-describe('the page on traces', { timeout: 60_000 }, () => {
+describe('docs/trace-format.md', { timeout: 60_000 }, () => {
   const good = [...files('ndjson'), ...files('json')];
 
-  it.each(['graph', 'model'])('shows traces that conform, says the engine %s', async (engine) => {
+  it.each(['graph', 'model'])('shows traces that conform with the %s engine', async (engine) => {
     expect(good.length).toBeGreaterThan(6);
     const { status, stdout, stderr } = await synod([
       'validate',
@@ -38,7 +38,7 @@ describe('the page on traces', { timeout: 60_000 }, () => {
     expect(stdout.match(/ conforms$/gm)).toHaveLength(good.length);
   });
 
-  it('shows traces that are refused, each in the line that is shown', async () => {
+  it('shows invalid traces with their exact error messages', async () => {
     const messages = blocks('text');
     const wrong = files('ndjson wrong');
     expect(wrong).toHaveLength(messages.length);
@@ -49,7 +49,7 @@ describe('the page on traces', { timeout: 60_000 }, () => {
   });
 
   it.skipIf(spawnSync('python3', ['--version']).status !== 0)(
-    'shows a logger whose logs conform',
+    'shows a trace writer whose output conforms',
     async () => {
       const { status } = spawnSync('python3', ['-c', blocks('python')[0] ?? ''], { cwd: folder });
       expect(status).toBe(0);

@@ -11,39 +11,39 @@ interface Step {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The data that GitHub gives to a job. */
+/** The context that GitHub gives a job. */
 export interface Job {
-  /** The repository that is checked out. */
+  /** The checked-out repository. */
   readonly folder: string;
   readonly env?: Readonly<Record<string, string>>;
   /** The inputs of an action, by name. */
   readonly inputs?: Readonly<Record<string, string>>;
-  /** A step that has been run in this folder before, and need not be run again: it installs. */
+  /** The name of an installation step to skip because it has already run in this directory. */
   readonly without?: string;
 }
 
-/**
- * The result of a job: the exit code and the whole output of the last step that ran, and the steps that could
- * not be run here.
- */
+/** The result of a job: the exit code and output of the last step that ran, and the steps that cannot run locally. */
 export interface Outcome {
   readonly step: string;
   readonly status: number | null;
   readonly output: string;
-  readonly leftOut: readonly string[];
+  readonly skipped: readonly string[];
 }
 
-/** Runs the steps of a workflow's only job by bash, as GitHub does, until one fails. Steps that use an action are left out. */
+/**
+ * Runs the steps of a single-job workflow in bash, as GitHub does, until one fails. Steps that use an action are
+ * skipped.
+ */
 export function runWorkflow(file: string, job: Job): Outcome {
   const { env, jobs } = parse(readFileSync(file, 'utf8')) as {
     readonly env: Readonly<Record<string, string>>;
     readonly jobs: Readonly<Record<string, { readonly steps: readonly Step[] }>>;
   };
-  const steps = Object.values(jobs).flatMap((only) => only.steps);
+  const steps = Object.values(jobs).flatMap((workflowJob) => workflowJob.steps);
   return runSteps(steps, { ...job, env: { ...env, ...job.env } });
 }
 
-/** Runs a composite action in the same way. Inputs that are not given have their defaults. */
+/** Runs a composite action in the same way. Missing inputs take their defaults. */
 export function runAction(file: string, job: Job): Outcome {
   const { inputs, runs } = parse(readFileSync(file, 'utf8')) as {
     readonly inputs: Readonly<Record<string, { readonly default?: string }>>;
@@ -54,14 +54,14 @@ export function runAction(file: string, job: Job): Outcome {
 }
 
 function runSteps(steps: readonly Step[], { folder, env = {}, inputs = {}, without }: Job): Outcome {
-  const leftOut = steps.flatMap(({ uses }) => uses ?? []);
+  const skipped = steps.flatMap(({ uses }) => uses ?? []);
   let last = { step: '', status: 0 as number | null, output: '' };
-  for (const { name = '', run, shell, env: own = {} } of steps) {
+  for (const { name = '', run, shell, env: stepEnv = {} } of steps) {
     if (run === undefined || name === without) continue;
-    const values = Object.entries(own).map(([key, value]) => [key, filled(value, inputs)]);
-    // GitHub's own options: without `shell: bash`, a failure inside of a pipe is none.
+    const values = Object.entries(stepEnv).map(([key, value]) => [key, substituteInputs(value, inputs)]);
+    // GitHub's shell options. Without `shell: bash`, a failure inside a pipeline is ignored.
     const options = shell === 'bash' ? ['--noprofile', '--norc', '-eo', 'pipefail'] : ['-e'];
-    const { status, stdout, stderr } = spawnSync('bash', [...options, '-c', filled(run, inputs)], {
+    const { status, stdout, stderr } = spawnSync('bash', [...options, '-c', substituteInputs(run, inputs)], {
       cwd: folder,
       encoding: 'utf8',
       env: { ...process.env, GITHUB_ACTIONS: 'true', NO_COLOR: '1', ...env, ...Object.fromEntries(values) },
@@ -69,11 +69,11 @@ function runSteps(steps: readonly Step[], { folder, env = {}, inputs = {}, witho
     last = { step: name, status, output: stdout + stderr };
     if (status !== 0) break;
   }
-  return { ...last, leftOut };
+  return { ...last, skipped };
 }
 
-/** Puts inputs in the place of `${{ inputs.NAME }}`: there is nothing else that these files ask for. */
-function filled(text: string, inputs: Readonly<Record<string, string>>): string {
+/** Substitutes `${{ inputs.NAME }}`, the only kind of expression that these steps use. */
+function substituteInputs(text: string, inputs: Readonly<Record<string, string>>): string {
   return text.replaceAll(/\$\{\{ *(.*?) *\}\}/g, (_, expression: string) => {
     const value = inputs[expression.replace(/^inputs\./, '')];
     if (value === undefined) throw new Error(`this test cannot evaluate ${expression}`);

@@ -1,7 +1,7 @@
 import { addSpecification, type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { ValidateOptions } from '../validate/command.js';
 
-/** The options of `synod coverage`. Those that `synod validate` has too mean the same. */
+/** Options of `synod coverage`. Options shared with `synod validate` have the same meaning. */
 export interface CoverageOptions
   extends Pick<
     ValidateOptions,
@@ -20,15 +20,15 @@ export interface CoverageOptions
     | 'html'
     | 'color'
   > {
-  /** Reports of earlier runs. */
+  /** Coverage reports from earlier runs. */
   readonly merge?: readonly string[];
-  /** In percent, 0 to 100. */
+  /** Coverage thresholds, in percent (0 to 100). */
   readonly minActions?: number;
   readonly minSteps?: number;
   readonly minStates?: number;
-  /** All of the shortest behaviours, not about ten lines of them. */
+  /** Print the shortest behaviour for every missing step, instead of about ten lines. */
   readonly all?: boolean;
-  /** Where the report is written to as JSON. */
+  /** Output file for the JSON report. */
   readonly out?: string;
 }
 

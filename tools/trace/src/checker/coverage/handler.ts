@@ -17,42 +17,42 @@ import { colours, type Progress, terminalProgress } from '../../terminal/display
 import { resultJson } from '../../terminal/json-frame.js';
 import { quoted } from '../../terminal/quoted.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
-import { cfgOf, openNamed, refuseCombinations as refuseOptions } from '../open/specification.js';
+import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
 import {
   type Execution,
   eachExecution,
-  type OtherFile,
-  readNamed,
+  readOptionFile,
+  type SkippedFile,
   searchOptions,
 } from '../validate/executions.js';
-import { exitCode, placed } from '../validate/print-reports.js';
-import { filesLeftOut, othersOf, type TraceFiles, traceFiles } from '../validate/trace-files.js';
+import { exitCode, withLocation } from '../validate/print-reports.js';
+import { skippedByName, skippedFilesText, type TraceFiles, traceFiles } from '../validate/trace-files.js';
 import type { CoverageOptions } from './command.js';
 import { coverageText } from './text.js';
 
 /**
- * `synod coverage TRACE…`: what of a graph executions take.
+ * `synod coverage TRACE…`: measures how much of a state graph the traces cover.
  *
- * @param named traces, and folders of them; `-` is standard input
- * @returns the exit code: 1 if a trace diverges or a threshold is missed, else 2 if one could not be judged, else 0
- * @throws InputError if there is nothing that could be counted
+ * @param paths trace files and directories; `-` is standard input
+ * @returns the exit code: 1 if a trace diverges or a threshold is missed, else 2 if a trace is inconclusive, else 0
+ * @throws InputError if there are no traces to count
  */
 export async function coverageCommand(
   openProject: () => Promise<Project>,
-  named: readonly string[],
+  paths: readonly string[],
   options: CoverageOptions,
 ): Promise<number> {
-  refuseCombinations(named, options);
+  assertValidOptions(paths, options);
   const { map, graph, spec, log, html, out, merge = [] } = options;
-  const found = traceFiles(named, [map, graph, spec, cfgOf(options), log, html, out, ...merge]);
+  const inputs = traceFiles(paths, [map, graph, spec, cfgOf(options), log, html, out, ...merge]);
   const earlier: EarlierReport[] = [];
   for (const file of options.merge ?? []) earlier.push(await readEarlierReport(file));
   const progress = terminalProgress();
   let report: CoverageReport;
   try {
     progress('reading the graph');
-    const model = await openNamed(openProject, options);
-    report = await countTraces(found, earlier, { model, options, progress });
+    const model = await openFromOptions(openProject, options);
+    report = await countTraces(inputs, earlier, { model, options, progress });
   } finally {
     progress.done();
   }
@@ -69,14 +69,14 @@ export async function coverageCommand(
   }
   const { minActions: actions, minSteps: steps, minStates: states } = options;
   const missed = missedThresholds(report, { actions, steps, states });
-  for (const sentence of missed) console.error(`synod: ${sentence}`);
+  for (const message of missed) console.error(`synod: ${message}`);
   const code = missed.length > 0 ? 1 : exitCode(report.traces);
-  await print(report, code, options);
+  await writeReport(report, code, options);
   return code;
 }
 
-async function print(report: CoverageReport, code: number, options: CoverageOptions): Promise<void> {
-  // Where every trace conforms, too little was covered.
+async function writeReport(report: CoverageReport, code: number, options: CoverageOptions): Promise<void> {
+  // If no trace diverges, exit code 1 means that a threshold was missed.
   const diverges = report.traces.some(({ verdict }) => verdict === 'diverges');
   const json = `${resultJson(code, { ...(code === 1 && !diverges ? { verdict: 'too little' } : {}), ...report })}\n`;
   const text =
@@ -89,67 +89,69 @@ async function print(report: CoverageReport, code: number, options: CoverageOpti
   }
 }
 
-function refuseCombinations(named: readonly string[], options: CoverageOptions): void {
+function assertValidOptions(paths: readonly string[], options: CoverageOptions): void {
   const { merge = [], out, html } = options;
-  if (named.length === 0 && merge.length === 0)
-    refuse('name the traces: a suite without traces covers nothing');
-  refuseOptions(options);
-  if (named.filter((file) => file === '-').length > 1) refuse('standard input (-) can be read only once');
-  if (out !== undefined && out === html) refuse('--out and --html name the same file');
+  if (paths.length === 0 && merge.length === 0)
+    rejectOptions('name the traces: a suite without traces covers nothing');
+  assertSpecificationOptions(options);
+  if (paths.filter((file) => file === '-').length > 1)
+    rejectOptions('standard input (-) can be read only once');
+  if (out !== undefined && out === html) rejectOptions('--out and --html name the same file');
 }
 
-function refuse(message: string): never {
+function rejectOptions(message: string): never {
   throw new InputError('options', message);
 }
 
-/** A line for each trace that counts nothing: why, and how to see more of it. */
+/** Returns a line for each trace that was not counted, with the reason and the command that shows the details. */
 function uncountedLines(
   { traces }: Pick<CoverageReport, 'traces'>,
   options: CoverageOptions,
 ): readonly string[] {
-  return traces.flatMap((told) => {
-    const trace = visible(told);
+  return traces.flatMap((rawTrace) => {
+    const trace = visible(rawTrace);
     if (trace.verdict === 'conforms') return [];
     const { verdict, files, reason = 'it could not be told' } = trace;
-    const said = verdict === 'diverges' && reason === '' ? 'it diverges' : reason;
-    const why = placed(said, files);
-    if (trace.verdict === 'could not tell') return [why];
-    return [`${why}, and counts nothing; to see why: ${validateCommand(trace.files, options)}`];
+    const message = verdict === 'diverges' && reason === '' ? 'it diverges' : reason;
+    const line = withLocation(message, files);
+    if (trace.verdict === 'could not tell') return [line];
+    return [`${line}, and counts nothing; to see why: ${validateCommandLine(trace.files, options)}`];
   });
 }
 
-/** The command line that explains a divergence, as a shell takes it. */
-function validateCommand(files: readonly string[], options: CoverageOptions): string {
+/** Returns the shell command that explains a divergence. */
+function validateCommandLine(files: readonly string[], options: CoverageOptions): string {
   const { model, graph, spec, log, variables, map, together } = options;
   const cfg = cfgOf(options);
-  const named = Object.entries({ model, graph, spec, cfg, log, variables, map });
-  const given = named.flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, quoted(value)]));
-  const last = [
+  const flags = Object.entries({ model, graph, spec, cfg, log, variables, map });
+  const flagArgs = flags.flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name}`, quoted(value)],
+  );
+  const extraArgs = [
     ...(graph === undefined && spec !== undefined ? ['--engine spec'] : []),
     ...(together === true ? ['--together'] : []),
   ];
-  return ['synod validate', ...files.map(quoted), ...given, ...last].join(' ');
+  return ['synod validate', ...files.map(quoted), ...flagArgs, ...extraArgs].join(' ');
 }
 
-/** The data for counting the coverage of a suite. */
-interface CountContext {
+interface CoverageContext {
   readonly model: Model;
   readonly options: CoverageOptions;
   readonly progress: Progress;
 }
 
 /**
- * Counts executions, one in memory at a time, and what earlier runs counted.
+ * Measures the coverage of the traces, holding one in memory at a time, and merges earlier reports.
  *
- * @throws InputError if an earlier report is damaged, or of another graph
+ * @throws InputError if an earlier report is corrupt or belongs to another graph
  */
 async function countTraces(
-  found: TraceFiles,
+  inputs: TraceFiles,
   earlier: readonly EarlierReport[],
-  context: CountContext,
+  context: CoverageContext,
 ): Promise<CoverageReport> {
   const { model, options, progress } = context;
-  const { files, perhaps } = found;
+  const { files, uncertain } = inputs;
   const graph = model.graph();
   const search = searchOptions(options);
   const { expired } = search;
@@ -157,36 +159,36 @@ async function countTraces(
   const suite = coverageSuite({ graph, spec, against: model.name, limits: { expired } });
   for (const { file, json } of earlier) suite.merge(json, { file });
   const warnings = new Set(model.warnings);
-  let done = 0;
-  const left: OtherFile[] = [...othersOf(found)];
-  for await (const reading of eachExecution(files, { ...options, perhaps })) {
-    if ('error' in reading && reading.isOther === true) {
-      left.push(...reading.files.map((file) => ({ file, reason: '' })));
-    } else if ('error' in reading) {
-      suite.add(reading.files, { type: 'could not tell', events: 0, reason: describe(reading.error) });
+  let filesRead = 0;
+  const skipped: SkippedFile[] = [...skippedByName(inputs)];
+  for await (const result of eachExecution(files, { ...options, uncertain })) {
+    if ('error' in result && result.isNonTrace === true) {
+      skipped.push(...result.files.map((file) => ({ file, reason: '' })));
+    } else if ('error' in result) {
+      suite.add(result.files, { type: 'could not tell', events: 0, reason: describe(result.error) });
     } else {
-      for (const warning of reading.trace.warnings) warnings.add(warning);
-      count(suite, reading, search, model);
+      for (const warning of result.trace.warnings) warnings.add(warning);
+      addExecution(suite, result, search, model);
     }
-    done += reading.files.length;
-    progress(`${done} of ${files.length} traces`);
+    filesRead += result.files.length;
+    progress(`${filesRead} of ${files.length} traces`);
   }
-  const leftOut = filesLeftOut(left);
-  if (leftOut !== undefined) warnings.add(leftOut);
+  const skippedWarning = skippedFilesText(skipped);
+  if (skippedWarning !== undefined) warnings.add(skippedWarning);
   const report = suite.report();
   return { ...report, warnings: [...new Set([...warnings, ...report.warnings])].toSorted() };
 }
 
-function count(suite: CoverageSuite, execution: Execution, search: SearchOptions, model: Model): void {
+function addExecution(suite: CoverageSuite, execution: Execution, search: SearchOptions, model: Model): void {
   const { files, trace } = execution;
   try {
-    const judgement = judgementOf(trace, model, search);
-    if (judgement.reason !== undefined) {
-      suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: judgement.reason });
+    const result = judgementOf(trace, model, search);
+    if (result.reason !== undefined) {
+      suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: result.reason });
       return;
     }
-    const reason = divergenceText(execution, judgement, model);
-    const { validation } = judgement;
+    const reason = divergenceText(execution, result, model);
+    const { validation } = result;
     suite.add(files, { type: 'judged', validation, ...(reason === undefined ? {} : { reason }) });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -194,7 +196,7 @@ function count(suite: CoverageSuite, execution: Execution, search: SearchOptions
   }
 }
 
-/** Where and at what it diverges, in the words of `synod validate`; nothing if it does not. */
+/** Returns the `synod validate` headline for a divergence, or undefined if the trace conforms. */
 function divergenceText(
   { files, trace }: Execution,
   { validation, guards }: Judgement,
@@ -214,19 +216,15 @@ function divergenceText(
   });
 }
 
-/** The JSON of a report that an earlier run wrote; what is in it is checked where it is merged. */
+/** A report from an earlier run. Its JSON is validated when it is merged. */
 interface EarlierReport {
   readonly file: string;
   readonly json: unknown;
 }
 
-/**
- * Reads the JSON of a report.
- *
- * @throws InputError if it cannot be read, or is not JSON
- */
+/** @throws InputError if the file cannot be read or is not JSON */
 async function readEarlierReport(file: string): Promise<EarlierReport> {
-  const text = await readNamed(file, 'coverage-report', 'The report');
+  const text = await readOptionFile(file, 'coverage-report', 'The report');
   try {
     return { file, json: JSON.parse(text) };
   } catch (cause) {

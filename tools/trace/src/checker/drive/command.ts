@@ -2,14 +2,14 @@ import type { Cover } from '@synod/conformance';
 import type { Option } from 'commander';
 import {
   addSpecification,
-  atLeastOne,
   type CommandDefinition,
   defineCommand,
+  parsePositiveInteger,
 } from '../../terminal/define-command.js';
 import { covers } from '../generate/options.js';
 import type { SpecificationOptions } from '../open/specification.js';
 
-const some = (option: Option): Option => option.argParser(atLeastOne);
+const positiveInteger = (option: Option): Option => option.argParser(parsePositiveInteger);
 
 export const addDrive: CommandDefinition = defineCommand(
   `
@@ -30,26 +30,31 @@ synod drive --spec synod/Tickets.tla -- ./your-program
 synod drive --model MCPaxosTiny --roles --restart`,
   async ({ project, color }, command: string[], options: Omit<DriveCommandOptions, 'color'>) =>
     (await import('./handler.js')).driveCommand(project, command, { ...options, color }),
-  { cover: (option) => option.choices(covers), 'max-length': some, random: some, length: some },
+  {
+    cover: (option) => option.choices(covers),
+    'max-length': positiveInteger,
+    random: positiveInteger,
+    length: positiveInteger,
+  },
   addSpecification,
 );
 
-/** The options of `synod drive`. */
+/** Options of `synod drive`. */
 export interface DriveCommandOptions extends SpecificationOptions {
-  /** The project's own roles are driven, and no program. */
+  /** Test Synod's own Paxos roles instead of an external program. */
   readonly roles?: boolean;
-  /** They crash before each step. */
+  /** Crash and restart the roles before each step. */
   readonly restart?: boolean;
   readonly cover?: Cover;
   readonly maxLength?: number;
-  /** So many behaviours by chance. */
+  /** The number of random behaviours. */
   readonly random?: number;
   readonly seed?: number;
-  /** How many steps each of them has. */
+  /** The number of steps in each random behaviour. */
   readonly length?: number;
   readonly refusals: boolean;
   readonly shrink: boolean;
-  /** How long an answer may take, in seconds. */
+  /** Response timeout, in seconds. */
   readonly timeout?: number;
   readonly json?: boolean;
   readonly color: boolean;

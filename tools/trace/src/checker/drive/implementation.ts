@@ -6,17 +6,16 @@ import { InputError, TlaSet, type TlaValue, toJson } from '@synod/tla';
 import { chooseModels } from '../open/specification.js';
 import type { DriveCommandOptions } from './command.js';
 
-/** The implementation to drive, until it is closed. */
+/** The implementation under test. The caller must close it. */
 export interface Implementation {
   readonly adapter: Adapter;
   close(): Promise<void>;
 }
 
 /**
- * The program that takes the steps, or with `--roles` the roles of the project.
+ * Starts the program under test, or Synod's own roles with `--roles`. The second argument is the command line.
  *
- * @param command the program and its arguments
- * @throws InputError if the roles are wanted for a model of another module
+ * @throws InputError if `--roles` is used with a model of an unsupported module
  */
 export async function openImplementation(
   openProject: () => Promise<Project>,
@@ -41,22 +40,22 @@ export async function openImplementation(
   return { adapter, close: async () => {} };
 }
 
-/** The constants that both have. They have been found to be what they must be. */
+/** Extracts the constants that Paxos and MultiPaxosLeader share. They have already been validated. */
 function paxosModel({ Acceptor, Quorum, Ballot }: Constants): PaxosModel {
   return {
-    acceptors: elements(Acceptor).map(text),
-    quorums: elements(Quorum).map((quorum) => elements(quorum).map(text)),
+    acceptors: elements(Acceptor).map(valueText),
+    quorums: elements(Quorum).map((quorum) => elements(quorum).map(valueText)),
     lastBallot: Math.max(...elements(Ballot).map(Number)),
   };
 }
 
-/** The constants of MultiPaxosLeader. */
+/** Extracts the constants of MultiPaxosLeader. */
 function logModel(constants: Constants): LogModel {
   const { Slot, Noop } = constants;
   return {
     ...paxosModel(constants),
     lastSlot: Math.max(...elements(Slot).map(Number)),
-    noop: Noop === undefined ? '' : text(Noop),
+    noop: Noop === undefined ? '' : valueText(Noop),
   };
 }
 
@@ -64,7 +63,7 @@ function elements(set: TlaValue | undefined): readonly TlaValue[] {
   return set instanceof TlaSet ? set.elements : [];
 }
 
-function text(acceptor: TlaValue): string {
-  const json = toJson(acceptor);
+function valueText(value: TlaValue): string {
+  const json = toJson(value);
   return typeof json === 'string' ? json : JSON.stringify(json);
 }

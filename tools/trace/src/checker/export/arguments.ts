@@ -11,80 +11,84 @@ import {
 import type { OpenedModule } from '@synod/conformance/internal';
 import { isTuple, key, SynodError, TlaSet } from '@synod/tla';
 
-/** More choices than these are not choices that a graph would have labels for. */
-const most = 10_000;
+/** Above this many argument tuples, an action's steps are labelled without arguments. */
+const maxArgumentTuples = 10_000;
 
-/** Stands where an occurrence takes its action. */
-const mark = 'HereIsTheAction';
+/** A placeholder for the action call within an occurrence. */
+const actionPlaceholder = 'HereIsTheAction';
 
 /**
- * The arguments with which an action may be taken in one of its ways, as far as the bounds of the `\E` around it are
- * constant sets.
+ * Enumerates the argument tuples of one occurrence of an action, if the enclosing `\E` bounds are constant sets.
  *
- * @returns TLA+ texts; undefined if what they range over depends on a state, or cannot be told
+ * @returns tuples of TLA+ expressions; undefined if the bounds depend on the state or cannot be evaluated
  */
-export async function argumentsOf(
+export async function enumerateArguments(
   occurrence: Occurrence,
   spec: OpenedModule,
 ): Promise<readonly (readonly string[])[] | undefined> {
   if (occurrence.arguments.length === 0) return [[]];
-  const step = await parsed(occurrence.step(mark), spec);
+  const step = await parseFormula(occurrence.step(actionPlaceholder), spec);
   const tuples = step && tuplesText(step, `<<${occurrence.arguments.join(', ')}>>`);
   if (tuples === undefined) return undefined;
-  const expression = await parsed(tuples, spec);
+  const expression = await parseFormula(tuples, spec);
   const { formulas, modules } = spec;
-  const ofState = mentions(
+  const dependsOnState = mentions(
     modules,
     (inner) => inner.type === 'apply' && (inner.name === "'" || formulas.variables.includes(inner.name)),
   );
-  if (expression === undefined || ofState(expression)) return undefined;
-  return evaluated(tuples, spec);
+  if (expression === undefined || dependsOnState(expression)) return undefined;
+  return evaluateTuples(tuples, spec);
 }
 
-/** The name of a module that extends the root. */
-const outer = 'SynodArguments';
+/** A generated module that extends the root module. */
+const wrapperModule = 'SynodArguments';
 
 const moduleText = (formula: string, root: string): string =>
-  `---- MODULE ${outer} ----\nEXTENDS ${root}\nFormula == ${formula}\n====\n`;
+  `---- MODULE ${wrapperModule} ----\nEXTENDS ${root}\nFormula == ${formula}\n====\n`;
 
-async function parsed(formula: string, { root }: OpenedModule): Promise<Expression | undefined> {
-  const { units } = await parseModule(moduleText(formula, root), `${outer}.tla`);
+async function parseFormula(formula: string, { root }: OpenedModule): Promise<Expression | undefined> {
+  const { units } = await parseModule(moduleText(formula, root), `${wrapperModule}.tla`);
   return units.flatMap((unit) => (unit.type === 'definition' ? [unit.body] : []))[0];
 }
 
-async function evaluated(
+async function evaluateTuples(
   formula: string,
   { modules, root, formulas, config }: OpenedModule,
 ): Promise<readonly (readonly string[])[] | undefined> {
-  const module = await parseModule(moduleText(formula, root), `${outer}.tla`);
+  const module = await parseModule(moduleText(formula, root), `${wrapperModule}.tla`);
   try {
-    const text = evaluator(new Map([...modules, [outer, module]]), outer, config?.constants ?? {}, config);
-    // It depends on no state, so that any will do.
+    const wrapper = evaluator(
+      new Map([...modules, [wrapperModule, module]]),
+      wrapperModule,
+      config?.constants ?? {},
+      config,
+    );
+    // The formula is constant, so any state will do.
     const state = Object.fromEntries(formulas.variables.map((name) => [name, 0]));
-    const value = text.evaluate('Formula', state);
-    if (!(value instanceof TlaSet) || value.elements.length > most) return undefined;
+    const value = wrapper.evaluate('Formula', state);
+    if (!(value instanceof TlaSet) || value.elements.length > maxArgumentTuples) return undefined;
     return value.elements.map((tuple) => (isTuple(tuple) ? tuple.map(key) : []));
   } catch (error) {
-    // An infinite set, or a constant that has no value here.
+    // The set is infinite, or a constant has no value.
     if (error instanceof SynodError) return undefined;
     throw error;
   }
 }
 
 /**
- * The set of the values of `tuple` for all choices of what is bound around the mark. Guards count for nothing, nor does
- * what is bound and not used.
+ * Returns a TLA+ expression for the set of values of `tuple` over all bindings that enclose the placeholder. It ignores
+ * guards and unused bindings.
  */
 function tuplesText(step: Expression, tuple: string): string | undefined {
-  if (step.type === 'apply') return step.name === mark ? `{${tuple}}` : undefined;
+  if (step.type === 'apply') return step.name === actionPlaceholder ? `{${tuple}}` : undefined;
   if (step.type === 'conjunction') {
     return step.items.map((item) => tuplesText(item, tuple)).find((text) => text !== undefined);
   }
   if (step.type === 'exists') {
-    const within = (text: string, { names, span }: Bound): string =>
+    const wrapInUnion = (text: string, { names, span }: Bound): string =>
       uses(text, names) ? `UNION {${text} : ${span.text}}` : text;
     const inner = tuplesText(step.body, tuple);
-    return inner && step.bounds.reduceRight(within, inner);
+    return inner && step.bounds.reduceRight(wrapInUnion, inner);
   }
   if (step.type !== 'let') return undefined;
   const inner = tuplesText(step.body, tuple);
@@ -94,43 +98,43 @@ function tuplesText(step: Expression, tuple: string): string | undefined {
 }
 
 function uses(text: string, names: readonly string[]): boolean {
-  const words = new Set(text.match(/\w+/g));
-  return names.some((name) => words.has(name));
+  const identifiers = new Set(text.match(/\w+/g));
+  return names.some((name) => identifiers.has(name));
 }
 
-/** Whether an expression has something in it, itself or in a definition that it uses. */
+/** Tests whether an expression, or any definition that it uses, contains a matching subexpression. */
 export type Mentions = (expression: Expression) => boolean;
 
 /**
- * Looks through the definitions of some modules, each once. A name is looked for in all of them: where two modules define
- * one of a name, both count.
+ * Creates a memoized {@link Mentions} predicate. Names are resolved in all modules, so if two modules define the same
+ * name, both definitions count.
  */
 export function mentions(modules: Modules, test: (expression: Expression) => boolean): Mentions {
   const definitions = definitionsOf(modules);
-  const known = new Map<string, boolean>();
-  const look: Mentions = (expression) => {
-    if (test(expression) || subexpressions(expression).some(look)) return true;
+  const memo = new Map<string, boolean>();
+  const visit: Mentions = (expression) => {
+    if (test(expression) || subexpressions(expression).some(visit)) return true;
     if (expression.type !== 'apply') return false;
-    const found = known.get(expression.name);
-    if (found !== undefined) return found;
-    // While it is being looked through, it adds nothing to itself.
-    known.set(expression.name, false);
-    const result = (definitions.get(expression.name) ?? []).some(({ body }) => look(body));
-    known.set(expression.name, result);
+    const cached = memo.get(expression.name);
+    if (cached !== undefined) return cached;
+    // Guards against infinite recursion in recursive definitions.
+    memo.set(expression.name, false);
+    const result = (definitions.get(expression.name) ?? []).some(({ body }) => visit(body));
+    memo.set(expression.name, result);
     return result;
   };
-  return look;
+  return visit;
 }
 
-/** Every definition of some modules, by its name. */
+/** Indexes the definitions of all modules by name. */
 export function definitionsOf(modules: Modules): ReadonlyMap<string, readonly Definition[]> {
   const definitions = new Map<string, Definition[]>();
   for (const { units } of modules.values()) {
     for (const unit of units) {
       if (unit.type !== 'definition') continue;
-      const others = definitions.get(unit.name);
-      if (others === undefined) definitions.set(unit.name, [unit]);
-      else others.push(unit);
+      const existing = definitions.get(unit.name);
+      if (existing === undefined) definitions.set(unit.name, [unit]);
+      else existing.push(unit);
     }
   }
   return definitions;

@@ -1,7 +1,7 @@
 import { InputError } from '@synod/tla';
 import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { ExportOptions } from './handler.js';
-import type { ExportOwnOptions } from './user-spec.js';
+import type { ExportSpecOptions } from './user-spec.js';
 
 export const addExport: CommandDefinition = defineCommand(
   `
@@ -14,10 +14,10 @@ Lets TLC find all states and steps of a specification, and writes them into a fo
 --compare       write nothing, but compare with the last export: exit code 1 if it differs (formerly --check)
 --or-manifests  where there is no TLC, check the checksums of the last export instead of failing
 synod export --spec synod/Tickets.tla --out tickets-export`,
-  async ({ project }, models: string[], options: ExportOptions & Partial<ExportOwnOptions>) => {
+  async ({ project }, models: string[], options: ExportOptions & Partial<ExportSpecOptions>) => {
     const { spec } = options;
     if (spec !== undefined)
-      return (await import('./user-spec.js')).exportOwnCommand(models, { ...options, spec });
+      return (await import('./user-spec.js')).exportSpecCommand(models, { ...options, spec });
     if ((options.cfg ?? options.config) !== undefined)
       throw new InputError('options', '--cfg is for --spec: name that too');
     return (await import('./handler.js')).exportCommand(await project(), models, options);

@@ -7,9 +7,9 @@ import { findTlc, type Tlc } from '@synod/tlc';
 import { withScratch } from '@synod/tlc/internal';
 import { chooseModels } from '../open/specification.js';
 import { readExport } from '../open/tlc-export.js';
-import { exported, planOf } from './plan.js';
+import { exportWithProgress, planExport } from './plan.js';
 
-/** The options of `synod export`. */
+/** Options of `synod export`. */
 export interface ExportOptions {
   readonly out?: string;
   readonly check?: boolean;
@@ -17,8 +17,8 @@ export interface ExportOptions {
 }
 
 /**
- * `synod export [MODEL…]`: has TLC check each model and write down its states and steps, into `traces/tlc`. With
- * `--compare` what it writes is compared with what lies there, and nothing there is changed.
+ * `synod export [MODEL…]`: runs TLC on each model and exports its state graph to `traces/tlc`. With `--compare`, it
+ * compares a new export with the committed one and changes nothing.
  *
  * @returns the exit code
  */
@@ -28,22 +28,23 @@ export async function exportCommand(
   options: ExportOptions,
 ): Promise<number> {
   const models = chooseModels(project, names, (model) => model.committed);
-  const tlc = await tlcOrNone(options.orManifests === true);
+  const tlc = await tryFindTlc(options.orManifests === true);
   if (tlc === undefined) return verifyCommitted(project, models);
   let exitCode = 0;
   for (const entry of models) {
-    if (options.check === true) exitCode = Math.max(exitCode, await checkAgain(project, entry, tlc));
-    else await write(project, entry, tlc, options.out ?? project.traces);
+    if (options.check === true)
+      exitCode = Math.max(exitCode, await compareWithNewExport(project, entry, tlc));
+    else await writeExport(project, entry, tlc, options.out ?? project.traces);
   }
   return exitCode;
 }
 
-/** TLC; where it cannot be had and that is allowed, one line that says so. */
-async function tlcOrNone(allowed: boolean): Promise<Tlc | undefined> {
+/** Finds TLC. If it is unavailable and `optional` is set, prints a notice and returns undefined. */
+async function tryFindTlc(optional: boolean): Promise<Tlc | undefined> {
   try {
     return await findTlc({ log: (text) => console.error(`synod: ${text}`) });
   } catch (error) {
-    if (!allowed || !(error instanceof InputError) || !['no-tlc', 'no-java'].includes(error.code))
+    if (!optional || !(error instanceof InputError) || !['no-tlc', 'no-java'].includes(error.code))
       throw error;
     console.log(
       `TLC cannot be had here, so the committed exports are held to their manifests: ${error.message}`,
@@ -61,16 +62,20 @@ async function verifyCommitted(project: Project, models: readonly ModelEntry[]):
   return 0;
 }
 
-async function write(project: Project, entry: ModelEntry, tlc: Tlc, out: string): Promise<void> {
-  const { counts, tlc: used } = await exported(await planOf(project, entry), join(out, entry.name), { tlc });
-  console.log(`${entry.name}: ${thousands(counts.distinct)} states, exported with ${used.version}`);
+async function writeExport(project: Project, entry: ModelEntry, tlc: Tlc, out: string): Promise<void> {
+  const { counts, tlc: tlcInfo } = await exportWithProgress(
+    await planExport(project, entry),
+    join(out, entry.name),
+    { tlc },
+  );
+  console.log(`${entry.name}: ${thousands(counts.distinct)} states, exported with ${tlcInfo.version}`);
 }
 
-async function checkAgain(project: Project, entry: ModelEntry, tlc: Tlc): Promise<number> {
+async function compareWithNewExport(project: Project, entry: ModelEntry, tlc: Tlc): Promise<number> {
   return withScratch(async (folder, signal) => {
     const { name } = entry;
     const fresh = join(folder, name);
-    await exported(await planOf(project, entry), fresh, { tlc, signal });
+    await exportWithProgress(await planExport(project, entry), fresh, { tlc, signal });
     const difference = await compareExports(join(project.traces, name), fresh, entry);
     console.log(`${name}: ${difference ?? 'exported anew, the same'}`);
     return difference === undefined ? 0 : 1;
@@ -78,24 +83,27 @@ async function checkAgain(project: Project, entry: ModelEntry, tlc: Tlc): Promis
 }
 
 /**
- * Whether two exports of a model say the same. Those of one TLC are the same bytes; those of two are compared
- * state by state, since each prints in an order of its own.
+ * Compares two exports of a model. Exports from the same TLC version must be byte-identical. Exports from different
+ * versions are compared state by state, because the output order differs.
  *
- * @returns what differs, or undefined
+ * @returns the difference, or undefined if there is none
  */
 async function compareExports(
   committed: string,
   fresh: string,
   entry: ModelEntry,
 ): Promise<string | undefined> {
-  const [old, anew] = [await readManifest(committed), await readManifest(fresh)];
-  if (old.tlc.jar === anew.tlc.jar) {
+  const [committedManifest, freshManifest] = [await readManifest(committed), await readManifest(fresh)];
+  if (committedManifest.tlc.jar === freshManifest.tlc.jar) {
     const file = (['steps.dot', 'states.txt'] as const).find(
-      (name) => old.files[name].sha256 !== anew.files[name].sha256,
+      (name) => committedManifest.files[name].sha256 !== freshManifest.files[name].sha256,
     );
     if (file !== undefined) return `${file} is not what TLC writes now; run "synod export ${entry.name}"`;
   }
-  const [expected, actual] = [await readExport(committed, old, entry), await readExport(fresh, anew, entry)];
+  const [expected, actual] = [
+    await readExport(committed, committedManifest, entry),
+    await readExport(fresh, freshManifest, entry),
+  ];
   const { divergences, paths, same } = compareGraphs(expected.graph, actual.graph);
   if (divergences.length > 0) return 'TLC finds other states or steps now than those committed';
   const [first] = compareOperators(expected.graph, paths, same, expected.operators, actual.operators);

@@ -1,21 +1,21 @@
 import { type Expression, type Modules, type StepFormulas, subexpressions } from '@synod/compiler';
 import type { OpenedModule } from '@synod/conformance/internal';
 import type { ExportedInstance, ExportPlan } from '@synod/tlc';
-import { argumentsOf, definitionsOf, mentions } from './arguments.js';
+import { definitionsOf, enumerateArguments, mentions } from './arguments.js';
 
 /**
- * The plan for TLC's export of a user's own specification.
+ * Plans the TLC export of a user's specification.
  *
- * @param cfg the path of its cfg file, if it is not the one beside the module
+ * @param cfg the path of the cfg file, unless it is the default one next to the module
  */
-export async function planOfOwn(
+export async function planUserExport(
   spec: OpenedModule,
   specsFolder: string,
   cfg?: string,
-): Promise<{ readonly plan: ExportPlan; readonly open: readonly string[] }> {
+): Promise<{ readonly plan: ExportPlan; readonly stateDependent: readonly string[] }> {
   const { root, modules } = spec;
   const { variables, init, next } = spec.formulas;
-  const { instances, open } = await instancesOf(spec);
+  const { instances, stateDependent } = await instancesOf(spec);
   const module = moduleOf(root, modules);
   return {
     plan: {
@@ -29,76 +29,82 @@ export async function planOfOwn(
       operators: [],
       ...(cfg === undefined ? {} : { cfg }),
     },
-    open,
+    stateDependent,
   };
 }
 
-/** The module that a model is of: the one with the variables, if there is one such. */
+/** Returns the module that a model instantiates: the only module that declares variables, or else the root. */
 function moduleOf(root: string, modules: OpenedModule['modules']): string {
-  const reached = (name: string): readonly string[] => [
+  const withAncestors = (name: string): readonly string[] => [
     name,
-    ...(modules.get(name)?.extends ?? []).flatMap((extended) => reached(extended.name)),
+    ...(modules.get(name)?.extends ?? []).flatMap((extended) => withAncestors(extended.name)),
   ];
-  const declaring = reached(root).filter((name) =>
+  const declaring = withAncestors(root).filter((name) =>
     modules.get(name)?.units.some((unit) => unit.type === 'variables'),
   );
   const [only, another] = new Set(declaring);
   return only === undefined || another !== undefined ? root : only;
 }
 
-/** The actions of which Next is made. */
+/** The action instances that make up Next. */
 interface Instances {
   readonly instances: readonly ExportedInstance[];
-  /** The actions whose parameters range over what only a state tells: their steps are labelled with the name alone. */
-  readonly open: readonly string[];
+  /** Actions whose parameters depend on the state. Their steps are labelled with the action name only. */
+  readonly stateDependent: readonly string[];
 }
 
-/** Each action of Next with each choice of parameters: together, and each by itself, they are its steps. */
+/** Splits Next into one instance per action and argument tuple. The disjunction of the instances is Next. */
 export async function instancesOf(spec: OpenedModule): Promise<Instances> {
   const instances: ExportedInstance[] = [];
-  const open: string[] = [];
-  for (const action of leavesOf(spec.modules, spec.formulas)) {
+  const stateDependent: string[] = [];
+  for (const action of leafActions(spec.modules, spec.formulas)) {
     const occurrences = spec.formulas.occurrences(action) ?? [];
-    const choices = await Promise.all(occurrences.map((occurrence) => argumentsOf(occurrence, spec)));
-    const known = choices.every((tuples) => tuples !== undefined);
-    if (!known) open.push(action);
+    const choices = await Promise.all(occurrences.map((occurrence) => enumerateArguments(occurrence, spec)));
+    const isEnumerable = choices.every((tuples) => tuples !== undefined);
+    if (!isEnumerable) stateDependent.push(action);
     occurrences.forEach((occurrence, i) => {
-      for (const parameters of known ? (choices[i] ?? []) : [[]]) {
-        const conditions = parameters.map((value, at) => `${occurrence.arguments[at]} = ${value}`);
+      for (const parameters of isEnumerable ? (choices[i] ?? []) : [[]]) {
+        const conditions = parameters.map((value, index) => `${occurrence.arguments[index]} = ${value}`);
         const condition = conditions.length === 0 ? undefined : `(${conditions.join(' /\\ ')})`;
         instances.push({ action, parameters, formula: occurrence.step(condition) });
       }
     });
   }
-  return { instances, open };
+  return { instances, stateDependent };
 }
 
-/** Expressions that take one of the actions inside them. */
-const branches: ReadonlySet<Expression['type']> = new Set(['disjunction', 'exists', 'let', 'if', 'case']);
+/** Expression types that select one of the actions they contain. */
+const branchingTypes: ReadonlySet<Expression['type']> = new Set([
+  'disjunction',
+  'exists',
+  'let',
+  'if',
+  'case',
+]);
 
-/** The actions that are not themselves made of others: `Next` is made of them, as a process of PlusCal is of its labels. */
-function leavesOf(modules: Modules, { actions }: StepFormulas): readonly string[] {
+/** Returns the actions that have no subactions, such as the labels of a PlusCal process. */
+function leafActions(modules: Modules, { actions }: StepFormulas): readonly string[] {
   const definitions = definitionsOf(modules);
-  const names = new Set(Array.from(actions.keys(), withoutInstances));
-  const changes = mentions(
+  const names = new Set(Array.from(actions.keys(), unqualifiedName));
+  const changesState = mentions(
     modules,
     (expression) =>
       expression.type === 'apply' && (expression.name === "'" || expression.name === 'UNCHANGED'),
   );
-  const takes = (expression: Expression): boolean => {
+  const callsAction = (expression: Expression): boolean => {
     if (expression.type === 'apply') return names.has(expression.name);
     if (expression.type === 'conjunction') {
-      const [only, ...others] = expression.items.filter(changes);
-      return only !== undefined && others.length === 0 && takes(only);
+      const [only, ...others] = expression.items.filter(changesState);
+      return only !== undefined && others.length === 0 && callsAction(only);
     }
-    return branches.has(expression.type) && subexpressions(expression).some(takes);
+    return branchingTypes.has(expression.type) && subexpressions(expression).some(callsAction);
   };
   return [...actions.keys()].filter(
-    (name) => !(definitions.get(withoutInstances(name)) ?? []).some(({ body }) => takes(body)),
+    (name) => !(definitions.get(unqualifiedName(name)) ?? []).some(({ body }) => callsAction(body)),
   );
 }
 
-/** `Act` of `J!Act`: what its module calls an action of an INSTANCE. */
-function withoutInstances(action: string): string {
+/** Strips INSTANCE prefixes: `J!Act` becomes `Act`. */
+function unqualifiedName(action: string): string {
   return action.slice(action.lastIndexOf('!') + 1);
 }

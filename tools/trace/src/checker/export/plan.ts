@@ -15,20 +15,20 @@ import { type ExportPlan, exportModel } from '@synod/tlc';
 import { terminalProgress } from '../../terminal/display.js';
 
 /**
- * The plan for TLC's export of a model. Without TypeScript, it is made of the module's text: its steps, and
- * no operators.
+ * Plans the TLC export of a bundled model. If the model has no TypeScript transcription, the plan is derived from the
+ * TLA+ source and includes transitions but no operators.
  */
-export async function planOf(project: Project, entry: ModelEntry): Promise<ExportPlan> {
-  if (isTranscribed(entry)) return exportPlan(project, await openModel(project, entry));
+export async function planExport(project: Project, entry: ModelEntry): Promise<ExportPlan> {
+  if (isTranscribed(entry)) return planTranscribedExport(project, await openModel(project, entry));
   const folder = folderOf(project, entry);
-  const file = (ending: string): string => join(folder, `${entry.name}.${ending}`);
-  const { planOfOwn } = await import('./module-plan.js');
-  const { plan } = await planOfOwn(await openModule(file('tla'), file('cfg')), folder);
-  return { ...plan, module: entry.module, expected: figuresOf(entry) };
+  const file = (extension: string): string => join(folder, `${entry.name}.${extension}`);
+  const { planUserExport } = await import('./module-plan.js');
+  const { plan } = await planUserExport(await openModule(file('tla'), file('cfg')), folder);
+  return { ...plan, module: entry.module, expected: expectedCounts(entry) };
 }
 
-/** The plan for TLC's export of a model: every action with every choice of parameters, and every operator. */
-function exportPlan(project: Project, { entry, system, steps }: Model): ExportPlan {
+/** Plans the export of a transcribed model: every action with every argument tuple, and every operator. */
+function planTranscribedExport(project: Project, { entry, system, steps }: Model): ExportPlan {
   return {
     model: entry.name,
     specsFolder: folderOf(project, entry),
@@ -37,11 +37,11 @@ function exportPlan(project: Project, { entry, system, steps }: Model): ExportPl
     ...(system.nextName === undefined ? {} : { next: system.nextName }),
     instances: steps ? instancesOf(system) : [],
     operators: signatures(system),
-    expected: figuresOf(entry),
+    expected: expectedCounts(entry),
   };
 }
 
-function figuresOf({ distinct, generated, depth }: ModelEntry): ExportPlan['expected'] & object {
+function expectedCounts({ distinct, generated, depth }: ModelEntry): ExportPlan['expected'] & object {
   return { distinct, generated, depth };
 }
 
@@ -55,8 +55,8 @@ function instancesOf({ actions }: TransitionSystem): ExportPlan['instances'] {
   );
 }
 
-/** Has TLC write an export, and shows how far it is. */
-export async function exported(
+/** Runs the TLC export and shows its progress. */
+export async function exportWithProgress(
   plan: ExportPlan,
   folder: string,
   options: Parameters<typeof exportModel>[2],

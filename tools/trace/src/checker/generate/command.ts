@@ -1,8 +1,8 @@
 import {
   addSpecification,
-  atLeastOne,
   type CommandDefinition,
   defineCommand,
+  parsePositiveInteger,
 } from '../../terminal/define-command.js';
 import { covers, type GenerateCommandOptions, observations } from './options.js';
 
@@ -19,7 +19,7 @@ synod generate --spec synod/Tickets.tla --cover steps --out cases`,
     (await import('./handler.js')).generateCommand(project, { ...options, color }),
   {
     cover: (option) => option.choices(covers),
-    'max-length': (option) => option.argParser(atLeastOne),
+    'max-length': (option) => option.argParser(parsePositiveInteger),
     observe: (option) => option.choices(observations),
   },
   addSpecification,

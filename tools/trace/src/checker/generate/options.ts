@@ -1,7 +1,7 @@
 import type { Cover, Observe } from '@synod/conformance';
 import type { SpecificationOptions } from '../open/specification.js';
 
-/** The options of `synod generate`. */
+/** Options of `synod generate`. */
 export interface GenerateCommandOptions extends SpecificationOptions {
   readonly cover: Cover;
   readonly maxLength?: number;
@@ -11,6 +11,6 @@ export interface GenerateCommandOptions extends SpecificationOptions {
   readonly color: boolean;
 }
 
-/** Of @synod/conformance, without its files. */
+/** Duplicated from @synod/conformance so that parsing the options does not load that package. */
 export const covers: readonly Cover[] = ['actions', 'states', 'steps'];
 export const observations: readonly Observe[] = ['all', 'changed', 'none'];

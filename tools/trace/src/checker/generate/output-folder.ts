@@ -3,77 +3,77 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
 
-/** A file to be written, by its name in the folder. */
+/** A file to write. `name` is relative to the output directory. */
 export interface NewFile {
   readonly name: string;
   readonly text: string;
 }
 
 /**
- * Makes sure that a folder can be written: that there is none, or an empty one.
+ * Checks that the output directory is missing or empty.
  *
- * @returns whether there is one
- * @throws InputError if there is something else
+ * @returns whether it exists
+ * @throws InputError if the path is a file or a non-empty directory
  */
-export async function refuseUsedFolder(folder: string): Promise<boolean> {
+export async function assertEmptyOrMissing(folder: string): Promise<boolean> {
   try {
     if (!(await stat(folder)).isDirectory()) {
       throw new InputError('out', '--out takes a folder, and this is a file', { file: folder });
     }
-    const [found] = await readdir(folder);
-    if (found === undefined) return true;
-    const message = `the folder must be new or empty, and ${found} is in it: name another one with --out, or remove it`;
+    const [firstEntry] = await readdir(folder);
+    if (firstEntry === undefined) return true;
+    const message = `the folder must be new or empty, and ${firstEntry} is in it: name another one with --out, or remove it`;
     throw new InputError('out', message, { file: folder });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
-    throw cannotWrite(error, folder);
+    throw toWriteError(error, folder);
   }
 }
 
 /**
- * Writes files into a folder that is new or empty, all of them or none: they get their place when all are written.
+ * Writes files into a new or empty directory, all or nothing: they are staged, then moved into place.
  *
- * @param files made only when they are written
- * @throws InputError if the folder cannot be written
+ * @param files consumed lazily, one file at a time
+ * @throws InputError if the directory cannot be written
  */
 export async function writeNewFolder(folder: string, files: Iterable<NewFile>): Promise<void> {
   const target = resolve(folder);
-  const isThere = await refuseUsedFolder(folder);
+  const exists = await assertEmptyOrMissing(folder);
   await untilInterrupted(async (signal) => {
     let scratch: string | undefined;
-    const placed: string[] = [];
+    const moved: string[] = [];
     try {
-      const parent = isThere ? target : dirname(target);
-      // Loaded only here: it brings much that this command does not need.
-      if (!isThere) (await import('@synod/runtime')).makeFolder(parent);
+      const parent = exists ? target : dirname(target);
+      // Imported lazily, because this command needs nothing else from the large runtime package.
+      if (!exists) (await import('@synod/runtime')).makeFolder(parent);
       scratch = await mkdtemp(join(parent, `.${basename(target)}-`));
-      const draft = join(scratch, 'result');
-      await mkdir(draft);
+      const staging = join(scratch, 'result');
+      await mkdir(staging);
       const names: string[] = [];
       for (const { name, text } of files) {
         signal.throwIfAborted();
-        await writeFile(join(draft, name), text, { flag: 'wx' });
+        await writeFile(join(staging, name), text, { flag: 'wx' });
         names.push(name);
       }
-      if (!isThere) await rename(draft, target);
+      if (!exists) await rename(staging, target);
       else {
         for (const name of names) {
           signal.throwIfAborted();
-          await rename(join(draft, name), join(target, name));
-          placed.push(name);
+          await rename(join(staging, name), join(target, name));
+          moved.push(name);
         }
       }
     } catch (error) {
-      for (const name of placed) await rm(join(target, name), { force: true });
-      throw cannotWrite(error, folder);
+      for (const name of moved) await rm(join(target, name), { force: true });
+      throw toWriteError(error, folder);
     } finally {
       if (scratch !== undefined) await rm(scratch, { recursive: true, force: true });
     }
   });
 }
 
-/** Describes an error of the file system. Any other error is returned as it is. */
-function cannotWrite(error: unknown, folder: string): unknown {
+/** Converts a file system error to an InputError. Other errors are returned unchanged. */
+function toWriteError(error: unknown, folder: string): unknown {
   if (!(error instanceof Error) || !('syscall' in error)) return error;
   const message = `The folder cannot be written: ${error.message}.`;
   return new InputError('cannot-write', message, { file: folder }, { cause: error });

@@ -4,97 +4,101 @@ import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { doneJson } from '../../terminal/json-frame.js';
 import type { GenerateCommandOptions } from './options.js';
 
-/** How many behaviours are shown where none are written, how many steps of each, and how much of what is not covered. */
-const mostShown = 3;
-const mostSteps = 12;
-const mostUncovered = 10;
+/** Limits for the terminal report. Behaviours are shown only without `--out`. */
+const maxBehavioursShown = 3;
+const maxStepsShown = 12;
+const maxUncoveredShown = 10;
 
-/** Describes generated behaviours for people. */
+/** Formats the result of `synod generate` for the terminal. */
 export function generatedText(
-  figures: Figures,
+  statistics: GenerationStatistics,
   behaviours: readonly SpaceBehaviour[],
   colours: Colours,
 ): string {
-  const parts = [figuresText(figures, colours)];
-  if (figures.uncovered.length > 0) parts.push(uncoveredText(figures));
-  if (figures.out === undefined) parts.push(behavioursText(behaviours, colours));
-  else parts.push(`written to ${figures.out}: ${files(figures.behaviours)}`);
+  const parts = [statisticsText(statistics, colours)];
+  if (statistics.uncovered.length > 0) parts.push(uncoveredText(statistics));
+  if (statistics.out === undefined) parts.push(behavioursText(behaviours, colours));
+  else parts.push(`written to ${statistics.out}: ${fileRange(statistics.behaviours)}`);
   return wrapToTerminal(parts.join('\n\n'));
 }
 
-function figuresText(figures: Figures, colours: Colours): string {
-  const { against, cover, covered, total, behaviours, events, longest, bound, ratio } = figures;
-  const least = bound.behaviours === undefined ? '' : ` in ${counted(bound.behaviours, 'behaviour')}`;
-  const reached = bound.exact ? 'nothing shorter exists' : `these are ${ratio.toFixed(3)} times as many`;
+function statisticsText(statistics: GenerationStatistics, colours: Colours): string {
+  const { against, cover, covered, total, behaviours, events, longest, bound, ratio } = statistics;
+  const minBehaviours = bound.behaviours === undefined ? '' : ` in ${counted(bound.behaviours, 'behaviour')}`;
+  const comparison = bound.exact ? 'nothing shorter exists' : `these are ${ratio.toFixed(3)} times as many`;
   const rows = [
     ['covered', `${thousands(covered)} of ${thousands(total)} ${cover}`],
     ['behaviours', `${thousands(behaviours)}, the longest with ${counted(longest, 'step')}`],
     ['events', thousands(events)],
-    ['lower bound', `${counted(bound.events, 'event')}${least}: ${reached}`],
+    ['lower bound', `${counted(bound.events, 'event')}${minBehaviours}: ${comparison}`],
   ];
-  return [colours.bold(against), ...rows.map(([head = '', row = '']) => `  ${head.padEnd(13)}${row}`)].join(
-    '\n',
-  );
+  return [
+    colours.bold(against),
+    ...rows.map(([heading = '', row = '']) => `  ${heading.padEnd(13)}${row}`),
+  ].join('\n');
 }
 
-function uncoveredText({ uncovered, maxLength, cover }: Figures): string {
-  const far = uncovered.filter(({ needs }) => needs !== undefined);
-  const never = uncovered.filter(({ needs }) => needs === undefined);
+function uncoveredText({ uncovered, maxLength, cover }: GenerationStatistics): string {
+  const tooDeep = uncovered.filter(({ needs }) => needs !== undefined);
+  const unreachable = uncovered.filter(({ needs }) => needs === undefined);
   const parts: string[] = [];
-  if (far.length > 0)
+  if (tooDeep.length > 0)
     parts.push(
       `no behaviour with ${counted(maxLength ?? 0, 'step')} reaches these ${cover}:`,
-      ...uncoveredLines(far),
+      ...uncoveredLines(tooDeep),
     );
-  if (never.length > 0) parts.push(`no behaviour reaches these ${cover}:`, ...uncoveredLines(never));
+  if (unreachable.length > 0)
+    parts.push(`no behaviour reaches these ${cover}:`, ...uncoveredLines(unreachable));
   return parts.join('\n');
 }
 
-function uncoveredLines(things: readonly Uncovered[]): readonly string[] {
-  const more = things.length - mostUncovered;
+function uncoveredLines(items: readonly Uncovered[]): readonly string[] {
+  const more = items.length - maxUncoveredShown;
   return [
-    ...things.slice(0, mostUncovered).map((thing) => `  ${uncoveredLine(thing)}`),
+    ...items.slice(0, maxUncoveredShown).map((item) => `  ${uncoveredLine(item)}`),
     ...(more > 0 ? [`  and ${thousands(more)} more`] : []),
   ];
 }
 
-function uncoveredLine(thing: Uncovered): string {
-  const needs = thing.needs === undefined ? '' : `, which needs ${thing.needs}`;
-  switch (thing.type) {
+function uncoveredLine(item: Uncovered): string {
+  const needs = item.needs === undefined ? '' : `, which needs ${item.needs}`;
+  switch (item.type) {
     case 'action':
-      return `${named(thing.action)}${needs}`;
+      return `${displayLabel(item.action)}${needs}`;
     case 'state':
-      return `state ${thing.state}${needs}`;
+      return `state ${item.state}${needs}`;
     case 'step':
-      return `${named(thing.label.key)} from state ${thing.from} to ${thing.to}${needs}`;
+      return `${displayLabel(item.label.key)} from state ${item.from} to ${item.to}${needs}`;
   }
 }
 
 function behavioursText(behaviours: readonly SpaceBehaviour[], colours: Colours): string {
-  const shown = behaviours.slice(0, mostShown).map(({ steps }, i) => {
-    const labels = steps.slice(0, mostSteps).map(({ label }) => named(label.key));
-    const more = steps.length > mostSteps ? [`and ${thousands(steps.length - mostSteps)} more`] : [];
+  const shown = behaviours.slice(0, maxBehavioursShown).map(({ steps }, i) => {
+    const labels = steps.slice(0, maxStepsShown).map(({ label }) => displayLabel(label.key));
+    const more = steps.length > maxStepsShown ? [`and ${thousands(steps.length - maxStepsShown)} more`] : [];
     return `  ${i + 1}  ${labels.length === 0 ? '(no steps)' : [...labels, ...more].join(', ')}`;
   });
   const rest =
-    behaviours.length > mostShown ? [`  and ${thousands(behaviours.length - mostShown)} more`] : [];
-  const head = colours.bold('those that add most come first');
-  return [head, ...shown, ...rest, '', '--out FOLDER writes all of them as traces.'].join('\n');
+    behaviours.length > maxBehavioursShown
+      ? [`  and ${thousands(behaviours.length - maxBehavioursShown)} more`]
+      : [];
+  const heading = colours.bold('those that add most come first');
+  return [heading, ...shown, ...rest, '', '--out FOLDER writes all of them as traces.'].join('\n');
 }
 
-function files(behaviours: number): string {
+function fileRange(behaviours: number): string {
   const digits = Math.max(4, String(behaviours).length);
   const first = `${'1'.padStart(digits, '0')}.ndjson`;
   return behaviours === 1 ? first : `${first} to ${String(behaviours).padStart(digits, '0')}.ndjson`;
 }
 
-function named(label: string): string {
+function displayLabel(label: string): string {
   return label === '' ? '(no name)' : label;
 }
 
-/** The figures of generated behaviours. */
-export interface Figures {
-  /** The graph. */
+/** Statistics of the generated behaviours. The field names appear in the JSON output. */
+export interface GenerationStatistics {
+  /** The name of the state graph. */
   readonly against: string;
   readonly spec: string;
   readonly cover: Cover;
@@ -103,21 +107,21 @@ export interface Figures {
   readonly covered: number;
   readonly behaviours: number;
   readonly events: number;
-  /** Steps of the longest behaviour. */
+  /** The number of steps in the longest behaviour. */
   readonly longest: number;
   readonly bound: Generated['bound'];
-  /** Events for each one of the lower bound. */
+  /** The number of events divided by the lower bound. */
   readonly ratio: number;
   readonly uncovered: readonly Uncovered[];
-  /** The folder that was written. */
+  /** The output directory. */
   readonly out?: string;
 }
 
-export function figuresOf(
+export function toStatistics(
   { name, spec }: Model,
   { behaviours, events, total, covered, bound, uncovered }: Generated,
   { cover, maxLength, out }: GenerateCommandOptions,
-): Figures {
+): GenerationStatistics {
   return {
     against: name,
     spec,
@@ -127,27 +131,27 @@ export function figuresOf(
     covered,
     behaviours: behaviours.length,
     events,
-    longest: behaviours.reduce((most, { steps }) => Math.max(most, steps.length), 0),
+    longest: behaviours.reduce((max, { steps }) => Math.max(max, steps.length), 0),
     bound,
-    // All there is to visit may be where behaviours begin.
+    // The bound is 0 if the initial states already cover everything.
     ratio: bound.events === 0 ? 1 : events / bound.events,
     uncovered,
     ...(out === undefined ? {} : { out }),
   };
 }
 
-/** The figures for a program. A step is its label, and the numbers of its states. */
-export function figuresJson(figures: Figures): string {
-  const uncovered = figures.uncovered.map((thing) =>
-    thing.type === 'step'
+/** Formats the statistics as JSON. A step is identified by its label and its state numbers. */
+export function statisticsJson(statistics: GenerationStatistics): string {
+  const uncovered = statistics.uncovered.map((item) =>
+    item.type === 'step'
       ? {
-          type: thing.type,
-          from: thing.from,
-          step: thing.label.key,
-          to: thing.to,
-          needs: thing.needs ?? null,
+          type: item.type,
+          from: item.from,
+          step: item.label.key,
+          to: item.to,
+          needs: item.needs ?? null,
         }
-      : { ...thing, needs: thing.needs ?? null },
+      : { ...item, needs: item.needs ?? null },
   );
-  return doneJson({ ...figures, uncovered });
+  return doneJson({ ...statistics, uncovered });
 }

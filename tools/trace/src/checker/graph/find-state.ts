@@ -1,17 +1,17 @@
 import type { StateGraph } from '@synod/spec';
 import { InputError, key, parseState, parseValue } from '@synod/tla';
 
-/** The place of a state in an order: the number given, or the first that has the values given. */
-export function findState(graph: StateGraph, order: Int32Array, wanted: string): number {
-  if (/^\d+$/.test(wanted.trim())) {
-    const index = Number(wanted);
+/** Returns the index in `order` of the state that `selector` names, by number or as the first with the given values. */
+export function findState(graph: StateGraph, order: Int32Array, selector: string): number {
+  if (/^\d+$/.test(selector.trim())) {
+    const index = Number(selector);
     if (index < order.length) return index;
     throw new InputError(
       'no-state',
-      `there is no state ${wanted}; states are numbered from 0 to ${order.length - 1}`,
+      `there is no state ${selector}; states are numbered from 0 to ${order.length - 1}`,
     );
   }
-  const conditions = parseState(wanted).map(({ name, text }) => {
+  const conditions = parseState(selector).map(({ name, text }) => {
     const variable = graph.variables.indexOf(name);
     if (variable < 0) {
       throw new InputError(

@@ -20,7 +20,7 @@ import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.
 import { findState } from './find-state.js';
 import { statisticsText } from './text.js';
 
-/** The options of `synod graph`. */
+/** Options of `synod graph`. */
 export interface GraphOptions {
   readonly to?: string;
   readonly stats?: boolean;
@@ -38,12 +38,12 @@ const formats = ['ndjson', 'json', 'itf', 'dot'] as const;
 type Format = (typeof formats)[number];
 
 /**
- * `synod graph FILE`: any export of TLC as a machine-readable graph, or its figures.
+ * `synod graph FILE`: converts a TLC export to a machine-readable graph, or prints its statistics.
  *
  * @returns the exit code
  */
 export async function graphCommand(path: string, options: GraphOptions): Promise<number> {
-  const format = formatOf(options);
+  const format = outputFormat(options);
   const file = path === '-' ? standardInput : path;
   const progress = terminalProgress();
   progress(`reading ${file}`);
@@ -60,23 +60,24 @@ export async function graphCommand(path: string, options: GraphOptions): Promise
   for (const warning of exported.warnings) console.error(`synod: warning: ${file}: ${warning}`);
   const numbering = numberStates(exported.graph);
   if (format !== undefined) {
-    const pieces = piecesOf(exported, numbering, format, options.path, file);
-    await (options.out === undefined ? writeToStandardOutput(pieces) : writeToFile(options.out, pieces));
+    const chunks = formatGraph(exported, numbering, format, options.path, file);
+    await (options.out === undefined ? writeToStandardOutput(chunks) : writeToFile(options.out, chunks));
   }
   if (options.stats === true) {
-    const figures = graphStatistics(exported, numbering);
-    const text = options.json === true ? doneJson(figures) : statisticsText(figures, colours(options.color));
+    const statistics = graphStatistics(exported, numbering);
+    const text =
+      options.json === true ? doneJson(statistics) : statisticsText(statistics, colours(options.color));
     console.log(text);
   }
   return 0;
 }
 
-/** The format wanted; nothing if only the figures are. */
-function formatOf({ to, stats, json, out, path }: GraphOptions): Format | undefined {
+/** Returns the output format, or undefined if only statistics were requested. */
+function outputFormat({ to, stats, json, out, path }: GraphOptions): Format | undefined {
   const format = formats.find((candidate) => candidate === to);
   if (to !== undefined && format === undefined) {
-    const like = nearest(to, formats);
-    const hint = like === undefined ? '' : `, did you mean ${like}?`;
+    const suggestion = nearest(to, formats);
+    const hint = suggestion === undefined ? '' : `, did you mean ${suggestion}?`;
     const message = `there is no format ${to}${hint} (${formats.join(', ')})`;
     throw new InputError('unknown-format', message);
   }
@@ -94,7 +95,7 @@ function formatOf({ to, stats, json, out, path }: GraphOptions): Format | undefi
   return out === undefined ? undefined : (format ?? 'ndjson');
 }
 
-function piecesOf(
+function formatGraph(
   exported: ExportedGraph,
   numbering: Numbering,
   format: Format,
@@ -109,11 +110,11 @@ function piecesOf(
     case 'dot':
       return dotText(exported, numbering);
     case 'itf':
-      return [itfText(exported.graph, behaviourOf(exported, numbering, path, file))];
+      return [itfText(exported.graph, selectBehaviour(exported, numbering, path, file))];
   }
 }
 
-function behaviourOf(
+function selectBehaviour(
   { graph, known, behaviours }: ExportedGraph,
   { order }: Numbering,
   path: string | undefined,
@@ -134,8 +135,8 @@ function behaviourOf(
     return first;
   }
   if (!known.initial || !known.steps) {
-    const what = known.steps ? 'say which states are initial' : 'have the steps';
-    throw new InputError('no-path', `There is no path to a state: the file does not ${what}.`, { file });
+    const missing = known.steps ? 'say which states are initial' : 'have the steps';
+    throw new InputError('no-path', `There is no path to a state: the file does not ${missing}.`, { file });
   }
   const state = order[findState(graph, order, path)] as number;
   const behaviour = behaviourTo(graph, state);

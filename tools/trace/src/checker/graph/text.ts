@@ -3,42 +3,45 @@ import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 
-/** How many figures of levels stand on a line. */
-const levelsOnALine = 12;
+const levelsPerLine = 12;
 
-/** The figures of a graph as tables for people. */
-export function statisticsText(figures: GraphStatistics, colours: Colours): string {
-  const { outDegree, inDegree, levels, actions, variables } = figures;
+/** Formats the statistics of a state graph as tables. */
+export function statisticsText(statistics: GraphStatistics, colours: Colours): string {
+  const { outDegree, inDegree, levels, actions, variables } = statistics;
   const rows: [string, string][] = [
-    ['states', count(figures.states)],
-    ['initial states', count(figures.initial)],
-    ['distinct labelled steps', count(figures.steps)],
-    ['steps that change nothing', count(figures.selfLoops)],
-    ['states without a step', count(figures.terminal)],
-    ['depth', count(figures.depth)],
-    ['strongly connected components', count(figures.components)],
-    ['steps out of a state, at most', count(outDegree && outDegree.max)],
-    ['steps into a state, at most', count(inDegree && inDegree.max)],
+    ['states', formatCount(statistics.states)],
+    ['initial states', formatCount(statistics.initial)],
+    ['distinct labelled steps', formatCount(statistics.steps)],
+    ['steps that change nothing', formatCount(statistics.selfLoops)],
+    ['states without a step', formatCount(statistics.terminal)],
+    ['depth', formatCount(statistics.depth)],
+    ['strongly connected components', formatCount(statistics.components)],
+    ['steps out of a state, at most', formatCount(outDegree && outDegree.max)],
+    ['steps into a state, at most', formatCount(inDegree && inDegree.max)],
     ['steps of a state, on average', outDegree === null ? '–' : outDegree.mean.toFixed(2)],
   ];
-  if ((figures.unreached ?? 0) > 0) rows.push(['states that no step leads to', count(figures.unreached)]);
+  if ((statistics.unreached ?? 0) > 0)
+    rows.push(['states that no step leads to', formatCount(statistics.unreached)]);
   const parts = [plainTable(['graph', ''], rows, colours)];
   if (levels !== null) parts.push(levelsText(levels, colours));
   if (actions !== null && actions.length > 0) {
-    const named = actions.map(({ action, steps }) => [action === '' ? '(no name)' : action, count(steps)]);
-    parts.push(plainTable(['action', 'steps'], named, colours));
+    const actionRows = actions.map(({ action, steps }) => [
+      action === '' ? '(no name)' : action,
+      formatCount(steps),
+    ]);
+    parts.push(plainTable(['action', 'steps'], actionRows, colours));
   }
-  const values = variables.map((variable) => [variable.variable, count(variable.values)]);
+  const values = variables.map((variable) => [variable.variable, formatCount(variable.values)]);
   parts.push(plainTable(['variable', 'values'], values, colours));
   return parts.join('\n\n');
 }
 
 function levelsText(levels: readonly number[], colours: Colours): string {
   const lines: string[] = [];
-  for (let start = 0; start < levels.length; start += levelsOnALine) {
+  for (let start = 0; start < levels.length; start += levelsPerLine) {
     lines.push(
       `  ${levels
-        .slice(start, start + levelsOnALine)
+        .slice(start, start + levelsPerLine)
         .map(thousands)
         .join('  ')}`,
     );
@@ -46,6 +49,6 @@ function levelsText(levels: readonly number[], colours: Colours): string {
   return [colours.bold('states on each level, from the initial ones'), ...lines].join('\n');
 }
 
-function count(value: number | null): string {
+function formatCount(value: number | null): string {
   return value === null ? '–' : thousands(value);
 }

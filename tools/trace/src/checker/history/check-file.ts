@@ -14,40 +14,44 @@ import {
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
 
-/** A history that was judged. */
-export interface JudgedFile {
+/** The result of checking one history file. */
+export interface HistoryResult {
   readonly file: string;
   readonly history: HistoryText;
   readonly model: string;
-  /** `initial` if it depends on the value at first, which nobody has named. */
+  /** `initial` means that the verdict depends on the initial value, which the user did not specify. */
   readonly verdict: Verdict | { readonly type: 'initial' };
 }
 
-/** Models that were loaded from files. */
-export type OwnModel = Model | undefined;
+/** A user-defined model loaded from a file, if there is one. */
+export type CustomModel = Model | undefined;
 
 /**
- * Reads a history and judges it.
+ * Reads a history and checks it for linearizability.
  *
- * @throws InputError if it cannot be read, or has no meaning
+ * @throws InputError if the file cannot be read or the history is invalid
  */
-export function judgeFile(file: string, own: OwnModel, options: HistoryOptions): JudgedFile {
+export function checkHistoryFile(
+  file: string,
+  customModel: CustomModel,
+  options: HistoryOptions,
+): HistoryResult {
   const text = decodeText(readBytesSync(file === '-' ? '/dev/stdin' : file), { file });
   try {
     const history = readHistory(text, { independent: options.independent });
     const { timeout: seconds = 60, maxConfigurations: configurations } = options;
-    const end = Date.now() + seconds * 1000;
-    const name = own === undefined ? modelNamed(options.model ?? '') : undefined;
-    const initial = options.initial === undefined ? undefined : valueOf(options.initial);
-    const model = own ?? modelFor(history.events, { name, initial });
+    const deadline = Date.now() + seconds * 1000;
+    const name = customModel === undefined ? modelNamed(options.model ?? '') : undefined;
+    const initial = options.initial === undefined ? undefined : parseInitialValue(options.initial);
+    const model = customModel ?? modelFor(history.events, { name, initial });
     const verdict = judge(history.events, model, { seconds, configurations });
-    if (verdict.type === 'not-linearizable' && initial === undefined && mayBeginWithZero(model, history)) {
-      // Many tests write 0 first, and do not log it.
+    if (verdict.type === 'not-linearizable' && initial === undefined && mayStartAtZero(model, history)) {
+      // Many tests initialize the value to 0 without recording that write.
       const fromZero = modelFor(history.events, { name, initial: 0 });
-      // Both share the time. If the search for the shortest part has taken all of it, a short look may still be enough.
-      const left = Math.max((end - Date.now()) / 1000, Math.min(seconds, 2));
-      const other = judge(history.events, fromZero, { seconds: left, configurations });
-      if (other.type === 'linearizable') {
+      // Both checks share the timeout. If minimizing the counterexample used it up, allow up to 2 s more.
+      const remainingSeconds = Math.max((deadline - Date.now()) / 1000, Math.min(seconds, 2));
+      const zeroVerdict = judge(history.events, fromZero, { seconds: remainingSeconds, configurations });
+      if (zeroVerdict.type === 'linearizable') {
         return { file, history, model: model.name, verdict: { type: 'initial' } };
       }
     }
@@ -62,12 +66,12 @@ export function judgeFile(file: string, own: OwnModel, options: HistoryOptions):
   }
 }
 
-function mayBeginWithZero({ name }: Model, { events }: HistoryText): boolean {
+function mayStartAtZero({ name }: Model, { events }: HistoryText): boolean {
   return (name === 'register' || name === 'store') && !events.some(({ f }) => f === 'append');
 }
 
-/** A value as JSON or EDN writes it; any other text is itself. */
-function valueOf(text: string): unknown {
+/** Parses a JSON value or EDN's `nil`. Any other text is taken as a string. */
+function parseInitialValue(text: string): unknown {
   if (text === 'nil') return null;
   try {
     return JSON.parse(text);
@@ -77,11 +81,11 @@ function valueOf(text: string): unknown {
 }
 
 /**
- * The model in a file, if `--object` names one.
+ * Loads a user-defined model if `--object` names a file.
  *
- * @throws InputError if it is neither a file with a model nor the name of one
+ * @throws InputError if `name` is neither a built-in model nor a file that exports a model
  */
-export async function ownModel(name: string | undefined): Promise<OwnModel> {
+export async function loadCustomModel(name: string | undefined): Promise<CustomModel> {
   if (name === undefined || modelNamed(name) !== undefined) return undefined;
   if (!/\.[cm]?js$/.test(name)) {
     const message = `there is no model "${name}": take ${modelNames.join(', ')}, or a file .js or .mjs that exports one`;
@@ -91,8 +95,8 @@ export async function ownModel(name: string | undefined): Promise<OwnModel> {
   try {
     loaded = (await import(pathToFileURL(resolve(name)).href)) as typeof loaded;
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message.split('\n', 1)[0] : String(cause);
-    throw new InputError('model', `the model cannot be loaded: ${why}`, { file: name }, { cause });
+    const reason = cause instanceof Error ? cause.message.split('\n', 1)[0] : String(cause);
+    throw new InputError('model', `the model cannot be loaded: ${reason}`, { file: name }, { cause });
   }
   const model = loaded.default;
   if (typeof model?.step !== 'function' || model.init === undefined) {

@@ -21,7 +21,7 @@ function file(name: string, content: string | Uint8Array): string {
   return path;
 }
 
-/** The exit code and what is printed, without the folder. */
+/** Runs the command and returns its output, with relative paths, followed by its exit code. */
 async function run(files: readonly string[], options: Partial<HistoryOptions> = {}): Promise<string> {
   const lines: string[] = [];
   const print = (line: string): void => void lines.push(line.replaceAll(`${folder}/`, ''));
@@ -39,7 +39,7 @@ const stale = `1\t:invoke\t:write\t<b>
 1\t:ok\t:read\t<b>
 `;
 
-it('shows which answer is wrong, whatever the file was written with, and draws it', async () => {
+it('reports and draws the offending response in a UTF-16 file with CRLF line endings', async () => {
   const utf16 = file('stale.txt', Buffer.from(`\uFEFF${stale.replaceAll('\n', '\r\n')}`, 'utf16le'));
   const picture = join(folder, 'wrong.svg');
   expect(await run([utf16], { picture })).toBe(
@@ -53,18 +53,18 @@ exit code 1`,
   expect(readFileSync(picture, 'utf8')).toContain('>read → "&lt;b&gt;"</text>');
 });
 
-it('says that fewer operations may be enough if there was no time to leave any out', async () => {
+it('notes that the counterexample may not be minimal if minimization times out', async () => {
   const hurried = file('hurried.txt', stale);
   expect(await run([hurried])).toContain('these 2 operations cannot all be right, whatever the others did:');
   let now = 0;
-  // Whenever somebody looks at the clock, an hour has passed.
+  // Every reading of the clock advances it by an hour.
   vi.spyOn(Date, 'now').mockImplementation(() => (now += 3_600_000));
   expect(await run([hurried])).toContain(
     'these 3 operations cannot all be right, whatever the others did (perhaps',
   );
 });
 
-it('judges the other files when one cannot be read, and says what it could not tell', async () => {
+it('checks the remaining files if one is unreadable, and reports inconclusive results', async () => {
   const good = file('good.txt', stale.replace(/<b>\n$/, '7\n'));
   const zero = file('zero.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
   expect(await run([join(folder, 'none.edn'), good, zero])).toBe(
@@ -77,40 +77,43 @@ exit code 2`,
   expect(await run([zero], { initial: 'nil' })).toContain('exit code 1');
 });
 
-it('judges a history twice in the time for one, if nobody names the initial value', async () => {
+it('shares one timeout between both checks if the initial value is unspecified', async () => {
   const early = file('early.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
-  const given = async (passing: number): Promise<readonly (number | undefined)[]> => {
+  const timeoutsPassed = async (clockStepMs: number): Promise<readonly (number | undefined)[]> => {
     vi.mocked(judge).mockClear();
     let now = 0;
-    vi.spyOn(Date, 'now').mockImplementation(() => (now += passing));
+    vi.spyOn(Date, 'now').mockImplementation(() => (now += clockStepMs));
     await run([early], { timeout: 30 });
     return vi.mocked(judge).mock.calls.map(([, , limits]) => limits?.seconds);
   };
-  const [first, second = 0] = await given(1000);
+  const [first, second = 0] = await timeoutsPassed(1000);
   expect(first).toBe(30);
   expect(second).toBeGreaterThan(2);
   expect(second).toBeLessThan(30);
-  expect(await given(3_600_000)).toEqual([30, 2]);
+  expect(await timeoutsPassed(3_600_000)).toEqual([30, 2]);
 });
 
-it('says where the logs of many clients stand one after another', async () => {
-  const log = (process: number, f: string, value: number, time: number): string =>
+it('warns about concatenated client histories that are not sorted by time', async () => {
+  const operation = (process: number, f: string, value: number, time: number): string =>
     [
       { process, type: 'invoke', f, time },
       { process, type: 'ok', f, value, time: time + 2 },
     ]
       .map((event) => `${JSON.stringify(f === 'write' ? { ...event, value } : event)}\n`)
       .join('');
-  const [first, second] = [log(1, 'write', 1, 0) + log(1, 'write', 2, 10), log(2, 'read', 1, 5)];
+  const [first, second] = [
+    operation(1, 'write', 1, 0) + operation(1, 'write', 2, 10),
+    operation(2, 'read', 1, 5),
+  ];
   expect(await run([file('clients.jsonl', first + second)])).toContain(
     'synod: clients.jsonl:5: by its time, this came before what stands above it',
   );
-  // What happened at once may stand in any order.
-  const near = log(1, 'write', 2, 4) + second.replaceAll(':1,', ':2,');
-  expect(await run([file('near.jsonl', near)])).not.toContain('by its time');
+  // Concurrent operations may appear in any order.
+  const concurrent = operation(1, 'write', 2, 4) + second.replaceAll(':1,', ':2,');
+  expect(await run([file('near.jsonl', concurrent)])).not.toContain('by its time');
 });
 
-it('takes a model of your own', async () => {
+it('accepts a user-defined model', async () => {
   const model = file(
     'counter.mjs',
     'export default { init: 0, step: (n, f, _, answer) => answer === n + 1 || answer === undefined ? n + 1 : undefined };',

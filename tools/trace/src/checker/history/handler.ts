@@ -3,58 +3,71 @@ import { describe, InputError } from '@synod/tla';
 import { colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { writeToFile } from '../../terminal/write-output.js';
-import { type HistoryOptions, type JudgedFile, judgeFile, type OwnModel, ownModel } from './check-file.js';
-import { exitCodeOf, jsonOf, outOfOrder, reportOf, wordsOf } from './report.js';
+import {
+  type CustomModel,
+  checkHistoryFile,
+  type HistoryOptions,
+  type HistoryResult,
+  loadCustomModel,
+} from './check-file.js';
+import { exitCodeOf, findOutOfOrder, formatResult, resultToJson, verdictName } from './report.js';
 
 /**
- * `synod history FILE...`: whether histories are linearizable.
+ * `synod history FILE...`: checks histories for linearizability.
  *
- * @returns the exit code: 1 if one is not, else 2 if one could not be judged, else 0
+ * @returns the exit code: 1 if a history is not linearizable, else 2 if one is inconclusive, else 0
  */
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<number> {
   const { json = false, picture, color } = options;
   if (picture !== undefined && files.length > 1) {
     throw new InputError('options', '--picture draws one history: name one file');
   }
-  const own = await ownModel(options.model);
+  const customModel = await loadCustomModel(options.model);
   const results: object[] = [];
-  const codes = new Set<number>();
+  const exitCodes = new Set<number>();
   for (const file of files) {
-    const judged = files.length === 1 ? judgeFile(file, own, options) : judgeOne(file, own, options);
-    const isUnreadable = judged instanceof InputError;
-    codes.add(isUnreadable ? 2 : exitCodeOf(judged));
+    const result =
+      files.length === 1
+        ? checkHistoryFile(file, customModel, options)
+        : tryCheckFile(file, customModel, options);
+    const isUnreadable = result instanceof InputError;
+    exitCodes.add(isUnreadable ? 2 : exitCodeOf(result));
     if (isUnreadable) {
-      console.error(`synod: ${describe(judged)}`);
-      results.push({ file, verdict: wordsOf(2), reason: judged.message });
+      console.error(`synod: ${describe(result)}`);
+      results.push({ file, verdict: verdictName(2), reason: result.message });
     } else {
-      const misplaced = outOfOrder(judged.history.events);
+      const misplaced = findOutOfOrder(result.history.events);
       if (misplaced !== undefined) {
-        const place = misplaced.line === undefined ? file : `${file}:${misplaced.line}`;
+        const location = misplaced.line === undefined ? file : `${file}:${misplaced.line}`;
         console.error(
-          `synod: ${place}: by its time, this came before what stands above it: if these are logs of many clients, sort them by time first`,
+          `synod: ${location}: by its time, this came before what stands above it: if these are logs of many clients, sort them by time first`,
         );
       }
-      results.push(jsonOf(judged));
-      if (!json) console.log(reportOf(judged, colours(color)));
-      if (picture !== undefined) await draw(judged, picture);
+      results.push(resultToJson(result));
+      if (!json) console.log(formatResult(result, colours(color)));
+      if (picture !== undefined) await draw(result, picture);
     }
   }
-  const exitCode = codes.has(1) ? 1 : codes.has(2) ? 2 : 0;
-  if (json) console.log(resultJson(exitCode, { verdict: wordsOf(exitCode), histories: results }));
+  const exitCode = exitCodes.has(1) ? 1 : exitCodes.has(2) ? 2 : 0;
+  if (json) console.log(resultJson(exitCode, { verdict: verdictName(exitCode), histories: results }));
   return exitCode;
 }
 
-/** One of many files: the others are judged too if it cannot be read. */
-function judgeOne(file: string, own: OwnModel, options: HistoryOptions): JudgedFile | InputError {
+/** Returns input errors instead of throwing them, so that the remaining files are still checked. */
+function tryCheckFile(
+  file: string,
+  customModel: CustomModel,
+  options: HistoryOptions,
+): HistoryResult | InputError {
   try {
-    return judgeFile(file, own, options);
+    return checkHistoryFile(file, customModel, options);
   } catch (error) {
     if (error instanceof InputError) return error;
     throw error;
   }
 }
 
-async function draw({ verdict }: JudgedFile, picture: string): Promise<void> {
+async function draw({ verdict }: HistoryResult, picture: string): Promise<void> {
   if (verdict.type === 'not-linearizable') await writeToFile(picture, [drawSvg(verdict)]);
   else console.error(`synod: ${picture} is not written: there is nothing wrong to draw`);
 }

@@ -8,15 +8,15 @@ import {
 } from '@synod/linearizable';
 import { counted, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
-import type { JudgedFile } from './check-file.js';
+import type { HistoryResult } from './check-file.js';
 
-export function jsonOf(judged: JudgedFile): object {
-  const { file, history, model, verdict } = judged;
+export function resultToJson(result: HistoryResult): object {
+  const { file, history, model, verdict } = result;
   const { type: _, ...details } = verdict;
-  const reason = reasonOf(judged);
+  const reason = inconclusiveReason(result);
   return {
     file,
-    verdict: wordsOf(exitCodeOf(judged)),
+    verdict: verdictName(exitCodeOf(result)),
     model,
     format: history.format,
     events: history.events.length,
@@ -26,86 +26,86 @@ export function jsonOf(judged: JudgedFile): object {
 }
 
 /**
- * Looks for an operation that returned, by the clock, before another was called that stands before it in the file. So it is where
- * the logs of many clients stand one after another, or many histories.
+ * Finds an operation whose timestamps say that it completed before an operation earlier in the file was invoked. This
+ * happens when the histories of several clients or runs are concatenated.
  *
- * @returns the event with its call; undefined if there is none
+ * @returns the operation's invocation, or undefined if there is none
  */
-export function outOfOrder(events: readonly HistoryEvent[]): HistoryEvent | undefined {
-  /** The calls that have not returned, and the time of the last call that had returned before each. */
-  const open = new Map<HistoryEvent['process'], { readonly call: HistoryEvent; readonly after: number }>();
+export function findOutOfOrder(events: readonly HistoryEvent[]): HistoryEvent | undefined {
+  /** Pending invocations, each with the latest invocation time of the operations that completed before it. */
+  const pending = new Map<HistoryEvent['process'], { readonly call: HistoryEvent; readonly after: number }>();
   let latest = -Infinity;
   for (const event of events) {
     const { process, type, time = Number.NaN } = event;
-    const own = open.get(process);
-    if (type === 'invoke') open.set(process, { call: event, after: latest });
-    else if (own !== undefined) {
-      if (time < own.after) return own.call;
-      open.delete(process);
-      latest = Math.max(latest, own.call.time ?? -Infinity);
+    const invocation = pending.get(process);
+    if (type === 'invoke') pending.set(process, { call: event, after: latest });
+    else if (invocation !== undefined) {
+      if (time < invocation.after) return invocation.call;
+      pending.delete(process);
+      latest = Math.max(latest, invocation.call.time ?? -Infinity);
     }
   }
   return undefined;
 }
 
-/** The verdict in words; the same as in JSON. */
-export function wordsOf(exitCode: 0 | 1 | 2): string {
+/** The verdict for an exit code, in both text and JSON output. */
+export function verdictName(exitCode: 0 | 1 | 2): string {
   return (['linearizable', 'not linearizable', 'could not tell'] as const)[exitCode];
 }
 
-/** Why it could not be told, and what to do. */
-function reasonOf({ verdict, model }: JudgedFile): string | undefined {
+/** Explains an inconclusive result and what to do about it. */
+function inconclusiveReason({ verdict, model }: HistoryResult): string | undefined {
   if (verdict.type === 'initial') {
     return `each ${model === 'store' ? 'key' : 'register'} would have to be 0 at first: say --initial 0 if it is, or --initial nil`;
   }
   if (verdict.type !== 'unknown') return undefined;
-  const what = verdict.key === undefined ? 'it' : `key ${JSON.stringify(verdict.key)}`;
+  const subject = verdict.key === undefined ? 'it' : `key ${JSON.stringify(verdict.key)}`;
   return verdict.reason === 'time'
-    ? `${what} takes more time: allow it with --timeout`
-    : `${what} takes more memory: allow it with --max-configurations`;
+    ? `${subject} takes more time: allow it with --timeout`
+    : `${subject} takes more memory: allow it with --max-configurations`;
 }
 
-/** The report for people. */
-export function reportOf(judged: JudgedFile, paint: Colours): string {
-  const { file, history, model, verdict } = judged;
-  const words = wordsOf(exitCodeOf(judged));
+/** Formats a result for the terminal. */
+export function formatResult(result: HistoryResult, colours: Colours): string {
+  const { file, history, model, verdict } = result;
+  const verdictText = verdictName(exitCodeOf(result));
   if (verdict.type === 'linearizable') {
     const objects = verdict.objects === 1 ? `a ${model}` : `${thousands(verdict.objects)} objects`;
     const count = `${counted(verdict.operations, 'operation')} on ${objects}`;
-    return `${file}: ${paint.green(words)} (${count}${unknownIn(verdict)}${notesOf(history)})`;
+    return `${file}: ${colours.green(verdictText)} (${count}${unknownOutcomesNote(verdict)}${parsingNotes(history)})`;
   }
   if (verdict.type !== 'not-linearizable')
-    return `${file}: ${paint.yellow(words)}: ${reasonOf(judged) ?? ''}`;
-  return wrong(file, verdict, paint);
+    return `${file}: ${colours.yellow(verdictText)}: ${inconclusiveReason(result) ?? ''}`;
+  return formatViolation(file, verdict, colours);
 }
 
-function wrong(file: string, verdict: NotLinearizable, paint: Colours): string {
+function formatViolation(file: string, verdict: NotLinearizable, colours: Colours): string {
   const { line } = verdict.operation;
-  const place = line === undefined ? file : `${file}:${line}`;
-  const [sentence = '', ...others] = explain(verdict);
+  const location = line === undefined ? file : `${file}:${line}`;
+  const [summary = '', ...details] = explain(verdict);
   const columns = process.stdout.columns || 120;
-  const picture = drawText(verdict, { columns: columns - 2, mark: paint.red });
+  const picture = drawText(verdict, { columns: columns - 2, mark: colours.red });
   const count = verdict.part.length;
-  // Else there was no time to leave out what is not needed.
-  const doubt = verdict.isShortest ? '' : ' (perhaps fewer are enough)';
+  // `isShortest` is false if minimization timed out.
+  const caveat = verdict.isShortest ? '' : ' (perhaps fewer are enough)';
   const heading =
     count === 1
       ? 'nothing that the others did explains this operation:'
-      : `these ${count} operations cannot all be right, whatever the others did${doubt}:`;
+      : `these ${count} operations cannot all be right, whatever the others did${caveat}:`;
   return [
-    `${place}: ${paint.red('not linearizable')}: ${sentence}`,
-    ...[...others, heading, ...picture.split('\n')].map((one) => `  ${one}`),
+    `${location}: ${colours.red('not linearizable')}: ${summary}`,
+    ...[...details, heading, ...picture.split('\n')].map((text) => `  ${text}`),
   ].join('\n');
 }
 
-function unknownIn({ operations, unknown }: Linearizable): string {
+function unknownOutcomesNote({ operations, unknown }: Linearizable): string {
   if (unknown === 0) return operations > 0 ? '' : '; nothing in it has an answer that could be wrong';
   const isAll = unknown === operations;
   return isAll ? '; the outcome of none is known' : `; the outcome of ${thousands(unknown)} is unknown`;
 }
 
-/** Things that a reader might not expect. */
-function notesOf({ otherLines, isIndependent }: HistoryText): string {
+/** Formats notes on how the file was interpreted. */
+function parsingNotes({ otherLines, isIndependent }: HistoryText): string {
   const notes = [
     ...(isIndependent ? ['values taken as [key value]'] : []),
     ...(otherLines > 0
@@ -115,8 +115,7 @@ function notesOf({ otherLines, isIndependent }: HistoryText): string {
   return notes.map((note) => `; ${note}`).join('');
 }
 
-/** The exit code for a history. */
-export function exitCodeOf({ verdict }: JudgedFile): 0 | 1 | 2 {
+export function exitCodeOf({ verdict }: HistoryResult): 0 | 1 | 2 {
   if (verdict.type === 'linearizable') return 0;
   return verdict.type === 'not-linearizable' ? 1 : 2;
 }

@@ -1,10 +1,10 @@
 /**
- * The example that `synod init` writes: a specification, a program that keeps to it, and the log of one run. Everything is plain
- * text, so that it is part of the program wherever that is installed. None of it says import.meta.url: the bundler would put
- * another URL in its place.
+ * The example that `synod init` writes: a specification, a conforming program, and the trace of one run. The files are
+ * string constants so that they ship with every installation. None may contain import.meta.url, because the bundler
+ * would rewrite it.
  */
 
-/** `Tickets.tla`: 30 lines that a newcomer can read at once. */
+/** `Tickets.tla`: a 30-line specification that a newcomer can read quickly. */
 export const specification: string = String.raw`------------------------------- MODULE Tickets -------------------------------
 \* Seats sold online: a buyer holds a seat for a few minutes, and pays meanwhile.
 CONSTANTS Buyer, Seat
@@ -39,7 +39,7 @@ SoldIsGone == \A s \in Seat : paid[s] # {} => held[s] = "nobody"
 =============================================================================
 `;
 
-/** `Tickets.cfg`, with which all 25 states are tried. */
+/** `Tickets.cfg`: a model with 25 states. */
 export const config: string = String.raw`\* Two buyers and two seats: enough for every mistake, and few enough to try all states.
 CONSTANTS
    Buyer = {"alice", "bob"}
@@ -98,7 +98,7 @@ export class Tickets {
 }
 `;
 
-/** `tickets-test.mjs`. vitest and jest pass over a file of this name: it is for `node --test`. */
+/** `tickets-test.mjs`, for `node --test`. The name is chosen so that vitest and jest ignore it. */
 export const test: string = String.raw`// Takes the program through every step that Tickets.tla allows. In each state it also asks for every step that is not
 // allowed there, and the program must refuse it. Nobody writes these cases: they follow from the specification.
 import assert from 'node:assert/strict';
@@ -133,7 +133,7 @@ test('the program does what Tickets.tla says', async () => {
 });
 `;
 
-/** `run.mjs` runs the program. The late payment in it is what gives the mistake away. */
+/** `run.mjs` runs the program. Its late payment is what exposes the suggested bug. */
 export const run: string = String.raw`// An evening at the box office. What happens is written to trace.ndjson, one line a step.
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -151,7 +151,7 @@ tickets.pay('alice', 'A1'); // Too late: bob holds the seat now.
 tickets.pay('bob', 'A1');
 `;
 
-/** `trace.ndjson`, as `run.mjs` writes it: for those who write in another language. */
+/** `trace.ndjson` as `run.mjs` writes it, as an example for users of other languages. */
 export const trace: string = String.raw`{"trace":1,"spec":"Tickets"}
 {"action":"Hold","params":{"b":"alice","s":"A1"},"state":{"held":{"A1":"alice","A2":"nobody"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}
 {"action":"Expire","params":{"s":"A1"},"state":{"held":{"A1":"nobody","A2":"nobody"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}

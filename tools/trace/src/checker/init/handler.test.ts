@@ -12,8 +12,8 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { initCommand, workflow } from './handler.js';
 
-/** Without the line that the program asks to delete. */
-const withMistake = (program: string): string => program.replace(/(\/\/ Delete the next line.*\n).*\n/, '$1');
+/** Removes the line that the example tells the user to delete. */
+const withBug = (program: string): string => program.replace(/(\/\/ Delete the next line.*\n).*\n/, '$1');
 
 let repository = '';
 let printed = '';
@@ -40,14 +40,14 @@ function put(file: string, text: string): void {
   writeFileSync(join(repository, file), text);
 }
 
-// The verdicts on both logs are tested where the package is installed: tools/trace/test/docs/installed.long.test.ts.
-it('writes a program with its log, and a mistake that the log then shows', async () => {
+// tools/trace/test/docs/installed.long.test.ts validates both traces with the installed package.
+it('writes a program and its trace, and the suggested bug shows up in the trace', async () => {
   expect(initCommand('synod', repository)).toBe(0);
-  const log = read('synod/trace.ndjson');
+  const trace = read('synod/trace.ndjson');
   await import(join(repository, 'synod/run.mjs'));
-  expect(read('synod/trace.ndjson')).toBe(log);
+  expect(read('synod/trace.ndjson')).toBe(trace);
 
-  put('broken/tickets.mjs', withMistake(read('synod/tickets.mjs')));
+  put('broken/tickets.mjs', withBug(read('synod/tickets.mjs')));
   put('broken/run.mjs', read('synod/run.mjs'));
   await import(join(repository, 'broken/run.mjs'));
   const actions = Array.from(
@@ -61,17 +61,14 @@ it('writes a program with its log, and a mistake that the log then shows', async
   ]);
 });
 
-it.each(['synod/tickets.mjs', '.github/workflows/synod.yml'])(
-  'writes nothing at all if %s exists',
-  (file) => {
-    put(file, 'mine');
-    const before = files();
-    expect(() => initCommand('synod', repository)).toThrow(`${file} exists, and init overwrites nothing`);
-    expect(files()).toEqual(before);
-    expect(read(file)).toBe('mine');
-    expect(initCommand('other', repository)).toBe(0);
-  },
-);
+it.each(['synod/tickets.mjs', '.github/workflows/synod.yml'])('writes nothing if %s exists', (file) => {
+  put(file, 'mine');
+  const before = files();
+  expect(() => initCommand('synod', repository)).toThrow(`${file} exists, and init overwrites nothing`);
+  expect(files()).toEqual(before);
+  expect(read(file)).toBe('mine');
+  expect(initCommand('other', repository)).toBe(0);
+});
 
 it('leaves nothing behind when a file cannot be written', () => {
   put('.github/workflows', 'a file where a folder must be');
@@ -85,9 +82,9 @@ it.each([
   ['a version', '^1.2.0', 'synod@^1.2.0'],
   ['a git URL', 'git+https://git.example/synod.git#v1', 'git+https://git.example/synod.git#v1'],
   ['a tarball in the repository', 'file:vendor/synod.tgz', './packages/app/vendor/synod.tgz'],
-  ['a place that only this machine has', 'file:../../../synod.tgz', ''],
-  ['such a place as pnpm writes it', 'file:/home/ann/synod.tgz', ''],
-])('tells the workflow where synod comes from: %s', (_, version, source) => {
+  ['a path outside the repository', 'file:../../../synod.tgz', ''],
+  ['an absolute path, as pnpm writes it', 'file:/home/ann/synod.tgz', ''],
+])('sets the source of synod in the workflow: %s', (_, version, source) => {
   const app = 'packages/app';
   mkdirSync(join(repository, app), { recursive: true });
   if (version !== undefined)
@@ -108,19 +105,22 @@ it.each([
   ['https://git.example/synod-1.2.0.tgz', undefined, false],
   ['file:vendor/synod.tgz', undefined, false],
   ['^1.2.0', undefined, false],
-])('says what npm 12 must be told of %s, with %j in .npmrc: %s', (version, npmrc, says) => {
-  put('app/package.json', JSON.stringify({ dependencies: { synod: version } }));
-  if (npmrc !== undefined) put('.npmrc', npmrc);
-  expect(initCommand('synod', join(repository, 'app'))).toBe(0);
-  expect(printed.includes('echo allow-git=root >>.npmrc')).toBe(says);
-});
+])(
+  'prints the allow-git hint for npm 12 only if needed: %s with %j in .npmrc: %s',
+  (version, npmrc, printsHint) => {
+    put('app/package.json', JSON.stringify({ dependencies: { synod: version } }));
+    if (npmrc !== undefined) put('.npmrc', npmrc);
+    expect(initCommand('synod', join(repository, 'app'))).toBe(0);
+    expect(printed.includes('echo allow-git=root >>.npmrc')).toBe(printsHint);
+  },
+);
 
-it.each(['.', '..', 'two words', '../elsewhere', "it's"])('refuses the folder %j', (folder) => {
+it.each(['.', '..', 'two words', '../elsewhere', "it's"])('rejects the directory %j', (folder) => {
   expect(() => initCommand(folder, repository)).toThrow('cannot be used: name a folder in this repository');
   expect(files()).toEqual(['.git']);
 });
 
-it('writes the workflow that examples/ci has to copy (after a change, vitest -u writes it anew)', async () => {
+it('writes the same workflow as examples/ci (update it with vitest -u)', async () => {
   const example = join(import.meta.dirname, '../../../../../examples/ci/conformance.yml');
   await expect(workflow({ name: 'synod', folder: 'synod', source: '' })).toMatchFileSnapshot(example);
 });

@@ -2,9 +2,8 @@ import { lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import { config, program, run, specification, test, trace } from './example.js';
-import { hasSynod, lacksGit, posix, sourceOf, topOf } from './repository.js';
+import { findInstallSource, hasSynod, needsAllowGit, posix, repositoryRoot } from './repository.js';
 
-/** A file to write, and what it is for. */
 interface NewFile {
   readonly path: string;
   readonly text: string;
@@ -12,36 +11,35 @@ interface NewFile {
 }
 
 /**
- * `synod init`: writes an example into somebody's repository, all of its files or none.
+ * `synod init`: writes an example into the user's repository. Either all files are written or none.
  *
- * @param folder where they go, from the working directory
- * @param here the working directory
+ * @param folder the target directory, relative to `cwd`
  * @returns the exit code
- * @throws InputError if one of the files exists, or cannot be written
+ * @throws InputError if a file already exists or cannot be written
  */
-export function initCommand(folder: string, here: string = process.cwd()): number {
-  const start = realpathSync(here);
-  const top = topOf(start);
-  const place = relative(top, resolve(start, folder));
-  if (!/^\w[\w.+@-]*(?:[/\\]\w[\w.+@-]*)*$/.test(place)) {
+export function initCommand(folder: string, cwd: string = process.cwd()): number {
+  const start = realpathSync(cwd);
+  const root = repositoryRoot(start);
+  const target = relative(root, resolve(start, folder));
+  if (!/^\w[\w.+@-]*(?:[/\\]\w[\w.+@-]*)*$/.test(target)) {
     const message = `${folder} cannot be used: name a folder in this repository, with neither blanks nor quotes in its path`;
     throw new InputError('init', message);
   }
-  const source = sourceOf(start, top);
-  const files = exampleFiles(posix(place), source).map((file) => ({
+  const source = findInstallSource(start, root);
+  const files = exampleFiles(posix(target), source).map((file) => ({
     ...file,
-    path: posix(relative(start, join(top, file.path))),
+    path: posix(relative(start, join(root, file.path))),
   }));
-  write(files, start);
-  console.log(report(files, source, hasSynod(join(top, place))));
-  if (lacksGit(source, start, top))
+  writeAllOrNone(files, start);
+  console.log(formatInstructions(files, source, hasSynod(join(root, target))));
+  if (needsAllowGit(source, start, root))
     console.log(
       '\nnpm 12 and later install synod from git only if .npmrc says so: echo allow-git=root >>.npmrc',
     );
   return 0;
 }
 
-/** The files, by their paths from the top of the repository. */
+/** Returns the example files, with paths relative to the repository root. */
 function exampleFiles(folder: string, source: string): readonly NewFile[] {
   const file = (name: string, text: string, purpose: string): NewFile => ({
     path: `${folder}/${name}`,
@@ -63,30 +61,30 @@ function exampleFiles(folder: string, source: string): readonly NewFile[] {
   ];
 }
 
-function write(files: readonly NewFile[], here: string): void {
-  const existing = files.find(({ path }) => exists(join(here, path)));
+function writeAllOrNone(files: readonly NewFile[], cwd: string): void {
+  const existing = files.find(({ path }) => exists(join(cwd, path)));
   if (existing !== undefined) {
     const message = `${existing.path} exists, and init overwrites nothing: no file was written. Name another folder: synod init FOLDER`;
     throw new InputError('init', message);
   }
-  // The files and folders that this call has made. If it fails, they are removed again.
-  const made: string[] = [];
+  // The files and directories created so far, to remove on failure.
+  const created: string[] = [];
   for (const { path, text } of files) {
-    const file = join(here, path);
+    const file = join(cwd, path);
     try {
       const folder = mkdirSync(dirname(file), { recursive: true });
-      if (folder !== undefined) made.push(folder);
+      if (folder !== undefined) created.push(folder);
       writeFileSync(file, text, { flag: 'wx' });
-      made.push(file);
+      created.push(file);
     } catch (cause) {
-      for (const own of made) rmSync(own, { recursive: true, force: true });
+      for (const createdPath of created) rmSync(createdPath, { recursive: true, force: true });
       const message = `cannot be written, so no file was: ${(cause as Error).message}`;
       throw new InputError('init', message, { file: path }, { cause });
     }
   }
 }
 
-/** Whether there is a file of this name, be it a link to nothing. */
+/** Whether the path exists, even as a dangling symlink. */
 function exists(file: string): boolean {
   try {
     lstatSync(file);
@@ -97,7 +95,7 @@ function exists(file: string): boolean {
   }
 }
 
-function report(files: readonly NewFile[], source: string, installed: boolean): string {
+function formatInstructions(files: readonly NewFile[], source: string, installed: boolean): string {
   const width = Math.max(...files.map(({ path }) => path.length));
   const path = (name: string): string => files.find((file) => basename(file.path) === name)?.path ?? name;
   const yml = files.at(-1)?.path;
@@ -118,20 +116,19 @@ function report(files: readonly NewFile[], source: string, installed: boolean): 
   ].join('\n');
 }
 
-/** Where the workflow that `synod init` writes finds things. */
-interface WorkflowPlaces {
+interface WorkflowOptions {
   readonly name: string;
-  /** The folder with the specification and the program, from the top of the repository. */
+  /** The directory with the specification and the program, relative to the repository root. */
   readonly folder: string;
-  /** The argument for `npm install` that installs synod; empty if it is not known. */
+  /** The `npm install` argument that installs synod; empty if unknown. */
   readonly source: string;
 }
 
 /**
- * A workflow of GitHub Actions that runs the test, runs the program, and judges its trace. It installs synod beside the
- * specification, so that it doesn't matter which package manager the repository uses, or whether it uses one at all.
+ * Returns a GitHub Actions workflow that runs the test, runs the program and validates its trace. It installs synod
+ * next to the specification, so it works with any package manager or none.
  */
-export function workflow({ name, folder, source }: WorkflowPlaces): string {
+export function workflow({ name, folder, source }: WorkflowOptions): string {
   return `# Does the program still do what its specification says? Written by "synod init".
 name: ${name}
 

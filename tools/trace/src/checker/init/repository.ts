@@ -1,60 +1,65 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 
-/** The repository that a folder is in: GitHub looks for workflows at its top only. Without one, the folder itself. */
-export function topOf(folder: string): string {
-  return above(folder).find((place) => existsSync(join(place, '.git'))) ?? folder;
+/**
+ * Returns the repository root, the only place where GitHub looks for workflows. Outside a repository, returns `folder`.
+ */
+export function repositoryRoot(folder: string): string {
+  return selfAndAncestors(folder).find((directory) => existsSync(join(directory, '.git'))) ?? folder;
 }
 
-/** Whether a program in a folder can import synod, and `npx synod` runs it there. */
+/** Whether synod is installed for a directory, so that imports and `npx synod` work there. */
 export function hasSynod(folder: string): boolean {
-  return above(folder).some((place) => existsSync(join(place, 'node_modules', 'synod', 'package.json')));
+  return selfAndAncestors(folder).some((directory) =>
+    existsSync(join(directory, 'node_modules', 'synod', 'package.json')),
+  );
 }
 
 /**
- * The argument for `npm install`, run at the top of the repository, that installs the synod that a project
- * depends on.
+ * Returns the `npm install` argument, valid at the repository root, for the synod dependency of a project.
  *
- * @returns an empty text if no package.json names it, or only a place on this machine
+ * @returns '' if no package.json lists synod, or it points to a path that exists only on this machine
  */
-export function sourceOf(folder: string, top: string): string {
-  for (const place of above(folder)) {
-    const wanted = dependency(join(place, 'package.json'));
-    if (wanted !== undefined) return installable(wanted, place, top);
-    if (place === top) break;
+export function findInstallSource(folder: string, root: string): string {
+  for (const directory of selfAndAncestors(folder)) {
+    const specifier = readSynodDependency(join(directory, 'package.json'));
+    if (specifier !== undefined) return toInstallArgument(specifier, directory, root);
+    if (directory === root) break;
   }
   return '';
 }
 
-function installable(wanted: string, place: string, top: string): string {
-  if (wanted.startsWith('file:')) {
-    const path = relative(top, resolve(place, wanted.slice('file:'.length)));
+function toInstallArgument(specifier: string, directory: string, root: string): string {
+  if (specifier.startsWith('file:')) {
+    const path = relative(root, resolve(directory, specifier.slice('file:'.length)));
     return path.startsWith('..') ? '' : `./${posix(path)}`;
   }
-  if (/^(?:git\+file|link|portal|workspace|catalog):/.test(wanted)) return '';
-  // A URL, or owner/name at GitHub. All else is a version.
-  return /[:/]/.test(wanted) && !wanted.startsWith('npm:') ? wanted : `synod@${wanted}`;
+  if (/^(?:git\+file|link|portal|workspace|catalog):/.test(specifier)) return '';
+  // A URL or a GitHub owner/name is used as is. Anything else is a version range.
+  return /[:/]/.test(specifier) && !specifier.startsWith('npm:') ? specifier : `synod@${specifier}`;
 }
 
-function dependency(file: string): string | undefined {
+function readSynodDependency(file: string): string | undefined {
   if (!existsSync(file)) return undefined;
   try {
     const manifest = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) as Manifest | null;
     return manifest?.devDependencies?.['synod'] ?? manifest?.dependencies?.['synod'];
   } catch {
-    // npm itself says what is wrong with it. Here it only means that nothing is known.
+    // npm reports an invalid manifest itself. Here it only means that the source is unknown.
     return undefined;
   }
 }
 
-/** Whether npm must still be told that it may install this from git: npm 12 and later ask for a line in .npmrc. */
-export function lacksGit(source: string, folder: string, top: string): boolean {
+/** Whether `source` is a git dependency that no .npmrc allows yet. npm 12 and later require `allow-git`. */
+export function needsAllowGit(source: string, folder: string, root: string): boolean {
   if (!/^(?:git(?:\b|hub:|lab:)|bitbucket:|[\w-]+\/)|\.git(?:#|$)/.test(source)) return false;
-  const within = above(folder).filter((place) => !relative(top, place).startsWith('..'));
-  return !within.some((place) => /^allow-git\b/m.test(textOf(join(place, '.npmrc'))));
+  const inRepository = selfAndAncestors(folder).filter(
+    (directory) => !relative(root, directory).startsWith('..'),
+  );
+  return !inRepository.some((directory) => /^allow-git\b/m.test(readIfExists(join(directory, '.npmrc'))));
 }
 
-function textOf(file: string): string {
+function readIfExists(file: string): string {
   return existsSync(file) ? readFileSync(file, 'utf8') : '';
 }
 
@@ -63,13 +68,13 @@ interface Manifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-/** A folder and all that it is in, the nearest first. */
-function above(folder: string): readonly string[] {
+/** Returns a directory and its ancestors, nearest first. */
+function selfAndAncestors(folder: string): readonly string[] {
   const parent = dirname(folder);
-  return parent === folder ? [folder] : [folder, ...above(parent)];
+  return parent === folder ? [folder] : [folder, ...selfAndAncestors(parent)];
 }
 
-/** A path as it stands in workflows and URLs, on Windows too. */
+/** Converts a path to forward slashes, as workflows and URLs need on Windows too. */
 export function posix(path: string): string {
   return path.split(sep).join('/');
 }

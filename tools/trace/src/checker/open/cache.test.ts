@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ModelEntry, openProject, type Project } from '@synod/models/internal';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type CacheableSide, cachePath, forgetOldest, readCache, writeCache } from './cache.js';
+import { type CacheableSide, cachePath, evictLeastRecentlyUsed, readCache, writeCache } from './cache.js';
 
 let folder = '';
 beforeEach(() => {
@@ -23,36 +23,36 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const data = { texts: ['TRUE', '{1}'], numbers: Int32Array.of(0, 1, -1), missing: undefined };
 
-describe('what is kept', () => {
-  it('is read again as it was, from a folder that is made', async () => {
+describe('cache entries', () => {
+  it('round-trip, and the directory is created if needed', async () => {
     const file = join(folder, 'sides', 'one');
     writeCache(file, data);
     expect(readCache(file)).toEqual(data);
     expect(readdirSync(join(folder, 'sides'))).toEqual(['one']);
   });
 
-  it('is not read if any byte of it has changed, or its end is missing', async () => {
+  it('are ignored if any byte is corrupt or the file is truncated', async () => {
     const file = join(folder, 'one');
     writeCache(file, data);
-    const whole = readFileSync(file);
-    for (let at = 0; at < whole.length; at++) {
-      const changed = Buffer.from(whole);
-      changed[at] = (changed[at] as number) ^ 1;
+    const intact = readFileSync(file);
+    for (let offset = 0; offset < intact.length; offset++) {
+      const changed = Buffer.from(intact);
+      changed[offset] = (changed[offset] as number) ^ 1;
       writeFileSync(file, changed);
-      expect(readCache(file), `byte ${at}`).toBeUndefined();
-      writeFileSync(file, whole.subarray(0, at));
-      expect(readCache(file), `${at} bytes`).toBeUndefined();
+      expect(readCache(file), `byte ${offset}`).toBeUndefined();
+      writeFileSync(file, intact.subarray(0, offset));
+      expect(readCache(file), `${offset} bytes`).toBeUndefined();
     }
   });
 
-  it('is nothing where there is no file, and where none can be written', async () => {
+  it('are absent if the file is missing or cannot be written', async () => {
     expect(readCache(join(folder, 'none'))).toBeUndefined();
     writeFileSync(join(folder, 'file'), '');
     writeCache(join(folder, 'file', 'one'), data);
     expect(readdirSync(folder)).toEqual(['file']);
   });
 
-  it('goes, what has not been used for longest first, when there is too much', async () => {
+  it('are evicted in LRU order when the cache is too large', async () => {
     for (const [name, age] of [
       ['old', 300],
       ['middle', 200],
@@ -62,7 +62,7 @@ describe('what is kept', () => {
       const time = new Date(Date.UTC(2026, 0, 1) - age * 1000);
       utimesSync(join(folder, name), time, time);
     }
-    forgetOldest(folder, 29);
+    evictLeastRecentlyUsed(folder, 29);
     expect(['old', 'middle', 'new'].map((name) => existsSync(join(folder, name)))).toEqual([
       false,
       true,
@@ -71,28 +71,30 @@ describe('what is kept', () => {
   });
 });
 
-describe('where a side is kept', () => {
+describe('cachePath', () => {
   let [root, project, entry] = ['', {} as Project, {} as ModelEntry];
   beforeEach(async () => {
-    const own = await openProject(undefined);
+    const bundledProject = await openProject(undefined);
     root = mkdtempSync(join(tmpdir(), 'synod-place-'));
-    cpSync(own.specs, join(root, 'specs'), { recursive: true });
-    cpSync(join(own.traces, 'MCPaxosOne'), join(root, 'traces', 'tlc', 'MCPaxosOne'), { recursive: true });
+    cpSync(bundledProject.specs, join(root, 'specs'), { recursive: true });
+    cpSync(join(bundledProject.traces, 'MCPaxosOne'), join(root, 'traces', 'tlc', 'MCPaxosOne'), {
+      recursive: true,
+    });
     project = await openProject(root);
     entry = project.models.find(({ name }) => name === 'MCPaxosOne') as ModelEntry;
   });
   afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-  const places = (): readonly (string | undefined)[] =>
+  const paths = (): readonly (string | undefined)[] =>
     (['expected', 'compiled'] as const).map((side: CacheableSide) => cachePath(project, entry, side));
   const inExport = (file: string): string => join(root, 'traces', 'tlc', 'MCPaxosOne', file);
 
-  it('is the same for the same bytes, wherever they lie, and another for each side', async () => {
-    const [expected, compiled] = places();
+  it('depends on file contents and the side, but not on the location of the project', async () => {
+    const [expected, compiled] = paths();
     expect(expected).not.toBe(compiled);
-    const own = await openProject(undefined);
-    expect(cachePath(own, entry, 'expected')).toBe(expected);
-    expect(cachePath(own, entry, 'compiled')).toBe(compiled);
+    const bundledProject = await openProject(undefined);
+    expect(cachePath(bundledProject, entry, 'expected')).toBe(expected);
+    expect(cachePath(bundledProject, entry, 'compiled')).toBe(compiled);
   });
 
   it.each<[string, () => void, readonly boolean[]]>([
@@ -101,21 +103,21 @@ describe('where a side is kept', () => {
     ["the export's manifest", () => appendFileSync(inExport('manifest.json'), ' '), [false, true]],
     ['a module', () => appendFileSync(join(root, 'specs', 'Voting.tla'), ' '), [true, false]],
     ['another model', () => writeFileSync(join(root, 'specs', 'MCOther.tla'), ''), [true, false]],
-  ])('is another when %s has changed', (_, change, same) => {
-    const before = places();
+  ])('changes when %s changes', (_, change, same) => {
+    const before = paths();
     change();
-    expect(places().map((place, i) => place === before[i])).toEqual(same);
+    expect(paths().map((path, i) => path === before[i])).toEqual(same);
   });
 
-  it('is another for other questions', () => {
+  it('changes with the query', () => {
     expect(cachePath(project, entry, 'compiled', ['Inv'])).not.toBe(
       cachePath(project, entry, 'compiled', ['TypeOK']),
     );
   });
 
-  it('is none where something cannot be read', () => {
+  it('is undefined if an input cannot be read', () => {
     rmSync(join(root, 'traces'), { recursive: true });
-    const [expected, compiled] = places();
+    const [expected, compiled] = paths();
     expect([expected, typeof compiled]).toEqual([undefined, 'string']);
   });
 });

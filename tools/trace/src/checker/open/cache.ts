@@ -18,139 +18,138 @@ import type { Keep, Side } from '@synod/conformance/internal';
 import type { ModelEntry, Project } from '@synod/models/internal';
 import { cacheFolder } from '@synod/tlc';
 
-/** A side that is a function of files and of this program. The TypeScript is not: it is run whenever it is asked. */
+/** A source of a state graph that depends only on files and on this program. The TypeScript model is always rerun. */
 export type CacheableSide = Exclude<Side, 'actual'>;
 
-/** How much is kept before what has not been used for longest goes, in bytes. */
-const mostKept = 200_000_000;
+/** Above this total size, the least recently used entries are evicted. */
+const maxCacheBytes = 200_000_000;
 
-/** The length of a SHA-256, in bytes: a file begins with that of the rest. */
-const digestLength = 32;
+/** Each cache file starts with the SHA-256 of its remaining bytes. */
+const digestBytes = 32;
 
 /**
- * The file in which is kept what a side of a model finds. Its name is a digest of all that this depends on: it is
- * another file as soon as a byte changes of the export or of the specifications, of the program that looks at them, or
- * of what is asked.
+ * Returns the cache file for the exploration result of one side of a model. Its name is a digest of every input: the
+ * export or the specifications, this program's code, and the query.
  *
- * @returns undefined if something cannot be read: whoever looks at the side says what
+ * @returns undefined if an input cannot be read; the error is reported when the side is explored
  */
 export function cachePath(
   { traces, specs }: Project,
   entry: ModelEntry,
   side: CacheableSide,
-  asked?: unknown,
+  query?: unknown,
 ): string | undefined {
   try {
-    const hash = createHash('sha256').update(JSON.stringify([side, entry, asked]));
+    const hash = createHash('sha256').update(JSON.stringify([side, entry, query]));
     if (side === 'expected') addFiles(hash, join(traces, entry.name), /./);
     else addFiles(hash, specs, /\.(tla|cfg)$/);
-    return fileOf(`${entry.name}-${side}`, hash);
+    return entryPath(`${entry.name}-${side}`, hash);
   } catch {
     return undefined;
   }
 }
 
-/** Keeps what is worked out when a bundled model is opened. @param fresh whether nothing is taken over from earlier runs */
-export function keeper(model: string, fresh: boolean): Keep {
-  return async <T>(inputs: Parameters<Keep>[0], make: () => T | Promise<T>): Promise<T> => {
+/**
+ * Creates the cache used while opening a bundled model.
+ *
+ * @param fresh ignore entries from earlier runs
+ */
+export function createModelCache(model: string, fresh: boolean): Keep {
+  return async <T>(inputs: Parameters<Keep>[0], compute: () => T | Promise<T>): Promise<T> => {
     const hash = createHash('sha256');
     for (const input of inputs) hash.update(`\n${input.length}\n`).update(input);
-    const file = fileOf(model, hash);
-    if (file === undefined) return make();
-    const kept = fresh ? undefined : readCache(file);
-    if (kept !== undefined) return kept as T;
-    const made = await make();
-    writeCache(file, made);
-    return made;
+    const file = entryPath(model, hash);
+    if (file === undefined) return compute();
+    const cached = fresh ? undefined : readCache(file);
+    if (cached !== undefined) return cached as T;
+    const computed = await compute();
+    writeCache(file, computed);
+    return computed;
   };
 }
 
-function fileOf(name: string, inputs: Hash): string | undefined {
+function entryPath(name: string, inputs: Hash): string | undefined {
   try {
     return join(cacheFolder(process.env), 'sides', `${name}-${inputs.update(programDigest()).digest('hex')}`);
   } catch {
-    // Nothing is kept for a program whose own files cannot be read.
+    // Caching is disabled if the program's own files cannot be read.
     return undefined;
   }
 }
 
-/** The packages whose code reads exports, compiles specifications and packs what is found. */
+/** The packages that read exports, compile specifications and pack the results. */
 const packages = ['tla', 'spec', 'conformance', 'compiler', 'models', 'trace'];
 
-let program: string | undefined;
+let cachedProgramDigest: string | undefined;
 
-/** A digest of the code that is run: two programs that might find different things have different ones. */
+/** Returns a digest of the running code, so that builds that could give different results never share entries. */
 function programDigest(): string {
-  if (program !== undefined) return program;
+  if (cachedProgramDigest !== undefined) return cachedProgramDigest;
   const hash = createHash('sha256').update(process.version);
-  // It has the versions of what is imported.
+  // The manifest has the dependency versions.
   hash.update(readFileSync(fileURLToPath(new URL('../../../package.json', import.meta.url))));
   const folder = dirname(fileURLToPath(new URL('../../main.js', import.meta.url)));
   const { resolve } = createRequire(import.meta.url);
-  // The entry points of the bundle name all of its other files, each by a digest of its content.
+  // The bundle's entry points refer to all of its other files by content hash.
   if (basename(folder) === 'bundle') addFiles(hash, folder, /^[a-z-]+\.js$/, false);
   else
     for (const name of packages)
       addFiles(hash, join(dirname(resolve(`@synod/${name}/package.json`)), 'dist'), /\.js$/);
-  program = hash.digest('hex');
-  return program;
+  cachedProgramDigest = hash.digest('hex');
+  return cachedProgramDigest;
 }
 
-/** Adds the names and the contents of the files of a folder, and of those in it, that end so. */
-function addFiles(hash: Hash, folder: string, ending: RegExp, recursive = true): void {
+/** Hashes the names and contents of the files in a directory that match `pattern`. */
+function addFiles(hash: Hash, folder: string, pattern: RegExp, recursive = true): void {
   const names = readdirSync(folder, { recursive, encoding: 'utf8' });
-  for (const name of names.filter((one) => ending.test(one)).toSorted()) {
+  for (const name of names.filter((candidate) => pattern.test(candidate)).toSorted()) {
     const bytes = readFileSync(join(folder, name));
     hash.update(`\n${name} ${bytes.length}\n`).update(bytes);
   }
 }
 
-/** Reads the kept content of a file; undefined if it is missing or damaged. */
+/** Reads a cache entry. Returns undefined if it is missing or corrupt. */
 export function readCache(file: string): unknown {
   try {
     const bytes = readFileSync(file);
-    const kept = bytes.subarray(digestLength);
-    if (!digestOf(kept).equals(bytes.subarray(0, digestLength))) return undefined;
+    const payload = bytes.subarray(digestBytes);
+    if (!sha256(payload).equals(bytes.subarray(0, digestBytes))) return undefined;
     const now = new Date();
     utimesSync(file, now, now);
-    return deserialize(kept);
+    return deserialize(payload);
   } catch {
     return undefined;
   }
 }
 
-/** Keeps plain data in a file, whole or not at all. Where nothing can be written, it is made again the next time. */
+/** Writes a cache entry atomically. Write errors are ignored, because the data can be recomputed. */
 export function writeCache(file: string, data: unknown): void {
-  const written = `${file}.${process.pid}.tmp`;
+  const temporary = `${file}.${process.pid}.tmp`;
   try {
     const bytes = serialize(data);
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(written, Buffer.concat([digestOf(bytes), bytes]));
-    renameSync(written, file);
-    forgetOldest(dirname(file), mostKept);
+    writeFileSync(temporary, Buffer.concat([sha256(bytes), bytes]));
+    renameSync(temporary, file);
+    evictLeastRecentlyUsed(dirname(file), maxCacheBytes);
   } catch {
-    unlink(written, () => undefined);
+    unlink(temporary, () => undefined);
   }
 }
 
-function digestOf(bytes: Uint8Array): Buffer {
+function sha256(bytes: Uint8Array): Buffer {
   return createHash('sha256').update(bytes).digest();
 }
 
-/**
- * Removes from a folder what is beyond a size, the files that have not been used for longest first.
- *
- * @param most how many bytes may stay
- */
-export function forgetOldest(folder: string, most: number): void {
+/** Deletes the least recently used files in a directory until at most `maxBytes` remain. */
+export function evictLeastRecentlyUsed(folder: string, maxBytes: number): void {
   const files = readdirSync(folder).map((name) => {
     const file = join(folder, name);
     const { size, mtimeMs } = statSync(file);
     return { file, size, mtimeMs };
   });
-  let kept = 0;
-  for (const { file, size } of files.toSorted((one, other) => other.mtimeMs - one.mtimeMs)) {
-    kept += size;
-    if (kept > most) rmSync(file, { force: true });
+  let totalBytes = 0;
+  for (const { file, size } of files.toSorted((a, b) => b.mtimeMs - a.mtimeMs)) {
+    totalBytes += size;
+    if (totalBytes > maxBytes) rmSync(file, { force: true });
   }
 }

@@ -20,39 +20,47 @@ export async function explainBundled(
   divergences: readonly Divergence[],
 ): Promise<readonly ExplainedDivergence[]> {
   const { specification, url: source } = transcription;
-  const modules = await modulesOf(project, entry.module);
-  const text = evaluatorOf(modules, entry.module, { constants });
-  return explainDivergences(divergences, explainContext(modules, text, { specification, constants, source }));
+  const modules = await loadModulesOnce(project, entry.module);
+  const specEvaluator = createEvaluator(modules, entry.module, { constants });
+  return explainDivergences(
+    divergences,
+    explainContext(modules, specEvaluator, { specification, constants, source }),
+  );
 }
 
 const loaded = new Map<string, Promise<Modules>>();
 
-/** A module and those it needs, read once: who explains much explains it with the same text. */
-function modulesOf(project: Project, module: string): Promise<Modules> {
-  const place = join(project.specs, module);
-  const modules = loaded.get(place) ?? loadModules(module, findModules(project.specs));
-  loaded.set(place, modules);
+/** Loads a module and its dependencies once, so that all explanations use the same source. */
+function loadModulesOnce(project: Project, module: string): Promise<Modules> {
+  const path = join(project.specs, module);
+  const modules = loaded.get(path) ?? loadModules(module, findModules(project.specs));
+  loaded.set(path, modules);
   return modules;
 }
 
-/** The module with those of the model's constants that it declares. */
-function evaluatorOf(modules: Modules, module: string, model: Pick<Model, 'constants'>): Evaluator {
+/** Creates an evaluator for a module, with those model constants that the module declares. */
+function createEvaluator(modules: Modules, module: string, model: Pick<Model, 'constants'>): Evaluator {
   const { constantNames } = transcriptionOf(module).specification;
   const constants = Object.entries(model.constants).filter(([name]) => constantNames.includes(name));
   return evaluator(modules, module, Object.fromEntries(constants));
 }
 
-/** The guards of a bundled module, whatever its constants are. */
+/** Returns a factory that explains the guards of a bundled module for any constants. */
 export async function guardsFor(
   project: Project,
   module: string,
 ): Promise<(constants: Model['constants'], space: StateSpace) => ExplainGuards> {
-  const modules = await modulesOf(project, module);
+  const modules = await loadModulesOnce(project, module);
   return (constants, space) => {
-    const guards = guardsOf(evaluatorOf(modules, module, { constants }), space);
-    return (...question) => {
-      const found = guards(...question);
-      return found && { ...found, conjuncts: found.conjuncts.map((conjunct) => located(conjunct)) };
+    const guards = guardsOf(createEvaluator(modules, module, { constants }), space);
+    return (...query) => {
+      const explanation = guards(...query);
+      return (
+        explanation && {
+          ...explanation,
+          conjuncts: explanation.conjuncts.map((conjunct) => located(conjunct)),
+        }
+      );
     };
   };
 }

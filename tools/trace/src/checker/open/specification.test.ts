@@ -15,7 +15,7 @@ const trace = (name: string) =>
 
 it.each<[string, SpecificationSource]>([
   ['its module', { spec: file('specs/MCConsensus.tla') }],
-  ['what TLC exported', { graph: file('traces/tlc/MCConsensus'), spec: file('specs/MCConsensus.tla') }],
+  ['a TLC export', { graph: file('traces/tlc/MCConsensus'), spec: file('specs/MCConsensus.tla') }],
   [
     'TypeScript',
     {
@@ -23,7 +23,7 @@ it.each<[string, SpecificationSource]>([
       constants: { Value: set(['v1', 'v2', 'v3'].map(modelValue)) },
     },
   ],
-])('a specification is the same, opened from %s', async (_, source) => {
+])('a specification gives the same results when opened from %s', async (_, source) => {
   const model = await openSpecification(source);
   expect(model.graph().size).toBe(4);
   expect(reportTrace(trace('consensus.ndjson'), model, ['good']).verdict).toBe('conforms');
@@ -31,18 +31,18 @@ it.each<[string, SpecificationSource]>([
   expect([verdict, divergence?.first.line]).toEqual(['diverges', 3]);
 });
 
-it('an execution that cannot be judged is reported, and no error', async () => {
+it('a trace that cannot be validated is reported as inconclusive, without throwing', async () => {
   const model = await openSpecification({ spec: file('specs/MCConsensus.tla') });
   const other = readExecutionSync('{"trace":1,"spec":"Stack"}\n{"action":"Push"}\n', 'other');
   const { verdict, reason } = reportTrace(other, model, ['other']);
   expect([verdict, reason]).toEqual(['could not tell', expect.stringContaining('is one of Stack')]);
 });
 
-it('lines that were left out stand in the way of a verdict where they may matter', async () => {
+it('skipped lines make the result inconclusive if they could affect the verdict', async () => {
   const model = await openSpecification({ spec: file('specs/MCConsensus.tla') });
-  const without = { file: 'run', count: 1, lines: [2], reason: 'not JSON' };
-  const good = { ...trace('consensus.ndjson'), leftOut: [without] };
-  const bad = { ...trace('consensus-two-values.ndjson'), leftOut: [{ ...without, damaged: 2 }] };
+  const skipped = { file: 'run', count: 1, lines: [2], reason: 'not JSON' };
+  const good = { ...trace('consensus.ndjson'), leftOut: [skipped] };
+  const bad = { ...trace('consensus-two-values.ndjson'), leftOut: [{ ...skipped, damaged: 2 }] };
   expect(reportTrace(good, model, ['run']).verdict).toBe('conforms');
   const [strict, damaged] = [
     reportTrace(good, model, ['run'], { strict: true }),

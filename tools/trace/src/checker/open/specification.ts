@@ -5,36 +5,36 @@ import { nearest, refuseOtherConstants } from '@synod/conformance/judge';
 import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
-import { keeper } from './cache.js';
+import { createModelCache } from './cache.js';
 
-/** A specification, as options name it. */
+/** The command-line options that select a specification. */
 export interface SpecificationOptions {
   readonly model?: string;
   readonly graph?: string;
   readonly spec?: string;
   readonly cfg?: string;
-  /** Another name of `cfg`. */
+  /** Alias of `cfg`. */
   readonly config?: string;
   readonly library?: readonly string[];
   readonly log?: string;
   readonly variables?: string;
-  /** Whether nothing of a bundled model is taken over from earlier runs. */
+  /** Ignore cached data for a bundled model. */
   readonly fresh?: boolean;
 }
 
 /**
- * Opens the specification that options name, with all of its states: a bundled model and another graph as TLC exported them, a module
- * compiled and explored.
+ * Opens the specification that the options select, with its full state graph. Bundled models and `--graph` use a TLC
+ * export; `--spec` alone is compiled and explored.
  *
- * @throws InputError if none is named, or a file cannot be read
+ * @throws InputError if no specification is selected, or a file cannot be read
  */
-export async function openNamed(
+export async function openFromOptions(
   openProject: () => Promise<Project>,
   options: SpecificationOptions,
 ): Promise<Model> {
   const { model, graph, spec, library, log, variables } = options;
   if (model !== undefined)
-    return openBundled(await openProject(), model, keeper(model, options.fresh === true));
+    return openBundled(await openProject(), model, createModelCache(model, options.fresh === true));
   const cfg = cfgOf(options);
   const { openSpecification } = await import('@synod/conformance');
   if (graph !== undefined) {
@@ -42,17 +42,25 @@ export async function openNamed(
     return openSpecification({ graph, spec, cfg, library, log, variables: order });
   }
   if (spec !== undefined) return openSpecification({ spec, cfg, library });
-  throw nothingNamed('is meant');
+  throw noSpecificationError('is meant');
 }
 
-/** Says how a specification is named, where none is. @param file the trace that is to be checked */
-export function nothingNamed(which: string, file?: string): InputError {
+/**
+ * Creates the error for a missing specification option.
+ *
+ * @param file the trace being validated
+ */
+export function noSpecificationError(which: string, file?: string): InputError {
   const message = `say which specification ${which}: give --model NAME for a bundled model ("synod models" lists them), --graph FILE for an export of TLC, or --spec FILE.tla for a specification of your own`;
   return new InputError('options', message, { file });
 }
 
-/** A bundled model with the states that TLC exported. @throws InputError if there is none, or its export is not there or is another one's */
-export async function openBundled(project: Project, name: string, keep?: Keep): Promise<Model> {
+/**
+ * Opens a bundled model from its TLC export.
+ *
+ * @throws InputError if the model is unknown, or its export is missing or belongs to another model
+ */
+export async function openBundled(project: Project, name: string, cache?: Keep): Promise<Model> {
   const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
   const graph = join(project.traces, name);
   if (!existsSync(join(graph, 'manifest.json'))) {
@@ -61,13 +69,13 @@ export async function openBundled(project: Project, name: string, keep?: Keep): 
   }
   await verifyFreshness(await readManifest(graph), project);
   const { openSpecification } = await import('@synod/conformance');
-  const file = (ending: string): string => join(folderOf(project, entry), `${name}.${ending}`);
-  const model = await openSpecification({ graph, spec: file('tla'), cfg: file('cfg'), name, keep });
-  return bundled(model, entry);
+  const file = (extension: string): string => join(folderOf(project, entry), `${name}.${extension}`);
+  const model = await openSpecification({ graph, spec: file('tla'), cfg: file('cfg'), name, keep: cache });
+  return restrictToBundled(model, entry);
 }
 
 /**
- * Holds an export to the specifications as they are now.
+ * Checks that an export matches the current specifications.
  *
  * @throws InputError `stale-export`
  */
@@ -77,14 +85,14 @@ export async function verifyFreshness(manifest: Manifest, project: Project): Pro
     await verifySources(manifest, folderOf(project, entry));
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'stale-export') throw error;
-    // This loads all specifications in TypeScript.
-    const { withChange } = await import('./stale-export.js');
-    throw await withChange(error, manifest.model, project);
+    // Imported lazily, because it loads every TypeScript specification.
+    const { explainStaleExport } = await import('./stale-export.js');
+    throw await explainStaleExport(error, manifest.model, project);
   }
 }
 
-/** A bundled model, which takes the traces of its module alone, and with its own constants. */
-export function bundled(model: Model, { name, module }: ModelEntry): Model {
+/** Restricts a bundled model to traces of its own module and constants. */
+export function restrictToBundled(model: Model, { name, module }: ModelEntry): Model {
   return {
     ...model,
     spec: module,
@@ -100,7 +108,7 @@ export function bundled(model: Model, { name, module }: ModelEntry): Model {
   };
 }
 
-/** The cfg file, under either name. */
+/** Returns the cfg file from `--cfg` or its alias `--config`. */
 export function cfgOf({ cfg, config }: Pick<SpecificationOptions, 'cfg' | 'config'>): string | undefined {
   if (cfg !== undefined && config !== undefined && cfg !== config) {
     throw new InputError('options', '--cfg and --config are the same: give one of them');
@@ -109,38 +117,39 @@ export function cfgOf({ cfg, config }: Pick<SpecificationOptions, 'cfg' | 'confi
 }
 
 /**
- * Refuses options that say something of a graph or a module where none is named.
+ * Rejects conflicting specification options, and options that need a missing `--graph` or `--spec`.
  *
  * @throws InputError
  */
-export function refuseCombinations(options: SpecificationOptions): void {
+export function assertSpecificationOptions(options: SpecificationOptions): void {
   const { model, graph, spec, log, variables } = options;
   const cfg = cfgOf(options);
-  if (model !== undefined && graph !== undefined) refuse('give either --model or --graph, not both');
+  if (model !== undefined && graph !== undefined) rejectOptions('give either --model or --graph, not both');
   if (model !== undefined && (spec ?? cfg) !== undefined)
-    refuse('--spec and --cfg are for a specification of your own: a bundled model has its module');
+    rejectOptions('--spec and --cfg are for a specification of your own: a bundled model has its module');
   if (graph === undefined && spec === undefined && cfg !== undefined)
-    refuse('--cfg is for --spec or --graph: name that too');
+    rejectOptions('--cfg is for --spec or --graph: name that too');
   if (graph === undefined && (log ?? variables) !== undefined)
-    refuse('--tlc-output and --variables are for --graph');
+    rejectOptions('--tlc-output and --variables are for --graph');
 }
 
-/** @throws InputError that says what is wrong with the options */
-export function refuse(message: string): never {
+/** @throws InputError with the code `options` */
+export function rejectOptions(message: string): never {
   throw new InputError('options', message);
 }
 
 /**
- * The models of these names, or those that `otherwise` picks if there are no names; none that only `synod explore` takes.
+ * Returns the named models or, without names, those that match `isDefault`. Models that only `synod explore` can handle
+ * are excluded.
  *
- * @throws InputError for a name that no model has, with the nearest one that there is, and for a model that is too large
+ * @throws InputError if a name is unknown (suggesting the closest one) or a model is too large
  */
 export function chooseModels(
   { models }: Project,
   names: readonly string[],
-  otherwise: (model: ModelEntry) => boolean,
+  isDefault: (model: ModelEntry) => boolean,
 ): readonly ModelEntry[] {
-  if (names.length === 0) return models.filter((model) => !model.explored && otherwise(model));
+  if (names.length === 0) return models.filter((model) => !model.explored && isDefault(model));
   return names.map((name) => {
     const model = models.find((candidate) => candidate.name === name);
     if (model?.explored === true) {

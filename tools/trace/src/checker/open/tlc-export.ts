@@ -13,13 +13,13 @@ import { InputError } from '@synod/tla';
 import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
 import { withScratch } from '@synod/tlc/internal';
-import { planOf } from '../export/plan.js';
+import { planExport } from '../export/plan.js';
 import { verifyFreshness } from './specification.js';
 
 /**
- * Reads the states and steps that TLC found for a model from the export in `traces/tlc`.
+ * Reads a model's state graph from the committed TLC export in `traces/tlc`.
  *
- * @throws InputError if there is none, it is damaged, or the specification has changed since
+ * @throws InputError if the export is missing, corrupt or stale
  */
 export async function committedExport(
   project: Project,
@@ -28,7 +28,11 @@ export async function committedExport(
   return readTlcExport(await committedSource(project, entry));
 }
 
-/** The export in `traces/tlc` before it is read. @throws InputError if there is none, or the specification has changed since */
+/**
+ * Locates the committed export in `traces/tlc` without reading its graph.
+ *
+ * @throws InputError if the export is missing or stale
+ */
 export async function committedSource(project: Project, entry: ModelEntry): Promise<TlcExportSource> {
   const { name, committed } = entry;
   const folder = join(project.traces, name);
@@ -38,32 +42,32 @@ export async function committedSource(project: Project, entry: ModelEntry): Prom
   }
   const manifest = await readManifest(folder);
   await verifyFreshness(manifest, project);
-  return sourceOf(folder, manifest, entry);
+  return openExportSource(folder, manifest, entry);
 }
 
-/** Runs TLC on a model now, and removes the files that it writes. */
+/** Runs TLC on a model, reads the export and deletes its files. */
 export async function liveExport(
   project: Project,
   entry: ModelEntry,
   onProgress: (text: string) => void,
 ): Promise<TlcExport & Pick<TlcExportSource, 'counts'>> {
-  // Without the figures expected: a specification that has other ones is to be compared, not refused.
-  const { expected: _, ...plan } = await planOf(project, entry);
+  // Drop the expected state counts: a specification with different counts should be compared, not rejected.
+  const { expected: _, ...plan } = await planExport(project, entry);
   return withLiveExport(plan, onProgress, async (folder, manifest) => {
-    const source = await sourceOf(folder, manifest, entry);
+    const source = await openExportSource(folder, manifest, entry);
     return { ...(await readTlcExport(source)), counts: source.counts };
   });
 }
 
-/** The certificate of what TLC finds for a model now. */
+/** Runs TLC on a model and returns the certificate (digest) of its state graph. */
 export async function liveCertificate(
   project: Project,
   { entry }: { readonly entry: ModelEntry },
   onProgress: (text: string) => void,
 ): Promise<GraphCertificate> {
-  const plan = { ...(await planOf(project, entry)), operators: [] };
+  const plan = { ...(await planExport(project, entry)), operators: [] };
   return withLiveExport(plan, onProgress, async (folder, manifest) => {
-    const source = await sourceOf(folder, manifest, entry);
+    const source = await openExportSource(folder, manifest, entry);
     const open = (): AsyncIterable<Uint8Array> => readExportFile(folder, manifest, 'steps.dot');
     return certifyExport({ ...source, steps: { open, file: source.steps.file } });
   });
@@ -84,24 +88,30 @@ async function withLiveExport<T>(
   });
 }
 
-/** Whether TLC's figures are those that the list of models says. Several workers make the depth inexact. */
+/**
+ * Checks TLC's state counts against specs/models.json. The depth is not checked: it is inexact with several workers.
+ */
 export function assertStateCounts(
   entry: ModelEntry,
   { distinct, generated }: TlcExportSource['counts'],
 ): void {
   if (distinct === entry.distinct && generated === entry.generated) return;
-  const found = `${distinct} distinct and ${generated} generated states`;
-  const message = `TLC finds ${found} for ${entry.name}, where specs/models.json has ${entry.distinct} and ${entry.generated}: correct the list, or the specification`;
+  const counts = `${distinct} distinct and ${generated} generated states`;
+  const message = `TLC finds ${counts} for ${entry.name}, where specs/models.json has ${entry.distinct} and ${entry.generated}: correct the list, or the specification`;
   throw new InputError('unexpected-figures', message);
 }
 
-/** Reads an export, whose manifest must be of this model. */
+/** Reads an export after checking that its manifest belongs to this model. */
 export async function readExport(folder: string, manifest: Manifest, entry: ModelEntry): Promise<TlcExport> {
-  return readTlcExport(await sourceOf(folder, manifest, entry));
+  return readTlcExport(await openExportSource(folder, manifest, entry));
 }
 
-/** @throws InputError if an export is of another model */
-async function sourceOf(folder: string, manifest: Manifest, entry: ModelEntry): Promise<TlcExportSource> {
+/** @throws InputError if the export belongs to another model */
+async function openExportSource(
+  folder: string,
+  manifest: Manifest,
+  entry: ModelEntry,
+): Promise<TlcExportSource> {
   if (manifest.model === entry.name && manifest.module === entry.module) return exportSource(folder);
   const message = `this is the export of ${manifest.model}, a model of ${manifest.module}, and not of ${entry.name}; put the right one here, or run "synod export ${entry.name}"`;
   throw new InputError('other-model', message, { file: join(folder, 'manifest.json') });

@@ -14,14 +14,14 @@ import { type Constants, instantiate } from '@synod/spec';
 import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
 import { guardsFor } from './explain-bundled.js';
 
-/** The most ballots that are explored. That each has all below it is checked pair by pair. */
-const mostBallots = 5000;
+/** Limits the cost of the pairwise check that the set of ballots is downward closed. */
+const maxBallots = 5000;
 
 /**
- * The specification in TypeScript, with the constants that each trace gives and otherwise those of a model. Its ballots
- * go as far as the trace does, unless the trace or `--ballots` says how far.
+ * Creates a validation target from the TypeScript specification. Constants come from each trace's header, or else from
+ * the model. Ballots range up to the largest integer in the trace, unless the header or `--ballots` bounds them.
  *
- * @param model whose constants the traces have where they give none; nothing if they give all
+ * @param model supplies default constants; undefined if the traces declare all of them
  */
 export async function typeScriptTarget(
   project: Project,
@@ -32,7 +32,7 @@ export async function typeScriptTarget(
   const { specification } = transcriptionOf(module);
   const { constantNames } = specification;
   const guardsWith = await guardsFor(project, module);
-  const judgeWith = (trace: Trace, constants: Constants, options: SearchOptions): Judgement => {
+  const validateWith = (trace: Trace, constants: Constants, options: SearchOptions): Judgement => {
     const space = modelSpace(instantiate(specification, constants));
     // Ballots are widened to fit the trace, so they are not a bound here.
     const { Ballot: _, ...bounds } = constants;
@@ -43,86 +43,101 @@ export async function typeScriptTarget(
     name: model === undefined ? `${module} in TypeScript` : `${model.entry.name} in TypeScript`,
     warnings: [],
     judge(trace, options) {
-      const given = headerConstants(trace, constantNames);
-      const constants = { ...model?.constants, ...given };
-      refuseMissing(constantNames, constants, module, trace);
-      if (!constantNames.includes('Ballot')) return judgeWith(trace, constants, options);
-      const declared = given['Ballot'];
+      const fromHeader = headerConstants(trace, constantNames);
+      const constants = { ...model?.constants, ...fromHeader };
+      assertConstantsDefined(constantNames, constants, module, trace);
+      if (!constantNames.includes('Ballot')) return validateWith(trace, constants, options);
+      const declared = fromHeader['Ballot'];
       const largest = largestInteger(trace);
-      const bound = declared === undefined ? (ballots ?? largest) : largestOf(declared);
-      const withBallots = (most: number): Constants =>
-        most === bound && declared !== undefined ? constants : { ...constants, Ballot: upTo(most, trace) };
-      const judgement = { ...judgeWith(trace, withBallots(bound), options), ballots: bound };
-      if (judgement.validation.outcome.conforms) return judgement;
-      // Whoever declares the ballots means them, and only a ballot that the trace names can be one too many.
+      const bound = declared === undefined ? (ballots ?? largest) : largestBallot(declared);
+      const withBallots = (maxBallot: number): Constants =>
+        maxBallot === bound && declared !== undefined
+          ? constants
+          : { ...constants, Ballot: ballotRange(maxBallot, trace) };
+      const result = { ...validateWith(trace, withBallots(bound), options), ballots: bound };
+      if (result.validation.outcome.conforms) return result;
+      // Declared ballots are intentional, so widen them only to a ballot that the trace itself mentions.
       const wider = declared === undefined ? Math.max(bound, largest) + 1 : largest;
-      if (wider <= bound) return judgement;
-      const { validation } = judgeWith(trace, withBallots(wider), options);
-      if (!goesFurther(validation, judgement.validation)) return judgement;
-      return { ...judgement, reason: reasonFor(judgement.validation, bound, wider, declared !== undefined) };
+      if (wider <= bound) return result;
+      const { validation } = validateWith(trace, withBallots(wider), options);
+      if (!matchesFurther(validation, result.validation)) return result;
+      return {
+        ...result,
+        reason: ballotBoundReason(result.validation, bound, wider, declared !== undefined),
+      };
     },
   };
 }
 
-/** Shows a header with all constant sets, since one may depend on another, as `Quorum` does on `Acceptor`. */
-function headerAdvice(module: string, constants: Constants, lacking: string, value: TlaValue): string {
+/** Suggests a header with all constant sets, since one may depend on another, as `Quorum` does on `Acceptor`. */
+function headerAdvice(module: string, constants: Constants, incomplete: string, value: TlaValue): string {
   const fields = Object.entries(constants).flatMap(([name, set]) => {
-    if (name === lacking && !(set instanceof TlaSet)) return [`"${name}":...`];
-    return set instanceof TlaSet ? [`"${name}":[${name === lacking ? `${key(value)},` : ''}...]`] : [];
+    if (name === incomplete && !(set instanceof TlaSet)) return [`"${name}":...`];
+    return set instanceof TlaSet ? [`"${name}":[${name === incomplete ? `${key(value)},` : ''}...]`] : [];
   });
   return `Give the constants of the run in the header of the trace: {"trace":1,"spec":"${module}","constants":{${fields.join(',')}}}`;
 }
 
-/** Ballots alone are known from the trace itself. */
-function refuseMissing(names: readonly string[], constants: Constants, module: string, trace: Trace): void {
+/** Only `Ballot` can be inferred from the trace. */
+function assertConstantsDefined(
+  names: readonly string[],
+  constants: Constants,
+  module: string,
+  trace: Trace,
+): void {
   const missing = names.filter((name) => name !== 'Ballot' && constants[name] === undefined);
   if (missing.length === 0) return;
   const message = `constants: nothing gives the values of ${missing.join(', ')}, which ${module} needs: give them in the header, or name a model with --model.`;
   throw new InputError('no-constants', message, trace.header.place);
 }
 
-function upTo(most: number, trace: Trace): TlaValue {
-  if (most <= mostBallots) return interval(0, most);
-  const message = `ballots would be 0..${most}, and no more than ${mostBallots} are explored: number the ballots of a trace from 0, or say how many there are with --ballots.`;
+function ballotRange(maxBallot: number, trace: Trace): TlaValue {
+  if (maxBallot <= maxBallots) return interval(0, maxBallot);
+  const message = `ballots would be 0..${maxBallot}, and no more than ${maxBallots} are explored: number the ballots of a trace from 0, or say how many there are with --ballots.`;
   throw new InputError('limit', message, trace.header.place);
 }
 
-function largestOf(ballots: TlaValue): number {
+function largestBallot(ballots: TlaValue): number {
   if (!(ballots instanceof TlaSet)) return 0;
   return Math.max(0, ...ballots.elements.map(Number).filter(Number.isInteger));
 }
 
-function goesFurther(wider: Validation, { outcome }: Validation): boolean {
+function matchesFurther(wider: Validation, { outcome }: Validation): boolean {
   return (
     wider.outcome.conforms || wider.outcome.matched > outcome.matched || wider.outcome.first !== outcome.first
   );
 }
 
-function reasonFor({ outcome }: Validation, bound: number, wider: number, isDeclared: boolean): string {
+function ballotBoundReason(
+  { outcome }: Validation,
+  bound: number,
+  wider: number,
+  isDeclared: boolean,
+): string {
   const { line, file = '' } = outcome.first?.place ?? {};
-  const where = line === undefined ? file : `${file}:${line}`;
+  const location = line === undefined ? file : `${file}:${line}`;
   const advice = isDeclared ? 'give all ballots in constants.Ballot' : `say how far with --ballots ${wider}`;
-  return `with the ballots 0..${bound} the trace cannot go on at ${where}, with 0..${wider} it can: ${advice}`;
+  return `with the ballots 0..${bound} the trace cannot go on at ${location}, with 0..${wider} it can: ${advice}`;
 }
 
-/** The largest integer that a trace speaks of, at least 0: no ballot that it needs by name is larger. */
+/** Returns the largest integer in a trace, at least 0. It is an upper bound on the ballots that the trace mentions. */
 function largestInteger(trace: Trace): number {
-  let largest = largestSaid(trace.header.init.values());
-  // Of a long trace, what its events say is there once.
+  let largest = largestInPatterns(trace.header.init.values());
+  // A long trace stores each distinct event payload once.
   for (const { parameters, state, derived } of trace.log?.said ?? trace.events) {
-    const said = [...(parameters?.values.values() ?? []), ...state.values(), ...derived.values()];
-    largest = Math.max(largest, largestSaid(said));
+    const patterns = [...(parameters?.values.values() ?? []), ...state.values(), ...derived.values()];
+    largest = Math.max(largest, largestInPatterns(patterns));
   }
   return largest;
 }
 
-function largestSaid(patterns: Iterable<Pattern>): number {
-  return largestIn(Array.from(patterns, ({ json }) => json));
+function largestInPatterns(patterns: Iterable<Pattern>): number {
+  return largestInJson(Array.from(patterns, ({ json }) => json));
 }
 
-function largestIn(json: unknown): number {
+function largestInJson(json: unknown): number {
   if (typeof json === 'number') return json;
   if (typeof json !== 'object' || json === null) return 0;
   const { '#bigint': digits } = json as { readonly '#bigint'?: unknown };
-  return Math.max(0, ...(digits === undefined ? Object.values(json).map(largestIn) : [Number(digits)]));
+  return Math.max(0, ...(digits === undefined ? Object.values(json).map(largestInJson) : [Number(digits)]));
 }

@@ -5,12 +5,16 @@ import type { CheckRun } from '@synod/explorer/internal';
 import { type ModelSource, pageText } from '@synod/page';
 import { decodeText, key } from '@synod/tla';
 
-/** Writes a page with a specification, and the way to what is wrong in it. @param says how its exploration ended */
+/**
+ * Writes an HTML report with a specification and its counterexample.
+ *
+ * @param outcome the result of model checking, as text
+ */
 export function writeExploredPage(
   file: string,
   { modules, root, cfg }: CheckRun['source'],
   steps: readonly TraceStep[],
-  says: string,
+  outcome: string,
 ): void {
   const states = steps.map(({ state }) =>
     Object.fromEntries(Object.entries(state).map(([name, value]) => [name, key(value)])),
@@ -20,14 +24,14 @@ export function writeExploredPage(
     source: modelSource(modules, root, cfg),
     path,
     states,
-    says,
+    says: outcome,
   };
   writeFileSync(file, pageText({ specification }));
 }
 
-/** The text of a specification and of its cfg file, without the modules that every page has. */
+/** Returns the source of a specification and its cfg file, without the standard modules that the viewer includes. */
 function modelSource(modules: Modules, root: string, cfg: string): ModelSource {
-  const own = [...modules.values()].filter(({ isBuiltIn }) => isBuiltIn !== true);
-  const files = Object.fromEntries(own.map(({ name, lines }) => [`${name}.tla`, lines.join('\n')]));
+  const userModules = [...modules.values()].filter(({ isBuiltIn }) => isBuiltIn !== true);
+  const files = Object.fromEntries(userModules.map(({ name, lines }) => [`${name}.tla`, lines.join('\n')]));
   return { root, files, cfg: decodeText(readFileSync(cfg), { file: cfg }) };
 }

@@ -7,19 +7,19 @@ import { type PageContent, pageModels, pageText } from '@synod/page';
 import { logStories, stories } from '@synod/simulator';
 import { decodeText, InputError } from '@synod/tla';
 
-/** The options of `synod page`. */
+/** Options of `synod page`. */
 export interface PageOptions {
   readonly out?: string;
 }
 
 /**
- * `synod page`: writes the page, and opens it.
+ * `synod page`: writes the trace viewer as an HTML file and opens it.
  *
- * @param named files, or the name of a story or a model
- * @throws InputError for a file that cannot be read
+ * @param args files, or the name of a story or a model
+ * @throws InputError if a file cannot be read
  */
-export function pageCommand(named: readonly string[], { out }: PageOptions): 0 {
-  const text = pageText(contentOf(named));
+export function pageCommand(args: readonly string[], { out }: PageOptions): 0 {
+  const text = pageText(contentOf(args));
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);
   console.log(`${file}${out === undefined ? ': if no browser opens, open it in one' : ''}`);
@@ -27,44 +27,45 @@ export function pageCommand(named: readonly string[], { out }: PageOptions): 0 {
   return 0;
 }
 
-/** The content that the page opens with: a place in it, or files and those beside them that they need. */
-export function contentOf(named: readonly string[]): PageContent {
-  const [first] = named;
+/** Returns the viewer's initial content: a built-in story or model, or files together with their dependencies. */
+export function contentOf(args: readonly string[]): PageContent {
+  const [first] = args;
   if (first === undefined) return {};
-  if (named.length === 1 && !existsSync(first)) {
-    const told = [...stories, ...logStories].map(({ name }) => name);
-    if (told.includes(first)) return { place: `stories/${first}` };
+  if (args.length === 1 && !existsSync(first)) {
+    const storyNames = [...stories, ...logStories].map(({ name }) => name);
+    if (storyNames.includes(first)) return { place: `stories/${first}` };
     const models = pageModels();
     if (models.includes(first)) return { place: `specification/${first}` };
-    const message = `there is no file, story or model ${first}${didYouMean(first, [...told, ...models])}`;
+    const message = `there is no file, story or model ${first}${didYouMean(first, [...storyNames, ...models])}`;
     throw new InputError('missing-file', message);
   }
-  const files = named.flatMap((name) =>
+  const files = args.flatMap((name) =>
     isFolder(name) ? readdirSync(name).map((file) => join(name, file)) : [name],
   );
   const texts = new Map<string, string>();
-  for (const file of files) texts.set(file, textOf(file));
+  for (const file of files) texts.set(file, readTextFile(file));
   const hasCfg = files.some((file) => file.endsWith('.cfg'));
   for (const [file, text] of texts) {
     if (!file.endsWith('.tla')) continue;
-    for (const needed of neededBeside(file, text)) if (!texts.has(needed)) texts.set(needed, textOf(needed));
+    for (const dependency of siblingDependencies(file, text))
+      if (!texts.has(dependency)) texts.set(dependency, readTextFile(dependency));
     const cfg = file.replace(/tla$/, 'cfg');
-    if (!hasCfg && files.includes(file) && existsSync(cfg)) texts.set(cfg, textOf(cfg));
+    if (!hasCfg && files.includes(file) && existsSync(cfg)) texts.set(cfg, readTextFile(cfg));
   }
   return { files: Array.from(texts, ([file, text]) => ({ name: basename(file), text })) };
 }
 
-/** The modules in the folder of a module that its text names: the page cannot look for them. */
-function neededBeside(file: string, text: string): readonly string[] {
-  const words = new Set(text.match(/\w+/g));
+/** Finds the sibling modules that a module mentions, because the viewer has no file system access. */
+function siblingDependencies(file: string, text: string): readonly string[] {
+  const identifiers = new Set(text.match(/\w+/g));
   return readdirSync(dirname(file))
-    .filter((name) => name.endsWith('.tla') && words.has(basename(name, '.tla')))
+    .filter((name) => name.endsWith('.tla') && identifiers.has(basename(name, '.tla')))
     .map((name) => join(dirname(file), name));
 }
 
 const isFolder = (name: string): boolean => statSync(name, { throwIfNoEntry: false })?.isDirectory() === true;
 
-function textOf(file: string): string {
+function readTextFile(file: string): string {
   try {
     return decodeText(readFileSync(file), { file });
   } catch (cause) {
@@ -73,7 +74,7 @@ function textOf(file: string): string {
   }
 }
 
-/** Where nothing opens files, the line that names the file is enough. */
+/** Failure is ignored, because the file's path has already been printed. */
 function openInBrowser(file: string): void {
   const openers: { readonly [platform: string]: string } = { darwin: 'open', win32: 'explorer' };
   const opener = spawn(openers[process.platform] ?? 'xdg-open', [file], { detached: true, stdio: 'ignore' });

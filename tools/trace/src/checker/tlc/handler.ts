@@ -1,7 +1,7 @@
 import { findTlc, passThrough } from '@synod/tlc';
 
 /**
- * `synod tlc ARGS…`: the real TLC, with these arguments.
+ * `synod tlc ARGS…`: runs TLC with the given arguments.
  *
  * @returns TLC's exit code
  */

@@ -10,33 +10,39 @@ import {
 } from '@synod/conformance/internal';
 import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError, key } from '@synod/tla';
-import { keeper } from '../open/cache.js';
-import { bundled, chooseModels, nothingNamed, openBundled, openNamed } from '../open/specification.js';
+import { createModelCache } from '../open/cache.js';
+import {
+  chooseModels,
+  noSpecificationError,
+  openBundled,
+  openFromOptions,
+  restrictToBundled,
+} from '../open/specification.js';
 import type { ValidateOptions } from './command.js';
 
-/** The model that an execution is held against. */
+/** The model that a trace is validated against. */
 export type Target = Model | Judging;
 
-/** Which engine judges a trace, and against what. */
-export type Choice =
+/** The engine and the target for validating a trace. */
+export type EngineChoice =
   | { readonly engine: 'graph' | 'model' | 'spec'; readonly target: Target }
   | {
       readonly engine: 'tlc';
       readonly model: TlcModel;
-      /** Explains why a trace diverges, if something beside TLC can. */
+      /** A target for another engine that can explain a divergence, if there is one. */
       readonly target: Target | undefined;
     };
 
-/** Chooses for each trace. What was opened once serves all traces. */
-export function chooser(
+/** Returns a function that selects the engine and target for a trace. Opened targets are shared between traces. */
+export function createTargetChooser(
   openProject: () => Promise<Project>,
   options: ValidateOptions,
-): (trace: Trace) => Promise<Choice> {
-  const kept = new Map<string, Promise<Target>>();
-  const once = (name: string, open: () => Promise<Target>): Promise<Target> => madeOnce(kept, name, open);
+): (trace: Trace) => Promise<EngineChoice> {
+  const targets = new Map<string, Promise<Target>>();
+  const once = (name: string, open: () => Promise<Target>): Promise<Target> => madeOnce(targets, name, open);
   const { graph, spec, engine } = options;
   return async (trace) => {
-    // Runs of the replicated log are judged before anybody chooses.
+    // Replicated log runs are separated and validated before this point.
     if (engine === 'window')
       throw new InputError('options', '--engine window judges whole runs of ReplicatedLog only');
     if ((graph ?? spec) !== undefined) {
@@ -45,68 +51,71 @@ export function chooser(
         const message = `--engine ${chosen} does not judge by --spec alone: leave --engine out, and the specification is compiled`;
         throw new InputError('options', message);
       }
-      const target = (): Promise<Target> => once('own', () => openNamed(openProject, options));
-      if (chosen !== 'tlc') return { engine: chosen, target: named(await target(), chosen) };
+      const target = (): Promise<Target> => once('own', () => openFromOptions(openProject, options));
+      if (chosen !== 'tlc') return { engine: chosen, target: withDisplayName(await target(), chosen) };
       return {
         engine: chosen,
-        model: ownModel(options),
+        model: userTlcModel(options),
         target: graph === undefined ? undefined : await target(),
       };
     }
     const project = await openProject();
     const name = options.model ?? trace.header.model;
-    const byTypeScript = async (module: string, of?: ModelEntry): Promise<Target> => {
+    const openTypeScript = async (module: string, base?: ModelEntry): Promise<Target> => {
       const { typeScriptTarget } = await import('../open/typescript-target.js');
       const { openModel } = await import('@synod/models/internal');
-      return typeScriptTarget(project, module, of && (await openModel(project, of)), options.ballots);
+      return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
     };
     if (name === undefined) {
       const module = trace.header.spec;
       if (
         engine !== 'model' ||
         module === undefined ||
-        !(await transcriptions()).transcribedModules.includes(module)
+        !(await importTranscriptions()).transcribedModules.includes(module)
       )
-        throw nothingNamed('this trace is for', trace.header.place.file);
-      return { engine, target: await once(module, () => byTypeScript(module)) };
+        throw noSpecificationError('this trace is for', trace.header.place.file);
+      return { engine, target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
-    const keep = keeper(name, options.fresh === true);
-    const byGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name, keep));
+    const cache = createModelCache(name, options.fresh === true);
+    const openGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name, cache));
     const hasExport = existsSync(join(project.traces, name, 'manifest.json'));
     if (engine === 'tlc') {
-      const model = await bundledModel(project, entry, trace);
-      return { engine, model, target: hasExport ? await byGraph() : undefined };
+      const model = await bundledTlcModel(project, entry, trace);
+      return { engine, model, target: hasExport ? await openGraph() : undefined };
     }
-    // Without an export, a model is too large to be checked whole: it lends its constants to traces that give none.
+    // A model without an export is too large to check exhaustively. It only supplies default constants.
     const isBounded =
-      options.ballots === undefined && (hasExport || !(await transcriptions()).isTranscribed(entry));
+      options.ballots === undefined && (hasExport || !(await importTranscriptions()).isTranscribed(entry));
     const chosen = engine ?? (isBounded ? 'spec' : 'model');
-    if (chosen === 'graph') return { engine: chosen, target: await byGraph() };
+    if (chosen === 'graph') return { engine: chosen, target: await openGraph() };
     if (chosen === 'model')
-      return { engine: chosen, target: await once(`model ${name}`, () => byTypeScript(entry.module, entry)) };
+      return {
+        engine: chosen,
+        target: await once(`model ${name}`, () => openTypeScript(entry.module, entry)),
+      };
     const file = join(folderOf(project, entry), `${name}.tla`);
     const { openSpecification } = await import('@synod/conformance');
     const target = await once(`spec ${name}`, () =>
-      openSpecification({ spec: file, name, keep }).then((model) => bundled(model, entry)),
+      openSpecification({ spec: file, name, keep: cache }).then((model) => restrictToBundled(model, entry)),
     );
-    return { engine: chosen, target: named(target, chosen) };
+    return { engine: chosen, target: withDisplayName(target, chosen) };
   };
 }
 
-/** Says of a compiled module that it is one. */
-function named(target: Target, engine: Choice['engine']): Target {
+/** Marks a compiled specification as such in its display name. */
+function withDisplayName(target: Target, engine: EngineChoice['engine']): Target {
   return engine === 'spec' ? { ...target, name: `${target.name}, compiled` } : target;
 }
 
-/** Most traces are judged without the specifications in TypeScript, which are not loaded for them. */
-async function transcriptions() {
+/** Imports the TypeScript specifications lazily, because most traces do not need them. */
+async function importTranscriptions() {
   const { isTranscribed, transcribedModules, transcriptionOf } = await import('@synod/models/internal');
   return { isTranscribed, transcribedModules, transcriptionOf };
 }
 
-async function bundledModel(project: Project, entry: ModelEntry, trace: Trace): Promise<TlcModel> {
-  const { constantNames } = (await transcriptions()).transcriptionOf(entry.module).specification;
+async function bundledTlcModel(project: Project, entry: ModelEntry, trace: Trace): Promise<TlcModel> {
+  const { constantNames } = (await importTranscriptions()).transcriptionOf(entry.module).specification;
   const constants = Object.entries(headerConstants(trace, constantNames)).map(
     ([name, value]) => [name, key(value)] as const,
   );
@@ -119,7 +128,7 @@ async function bundledModel(project: Project, entry: ModelEntry, trace: Trace): 
   };
 }
 
-function ownModel({ spec, cfg, library }: ValidateOptions): TlcModel {
+function userTlcModel({ spec, cfg, library }: ValidateOptions): TlcModel {
   if (spec === undefined) {
     throw new InputError(
       'options',

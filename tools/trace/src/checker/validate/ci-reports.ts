@@ -16,62 +16,62 @@ import {
 } from '@synod/conformance/text';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { posix } from '../init/repository.js';
-import type { OtherFile } from './executions.js';
+import type { SkippedFile } from './executions.js';
 import { reasonLine, warningLines } from './print-reports.js';
-import { filesLeftOut } from './trace-files.js';
+import { skippedFilesText } from './trace-files.js';
 
-/** The same for files of a folder that were left out: a warning, or an error with `--strict`. */
-export function otherAnnotations(others: readonly OtherFile[], strict: boolean): readonly string[] {
-  const left = filesLeftOut(others);
-  if (left === undefined) return [];
-  return [command(strict ? 'error' : 'warning', {}, 'some files were not checked', left, '')];
+/** Returns the annotation for skipped files: a warning, or an error with `--strict`. */
+export function skippedFileAnnotations(skipped: readonly SkippedFile[], strict: boolean): readonly string[] {
+  const skippedText = skippedFilesText(skipped);
+  if (skippedText === undefined) return [];
+  return [workflowCommand(strict ? 'error' : 'warning', {}, 'some files were not checked', skippedText, '')];
 }
 
 /**
- * Workflow commands of GitHub Actions, one a line, which show a divergence, what could not be told and each warning at
- * its file and line.
+ * Returns GitHub Actions workflow commands, one per line, that annotate divergences, inconclusive results and warnings
+ * at their file and line.
  *
- * @param top the files are named from there: GitHub looks for them from the top of the repository
+ * @param root the repository root, against which GitHub resolves paths
  */
-export function annotations(reports: readonly TraceReport[], top: string = workspace()): readonly string[] {
+export function annotations(reports: readonly TraceReport[], root: string = workspace()): readonly string[] {
   return reports
     .map((report) => visible(report))
     .flatMap((report) => [
-      ...divergenceAnnotation(report, top),
-      ...reasonAnnotation(report, top),
-      ...warningLines(report).map((line) => warningAnnotation(report, line, top)),
+      ...divergenceAnnotation(report, root),
+      ...reasonAnnotation(report, root),
+      ...warningLines(report).map((line) => warningAnnotation(report, line, root)),
     ]);
 }
 
-function warningAnnotation(report: TraceReport, line: string, top: string): string {
+function warningAnnotation(report: TraceReport, line: string, root: string): string {
   const invariant = report.invariants?.find(({ message }) => line.endsWith(message));
   const title =
     invariant === undefined ? 'some values could not be compared' : `invariant ${invariant.status}`;
-  return command('warning', invariant ?? fileOf(report), `${specText(report)}: ${title}`, line, top);
+  return workflowCommand('warning', invariant ?? fileOf(report), `${specText(report)}: ${title}`, line, root);
 }
 
-/** The folder with the repository, as GitHub tells it: a step may run in one below. */
-function workspace(told: string | undefined = process.env['GITHUB_WORKSPACE']): string {
-  return told && existsSync(told) ? realpathSync(told) : process.cwd();
+/** Returns the repository root that GitHub reports, since a step may run in a subdirectory. */
+function workspace(path: string | undefined = process.env['GITHUB_WORKSPACE']): string {
+  return path && existsSync(path) ? realpathSync(path) : process.cwd();
 }
 
-function divergenceAnnotation(report: TraceReport, top: string): readonly string[] {
+function divergenceAnnotation(report: TraceReport, root: string): readonly string[] {
   const message = headline(report);
   if (message === undefined) return [];
   const { divergence } = report;
   const mismatch = divergence && firstMismatch(divergence)?.mismatch;
-  const place =
+  const location =
     divergence === undefined ? (report.invariants?.[0] ?? fileOf(report)) : divergencePlace(divergence);
   const title = `${specText(report)}: ${mismatch === undefined ? 'diverges' : kinds[mismatch.kind]}`;
-  const why = mismatch === undefined ? [] : mismatchText(mismatch, noColours);
-  const text = [message, ...why, ...remediesText(report, noColours)].join('\n');
-  return [command('error', place, title, text, top)];
+  const details = mismatch === undefined ? [] : mismatchText(mismatch, noColours);
+  const text = [message, ...details, ...remediesText(report, noColours)].join('\n');
+  return [workflowCommand('error', location, title, text, root)];
 }
 
-function reasonAnnotation(report: TraceReport, top: string): readonly string[] {
+function reasonAnnotation(report: TraceReport, root: string): readonly string[] {
   const reason = reasonLine(report);
   if (reason === undefined) return [];
-  return [command('error', fileOf(report), `${specText(report)}: could not tell`, reason, top)];
+  return [workflowCommand('error', fileOf(report), `${specText(report)}: could not tell`, reason, root)];
 }
 
 function fileOf({ files }: TraceReport): ReportPlace {
@@ -79,60 +79,64 @@ function fileOf({ files }: TraceReport): ReportPlace {
   return file === undefined ? {} : { file };
 }
 
-/** `::error file=trace.ndjson,line=7,title=…::message`. */
-function command(
+/** Formats `::error file=trace.ndjson,line=7,title=…::message`. */
+function workflowCommand(
   level: 'error' | 'warning',
   { file, line }: ReportPlace,
   title: string,
   message: string,
-  top: string,
+  root: string,
 ): string {
-  // Standard input is not a file that could be shown.
+  // Standard input cannot be annotated.
   const isFile = file !== undefined && file !== '-' && file !== standardInput;
   const properties = [
-    ...(isFile ? [`file=${property(fromTop(file, top))}`] : []),
+    ...(isFile ? [`file=${escapeProperty(relativeToRoot(file, root))}`] : []),
     ...(isFile && line !== undefined ? [`line=${line}`] : []),
-    `title=${property(title)}`,
+    `title=${escapeProperty(title)}`,
   ];
-  return `::${level} ${properties.join(',')}::${data(message)}`;
+  return `::${level} ${properties.join(',')}::${escapeData(message)}`;
 }
 
-function fromTop(file: string, top: string): string {
-  const path = posix(relative(top, resolve(file)));
+function relativeToRoot(file: string, root: string): string {
+  const path = posix(relative(root, resolve(file)));
   return path.startsWith('../') ? file : path;
 }
 
-function data(text: string): string {
+function escapeData(text: string): string {
   return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }
 
-function property(text: string): string {
-  return data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
+function escapeProperty(text: string): string {
+  return escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 }
 
-/** A report that CI servers read: a test case for each execution. */
+/** Formats a JUnit XML report with one test case per execution. */
 export function reportsJunit(
   reports: readonly TraceReport[],
-  others: readonly OtherFile[] = [],
+  skipped: readonly SkippedFile[] = [],
   strict = false,
 ): string {
   const cases: JunitCase[] = reports.map((report) => {
-    const shown = visible(report);
-    const { files, seconds, verdict, reason } = shown;
-    const message = headline(shown);
-    const output = warningLines(shown).join('\n');
+    const printable = visible(report);
+    const { files, seconds, verdict, reason } = printable;
+    const message = headline(printable);
+    const output = warningLines(printable).join('\n');
     return {
       name: files.join(', '),
       seconds,
       ...(message === undefined
         ? {}
-        : { failure: { message, text: divergenceText(shown, noColours) ?? '' } }),
+        : { failure: { message, text: divergenceText(printable, noColours) ?? '' } }),
       ...(verdict === 'could not tell' ? { error: reason ?? 'it could not be told' } : {}),
       ...(output === '' ? {} : { output }),
     };
   });
-  const left = filesLeftOut(others);
-  if (left !== undefined)
-    cases.push({ name: 'files left out', seconds: 0, ...(strict ? { error: left } : { output: left }) });
+  const skippedText = skippedFilesText(skipped);
+  if (skippedText !== undefined)
+    cases.push({
+      name: 'files left out',
+      seconds: 0,
+      ...(strict ? { error: skippedText } : { output: skippedText }),
+    });
   return junitXml('validate', cases);
 }

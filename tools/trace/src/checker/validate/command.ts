@@ -1,34 +1,34 @@
 import { addSpecification, type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
-/** The engines that can judge an execution. */
+/** The trace validation engines. */
 export const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
 export type Engine = (typeof engines)[number];
 
-/** The options of `synod validate`. */
+/** Options of `synod validate`. */
 export interface ValidateOptions {
   readonly model?: string;
   readonly graph?: string;
   readonly engine?: Engine;
-  /** The module of such a graph, or the one that is compiled, and its cfg file. */
+  /** The module that `graph` was exported from, or the module to compile. */
   readonly spec?: string;
   readonly cfg?: string;
-  /** Another name of `cfg`. */
+  /** Alias of `cfg`. */
   readonly config?: string;
-  /** Folders and archives with modules that are not beside it. */
+  /** Additional directories and archives to search for modules. */
   readonly library?: readonly string[];
-  /** TLC's own output of the run that wrote the graph. */
+  /** TLC's console output from the run that exported the graph. */
   readonly log?: string;
-  /** The variables of a graph that does not name them. */
+  /** Comma-separated variable names, for a graph that does not include them. */
   readonly variables?: string;
-  /** A mapping from the lines of a log to events. */
+  /** A mapping file that converts application log lines to events. */
   readonly map?: string;
   readonly together?: boolean;
   readonly follow?: boolean;
-  /** Whether nothing of a bundled model is taken over from earlier runs. */
+  /** Ignore cached data for a bundled model. */
   readonly fresh?: boolean;
   readonly strict?: boolean;
-  /** Undefined: violations are warnings. */
+  /** If undefined, invariant violations are only warnings. */
   readonly invariants?: boolean;
   readonly ballots?: number;
   readonly maxFrontier?: number;

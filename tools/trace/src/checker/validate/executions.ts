@@ -12,29 +12,29 @@ import { InputError, whyUnreadable } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import type { ValidateOptions } from './command.js';
 
-/** An execution to be judged: its files, and what was read from them. */
+/** An execution to validate: its files and the trace read from them. */
 export interface Execution {
   readonly files: readonly string[];
   readonly trace: Trace;
 }
 
-/** An execution, or why it could not be read. */
-export type Reading = Execution | Unread;
+/** An execution, or the error from reading it. */
+export type ReadResult = Execution | ReadFailure;
 
-interface Unread {
+interface ReadFailure {
   readonly files: readonly string[];
   readonly error: InputError;
-  /** Whether these are not executions at all, but other files that were found in a folder. */
-  readonly isOther?: boolean;
+  /** Set if the files were found in a directory and turned out not to be traces. */
+  readonly isNonTrace?: boolean;
 }
 
-/** How traces are read: by a mapping or as they are, each by itself or all as one execution. */
-export interface ReadingOptions extends Pick<ValidateOptions, 'map' | 'together'> {
-  /** Files that may be something else: what is in them decides. */
-  readonly perhaps?: ReadonlySet<string>;
+/** How to read traces: with or without a mapping, and separately or as one execution. */
+export interface ReadOptions extends Pick<ValidateOptions, 'map' | 'together'> {
+  /** Files that may not be traces. Their content decides. */
+  readonly uncertain?: ReadonlySet<string>;
 }
 
-/** How far a search may go, and until when: the time begins now. */
+/** Returns the search limits. The timeout starts now. */
 export function searchOptions({
   timeout,
   maxFrontier,
@@ -46,27 +46,27 @@ export function searchOptions({
   };
 }
 
-/** The error for a file that is not an execution at all. */
-const isNone: ReadonlySet<string> = new Set(['unknown-format', 'empty', 'mapping-fits-nothing']);
+/** The error codes that mean that a file is not a trace at all. */
+const nonTraceCodes: ReadonlySet<string> = new Set(['unknown-format', 'empty', 'mapping-fits-nothing']);
 
-/** Reads traces, each by itself or all as one execution. */
+/** Reads traces, separately or as one execution. */
 export async function readExecutions(
   files: readonly string[],
-  options: ReadingOptions,
-): Promise<readonly Reading[]> {
-  const readings: Reading[] = [];
-  for await (const reading of eachExecution(files, options)) readings.push(reading);
-  return readings;
+  options: ReadOptions,
+): Promise<readonly ReadResult[]> {
+  const results: ReadResult[] = [];
+  for await (const result of eachExecution(files, options)) results.push(result);
+  return results;
 }
 
-/** Reads one execution after the other, each when it is asked for. */
+/** Reads executions lazily, one at a time. */
 export async function* eachExecution(
   files: readonly string[],
-  { map, together, perhaps }: ReadingOptions,
-): AsyncGenerator<Reading> {
-  const mapping = map === undefined ? undefined : await mappingOf(map);
+  { map, together, uncertain }: ReadOptions,
+): AsyncGenerator<ReadResult> {
+  const mapping = map === undefined ? undefined : await loadMapping(map);
   const part = together === true;
-  // A mapping that counts positions goes on counting where a process goes on in another file.
+  // Position counters carry over when a process's log continues in another file.
   const counts = new Map<string, number>();
   const read = async (file: string): Promise<Trace> => {
     const source = { chunks: graphBytes(file), file: file === '-' ? standardInput : file, part };
@@ -76,45 +76,47 @@ export async function* eachExecution(
   };
   if (!part) {
     for (const file of files) {
-      const reading = await attempt([file], () => read(file));
-      yield isOther(reading, perhaps) ? { ...reading, isOther: true } : reading;
+      const result = await tryRead([file], () => read(file));
+      yield isNonTrace(result, uncertain) ? { ...result, isNonTrace: true } : result;
     }
     return;
   }
-  const others: Unread[] = [];
+  const skipped: ReadFailure[] = [];
   const parts: string[] = [];
-  const whole = await attempt(files, async () => {
+  const joined = await tryRead(files, async () => {
     const traces: Trace[] = [];
     for (const file of files) {
-      const reading = await attempt([file], () => read(file));
-      if (isOther(reading, perhaps)) others.push({ ...reading, isOther: true });
-      else if ('error' in reading) throw reading.error;
+      const result = await tryRead([file], () => read(file));
+      if (isNonTrace(result, uncertain)) skipped.push({ ...result, isNonTrace: true });
+      else if ('error' in result) throw result.error;
       else {
-        traces.push(reading.trace);
+        traces.push(result.trace);
         parts.push(file);
       }
     }
-    if (traces.length === 0 && others[0] !== undefined) throw others[0].error;
+    if (traces.length === 0 && skipped[0] !== undefined) throw skipped[0].error;
     return joinTraces(traces);
   });
-  yield* others;
-  yield 'error' in whole ? whole : { ...whole, files: parts };
+  yield* skipped;
+  yield 'error' in joined ? joined : { ...joined, files: parts };
 }
 
-function isOther(reading: Reading, perhaps: ReadonlySet<string> | undefined): reading is Unread {
+function isNonTrace(result: ReadResult, uncertain: ReadonlySet<string> | undefined): result is ReadFailure {
   return (
-    'error' in reading && isNone.has(reading.error.code) && perhaps?.has(reading.files[0] ?? '') === true
+    'error' in result &&
+    nonTraceCodes.has(result.error.code) &&
+    uncertain?.has(result.files[0] ?? '') === true
   );
 }
 
-/** A trace, or with a mapping a log, as it is written. */
-export async function streamWith(map: string | undefined, source: TraceSource): Promise<TraceStream> {
+/** Streams a trace, or a mapped application log, while it is being written. */
+export async function openTraceStream(map: string | undefined, source: TraceSource): Promise<TraceStream> {
   const { streamMappedLog, streamTrace } = await import('@synod/conformance/internal');
   if (map === undefined) return streamTrace(source);
-  return streamMappedLog(await mappingOf(map), source);
+  return streamMappedLog(await loadMapping(map), source);
 }
 
-async function attempt(files: readonly string[], read: () => Promise<Trace>): Promise<Reading> {
+async function tryRead(files: readonly string[], read: () => Promise<Trace>): Promise<ReadResult> {
   try {
     return { files, trace: await read() };
   } catch (error) {
@@ -123,88 +125,92 @@ async function attempt(files: readonly string[], read: () => Promise<Trace>): Pr
   }
 }
 
-/** Loads the code for mappings only for logs that need one. */
-async function mappingOf(file: string): Promise<Mapping> {
+/** Imports the mapping code lazily, because most traces do not need it. */
+async function loadMapping(file: string): Promise<Mapping> {
   const { readMapping } = await import('@synod/conformance');
-  return readMapping(await readNamed(file, 'mapping', 'the mapping'), file);
-}
-
-/** The text of a file that an option names. @throws InputError with this code, if it cannot be read */
-export async function readNamed(file: string, code: string, what: string): Promise<string> {
-  return readText(file).catch((cause: unknown) => {
-    if (cause instanceof InputError) throw cause;
-    throw new InputError(code, `${what} cannot be read: ${whyUnreadable(cause)}`, { file }, { cause });
-  });
-}
-
-/** A file in a folder that was given, of which no verdict speaks. */
-export interface OtherFile {
-  readonly file: string;
-  /** Why it was left out: `its name is not that of a trace`. */
-  readonly reason: string;
-}
-
-/** Traces by who judges them. */
-export interface Separated {
-  /** Runs of the replicated log, each with its files. Each configuration of members is one, in the order of their numbers. */
-  readonly runs: readonly (readonly string[])[];
-  /** All others. */
-  readonly files: readonly string[];
-  /** Files of a folder that turned out to be no traces. */
-  readonly others: readonly OtherFile[];
+  return readMapping(await readOptionFile(file, 'mapping', 'the mapping'), file);
 }
 
 /**
- * Finds the runs of the replicated log, which need no model: the window of slots judges them, unless the options name
- * something else. Only the beginning of each file is read.
+ * Reads a file that an option names.
  *
- * @param perhaps files that may be something else
+ * @throws InputError with `code` if the file cannot be read
  */
-export async function separateLogs(
+export async function readOptionFile(file: string, code: string, description: string): Promise<string> {
+  return readText(file).catch((cause: unknown) => {
+    if (cause instanceof InputError) throw cause;
+    throw new InputError(code, `${description} cannot be read: ${whyUnreadable(cause)}`, { file }, { cause });
+  });
+}
+
+/** A file in an input directory that was not validated. */
+export interface SkippedFile {
+  readonly file: string;
+  /** Why it was skipped, such as `its name is not that of a trace`. */
+  readonly reason: string;
+}
+
+/** Trace files, partitioned by the engine that validates them. */
+export interface PartitionedTraces {
+  /** The files of each replicated log run. Each membership configuration is one run, ordered by its number. */
+  readonly runs: readonly (readonly string[])[];
+  /** All other traces. */
+  readonly files: readonly string[];
+  /** Files found in a directory that turned out not to be traces. */
+  readonly skipped: readonly SkippedFile[];
+}
+
+/**
+ * Separates out runs of the replicated log. They need no model, because the window engine validates them unless the
+ * options select something else. Only the start of each file is read.
+ *
+ * @param uncertain files that may not be traces
+ */
+export async function separateReplicatedLogRuns(
   files: readonly string[],
   options: ValidateOptions,
-  perhaps: ReadonlySet<string>,
-): Promise<Separated> {
+  uncertain: ReadonlySet<string>,
+): Promise<PartitionedTraces> {
   const { engine, model, graph, spec, map, follow, ballots, together } = options;
-  const isOpen = (engine ?? model ?? graph ?? spec ?? map ?? ballots) === undefined && follow !== true;
-  if (engine !== 'window' && !isOpen) return { runs: [], files, others: [] };
+  const isAutomatic = (engine ?? model ?? graph ?? spec ?? map ?? ballots) === undefined && follow !== true;
+  if (engine !== 'window' && !isAutomatic) return { runs: [], files, skipped: [] };
   const logs = new Map<string, number | undefined>();
   for (const file of files) {
-    const header = await logHeader(file);
+    const header = await readReplicatedLogHeader(file);
     if (engine === 'window' || header !== undefined) logs.set(file, header && configurationNumber(header));
   }
   if (together !== true) {
     return {
       runs: [...logs.keys()].map((file) => [file]),
       files: files.filter((file) => !logs.has(file)),
-      others: [],
+      skipped: [],
     };
   }
-  if (logs.size === 0) return { runs: [], files, others: [] };
-  const others: OtherFile[] = [];
+  if (logs.size === 0) return { runs: [], files, skipped: [] };
+  const skipped: SkippedFile[] = [];
   for (const file of files) {
-    const reason = perhaps.has(file) ? await whyNone(file) : undefined;
-    if (reason !== undefined) others.push({ file, reason });
+    const reason = uncertain.has(file) ? await nonTraceReason(file) : undefined;
+    if (reason !== undefined) skipped.push({ file, reason });
   }
-  const left = new Set(others.map(({ file }) => file));
-  const all = files.filter((file) => !left.has(file));
+  const skippedFiles = new Set(skipped.map(({ file }) => file));
+  const all = files.filter((file) => !skippedFiles.has(file));
   const numbers = all.map((file) => logs.get(file));
-  // Without a number in each file, the judge of the run says what is wrong.
-  const apart = numbers.every((number) => number !== undefined) ? [...new Set(numbers)] : [];
-  const runs = apart
-    .toSorted((one, other) => one - other)
+  // If a file has no configuration number, pass all files as one run and let its validation report the problem.
+  const configurations = numbers.every((number) => number !== undefined) ? [...new Set(numbers)] : [];
+  const runs = configurations
+    .toSorted((a, b) => a - b)
     .map((number) => all.filter((file) => logs.get(file) === number));
-  return { runs: runs.length === 0 ? [all] : runs, files: [], others };
+  return { runs: runs.length === 0 ? [all] : runs, files: [], skipped };
 }
 
-/** The header of a file whose first lines say that it is a trace of the replicated log, and for no model. */
-async function logHeader(file: string): Promise<TraceHeader | undefined> {
-  const begins = file === '-' ? '' : await beginning(file).catch(() => '');
-  if (!/"spec"\s*:\s*"ReplicatedLog"/.test(begins)) return undefined;
+/** Returns the header of a file if it is a ReplicatedLog trace that names no model. */
+async function readReplicatedLogHeader(file: string): Promise<TraceHeader | undefined> {
+  const prefix = file === '-' ? '' : await readPrefix(file).catch(() => '');
+  if (!/"spec"\s*:\s*"ReplicatedLog"/.test(prefix)) return undefined;
   const { TraceLineReader, splitLines } = await import('@synod/conformance/internal');
   const reader = new TraceLineReader({ file, part: true });
   try {
-    for (const line of splitLines(file).push(begins)) {
+    for (const line of splitLines(file).push(prefix)) {
       if (reader.header === undefined) reader.line(line);
     }
   } catch (error) {
@@ -215,18 +221,18 @@ async function logHeader(file: string): Promise<TraceHeader | undefined> {
   return isLog ? header : undefined;
 }
 
-async function beginning(file: string): Promise<string> {
+async function readPrefix(file: string): Promise<string> {
   for await (const bytes of graphBytes(file)) return new TextDecoder().decode(bytes.subarray(0, 65_536));
   return '';
 }
 
-async function whyNone(file: string): Promise<string | undefined> {
+async function nonTraceReason(file: string): Promise<string | undefined> {
   const { recogniseExecution } = await import('@synod/conformance/internal');
   try {
     await recogniseExecution(graphBytes(file), file);
     return undefined;
   } catch (error) {
-    if (error instanceof InputError && isNone.has(error.code)) return error.message;
+    if (error instanceof InputError && nonTraceCodes.has(error.code)) return error.message;
     if (error instanceof InputError) return undefined;
     throw error;
   }

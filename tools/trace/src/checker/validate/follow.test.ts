@@ -7,8 +7,8 @@ async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   return Buffer.concat(parts).toString();
 }
 
-describe('what comes from elsewhere', () => {
-  it('is given until it ends', async () => {
+describe('untilAborted', () => {
+  it('yields chunks until the stream ends', async () => {
     async function* chunks(): AsyncGenerator<Uint8Array> {
       yield Buffer.from('one');
       yield Buffer.from('two');
@@ -16,7 +16,7 @@ describe('what comes from elsewhere', () => {
     expect(await textOf(untilAborted(chunks(), new AbortController().signal))).toBe('onetwo');
   });
 
-  it('is left when the signal comes, though more may come', async () => {
+  it('stops on abort even if the stream is still open', async () => {
     const stop = new AbortController();
     async function* chunks(): AsyncGenerator<Uint8Array> {
       yield Buffer.from('one');

@@ -16,16 +16,16 @@ import { visible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { chooser, type Target } from './choose-target.js';
+import { createTargetChooser, type Target } from './choose-target.js';
 import type { ValidateOptions } from './command.js';
-import { searchOptions, streamWith } from './executions.js';
+import { openTraceStream, searchOptions } from './executions.js';
 import { printReports } from './print-reports.js';
 
 /**
- * `synod validate TRACE --follow`: judges a log while it is written, until it diverges, the time is over or the program
- * is interrupted. Standard input is followed to its end.
+ * `synod validate TRACE --follow`: validates a trace while it is being written, until it diverges, the timeout expires
+ * or the process is interrupted. Standard input is read to its end.
  *
- * @returns the exit code: of the verdict so far when it is interrupted
+ * @returns the exit code; after an interrupt, the code for the verdict so far
  */
 export async function followCommand(
   openProject: () => Promise<Project>,
@@ -46,7 +46,7 @@ export async function followCommand(
     progress.done();
     clearTimeout(timer);
     stop.abort();
-    // Somebody may yet hold it open.
+    // The writer may still hold it open.
     if (file === '-') process.stdin.destroy();
     process.removeListener('SIGINT', interrupt);
     process.removeListener('SIGTERM', interrupt);
@@ -69,77 +69,84 @@ async function follow(
   const chunks =
     file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
   const name = file === '-' ? standardInput : file;
-  const { header, events, warnings, leftOut } = await streamWith(options.map, { chunks, file: name });
-  const seen: TraceEvent[] = [];
+  const { header, events, warnings, leftOut } = await openTraceStream(options.map, { chunks, file: name });
+  const received: TraceEvent[] = [];
   let isRejected = false;
   const trace = (): Trace => ({
     header,
-    events: seen,
+    events: received,
     warnings: [...warnings, ...losses],
-    leftOut: isRejected ? before(seen.at(-1) as TraceEvent, leftOut) : leftOut,
+    leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, leftOut) : leftOut,
   });
-  const choice = await chooser(openProject, options)(trace());
+  const choice = await createTargetChooser(openProject, options)(trace());
   const { target } = choice;
   if (target === undefined)
     throw new InputError('options', 'to follow a trace, a graph or a model is needed: name one');
   const search = searchOptions(options);
-  const push = pusher(header, target, search);
+  const validateEvent = createEventValidator(header, target, search);
   const reportNow = (): Report =>
-    // What was followed is judged whole, even if no time is left.
+    // Validate everything read so far, even if the timeout has expired.
     reportTrace(trace(), target, [file], {
       ...options,
       ...search,
       expired: () => false,
       engine: choice.engine,
     });
-  let satisfies = options.invariants === false ? undefined : invariantPusher(header, target, search);
-  let judged = 0;
+  let satisfiesInvariants =
+    options.invariants === false ? undefined : createInvariantValidator(header, target, search);
+  let validatedEvents = 0;
   hooks.atEnd = () => {
-    // In a partial order, a process whose log lags may yet make possible what is not possible now.
-    if (push !== undefined || header.order !== 'total' || judged === seen.length) return;
-    judged = seen.length;
+    // In a partial order, events from a lagging process may still enable a step that is disabled now.
+    if (validateEvent !== undefined || header.order !== 'total' || validatedEvents === received.length)
+      return;
+    validatedEvents = received.length;
     const { outcome } = judgedBy(target, trace(), search).validation;
     if (!outcome.conforms || (options.invariants === true && reportNow().verdict === 'diverges'))
       stop.abort();
   };
   for await (const event of events) {
-    seen.push(event);
-    isRejected = push !== undefined && !push(event);
+    received.push(event);
+    isRejected = validateEvent !== undefined && !validateEvent(event);
     if (isRejected) break;
-    if (satisfies?.(event) === false) {
-      satisfies = undefined;
+    if (satisfiesInvariants?.(event) === false) {
+      satisfiesInvariants = undefined;
       const { verdict, invariants = [] } = reportNow();
       if (verdict === 'diverges') break;
       progress.done();
       for (const { message } of visible(invariants)) console.error(`synod: warning: ${message}`);
     }
-    progress(`${name}: ${seen.length} events, and a behaviour that takes them all; waiting for more`);
-    // Who interrupts wants to know of all that has been written; whose time is over does not.
+    progress(`${name}: ${received.length} events, and a behaviour that takes them all; waiting for more`);
+    // After an interrupt, drain everything already written. After a timeout, stop immediately.
     if (stop.signal.reason === 'late') break;
   }
   progress.done();
   if (stop.signal.reason !== 'late')
     return unlessIncomplete(reportNow(), options.strict === true ? [...losses][0] : undefined);
-  const late = `${name}: time ran out after ${counted(seen.length, 'event')}: give a longer --timeout`;
-  return unlessIncomplete(reportNow(), late);
+  const timeoutReason = `${name}: time ran out after ${counted(received.length, 'event')}: give a longer --timeout`;
+  return unlessIncomplete(reportNow(), timeoutReason);
 }
 
-/** A trace that conforms so far is inconclusive if there is a reason why part of it was not read. */
+/** Makes a conforming result inconclusive if part of the trace was not read. */
 function unlessIncomplete(report: Report, reason: string | undefined): Report {
   return reason !== undefined && report.verdict === 'conforms'
     ? { ...report, verdict: 'could not tell', reason }
     : report;
 }
 
-/** Reading stops at a rejected event, so a damaged line with a higher number must belong to an earlier file. */
-function before({ place: { line = 0 } }: TraceEvent, leftOut: readonly LeftOut[]): readonly LeftOut[] {
+/** Reading stops at a rejected event, so a corrupt line with a higher number must belong to an earlier file. */
+function markRotatedLines(
+  { place: { line = 0 } }: TraceEvent,
+  leftOut: readonly LeftOut[],
+): readonly LeftOut[] {
   return leftOut.map((lines) =>
     (lines.damaged ?? -1) < line ? lines : { ...lines, file: `${lines.file} (before rotation)` },
   );
 }
 
-/** Judges each event as it comes, where the order is that of the lines and the states are the same for all traces. */
-function pusher(
+/**
+ * Returns an incremental validator, if the trace is totally ordered and the state space does not depend on the trace.
+ */
+function createEventValidator(
   header: TraceHeader,
   target: Target,
   search: SearchOptions,
@@ -147,12 +154,14 @@ function pusher(
   if (header.order !== 'total' || 'judge' in target) return undefined;
   target.admit?.({ header });
   const { space } = target.searched ?? target;
-  const following = followTrace(header, space, search);
-  return (event) => following.push(event);
+  const follower = followTrace(header, space, search);
+  return (event) => follower.push(event);
 }
 
-/** Like {@link pusher}, but rejects the first event that cannot be matched without violating an invariant. */
-function invariantPusher(
+/**
+ * Like {@link createEventValidator}, but rejects the first event that cannot be matched without violating an invariant.
+ */
+function createInvariantValidator(
   header: TraceHeader,
   target: Target,
   search: SearchOptions,
@@ -160,19 +169,19 @@ function invariantPusher(
   if (header.order !== 'total' || 'judge' in target) return undefined;
   const { space } = target.searched ?? target;
   if ((space.invariants ?? []).length === 0) return undefined;
-  const following = followTrace(header, withoutViolations(space), search);
+  const follower = followTrace(header, withoutViolations(space), search);
   return (event) => {
     try {
-      return following.push(event);
+      return follower.push(event);
     } catch (error) {
-      // A search limit: the report that the caller then makes says so.
+      // A search limit was reached. The caller's report will mention it.
       if (error instanceof InputError) return false;
       throw error;
     }
   };
 }
 
-/** Passes on the pieces of a stream, such as standard input, until it ends or the signal is aborted. */
+/** Yields the chunks of a stream, such as standard input, until it ends or the signal is aborted. */
 export async function* untilAborted(
   chunks: AsyncIterable<Uint8Array>,
   signal: AbortSignal,

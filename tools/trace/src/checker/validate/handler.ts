@@ -7,40 +7,40 @@ import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';
 import { optimiseLate } from '../optimise-late.js';
-import { type Choice, chooser } from './choose-target.js';
+import { createTargetChooser, type EngineChoice } from './choose-target.js';
 import type { Engine, ValidateOptions } from './command.js';
-import { type Reading, readExecutions, searchOptions, separateLogs } from './executions.js';
+import { type ReadResult, readExecutions, searchOptions, separateReplicatedLogRuns } from './executions.js';
 import { printReports } from './print-reports.js';
-import type { JudgeContext, TlcCase } from './tlc-engine.js';
-import { areShort, othersOf, traceFiles, withoutOthers } from './trace-files.js';
+import type { TlcCase, ValidationContext } from './tlc-engine.js';
+import { areSmall, separateNonTraces, skippedByName, traceFiles } from './trace-files.js';
 
 /**
- * `synod validate TRACE…`: whether executions are behaviours of a specification.
+ * `synod validate TRACE…`: checks that recorded executions are behaviours of a specification.
  *
- * @param named traces, and folders of them; `-` is standard input
- * @returns the exit code: 1 if one diverges, else 2 if one could not be judged, else 0
+ * @param paths trace files and directories; `-` is standard input
+ * @returns the exit code: 1 if a trace diverges, else 2 if one is inconclusive, else 0
  */
 export async function validateCommand(
   openProject: () => Promise<Project>,
-  named: readonly string[],
-  { config, ...given }: ValidateOptions,
+  paths: readonly string[],
+  { config, ...rest }: ValidateOptions,
 ): Promise<number> {
-  const cfg = cfgOf({ ...given, ...(config === undefined ? {} : { config }) });
-  const options: ValidateOptions = cfg === undefined ? given : { ...given, cfg };
+  const cfg = cfgOf({ ...rest, ...(config === undefined ? {} : { config }) });
+  const options: ValidateOptions = cfg === undefined ? rest : { ...rest, cfg };
   const { map, graph, spec, log, junit, html } = options;
-  const found = traceFiles(named, [map, graph, spec, cfg, log, junit, html]);
-  const { files, perhaps } = found;
-  refuseCombinations(files, options);
+  const inputs = traceFiles(paths, [map, graph, spec, cfg, log, junit, html]);
+  const { files, uncertain } = inputs;
+  assertValidOptions(files, options);
   if (options.follow === true) {
     const { followCommand } = await import('./follow.js');
     return followCommand(openProject, files[0] as string, options);
   }
-  // Reading much is one hot loop, which gains by being optimised early.
-  if (areShort(files)) optimiseLate();
+  // Parsing large traces is one hot loop, which benefits from early optimisation.
+  if (areSmall(files)) optimiseLate();
   const progress = terminalProgress();
   const search = searchOptions(options);
   try {
-    const separated = await separateLogs(files, options, perhaps);
+    const separated = await separateReplicatedLogRuns(files, options, uncertain);
     const runs: TraceReport[] = [];
     if (separated.runs.length > 0) {
       const { validateLogs } = await import('@synod/models/internal');
@@ -48,102 +48,112 @@ export async function validateCommand(
         ...(await validateLogs(openProject, separated.runs, options, { expired: search.expired, progress })),
       );
     }
-    const readings =
-      separated.files.length === 0 ? [] : await readExecutions(separated.files, { ...options, perhaps });
-    const { executions, others } = withoutOthers(readings);
-    const logs: JudgedLog[] = [];
+    const inputTraces =
+      separated.files.length === 0 ? [] : await readExecutions(separated.files, { ...options, uncertain });
+    const { executions, skipped } = separateNonTraces(inputTraces);
+    const viewerTraces: JudgedLog[] = [];
     optimiseLate();
-    const reports = await judgeAll(openProject, executions, { options, search, progress }, logs);
+    const reports = await validateAll(openProject, executions, { options, search, progress }, viewerTraces);
     progress.done();
-    const left = [...othersOf(found), ...separated.others, ...others];
-    return await printReports([...runs, ...reports], options, colours(options.color), left, logs);
+    const allSkipped = [...skippedByName(inputs), ...separated.skipped, ...skipped];
+    return await printReports(
+      [...runs, ...reports],
+      options,
+      colours(options.color),
+      allSkipped,
+      viewerTraces,
+    );
   } finally {
     progress.done();
   }
 }
 
-function refuseCombinations(files: readonly string[], options: ValidateOptions): void {
+function assertValidOptions(files: readonly string[], options: ValidateOptions): void {
   const { model, graph, engine, spec, cfg, log, map, variables, follow, together, ballots } = options;
-  if (model !== undefined && graph !== undefined) refuse('give either --model or --graph, not both');
+  if (model !== undefined && graph !== undefined) rejectOptions('give either --model or --graph, not both');
   if (graph !== undefined && engine === 'model') {
-    refuse('--engine model is for the bundled specifications: give --model instead of --graph');
+    rejectOptions('--engine model is for the bundled specifications: give --model instead of --graph');
   }
   if (graph !== undefined && engine === 'spec')
-    refuse('--engine spec compiles the module: give --spec without --graph');
+    rejectOptions('--engine spec compiles the module: give --spec without --graph');
   if (model !== undefined && spec !== undefined)
-    refuse('--spec is for a graph of your own: a bundled model has its module');
+    rejectOptions('--spec is for a graph of your own: a bundled model has its module');
   if (spec === undefined && cfg !== undefined && graph === undefined)
-    refuse('--cfg says how --spec or --graph was checked: name that too');
+    rejectOptions('--cfg says how --spec or --graph was checked: name that too');
   if (graph === undefined && (log ?? variables) !== undefined)
-    refuse('--tlc-output and --variables are for --graph');
+    rejectOptions('--tlc-output and --variables are for --graph');
   if (ballots !== undefined && ((graph ?? spec) !== undefined || (engine ?? 'model') !== 'model'))
-    refuse('--ballots is for --engine model: the others have the ballots of their model');
-  if (files.filter((file) => file === '-').length > 1) refuse('standard input (-) can be read only once');
-  if (follow === true && (files.length !== 1 || together === true)) refuse('--follow takes one trace');
+    rejectOptions('--ballots is for --engine model: the others have the ballots of their model');
+  if (files.filter((file) => file === '-').length > 1)
+    rejectOptions('standard input (-) can be read only once');
+  if (follow === true && (files.length !== 1 || together === true)) rejectOptions('--follow takes one trace');
   if (engine === 'window' && (model ?? graph ?? spec ?? map) !== undefined)
-    refuse(
+    rejectOptions(
       '--engine window knows its specification, ReplicatedLog: leave --model, --graph, --spec and --map out',
     );
   if (follow === true && engine === 'window')
-    refuse('--engine window judges runs that have ended: leave --follow out');
+    rejectOptions('--engine window judges runs that have ended: leave --follow out');
   if (follow === true && engine === 'tlc')
-    refuse('--follow needs the engine graph, model or spec: TLC judges whole traces');
+    rejectOptions('--follow needs the engine graph, model or spec: TLC judges whole traces');
 }
 
-function refuse(message: string): never {
+function rejectOptions(message: string): never {
   throw new InputError('options', message);
 }
 
 /**
- * Judges executions, each against what the options and its header name. What cannot be judged becomes a report that
- * says why; only what is wrong for all of them is an error.
+ * Validates each execution against the target that the options and its header select. A problem with one execution
+ * becomes an inconclusive report; only a problem that affects all of them is thrown.
  *
- * @param logs gets the states of each, if a page is to show them
- * @throws InputError if what they are to be held against cannot be had
+ * @param viewerTraces receives each execution's states if an HTML report was requested
+ * @throws InputError if the target cannot be opened
  */
-async function judgeAll(
+async function validateAll(
   openProject: () => Promise<Project>,
-  readings: readonly Reading[],
-  context: JudgeContext,
-  logs: JudgedLog[],
+  inputTraces: readonly ReadResult[],
+  context: ValidationContext,
+  viewerTraces: JudgedLog[],
 ): Promise<readonly TraceReport[]> {
   const { options, search, progress } = context;
-  const choose = chooser(openProject, options);
+  const choose = createTargetChooser(openProject, options);
   const { engine = options.graph === undefined ? 'spec' : 'graph' } = options;
   const reports: (TraceReport | undefined)[] = [];
   const judgedLog = options.html === undefined ? undefined : (await import('@synod/page')).judgedLog;
-  const forTlc: (TlcCase & { readonly index: number })[] = [];
-  for (const [index, reading] of readings.entries()) {
-    if ('error' in reading) {
-      reports[index] = unreadable(reading.files, reading.error, engine);
+  const tlcCases: (TlcCase & { readonly index: number })[] = [];
+  for (const [index, input] of inputTraces.entries()) {
+    if ('error' in input) {
+      reports[index] = unreadableReport(input.files, input.error, engine);
       continue;
     }
-    progress(`${reading.files.join(', ')}: ${eventCount(reading.trace)} events`);
-    const choice = await chosen(() => choose(reading.trace), options);
+    progress(`${input.files.join(', ')}: ${eventCount(input.trace)} events`);
+    const choice = await tryChoose(() => choose(input.trace), options);
     if (choice instanceof InputError) {
-      const { files, trace } = reading;
-      reports[index] = { ...unreadable(files, choice, engine), ...headOf(files, trace) };
+      const { files, trace } = input;
+      reports[index] = { ...unreadableReport(files, choice, engine), ...headOf(files, trace) };
     } else if (choice.engine === 'tlc') {
-      forTlc.push({ index, execution: reading, ...choice });
+      tlcCases.push({ index, execution: input, ...choice });
     } else {
-      const told = { ...options, ...search, engine: choice.engine };
+      const reportOptions = { ...options, ...search, engine: choice.engine };
       let judgement: Judgement | undefined;
-      const onJudged = (found: Judgement): void => void (judgement = found);
-      const report = reportTrace(reading.trace, choice.target, reading.files, { ...told, onJudged });
+      const onJudged = (result: Judgement): void => void (judgement = result);
+      const report = reportTrace(input.trace, choice.target, input.files, { ...reportOptions, onJudged });
       reports[index] = report;
-      if (judgedLog !== undefined) logs.push(judgedLog(report, judgement));
+      if (judgedLog !== undefined) viewerTraces.push(judgedLog(report, judgement));
     }
   }
-  if (forTlc.length > 0) {
-    const { judgeWithTlc } = await import('./tlc-engine.js');
-    const judged = await judgeWithTlc(forTlc, context);
-    for (const [i, { index }] of forTlc.entries()) reports[index] = judged[i];
+  if (tlcCases.length > 0) {
+    const { validateWithTlcEngine } = await import('./tlc-engine.js');
+    const tlcReports = await validateWithTlcEngine(tlcCases, context);
+    for (const [i, { index }] of tlcCases.entries()) reports[index] = tlcReports[i];
   }
   return reports.filter((report) => report !== undefined);
 }
 
 /** An error in a trace's own header concerns that trace only; an error in the options concerns all. */
-async function chosen(choose: () => Promise<Choice>, options: ValidateOptions): Promise<Choice | InputError> {
+async function tryChoose(
+  choose: () => Promise<EngineChoice>,
+  options: ValidateOptions,
+): Promise<EngineChoice | InputError> {
   const { model, graph, spec } = options;
   try {
     return await choose();
@@ -153,8 +163,8 @@ async function chosen(choose: () => Promise<Choice>, options: ValidateOptions): 
   }
 }
 
-/** The report of an execution that could not even be read. */
-function unreadable(files: readonly string[], error: InputError, engine: Engine): TraceReport {
+/** Creates the report for an execution that could not be read. */
+function unreadableReport(files: readonly string[], error: InputError, engine: Engine): TraceReport {
   return {
     files,
     spec: '',

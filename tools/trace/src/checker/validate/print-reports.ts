@@ -8,77 +8,83 @@ import type { Colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
-import type { OtherFile } from './executions.js';
-import { filesLeftOut, linesLeftOut } from './trace-files.js';
+import type { SkippedFile } from './executions.js';
+import { skippedFilesText, skippedLinesText } from './trace-files.js';
 
 /**
- * Prints what validating executions came to, and writes the files that were asked for.
+ * Prints the validation results and writes the requested report files.
  *
- * @param others files of folders that were left out
- * @param logs the reports with the states of their logs, as far as there are some
+ * @param skipped files in input directories that were not validated
+ * @param viewerTraces the reports with their states, where available, for the HTML report
  * @returns the exit code
  */
 export async function printReports(
   reports: readonly TraceReport[],
   options: ValidateOptions,
   colours: Colours,
-  others: readonly OtherFile[] = [],
-  logs: readonly JudgedLog[] = [],
+  skipped: readonly SkippedFile[] = [],
+  viewerTraces: readonly JudgedLog[] = [],
 ): Promise<0 | 1 | 2> {
   const strict = options.strict === true;
-  const left = filesLeftOut(others);
+  const skippedText = skippedFilesText(skipped);
   for (const report of reports) {
     for (const line of warningLines(report)) console.error(`synod: warning: ${line}`);
     const reason = reasonLine(report);
     if (reason !== undefined) console.error(`synod: ${reason}`);
   }
-  if (left !== undefined && strict) console.error(`synod: ${left}: --strict allows nothing to be left out`);
-  // A form that nobody asks for is not loaded.
-  if (options.json === true) console.log(reportsJson(reports, others, strict));
-  // Where nothing was judged, the lines above say all there is.
+  if (skippedText !== undefined && strict)
+    console.error(`synod: ${skippedText}: --strict allows nothing to be left out`);
+  // The code for each report format is imported only if that format is requested.
+  if (options.json === true) console.log(reportsJson(reports, skipped, strict));
+  // If every trace is inconclusive, the messages above are the whole report.
   else if (reports.some(({ verdict, reason }) => verdict !== 'could not tell' || reason === undefined))
-    console.log([reportText(reports, colours), ...(left === undefined ? [] : [left])].join('\n\n'));
+    console.log(
+      [reportText(reports, colours), ...(skippedText === undefined ? [] : [skippedText])].join('\n\n'),
+    );
   if (process.env['GITHUB_ACTIONS'] === 'true') {
-    const { annotations, otherAnnotations } = await import('./ci-reports.js');
-    for (const line of [...annotations(reports), ...otherAnnotations(others, strict)]) console.error(line);
+    const { annotations, skippedFileAnnotations } = await import('./ci-reports.js');
+    for (const line of [...annotations(reports), ...skippedFileAnnotations(skipped, strict)])
+      console.error(line);
   }
   if (options.junit !== undefined) {
     const { reportsJunit } = await import('./ci-reports.js');
-    await write(options.junit, reportsJunit(reports, others, strict));
+    await writeReportFile(options.junit, reportsJunit(reports, skipped, strict));
   }
   if (options.html !== undefined) {
     const { judgedLog, pageText } = await import('@synod/page');
     const judged = reports.map(
-      (report) => logs.find((one) => one.report === report) ?? judgedLog(report, undefined),
+      (report) => viewerTraces.find((trace) => trace.report === report) ?? judgedLog(report, undefined),
     );
-    await write(options.html, pageText({ judged }));
+    await writeReportFile(options.html, pageText({ judged }));
   }
-  return exitCode(reports, others, strict);
+  return exitCode(reports, skipped, strict);
 }
 
-/** The reports for a program. Values of TLA+ are canonical text. */
+/** Formats the reports as JSON. TLA+ values are in canonical text form. */
 export function reportsJson(
   reports: readonly TraceReport[],
-  others: readonly OtherFile[] = [],
+  skipped: readonly SkippedFile[] = [],
   strict = false,
 ): string {
-  const leftOut = others.length === 0 ? {} : { leftOut: others };
-  return resultJson(exitCode(reports, others, strict), { executions: reports, ...leftOut });
+  const leftOut = skipped.length === 0 ? {} : { leftOut: skipped };
+  return resultJson(exitCode(reports, skipped, strict), { executions: reports, ...leftOut });
 }
 
-/** 1 if an execution diverges, else 2 if one could not be judged, else 0. With `strict`, files that were left out stand in the way too. */
+/**
+ * Returns 1 if an execution diverges, else 2 if one is inconclusive, else 0. With `strict`, skipped files also give 2.
+ */
 export function exitCode(
   reports: readonly Pick<TraceReport, 'verdict'>[],
-  others: readonly OtherFile[] = [],
+  skipped: readonly SkippedFile[] = [],
   strict = false,
 ): 0 | 1 | 2 {
   if (reports.some(({ verdict }) => verdict === 'diverges')) return 1;
-  // To have compared nothing is not to conform.
-  const isUnknown = reports.length === 0 || (strict && others.length > 0);
-  return isUnknown || reports.some(({ verdict }) => verdict === 'could not tell') ? 2 : 0;
+  // Validating nothing must not count as success.
+  const isInconclusive = reports.length === 0 || (strict && skipped.length > 0);
+  return isInconclusive || reports.some(({ verdict }) => verdict === 'could not tell') ? 2 : 0;
 }
 
-async function write(file: string, text: string): Promise<void> {
+async function writeReportFile(file: string, text: string): Promise<void> {
   try {
     await writeFile(file, text);
   } catch (cause) {
@@ -87,39 +93,36 @@ async function write(file: string, text: string): Promise<void> {
   }
 }
 
-/** For the terminal: every divergence, then a table with a row for each execution. */
+/** Formats every divergence, followed by a table with one row per execution. */
 export function reportText(reports: readonly TraceReport[], colours: Colours): string {
   const divergences = reports.flatMap((report) => divergenceText(report, colours) ?? []);
-  const seen = reports.map((report) => visible(report));
-  return [...divergences, reportTable(seen, colours)].join('\n\n');
+  const printable = reports.map((report) => visible(report));
+  return [...divergences, reportTable(printable, colours)].join('\n\n');
 }
 
-/**
- * Warnings about an execution for standard error, whatever the verdict is: the parts that could not be
- * compared.
- */
+/** Returns an execution's warnings for standard error, whatever the verdict: the parts that could not be compared. */
 export function warningLines(report: TraceReport): readonly string[] {
   const { warnings, files } = visible({ warnings: report.warnings, files: report.files });
-  return warnings.map((warning) => placed(warning, files));
+  return warnings.map((warning) => withLocation(warning, files));
 }
 
-/** Why it could not be told, for standard error. Nothing if it could. */
+/** Returns the reason for an inconclusive verdict, for standard error, or undefined for other verdicts. */
 export function reasonLine(report: TraceReport): string | undefined {
   if (report.verdict !== 'could not tell') return undefined;
   const { reason, files } = visible({ reason: report.reason, files: report.files });
-  return placed(reason ?? 'it could not be told', files);
+  return withLocation(reason ?? 'it could not be told', files);
 }
 
-/** A sentence that says which file it is about; many do so themselves, and name the line. */
-export function placed(sentence: string, files: readonly string[]): string {
+/** Prefixes a message with its file names, unless it already starts with a location. */
+export function withLocation(message: string, files: readonly string[]): string {
   const names = files.map((file) => (file === '-' ? standardInput : file));
-  const isPlaced = names.some((name) => sentence.startsWith(`${name}:`));
-  return isPlaced ? sentence : `${filesText({ files: names })}: ${sentence}`;
+  const hasLocation = names.some((name) => message.startsWith(`${name}:`));
+  return hasLocation ? message : `${filesText({ files: names })}: ${message}`;
 }
 
-const heads = ['trace', 'spec', 'against', 'events', 'matched', 'engine', 'time', 'verdict'];
+const headings = ['trace', 'spec', 'against', 'events', 'matched', 'engine', 'time', 'verdict'];
 
-/** One row an execution: what it was held against, and what came of it. */
+/** Formats one row per execution, with its target and verdict. */
 function reportTable(reports: readonly TraceReport[], colours: Colours): string {
   const rows = reports.map((report) => [
     shorten(filesText(report), 48),
@@ -131,23 +134,25 @@ function reportTable(reports: readonly TraceReport[], colours: Colours): string 
     `${report.seconds.toFixed(1)} s`,
     verdictText(report, colours),
   ]);
-  return plainTable(heads, rows, colours);
+  return plainTable(headings, rows, colours);
 }
 
-/** The engine, and the bound that it was given. */
+/** Formats the engine and its ballot bound. */
 function engineText({ engine, ballots }: TraceReport): string {
   return ballots === undefined ? engine : `${engine}, ballots 0..${ballots}`;
 }
 
 function verdictText(report: TraceReport, colours: Colours): string {
   const { verdict } = report;
-  const shade = { conforms: colours.green, diverges: colours.red, 'could not tell': colours.yellow }[verdict];
+  const colour = { conforms: colours.green, diverges: colours.red, 'could not tell': colours.yellow }[
+    verdict
+  ];
   const invariants = (report.invariants ?? []).map(({ status, names }) =>
     status === 'violated'
       ? colours.red(`violates ${names.join(' or ')}`)
       : colours.yellow('invariants undecided'),
   );
-  return [shade(verdict), ...invariants, linesLeftOut(report)]
+  return [colour(verdict), ...invariants, skippedLinesText(report)]
     .filter((part) => part !== undefined)
     .join(', ');
 }

@@ -24,59 +24,62 @@ import type { Target } from './choose-target.js';
 import type { ValidateOptions } from './command.js';
 import { type Execution } from './executions.js';
 
-/** An execution that TLC is to judge. */
+/** An execution to validate with TLC. */
 export interface TlcCase {
   readonly execution: Execution;
   readonly model: TlcModel;
-  /** Explains why a trace diverges, if something beside TLC can. */
+  /** A target for another engine that can explain a divergence, if there is one. */
   readonly target: Target | undefined;
 }
 
-/** The data for judging many executions. */
-export interface JudgeContext {
+export interface ValidationContext {
   readonly options: ValidateOptions;
   readonly search: SearchOptions;
   readonly progress: Progress;
 }
 
-/** Judges executions with TLC, those against one model in one run. @returns a report each, in their order */
-export async function judgeWithTlc(
+/**
+ * Validates executions with TLC, in one TLC run per model.
+ *
+ * @returns one report per case, in the same order
+ */
+export async function validateWithTlcEngine(
   cases: readonly TlcCase[],
-  context: JudgeContext,
+  context: ValidationContext,
 ): Promise<readonly TraceReport[]> {
   if (cases.length === 0) return [];
   const tlc = tlcRunner(await findTlc({ log: context.progress }));
   const reports = new Map<TlcCase, TraceReport>();
-  for (const group of byModel(cases)) {
+  for (const group of groupByModel(cases)) {
     const started = performance.now();
-    const found = await judgeGroup(group, tlc, context);
-    // One run judges them all: what it took is shared among them.
+    const outcomes = await validateGroup(group, tlc, context);
+    // The run's duration is divided evenly among its traces.
     const seconds = (performance.now() - started) / 1000 / group.length;
-    for (const [i, one] of group.entries()) {
-      const outcome = found[i] as TlcTraceOutcome | InputError;
-      const report = { ...(await reportOn(one, outcome, tlc, context)), seconds };
+    for (const [i, tlcCase] of group.entries()) {
+      const outcome = outcomes[i] as TlcTraceOutcome | InputError;
+      const report = { ...(await createReport(tlcCase, outcome, tlc, context)), seconds };
       const invariants = outcome instanceof InputError ? [] : outcome.invariants;
-      reports.set(one, withInvariants(report, invariants, context.options.invariants));
+      reports.set(tlcCase, withInvariants(report, invariants, context.options.invariants));
     }
   }
-  return cases.map((one) => reports.get(one) as TraceReport);
+  return cases.map((tlcCase) => reports.get(tlcCase) as TraceReport);
 }
 
-function byModel(cases: readonly TlcCase[]): readonly (readonly TlcCase[])[] {
+function groupByModel(cases: readonly TlcCase[]): readonly (readonly TlcCase[])[] {
   const groups = new Map<string, TlcCase[]>();
-  for (const one of cases) {
-    const { folder, module, cfg, constants = [] } = one.model;
+  for (const tlcCase of cases) {
+    const { folder, module, cfg, constants = [] } = tlcCase.model;
     const name = JSON.stringify([folder, module, cfg, ...constants]);
-    madeOnce(groups, name, () => []).push(one);
+    madeOnce(groups, name, () => []).push(tlcCase);
   }
   return [...groups.values()];
 }
 
-/** Judges all in one run. What is wrong with the model, or with TLC, is so for each of them. */
-async function judgeGroup(
+/** Validates a group in one TLC run. An error in the model or in TLC becomes the outcome of every trace. */
+async function validateGroup(
   cases: readonly TlcCase[],
   tlc: TlcRunner,
-  { options: { timeout, invariants = true }, progress }: JudgeContext,
+  { options: { timeout, invariants = true }, progress }: ValidationContext,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
   const traces = cases.map(({ execution }) => execution.trace);
   const { model } = cases[0] as TlcCase;
@@ -88,11 +91,11 @@ async function judgeGroup(
   );
 }
 
-async function reportOn(
+async function createReport(
   { execution, model, target }: TlcCase,
   outcome: TlcTraceOutcome | InputError,
   tlc: TlcRunner,
-  context: JudgeContext,
+  context: ValidationContext,
 ): Promise<Omit<TraceReport, 'seconds'>> {
   const { files, trace } = execution;
   const common = { ...headOf(files, trace), against: model.module, engine: 'tlc' } as const;
@@ -100,40 +103,44 @@ async function reportOn(
     return { ...common, matched: 0, warnings: trace.warnings, ...refusal(outcome) };
   }
   const warnings = [...trace.warnings, ...outcome.warnings];
-  const told = { ...common, matched: outcome.matched, warnings };
+  const report = { ...common, matched: outcome.matched, warnings };
   const strict = strictReason(trace, outcome, context.options);
-  if (strict !== undefined) return { ...told, verdict: 'could not tell', reason: strict };
-  if (outcome.conforms) return { ...told, verdict: 'conforms' };
+  if (strict !== undefined) return { ...report, verdict: 'could not tell', reason: strict };
+  if (outcome.conforms) return { ...report, verdict: 'conforms' };
   const gap = gapReason(trace);
-  if (gap !== undefined) return { ...told, verdict: 'could not tell', reason: gap };
-  const judgement = target && attempt(target, execution, context);
-  if (judgement === undefined) {
+  if (gap !== undefined) return { ...report, verdict: 'could not tell', reason: gap };
+  const result = target && tryOtherEngine(target, execution, context);
+  if (result === undefined) {
     const divergence = await explainWithTlc(trace, outcome, {
       ...model,
       tlc,
       timeout: context.options.timeout,
     });
-    return { ...told, verdict: 'diverges', divergence };
+    return { ...report, verdict: 'diverges', divergence };
   }
-  if (agree(judgement, outcome) && judgement.reason !== undefined)
-    return { ...told, verdict: 'could not tell', reason: judgement.reason };
-  if (agree(judgement, outcome))
+  if (enginesAgree(result, outcome) && result.reason !== undefined)
+    return { ...report, verdict: 'could not tell', reason: result.reason };
+  if (enginesAgree(result, outcome))
     return {
-      ...told,
+      ...report,
       verdict: 'diverges',
-      divergence: divergenceOf(judgement, { ...context.options, ...context.search }, (warning) =>
+      divergence: divergenceOf(result, { ...context.options, ...context.search }, (warning) =>
         warnings.push(warning),
       ),
     };
-  const reason = `TLC matches ${outcome.matched} of ${trace.events.length} events, and the exported graph ${judgement.validation.outcome.matched}: the graph is not one of this module, or one of the two engines is wrong`;
-  return { ...told, verdict: 'could not tell', reason };
+  const reason = `TLC matches ${outcome.matched} of ${trace.events.length} events, and the exported graph ${result.validation.outcome.matched}: the graph is not one of this module, or one of the two engines is wrong`;
+  return { ...report, verdict: 'could not tell', reason };
 }
 
 /**
- * The verdict of another engine; undefined if it cannot judge this trace, for example because of other
- * constants.
+ * Validates with another engine. Returns undefined if it cannot handle this trace, for example because the constants
+ * differ.
  */
-function attempt(target: Target, { trace }: Execution, { search }: JudgeContext): Judgement | undefined {
+function tryOtherEngine(
+  target: Target,
+  { trace }: Execution,
+  { search }: ValidationContext,
+): Judgement | undefined {
   try {
     return judgedBy(target, trace, search);
   } catch (error) {
@@ -142,7 +149,7 @@ function attempt(target: Target, { trace }: Execution, { search }: JudgeContext)
   }
 }
 
-function agree({ validation }: Judgement, outcome: TlcTraceOutcome): boolean {
+function enginesAgree({ validation }: Judgement, outcome: TlcTraceOutcome): boolean {
   return (
     validation.outcome.first === outcome.first &&
     cutsText(validation.outcome.maximal) === cutsText(outcome.maximal)

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { strictReasons } from '@synod/conformance/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readExecutions } from './executions.js';
-import { filesLeftOut, othersOf, traceFiles, withoutOthers } from './trace-files.js';
+import { separateNonTraces, skippedByName, skippedFilesText, traceFiles } from './trace-files.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -19,7 +19,7 @@ function write(...names: readonly string[]): void {
   }
 }
 
-describe('a folder stands for all of its traces', () => {
+describe('a directory expands to its traces', () => {
   write(
     'run.ndjson',
     'b/run.jsonl',
@@ -38,7 +38,7 @@ describe('a folder stands for all of its traces', () => {
   const inFolder = (files: readonly string[]): readonly string[] =>
     files.map((file) => relative(folder, file));
 
-  it('whatever their names end with, each once, in one order', () => {
+  it('with any trace extension, without duplicates, in a deterministic order', () => {
     expect(inFolder(found.files)).toEqual([
       'a.txt',
       'run.ndjson',
@@ -48,33 +48,35 @@ describe('a folder stands for all of its traces', () => {
       'b/run.jsonl',
       'b/c/RUN.NDJSON',
     ]);
-    expect(inFolder(found.others)).toEqual(['node_modules', 'notes.md', 'b/run.csv']);
+    expect(inFolder(found.skipped)).toEqual(['node_modules', 'notes.md', 'b/run.csv']);
   });
 
-  it.each([false, true])('but for those that are none by their content (together: %s)', async (together) => {
-    const readings = await readExecutions(found.files, { together, perhaps: found.perhaps });
-    const { others } = withoutOthers(readings);
-    expect(inFolder(others.map(({ file }) => file))).toEqual(['a/report.json']);
-    expect(filesLeftOut([...othersOf(found), ...others])).toMatch(/^4 files were left out: .*notes\.md/);
+  it.each([false, true])('except files whose content is not a trace (together: %s)', async (together) => {
+    const results = await readExecutions(found.files, { together, uncertain: found.uncertain });
+    const { skipped } = separateNonTraces(results);
+    expect(inFolder(skipped.map(({ file }) => file))).toEqual(['a/report.json']);
+    expect(skippedFilesText([...skippedByName(found), ...skipped])).toMatch(
+      /^4 files were left out: .*notes\.md/,
+    );
   });
 
-  it('and if all are none, that is an error', async () => {
+  it('and it is an error if no file is a trace', async () => {
     const file = join(folder, 'a/report.json');
-    const readings = await readExecutions([file], { perhaps: new Set([file]) });
-    expect(withoutOthers(readings)).toEqual({ executions: readings, others: [] });
+    const results = await readExecutions([file], { uncertain: new Set([file]) });
+    expect(separateNonTraces(results)).toEqual({ executions: results, skipped: [] });
   });
 });
 
-it('a link in a folder that leads nowhere is to be read, so that its error is told', () => {
+it('a dangling symlink in a directory is included so that its error is reported', () => {
   const links = mkdtempSync(join(folder, 'links-'));
   const gone = join(links, 'gone.ndjson');
   symlinkSync('nowhere', gone);
   expect(traceFiles([links], [undefined, join(links, 'none')]).files).toEqual([gone]);
 });
 
-it('with --strict, lines that were left out are a reason against a verdict', () => {
-  const left = { file: 'log', count: 7, lines: [3, 4], reason: 'not JSON' };
-  expect(strictReasons({ leftOut: [left] })).toEqual([
+it('with --strict, skipped lines make the result inconclusive', () => {
+  const skipped = { file: 'log', count: 7, lines: [3, 4], reason: 'not JSON' };
+  expect(strictReasons({ leftOut: [skipped] })).toEqual([
     'log: 7 lines, the first of them line 3, were left out (not JSON), and --strict allows nothing to be left out',
   ]);
 });

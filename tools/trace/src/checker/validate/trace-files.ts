@@ -2,110 +2,113 @@ import { type Dirent, readdirSync, realpathSync, type Stats, statSync } from 'no
 import { join } from 'node:path';
 import type { TraceReport } from '@synod/conformance';
 import { InputError, whyUnreadable } from '@synod/tla';
-import type { OtherFile, Reading } from './executions.js';
+import type { ReadResult, SkippedFile } from './executions.js';
 
-/** The files that arguments stand for. */
+/** The files that the command-line arguments expand to. */
 export interface TraceFiles {
-  /** Those to be read, in the order of the arguments. */
+  /** The files to read, in argument order. */
   readonly files: readonly string[];
-  /** Those of them that were found in folders and may be something else by their names: what is in them decides. */
-  readonly perhaps: ReadonlySet<string>;
-  /** Files of a folder that are not traces by their names. */
-  readonly others: readonly string[];
+  /** The subset of `files` found in directories whose extension is ambiguous. Their content decides. */
+  readonly uncertain: ReadonlySet<string>;
+  /** Files in directories whose names are not trace names. */
+  readonly skipped: readonly string[];
 }
 
-/** Names that only traces have, and names that logs and traces have too. */
-const [certain, possible] = [/\.(?:ndjson|jsonl)(?:\.gz)?$/i, /\.(?:json|log|txt)(?:\.gz)?$/i];
+/** Extensions that only traces have, and extensions that other files have too. */
+const [traceExtension, ambiguousExtension] = [
+  /\.(?:ndjson|jsonl)(?:\.gz)?$/i,
+  /\.(?:json|log|txt)(?:\.gz)?$/i,
+];
 
-/** Files that systems and editors leave in folders: nobody gave us these. */
-const litter = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git(?:ignore|keep|attributes)?)$/i;
+/** Metadata files of operating systems and tools, which are ignored silently. */
+const ignoredFiles = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git(?:ignore|keep|attributes)?)$/i;
 
-/** Folders that belong to programs. They are named, not gone through. */
-const ofPrograms = /^(?:\..+|node_modules)$/;
+/** Tool directories. They are reported as skipped and are not traversed. */
+const toolDirectories = /^(?:\..+|node_modules)$/;
 
-/** More files than this are a folder named by mistake. */
-const mostFiles = 100_000;
+/** A directory with more files than this was probably given by mistake. */
+const maxFiles = 100_000;
 
 /**
- * The files that arguments name: a folder stands for the traces in it and in its sub-folders, by their names.
+ * Expands arguments to files. A directory is searched recursively for files with a trace extension.
  *
- * @param used files that other options name: these are neither traces nor left out
- * @throws InputError if there is no trace in a folder, or it cannot be read
+ * @param used files named by other options, which count neither as traces nor as skipped
+ * @throws InputError if a directory cannot be read or contains no trace
  */
-export function traceFiles(named: readonly string[], used: readonly (string | undefined)[] = []): TraceFiles {
+export function traceFiles(paths: readonly string[], used: readonly (string | undefined)[] = []): TraceFiles {
   const files: string[] = [];
-  const perhaps = new Set<string>();
-  const others: string[] = [];
-  const known = used.flatMap((file) => (file === undefined ? [] : (realPath(file) ?? [])));
-  for (const name of named) {
-    if (name === '-' || statOf(name)?.isDirectory() !== true) {
+  const uncertain = new Set<string>();
+  const skipped: string[] = [];
+  const excluded = used.flatMap((file) => (file === undefined ? [] : (realPath(file) ?? [])));
+  for (const name of paths) {
+    if (name === '-' || tryStat(name)?.isDirectory() !== true) {
       files.push(name);
       continue;
     }
     const before = files.length;
-    for (const file of filesIn(name, new Set(known))) {
-      // A link that leads nowhere is told of when it is read; a pipe would be waited for.
-      const isFile = statOf(file)?.isFile() ?? true;
-      const isTrace = isFile && (certain.test(file) || possible.test(file));
-      (isTrace ? files : others).push(file);
-      if (isTrace && !certain.test(file)) perhaps.add(file);
+    for (const file of walkFiles(name, new Set(excluded))) {
+      // A dangling symlink is kept so that reading it reports the error. A FIFO is skipped because it would block.
+      const isFile = tryStat(file)?.isFile() ?? true;
+      const isTrace = isFile && (traceExtension.test(file) || ambiguousExtension.test(file));
+      (isTrace ? files : skipped).push(file);
+      if (isTrace && !traceExtension.test(file)) uncertain.add(file);
     }
     if (files.length > before) continue;
     const message =
       'There is no trace in this folder: the names of traces end with .ndjson, .jsonl, .json, .log or .txt, and perhaps .gz.';
     throw new InputError('no-traces', message, { file: name });
   }
-  return { files, perhaps, others };
+  return { files, uncertain, skipped };
 }
 
-/** The files of a folder, then of its sub-folders. Those that links lead to come last: they may stand here by their own names. */
-function* filesIn(top: string, known: Set<string>): Generator<string> {
+/** Yields a directory's files, then those of its subdirectories. Symlinked directories come last, so real paths win. */
+function* walkFiles(root: string, visited: Set<string>): Generator<string> {
   let count = 0;
-  const waiting = [top];
-  for (let at = waiting.shift(); at !== undefined; at = waiting.shift()) {
-    const real = realPath(at);
+  const queue = [root];
+  for (let directory = queue.shift(); directory !== undefined; directory = queue.shift()) {
+    const real = realPath(directory);
     if (real !== undefined) {
-      if (at !== top && known.has(real)) continue;
-      known.add(real);
+      if (directory !== root && visited.has(real)) continue;
+      visited.add(real);
     }
     const folders: string[] = [];
-    for (const entry of entriesOf(at)) {
-      const path = join(at, entry.name);
-      // A link that leads nowhere has no real path, and is told of.
-      if (litter.test(entry.name) || known.has(realPath(path) ?? '')) continue;
-      const isFolder = statOf(path)?.isDirectory() === true && !ofPrograms.test(entry.name);
-      if (isFolder) (entry.isSymbolicLink() ? waiting : folders).push(path);
+    for (const entry of readSortedEntries(directory)) {
+      const path = join(directory, entry.name);
+      // A dangling symlink has no real path, so it is yielded and reported later.
+      if (ignoredFiles.test(entry.name) || visited.has(realPath(path) ?? '')) continue;
+      const isFolder = tryStat(path)?.isDirectory() === true && !toolDirectories.test(entry.name);
+      if (isFolder) (entry.isSymbolicLink() ? queue : folders).push(path);
       else yield path;
       count += 1;
-      if (count <= mostFiles) continue;
-      const message = `There are more than ${mostFiles} files in this folder: name the folder that has the traces.`;
-      throw new InputError('no-traces', message, { file: top });
+      if (count <= maxFiles) continue;
+      const message = `There are more than ${maxFiles} files in this folder: name the folder that has the traces.`;
+      throw new InputError('no-traces', message, { file: root });
     }
-    waiting.unshift(...folders);
+    queue.unshift(...folders);
   }
 }
 
-/** In an order that is the same on every machine. */
-function entriesOf(folder: string): readonly Dirent[] {
+/** Lists a directory in a platform-independent order. */
+function readSortedEntries(folder: string): readonly Dirent[] {
   try {
     const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.toSorted((one, other) => (one.name < other.name ? -1 : 1));
+    return entries.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   } catch (cause) {
     const message = `The folder cannot be read: ${whyUnreadable(cause)}`;
     throw new InputError('no-traces', message, { file: folder }, { cause });
   }
 }
 
-/** Whether these are files of less than a megabyte together. */
-export function areShort(files: readonly string[]): boolean {
-  return files.reduce((sum, file) => sum + (statOf(file)?.size ?? Infinity), 0) < 1_000_000;
+/** Whether the files total less than 1 MB. */
+export function areSmall(files: readonly string[]): boolean {
+  return files.reduce((sum, file) => sum + (tryStat(file)?.size ?? Infinity), 0) < 1_000_000;
 }
 
-function statOf(path: string): Stats | undefined {
+function tryStat(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
   } catch {
-    // A link to itself, say: whoever reads it says what is wrong.
+    // A symlink loop, for example. Reading the file reports the error.
     return undefined;
   }
 }
@@ -118,39 +121,38 @@ function realPath(path: string): string | undefined {
   }
 }
 
-/** So many files are named where people read. */
-const mostNamed = 5;
+const maxFilesListed = 5;
 
-/** A file or folder that is its name is not that of a trace. */
-export function othersOf({ others }: TraceFiles): readonly OtherFile[] {
-  return others.map((file) => ({ file, reason: 'its name is not that of a trace' }));
+/** Returns the files and directories that were skipped because of their names. */
+export function skippedByName({ skipped }: TraceFiles): readonly SkippedFile[] {
+  return skipped.map((file) => ({ file, reason: 'its name is not that of a trace' }));
 }
 
-/** Executions, and files of folders that turned out to be none. Where all are, something is wrong with each. */
-export function withoutOthers(readings: readonly Reading[]): {
-  readonly executions: readonly Reading[];
-  readonly others: readonly OtherFile[];
+/** Separates executions from files that turned out not to be traces. If no file is a trace, each remains an error. */
+export function separateNonTraces(results: readonly ReadResult[]): {
+  readonly executions: readonly ReadResult[];
+  readonly skipped: readonly SkippedFile[];
 } {
-  const executions = readings.filter((reading) => !('error' in reading && reading.isOther === true));
-  if (executions.length === 0) return { executions: readings, others: [] };
-  const others = readings.flatMap((reading) =>
-    'error' in reading && reading.isOther === true
-      ? reading.files.map((file) => ({ file, reason: reading.error.message }))
+  const executions = results.filter((result) => !('error' in result && result.isNonTrace === true));
+  if (executions.length === 0) return { executions: results, skipped: [] };
+  const skipped = results.flatMap((result) =>
+    'error' in result && result.isNonTrace === true
+      ? result.files.map((file) => ({ file, reason: result.error.message }))
       : [],
   );
-  return { executions, others };
+  return { executions, skipped };
 }
 
-/** `2 files were left out: notes.md, run.bin`. Nothing if none was. */
-export function filesLeftOut(others: readonly OtherFile[]): string | undefined {
-  if (others.length === 0) return undefined;
-  const names = others.slice(0, mostNamed).map(({ file }) => file);
-  const more = others.length > names.length ? ` and ${others.length - names.length} more` : '';
-  return `${others.length === 1 ? '1 file was' : `${others.length} files were`} left out: ${names.join(', ')}${more}`;
+/** Formats `2 files were left out: notes.md, run.bin`. Returns undefined if none were skipped. */
+export function skippedFilesText(skipped: readonly SkippedFile[]): string | undefined {
+  if (skipped.length === 0) return undefined;
+  const names = skipped.slice(0, maxFilesListed).map(({ file }) => file);
+  const more = skipped.length > names.length ? ` and ${skipped.length - names.length} more` : '';
+  return `${skipped.length === 1 ? '1 file was' : `${skipped.length} files were`} left out: ${names.join(', ')}${more}`;
 }
 
-/** `3 lines left out`, to stand beside a verdict. Nothing if none was. */
-export function linesLeftOut({ leftOut = [] }: Pick<TraceReport, 'leftOut'>): string | undefined {
-  const count = leftOut.reduce((sum, some) => sum + some.count, 0);
+/** Formats `3 lines left out`, to print next to a verdict. Returns undefined if none were skipped. */
+export function skippedLinesText({ leftOut = [] }: Pick<TraceReport, 'leftOut'>): string | undefined {
+  const count = leftOut.reduce((sum, lines) => sum + lines.count, 0);
   return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} left out`;
 }

@@ -4,14 +4,14 @@ import type { CoverageReport } from '@synod/conformance';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
 import { recorded, slow } from '../validate/bench.js';
-import { lampBench, log } from './lamp.js';
+import { createLampFixture, lampTrace } from './lamp.js';
 
-const { folder, write, read, coverage } = lampBench();
+const { folder, write, read, coverage } = createLampFixture();
 const json = async (args: readonly string[]): Promise<CoverageReport> =>
   JSON.parse((await coverage([...args, '--json'])).stdout) as CoverageReport;
 
 describe('synod coverage', () => {
-  it('counts what traces take, and shows the way to what they do not', slow, async () => {
+  it('reports what traces cover and how to reach the uncovered steps', slow, async () => {
     const { status, stdout, stderr } = await coverage(['on-off.ndjson', 'on.ndjson', 'dim.ndjson']);
     expect(stdout).toBe(`\
 lamp.graph.ndjson  total  taken     %  perhaps
@@ -38,7 +38,7 @@ for each action, the shortest way to a step not yet taken
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });
 
-  it('takes a folder for the traces in it, by name', slow, async () => {
+  it('expands a directory to its traces, sorted by name', slow, async () => {
     const { traces, steps } = await json(['runs']);
     expect(traces.map(({ files, fresh }) => [files, fresh])).toEqual([
       [[join('runs', 'a.ndjson')], 1],
@@ -47,7 +47,7 @@ for each action, the shortest way to a step not yet taken
     expect(steps).toEqual({ total: 6, taken: 2, perhaps: 0 });
   });
 
-  it('takes logs of one execution together, and a log by a mapping', slow, async () => {
+  it('accepts several files of one execution, and a mapped application log', slow, async () => {
     const model = ['--model', 'MCPaxosTiny', '--json'];
     const clock = await coverage([recorded('paxos-clock'), '--together', ...model], { cwd: root });
     const report = JSON.parse(clock.stdout) as CoverageReport;
@@ -63,14 +63,16 @@ for each action, the shortest way to a step not yet taken
   });
 
   it('reads standard input', slow, async () => {
-    const { status, stdout } = await coverage(['-', '--json'], { input: `${log('On', 'Off').join('\n')}\n` });
+    const { status, stdout } = await coverage(['-', '--json'], {
+      input: `${lampTrace('On', 'Off').join('\n')}\n`,
+    });
     expect(status).toBe(0);
     expect((JSON.parse(stdout) as CoverageReport).steps.taken).toBe(2);
   });
 });
 
-describe('traces that do not count', () => {
-  it('one that diverges is named with its line, counts nothing, and is exit code 1', slow, async () => {
+describe('traces that are not counted', () => {
+  it('a diverging trace is reported with its line, is not counted, and exits with 1', slow, async () => {
     const { status, stdout, stderr } = await coverage(['on.ndjson', 'wrong.ndjson']);
     expect(stderr).toBe(
       'synod: wrong.ndjson:3: Lamp does not allow Mend here (1 of 2 events match), and counts nothing; to see why: synod validate wrong.ndjson --graph lamp.graph.ndjson\n',
@@ -80,14 +82,14 @@ describe('traces that do not count', () => {
     expect(status).toBe(1);
   });
 
-  it('the command that explains it is as a shell takes it', slow, async () => {
-    write("it's wrong.ndjson", log('Off'));
+  it('the suggested validate command is shell-quoted', slow, async () => {
+    write("it's wrong.ndjson", lampTrace('Off'));
     const { stderr } = await coverage(["it's wrong.ndjson"]);
     expect(stderr).toContain(String.raw`synod validate 'it'\''s wrong.ndjson' --graph lamp.graph.ndjson`);
   });
 
   it(
-    'one that cannot be read is exit code 2, beside one that diverges 1; the others count',
+    'an unreadable trace exits with 2, or 1 if another diverges, and the others still count',
     slow,
     async () => {
       const { status, stdout, stderr } = await coverage(['cut.ndjson', 'on.ndjson', 'gone.ndjson']);
@@ -104,14 +106,14 @@ describe('traces that do not count', () => {
     },
   );
 
-  it('one of another specification is not judged', slow, async () => {
+  it('a trace of another specification is inconclusive', slow, async () => {
     write('other.ndjson', ['{"trace":1,"spec":"Paxos"}', '{"action":"On"}']);
     const { status, stderr } = await coverage(['on.ndjson', 'other.ndjson']);
     expect(status).toBe(2);
     expect(stderr).toMatch(/^synod: other\.ndjson:1: spec: this trace is one of Paxos/);
   });
 
-  it('a suite that is given up is exit code 2', slow, async () => {
+  it('a timeout exits with 2', slow, async () => {
     const { status, stderr } = await coverage(['on.ndjson', '--timeout', '0.000001']);
     expect(status).toBe(2);
     expect(stderr).toMatch(/^synod: on\.ndjson[^\n]*\n$/);
@@ -137,14 +139,14 @@ describe('thresholds', () => {
     ]);
     expect(status).toBe(expected);
     const kind = option.slice('--min-'.length);
-    const sentence = new RegExp(`^synod: ${kind}: .*${percent.slice(0, 4)}.*\n$`);
-    expect(stderr).toMatch(expected === 0 ? /^$/ : sentence);
-    // The report is there all the same.
+    const message = new RegExp(`^synod: ${kind}: .*${percent.slice(0, 4)}.*\n$`);
+    expect(stderr).toMatch(expected === 0 ? /^$/ : message);
+    // The report is still written.
     expect(stdout).toMatch(/^steps +6 +2 +33\.3/m);
     expect(JSON.parse(read('missed.json'))).toHaveProperty('steps.taken', 2);
   });
 
-  it('are a sentence each, on standard error', slow, async () => {
+  it('are reported on standard error, one line each', slow, async () => {
     const all = ['--min-actions', '100', '--min-steps', '100', '--min-states', '100'];
     const { status, stdout, stderr } = await coverage(['on-off.ndjson', ...all, '--json']);
     expect(stderr.match(/^synod: (?:actions|steps|states): /gm)).toHaveLength(3);
@@ -152,23 +154,23 @@ describe('thresholds', () => {
     expect(status).toBe(1);
   });
 
-  it('count what was surely taken only', slow, async () => {
-    const sure = await coverage(['on-off.ndjson', 'dim.ndjson', '--min-steps', '34']);
-    expect(sure.status).toBe(1);
-    write('dim-1.ndjson', log('On', { action: 'Dim', params: [1] }));
+  it('count only definite coverage', slow, async () => {
+    const definite = await coverage(['on-off.ndjson', 'dim.ndjson', '--min-steps', '34']);
+    expect(definite.status).toBe(1);
+    write('dim-1.ndjson', lampTrace('On', { action: 'Dim', params: [1] }));
     expect((await coverage(['on-off.ndjson', 'dim-1.ndjson', '--min-steps', '50'])).status).toBe(0);
   });
 });
 
-describe('files that are written', () => {
-  it('have the report, which --json prints too, and a page', slow, async () => {
+describe('output files', () => {
+  it('contain the same report as --json, and an HTML page', slow, async () => {
     const { status, stdout } = await coverage(['runs', '--json', '--out', 'r.json', '--html', 'r.html']);
     expect(status).toBe(0);
     expect(read('r.json')).toBe(stdout);
     expect(read('r.html')).toContain('"coverage":{"coverage":1,"spec":"Lamp"');
   });
 
-  it('are written wholly or not at all', slow, async () => {
+  it('are written atomically', slow, async () => {
     write('kept.json', 'as it was');
     expect((await coverage(['cut.ndjson', '--out', 'kept.json'])).status).toBe(2);
     expect(read('kept.json')).toBe('as it was');

@@ -1,9 +1,9 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Run, type RunOptions, synod } from '../../synod.js';
-import { bench } from '../validate/bench.js';
+import { createFixture } from '../validate/bench.js';
 
-/** A lamp: three states, six steps of five actions, which can be counted by hand. */
+/** The state graph of a lamp, small enough to count by hand: three states, six transitions and five actions. */
 const lamp: readonly string[] = [
   {
     graph: 1,
@@ -28,30 +28,30 @@ const lamp: readonly string[] = [
   { from: 2, action: 'Mend', params: [], to: 0 },
 ].map((line) => JSON.stringify(line));
 
-/** A log of the lamp: actions, or whole events. */
-export function log(...events: readonly (string | object)[]): readonly string[] {
+/** Builds a lamp trace from action names or full events. */
+export function lampTrace(...events: readonly (string | object)[]): readonly string[] {
   const lines = events.map((event) => (typeof event === 'string' ? { action: event } : event));
   return [{ trace: 1, spec: 'Lamp' }, ...lines].map((line) => JSON.stringify(line));
 }
 
-/** Traces of the lamp in a folder of their own, and the command run there. */
-export interface LampBench extends Pick<ReturnType<typeof bench>, 'folder' | 'write' | 'read'> {
-  /** Runs `synod coverage` on the lamp's graph, unless another one is named. */
+/** A temporary directory with lamp traces, in which commands run. */
+export interface LampFixture extends Pick<ReturnType<typeof createFixture>, 'folder' | 'write' | 'read'> {
+  /** Runs `synod coverage`, against the lamp's graph unless the arguments select another. */
   readonly coverage: (args: readonly string[], options?: RunOptions) => Promise<Run>;
 }
 
-export function lampBench(): LampBench {
-  const { folder, write, read } = bench();
+export function createLampFixture(): LampFixture {
+  const { folder, write, read } = createFixture();
   write('lamp.graph.ndjson', lamp);
-  write('on-off.ndjson', log('On', 'Off'));
-  write('on.ndjson', log('On'));
-  write('break.ndjson', log('On', 'Break', 'Mend'));
-  write('dim.ndjson', log('On', 'Dim'));
-  write('wrong.ndjson', log('On', 'Mend'));
+  write('on-off.ndjson', lampTrace('On', 'Off'));
+  write('on.ndjson', lampTrace('On'));
+  write('break.ndjson', lampTrace('On', 'Break', 'Mend'));
+  write('dim.ndjson', lampTrace('On', 'Dim'));
+  write('wrong.ndjson', lampTrace('On', 'Mend'));
   write('cut.ndjson', ['{"trace":1,"spec":"Lamp"}', '{"action":', '{}']);
   mkdirSync(join(folder, 'runs'));
-  write('runs/b.ndjson', log('On', 'Break'));
-  write('runs/a.ndjson', log('On'));
+  write('runs/b.ndjson', lampTrace('On', 'Break'));
+  write('runs/a.ndjson', lampTrace('On'));
   write('runs/notes.txt', 'not a trace');
   mkdirSync(join(folder, 'empty'));
   return {
@@ -59,8 +59,8 @@ export function lampBench(): LampBench {
     write,
     read,
     coverage(args, options = {}) {
-      const against = args.some((arg) => arg === '--graph' || arg === '--model');
-      const all = against ? args : [...args, '--graph', 'lamp.graph.ndjson'];
+      const hasSpecification = args.some((arg) => arg === '--graph' || arg === '--model');
+      const all = hasSpecification ? args : [...args, '--graph', 'lamp.graph.ndjson'];
       return synod(['coverage', ...all], { cwd: folder, ...options });
     },
   };

@@ -8,19 +8,19 @@ import {
   validateTrace,
 } from '@synod/conformance/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Subject, subject } from '../engines-agree/materials.js';
+import { openSubject, type Subject } from '../engines-agree/materials.js';
 
 const executions = join(import.meta.dirname, '../../../../../traces/executions');
 const actions = ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'];
 
-describe('what the recorded executions exercise of MCPaxosTiny', () => {
+describe('coverage of MCPaxosTiny by the recorded executions', () => {
   let paxos: Subject;
 
   beforeAll(async () => {
-    paxos = await subject('MCPaxosTiny');
+    paxos = await openSubject('MCPaxosTiny');
   }, 60_000);
 
-  async function covered(name: string): Promise<TraceCoverage> {
+  async function measureCoverage(name: string): Promise<TraceCoverage> {
     const space = graphSpace(paxos.graph, { parameters: true, ...paxos.material });
     const trace = await readExecution({
       chunks: createReadStream(join(executions, `${name}.ndjson`)),
@@ -35,8 +35,8 @@ describe('what the recorded executions exercise of MCPaxosTiny', () => {
       .toSorted();
   }
 
-  it('is each of their steps where every step is logged', async () => {
-    const coverage = await covered('paxos');
+  it('includes every step if every step is traced', async () => {
+    const coverage = await measureCoverage('paxos');
     expect(labels(coverage)).toEqual([
       'Phase1a(0)',
       'Phase1b(a1)',
@@ -55,9 +55,9 @@ describe('what the recorded executions exercise of MCPaxosTiny', () => {
     });
   });
 
-  it('is less where only acceptors log', async () => {
-    const coverage = await covered('paxos-acceptors-only');
-    // From the promise of a3 on, all messages before have been sent in whatever order: there is one state.
+  it('is smaller if only acceptors are traced', async () => {
+    const coverage = await measureCoverage('paxos-acceptors-only');
+    // From a3's promise on, all earlier messages have been sent in some order, so only one state is possible.
     expect(labels(coverage)).toEqual([
       'Phase1b(a2)',
       'Phase1b(a3)',
@@ -66,13 +66,13 @@ describe('what the recorded executions exercise of MCPaxosTiny', () => {
       'Phase2b(a3)',
     ]);
     expect(coverage.steps.perhaps).toHaveLength(42);
-    // The steps of leaders are hidden, but every behaviour needs them.
+    // The leaders' steps are hidden, but every behaviour needs them.
     expect(coverage).toMatchObject({ exact: true, actions: { taken: actions, perhaps: [] } });
   });
 
-  it('is what all orders have in common where they overlap', async () => {
-    const coverage = await covered('paxos-interval');
-    // The two promises came in one order or the other: two steps each. The vote of a2 can only be before that of a1.
+  it('includes only steps common to all orders if intervals overlap', async () => {
+    const coverage = await measureCoverage('paxos-interval');
+    // The two promises can occur in either order, giving two possible steps each. a2's vote must precede a1's.
     expect(labels(coverage)).toEqual([
       'Phase1a(0)',
       'Phase2a(0, v1)',

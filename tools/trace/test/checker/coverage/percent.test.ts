@@ -4,7 +4,7 @@ import { readPercent } from '../../../src/terminal/define-command.js';
 
 describe('a percentage', () => {
   it.each(['', '-1', '101', '100.1', 'x', '95%', '1e2', '9.', '.5', ' 5', '0x10', '1000', '5.1234567890'])(
-    'is not %j',
+    'is rejected: %j',
     (text) => {
       expect(readPercent(text)).toBeUndefined();
     },
@@ -15,11 +15,11 @@ describe('a percentage', () => {
     ['100', 100],
     ['100.0', 100],
     ['61.2', 61.2],
-  ])('is %j', (text, percent) => {
+  ])('is parsed: %j', (text, percent) => {
     expect(readPercent(text)).toBe(percent);
   });
 
-  it('is shown rounded down, so that only all is 100.0', () => {
+  it('is rounded down, so only full coverage shows as 100.0', () => {
     expect(percentText({ taken: 9999, total: 10_000 })).toBe('99.9');
     expect(percentText({ taken: 3, total: 3 })).toBe('100.0');
     expect(percentText({ taken: 1, total: 3 })).toBe('33.3');

@@ -1,11 +1,11 @@
 import type { CoverageReport, CoveredTrace } from '@synod/conformance';
 
-/** A trace that conforms, unless said otherwise. */
-export function covered(name: string, more: Partial<CoveredTrace> = {}): CoveredTrace {
-  return { files: [name], events: 4, verdict: 'conforms', steps: 4, fresh: 0, exact: true, ...more };
+/** Builds a trace entry, which conforms unless overridden. */
+export function coveredTrace(name: string, overrides: Partial<CoveredTrace> = {}): CoveredTrace {
+  return { files: [name], events: 4, verdict: 'conforms', steps: 4, fresh: 0, exact: true, ...overrides };
 }
 
-/** A report in which everything happens: actions taken, perhaps taken, never taken, and taken it is not known how. */
+/** A report with every case: actions that are covered, possibly covered, uncovered, and covered by an unknown step. */
 export const mixed: CoverageReport = {
   coverage: 1,
   spec: 'Commit',
@@ -30,11 +30,15 @@ export const mixed: CoverageReport = {
     { action: 'Abort', behaviour: ['Ask(p1)', 'Vote(p1, no)', 'Abort'], from: 4, to: 5, perhaps: false },
   ],
   traces: [
-    covered('first.ndjson', { fresh: 4 }),
-    covered('again.ndjson'),
-    covered('once-more.ndjson', { exact: false }),
-    covered('bad.ndjson', { verdict: 'diverges', reason: 'bad.ndjson:3: Abort is not a step', steps: 0 }),
-    covered('cut.ndjson', {
+    coveredTrace('first.ndjson', { fresh: 4 }),
+    coveredTrace('again.ndjson'),
+    coveredTrace('once-more.ndjson', { exact: false }),
+    coveredTrace('bad.ndjson', {
+      verdict: 'diverges',
+      reason: 'bad.ndjson:3: Abort is not a step',
+      steps: 0,
+    }),
+    coveredTrace('cut.ndjson', {
       verdict: 'could not tell',
       reason: 'cut.ndjson:2: this line is not JSON',
       steps: 0,

@@ -1,12 +1,12 @@
 import { noColours } from '@synod/conformance/text';
 import { describe, expect, it } from 'vitest';
 import { coverageText } from '../../../src/checker/coverage/text.js';
-import { covered, mixed } from './reports.js';
+import { coveredTrace, mixed } from './reports.js';
 
 const text = (report = mixed, all = false): string => coverageText(report, all, noColours);
 
-describe('a report as text', () => {
-  it('has the totals, what was never taken, the actions, the ways there, and the traces', () => {
+describe('the text report', () => {
+  it('lists totals, uncovered actions, per-action counts, behaviours to missing steps, and traces', () => {
     expect(text()).toBe(`\
 commit.dot  total  taken     %  perhaps
 actions         4      2  50.0        1
@@ -30,18 +30,18 @@ for each action, the shortest way to a step not yet taken
 5 traces: 3 conform, 1 diverges, 1 could not be judged; 2 of those that conform add no new step`);
   });
 
-  it('says only what there is to say when all is taken', () => {
+  it('omits empty sections at full coverage', () => {
     const count = { total: 3, taken: 3, perhaps: 0 };
-    const whole = {
+    const full = {
       ...mixed,
       actions: count,
       steps: count,
       states: count,
       byAction: [{ action: 'Ask', steps: count, taken: true }],
       missing: [],
-      traces: [covered('a.ndjson', { fresh: 3 })],
+      traces: [coveredTrace('a.ndjson', { fresh: 3 })],
     };
-    expect(text(whole)).toBe(`\
+    expect(text(full)).toBe(`\
 commit.dot  total  taken      %  perhaps
 actions         3      3  100.0        0
 steps           3      3  100.0        0
@@ -66,25 +66,25 @@ Ask         3      3  100.0        0
       const [, after = ''] = text({ ...mixed, missing }, all).split('not yet taken\n');
       return after.slice(0, after.indexOf('\n\n')).split('\n');
     };
-    const few = behaviours(false);
-    expect(few.length).toBeLessThanOrEqual(11);
-    expect(few.at(-1)).toMatch(/^ {2}and \d more: --all shows them$/);
-    const whole = behaviours(true);
-    expect(Math.max(...whole.map((line) => line.length))).toBeLessThanOrEqual(100);
+    const truncated = behaviours(false);
+    expect(truncated.length).toBeLessThanOrEqual(11);
+    expect(truncated.at(-1)).toMatch(/^ {2}and \d more: --all shows them$/);
+    const full = behaviours(true);
+    expect(Math.max(...full.map((line) => line.length))).toBeLessThanOrEqual(100);
     for (const { behaviour } of missing) {
-      expect(whole.join(' ').replaceAll(/ +/g, ' ')).toContain(behaviour.join(' → '));
+      expect(full.join(' ').replaceAll(/ +/g, ' ')).toContain(behaviour.join(' → '));
     }
   });
 
-  it('shows a first behaviour however long it is, and shortens a label that fills a line', () => {
+  it('always shows the first behaviour in full, and truncates overlong labels', () => {
     const behaviour = Array.from({ length: 60 }, (_, index) => `Step(${index}, ${'x'.repeat(200)})`);
     const long = text({ ...mixed, missing: [{ action: 'Step', behaviour, from: 0, to: 1, perhaps: false }] });
     expect(long).toContain('Step(59, xxx');
     expect(Math.max(...long.split('\n').map((line) => line.length))).toBeLessThanOrEqual(110);
   });
 
-  it('shows no control character of what traces hold', () => {
-    const traces = [covered('a.ndjson', { fresh: 1 })];
+  it('escapes control characters from the input', () => {
+    const traces = [coveredTrace('a.ndjson', { fresh: 1 })];
     const report = text({ ...mixed, traces, against: 'a\u001b[31m.dot', missing: [] });
     expect(report).not.toContain('\u001b');
     expect(report).toContain('a\\u001b[31m.dot');

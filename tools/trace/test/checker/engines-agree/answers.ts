@@ -15,26 +15,24 @@ import type { TlaValue } from '@synod/tla';
 import type { Answer } from '../../../../../packages/checker/conformance/test/oracle/brute-force.js';
 import { type TraceLines, textOf } from '../../../../../packages/checker/conformance/test/oracle/lines.js';
 
-/**
- * The part of a verdict in which all engines must agree. Events are counted from 0 in the order of the lines.
- */
-export interface Said {
+/** The part of a result on which all engines must agree. Events are numbered from 0 in line order. */
+export interface EngineResult {
   readonly conforms: boolean;
   readonly matched: number;
   readonly first: number | undefined;
-  /** The events of each maximal cut; sorted. */
+  /** The events of each maximal cut, sorted. */
   readonly maximal: readonly string[];
-  /** The states possible after each, as numbers of the graph, before any hidden step. */
+  /** The graph state numbers that are possible after each cut, before any hidden step. */
   readonly states: readonly string[];
 }
 
-export function saidByOracle({ conforms, matched, first, maximal }: Answer): Said {
+export function oracleResult({ conforms, matched, first, maximal }: Answer): EngineResult {
   const cuts = maximal.map(({ events, states }) => [events.join(' '), states.join(' ')] as const);
   return { conforms, matched, first, ...sorted(cuts) };
 }
 
-/** Reads the lines as the command line does. */
-export async function traceOf(files: readonly TraceLines[], name = 'trace'): Promise<Trace> {
+/** Parses trace lines the same way as the CLI. */
+export async function parseTrace(files: readonly TraceLines[], name = 'trace'): Promise<Trace> {
   const [only, ...others] = files;
   if (only !== undefined && others.length === 0) {
     return readTrace({ chunks: [Buffer.from(textOf(only))], file: name });
@@ -45,50 +43,50 @@ export async function traceOf(files: readonly TraceLines[], name = 'trace'): Pro
   return joinTraces(await Promise.all(parts));
 }
 
-/** The verdict of an engine that searches a space. */
-export function saidBySpace(
+/** Returns the result of an engine that searches a state space. */
+export function searchResult(
   trace: Trace,
   space: StateSpace,
   graph: StateGraph,
   options?: SearchOptions,
-): Said {
+): EngineResult {
   const { order, outcome } = validateTrace(trace, space, options);
   const { conforms, matched, first, maximal } = outcome;
-  const number = (state: number): number => graph.find(space.values(state));
-  return { conforms, matched, ...placesOf(trace, order, first, maximal, number) };
+  const stateNumber = (state: number): number => graph.find(space.values(state));
+  return { conforms, matched, ...normalizeCuts(trace, order, first, maximal, stateNumber) };
 }
 
-/** The verdict of TLC. */
-export function saidByTlc(
+/** Returns TLC's result. */
+export function tlcResult(
   trace: Trace,
   { conforms, matched, first, maximal }: TlcTraceOutcome,
   graph: StateGraph,
-): Said {
-  const number = (state: readonly TlaValue[]): number => graph.find(state);
-  return { conforms, matched, ...placesOf(trace, orderEvents(trace), first, maximal, number) };
+): EngineResult {
+  const stateNumber = (state: readonly TlaValue[]): number => graph.find(state);
+  return { conforms, matched, ...normalizeCuts(trace, orderEvents(trace), first, maximal, stateNumber) };
 }
 
-/** Events by their places among the lines, and states by their numbers in the graph. */
-function placesOf<S>(
+/** Replaces events with their line indexes and states with their graph numbers. */
+function normalizeCuts<S>(
   { events }: Trace,
   { logs }: EventOrder,
   first: Trace['events'][number] | undefined,
   maximal: readonly { readonly cut: MaximalCut['cut']; readonly states: readonly S[] }[],
-  number: (state: S) => number,
-): Pick<Said, 'first' | 'maximal' | 'states'> {
+  stateNumber: (state: S) => number,
+): Pick<EngineResult, 'first' | 'maximal' | 'states'> {
   const cuts = maximal.map(({ cut, states }) => {
     const taken = logs.flatMap((log, process) => log.slice(0, cut[process]));
-    const places = rising(taken.map((event) => events.indexOf(event)));
-    return [places.join(' '), rising(states.map(number)).join(' ')] as const;
+    const indexes = ascending(taken.map((event) => events.indexOf(event)));
+    return [indexes.join(' '), ascending(states.map(stateNumber)).join(' ')] as const;
   });
   return { first: first && events.indexOf(first), ...sorted(cuts) };
 }
 
-function sorted(cuts: readonly (readonly [string, string])[]): Pick<Said, 'maximal' | 'states'> {
-  const inOrder = cuts.toSorted(([one], [other]) => (one < other ? -1 : 1));
+function sorted(cuts: readonly (readonly [string, string])[]): Pick<EngineResult, 'maximal' | 'states'> {
+  const inOrder = cuts.toSorted(([a], [b]) => (a < b ? -1 : 1));
   return { maximal: inOrder.map(([events]) => events), states: inOrder.map(([, states]) => states) };
 }
 
-function rising(numbers: readonly number[]): readonly number[] {
-  return numbers.toSorted((one, other) => one - other);
+function ascending(numbers: readonly number[]): readonly number[] {
+  return numbers.toSorted((a, b) => a - b);
 }

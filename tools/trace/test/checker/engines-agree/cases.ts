@@ -5,33 +5,33 @@ import { mutateTrace } from '../../../../../packages/checker/conformance/test/or
 import { randomTrace } from '../../../../../packages/checker/conformance/test/oracle/random-trace.js';
 import { random } from '../../../../../packages/checker/tla/fuzz/random.js';
 
-/** An execution that every engine is to judge the same. */
+/** An execution on which all engines must agree. */
 export interface Case {
-  /** Where it comes from: the same seed and run make it again. */
+  /** The seed and run number reproduce the case. */
   readonly seed: number;
   readonly run: number;
-  /** The damages made to the trace. */
+  /** The mutations applied to the trace. */
   readonly damages: readonly string[];
-  /** One trace, or one of each process. */
+  /** One trace, or one per process. */
   readonly files: readonly TraceLines[];
 }
 
 /**
- * Damaged traces of a specification.
+ * Generates randomly mutated traces of a specification.
  *
- * @param hidden how many actions a trace may hide at most
+ * @param hidden the maximum number of hidden actions per trace
  */
 export function cases(material: Material, count: number, seed: number, hidden: number): readonly Case[] {
   return Array.from({ length: count }, (_, run) => {
-    const chance = random(seed, run);
-    const draft = mutateTrace(randomTrace(material, chance, { hidden }), material, chance);
+    const rng = random(seed, run);
+    const draft = mutateTrace(randomTrace(material, rng, { hidden }), material, rng);
     const lines = linesOfDraft(draft);
-    const isApart = draft.order !== 'total' && chance.below(4) === 0;
-    return { seed, run, damages: draft.damages, files: isApart ? split(lines) : [lines] };
+    const isSplit = draft.order !== 'total' && rng.below(4) === 0;
+    return { seed, run, damages: draft.damages, files: isSplit ? split(lines) : [lines] };
   });
 }
 
-/** Describes a case so that a person can look into it. */
+/** Formats a case for a failure message. */
 export function caseText({ seed, run, damages, files }: Case): string {
   return `seed ${seed}, run ${run} (${damages.join(', ')}):\n${files.map(textOf).join('\n')}`;
 }

@@ -13,158 +13,166 @@ import { findTlc, type Tlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bruteForce } from '../../../../../packages/checker/conformance/test/oracle/brute-force.js';
-import { type Said, saidByOracle, saidBySpace, saidByTlc, traceOf } from './answers.js';
+import { type EngineResult, oracleResult, parseTrace, searchResult, tlcResult } from './answers.js';
 import { type Case, cases, caseText } from './cases.js';
-import { type Subject, subject } from './materials.js';
+import { openSubject, type Subject } from './materials.js';
 
-// Damaged traces that all engines must say the same of: the verdict, how many events are matched, the first that is not,
-// every maximal cut and the states there. `SYNOD_AGREE=1000` makes it so many, and gives every one to every engine;
-// otherwise what takes longest has the smaller ones alone.
-const all = process.env['SYNOD_AGREE'];
-const count = Number(all ?? 200);
-const few = 50;
-const patience = 30 * 60_000;
+// Differential test on mutated traces. All engines must agree on the verdict, the number of matched events, the first
+// unmatched event, and every maximal cut with its states. `SYNOD_AGREE=1000` sets the number of traces and gives all of
+// them to every engine; by default, the slow engines get only the smaller ones.
+const countOverride = process.env['SYNOD_AGREE'];
+const count = Number(countOverride ?? 200);
+const slowEngineCases = 50;
+const timeoutMs = 30 * 60_000;
 const seed = Number(process.env['SYNOD_AGREE_SEED'] ?? 4);
 
-// Without a jar at hand TLC is left out: nothing is fetched for it.
+// TLC is skipped if no jar is available locally. Nothing is downloaded.
 const tlc = await findTlc({ offline: true }).catch((error: unknown) => {
   if (!(error instanceof InputError) || (error.code !== 'no-tlc' && error.code !== 'no-java')) throw error;
-  console.warn('TLC is not at hand (no Java, or no jar): the other engines are compared without it.');
+  console.warn('TLC is unavailable (no Java, or no jar): the other engines are compared without it.');
   return undefined;
 });
 
-/** A case, the trace that is read from it, and what the oracle says of it. */
-interface Judged {
+/** A case with its parsed trace and the oracle's result. */
+interface OracleCase {
   readonly example: Case;
   readonly trace: Trace;
-  readonly expected: Said;
-  /** How many pairs of a cut and a state there are. */
+  readonly expected: EngineResult;
+  /** The number of (cut, state) pairs. */
   readonly pairs: number;
 }
 
-/** All, or some that are quickly judged. */
-function quickOnes(judged: readonly Judged[], most: number): readonly Judged[] {
-  return all === undefined ? judged.filter(({ pairs }) => pairs <= 1000).slice(0, most) : judged;
+/** Returns up to `max` small cases, or all cases if `SYNOD_AGREE` is set. */
+function smallCases(oracleCases: readonly OracleCase[], max: number): readonly OracleCase[] {
+  return countOverride === undefined
+    ? oracleCases.filter(({ pairs }) => pairs <= 1000).slice(0, max)
+    : oracleCases;
 }
 
 describe.each([
   { model: 'MCPaxosTiny', share: 0.75, hidden: 2, inTypeScript: true },
-  // With both of its actions hidden, all of its states would be possible everywhere.
+  // With both of its actions hidden, every state would be possible at every point.
   { model: 'MCVoting', share: 0.1, hidden: 1, inTypeScript: true },
   { model: 'MCConsensus', share: 0.07, hidden: 1, inTypeScript: true },
   { model: 'Jobs', share: 0.08, hidden: 2, inTypeScript: false },
-])('damaged traces of $model', { timeout: patience }, ({ model, share, hidden, inTypeScript }) => {
-  let held: Subject;
-  let judged: readonly Judged[];
+])('mutated traces of $model', { timeout: timeoutMs }, ({ model, share, hidden, inTypeScript }) => {
+  let spec: Subject;
+  let oracleCases: readonly OracleCase[];
 
   beforeAll(async () => {
-    held = await subject(model);
-    const examples = cases(held.material, Math.round(count * share), seed, hidden);
-    judged = await Promise.all(
+    spec = await openSubject(model);
+    const examples = cases(spec.material, Math.round(count * share), seed, hidden);
+    oracleCases = await Promise.all(
       examples.map(async (example) => {
-        const answer = bruteForce(example.files, held.material);
-        const trace = await traceOf(example.files, `run ${example.run}`);
-        return { example, trace, expected: saidByOracle(answer), pairs: answer.visited };
+        const answer = bruteForce(example.files, spec.material);
+        const trace = await parseTrace(example.files, `run ${example.run}`);
+        return { example, trace, expected: oracleResult(answer), pairs: answer.visited };
       }),
     );
-  }, patience);
+  }, timeoutMs);
 
-  it('are of all kinds: orders, verdicts, places, and several maximal cuts', () => {
-    const bad = judged.filter(({ expected }) => !expected.conforms);
-    if (all !== undefined) console.log(table(model, judged));
-    expect(bad.length / judged.length).toBeGreaterThan(0.25);
-    expect(bad.length / judged.length).toBeLessThan(0.85);
-    expect(new Set(judged.map(({ trace }) => trace.header.order)).size).toBe(3);
+  it('vary in order, verdict, point of divergence and number of maximal cuts', () => {
+    const bad = oracleCases.filter(({ expected }) => !expected.conforms);
+    if (countOverride !== undefined) console.log(table(model, oracleCases));
+    expect(bad.length / oracleCases.length).toBeGreaterThan(0.25);
+    expect(bad.length / oracleCases.length).toBeLessThan(0.85);
+    expect(new Set(oracleCases.map(({ trace }) => trace.header.order)).size).toBe(3);
     expect(new Set(bad.map(({ expected }) => expected.matched)).size).toBeGreaterThan(3);
     expect(bad.some(({ expected }) => expected.maximal.length > 1)).toBe(true);
-    expect(judged.some(({ example }) => example.files.length > 1)).toBe(true);
+    expect(oracleCases.some(({ example }) => example.files.length > 1)).toBe(true);
   });
 
-  it('are judged by the graph as by trying everything', () => {
-    const space = graphSpace(held.graph, { parameters: true, ...held.material });
-    expectAgreement(judged, ({ trace }) => saidBySpace(trace, space, held.graph));
+  it('get the brute-force result from the graph engine', () => {
+    const space = graphSpace(spec.graph, { parameters: true, ...spec.material });
+    expectAgreement(oracleCases, ({ trace }) => searchResult(trace, space, spec.graph));
   });
 
-  it('are judged so too when events that commute are taken in one order only', () => {
-    const space = graphSpace(held.graph, { parameters: true, ...held.material });
-    const partial = judged.filter(({ trace }) => trace.header.order !== 'total');
-    const some = quickOnes(partial, Math.ceil((few / 2) * share));
-    expectAgreement(some, ({ trace }) => saidBySpace(trace, space, held.graph, { patience: 0 }));
+  it('get the same result with partial-order reduction', () => {
+    const space = graphSpace(spec.graph, { parameters: true, ...spec.material });
+    const partial = oracleCases.filter(({ trace }) => trace.header.order !== 'total');
+    const sample = smallCases(partial, Math.ceil((slowEngineCases / 2) * share));
+    expectAgreement(sample, ({ trace }) => searchResult(trace, space, spec.graph, { patience: 0 }));
   });
 
-  it.each(inTypeScript ? [model] : [])('are judged by %s in TypeScript as by trying everything', () => {
-    const space = modelSpace(held.system as TransitionSystem);
-    const some = quickOnes(judged, judged.length);
-    expectAgreement(some, ({ trace }) => saidBySpace(trace, space, held.graph));
+  it.each(inTypeScript ? [model] : [])('get the brute-force result from %s in TypeScript', () => {
+    const space = modelSpace(spec.system as TransitionSystem);
+    const sample = smallCases(oracleCases, oracleCases.length);
+    expectAgreement(sample, ({ trace }) => searchResult(trace, space, spec.graph));
   });
 
-  it('are judged by the compiled specification as by trying everything', async () => {
-    const { folder, module } = held;
+  it('get the brute-force result from the compiled specification', async () => {
+    const { folder, module } = spec;
     const space = specSpace(await openEngine({ spec: join(folder, `${module}.tla`), asked: true }));
-    expectAgreement(judged, ({ trace }) => saidBySpace(trace, space, held.graph));
+    expectAgreement(oracleCases, ({ trace }) => searchResult(trace, space, spec.graph));
   });
 
-  it.skipIf(tlc === undefined)('are judged by TLC as by trying everything', async () => {
-    const some = quickOnes(judged, Math.ceil(few * share));
-    const { folder, module } = held;
+  it.skipIf(tlc === undefined)('get the brute-force result from TLC', async () => {
+    const sample = smallCases(oracleCases, Math.ceil(slowEngineCases * share));
+    const { folder, module } = spec;
     const outcomes = await validateWithTlc({
       tlc: tlcRunner(tlc as Tlc),
       folder,
       module,
       cfg: join(folder, `${module}.cfg`),
-      traces: some.map(({ trace }) => trace),
+      traces: sample.map(({ trace }) => trace),
     });
-    const said = new Map(some.map((one, index) => [one, outcomes[index]] as const));
-    expectAgreement(some, (one) => {
-      const outcome = said.get(one);
-      if (outcome === undefined) throw new Error('TLC says nothing of this trace');
-      return saidByTlc(one.trace, outcome, held.graph);
+    const actual = new Map(sample.map((oracleCase, index) => [oracleCase, outcomes[index]] as const));
+    expectAgreement(sample, (oracleCase) => {
+      const outcome = actual.get(oracleCase);
+      if (outcome === undefined) throw new Error('TLC returned no outcome for this trace');
+      return tlcResult(oracleCase.trace, outcome, spec.graph);
     });
   });
 });
 
-/** Of several cases that are judged otherwise the first is shown whole. */
-function expectAgreement(judged: readonly Judged[], judge: (one: Judged) => Said): void {
-  expect(judged.length).toBeGreaterThan(0);
-  const wrong = judged.flatMap((one) => {
-    const said = judgement(one, judge);
-    const isSame = JSON.stringify(inOrder(said)) === JSON.stringify(inOrder(one.expected));
-    return isSame ? [] : [{ said, ...one }];
+/** On disagreement, prints the first failing case in full. */
+function expectAgreement(
+  oracleCases: readonly OracleCase[],
+  engine: (oracleCase: OracleCase) => EngineResult,
+): void {
+  expect(oracleCases.length).toBeGreaterThan(0);
+  const disagreements = oracleCases.flatMap((oracleCase) => {
+    const actual = tryEngine(oracleCase, engine);
+    const isSame = JSON.stringify(comparable(actual)) === JSON.stringify(comparable(oracleCase.expected));
+    return isSame ? [] : [{ actual, ...oracleCase }];
   });
-  const [first] = wrong;
+  const [first] = disagreements;
   if (first === undefined) return;
-  const runs = wrong.map(({ example }) => example.run).join(', ');
-  const message = `${wrong.length} of ${judged.length} traces: runs ${runs}\n${caseText(first.example)}`;
-  expect(first.said, message).toEqual(first.expected);
+  const runs = disagreements.map(({ example }) => example.run).join(', ');
+  const message = `${disagreements.length} of ${oracleCases.length} traces: runs ${runs}\n${caseText(first.example)}`;
+  expect(first.actual, message).toEqual(first.expected);
 }
 
-/** The verdict of an engine, or its error. */
-function judgement(one: Judged, judge: (one: Judged) => Said): Said | string {
+/** Returns an engine's result, or its error message. */
+function tryEngine(
+  oracleCase: OracleCase,
+  engine: (oracleCase: OracleCase) => EngineResult,
+): EngineResult | string {
   try {
-    return judge(one);
+    return engine(oracleCase);
   } catch (error) {
     return String(error);
   }
 }
 
-function inOrder(said: Said | string): readonly unknown[] {
-  if (typeof said === 'string') return [said];
-  const { conforms, matched, first, maximal, states } = said;
+function comparable(actual: EngineResult | string): readonly unknown[] {
+  if (typeof actual === 'string') return [actual];
+  const { conforms, matched, first, maximal, states } = actual;
   return [conforms, matched, first, maximal, states];
 }
 
-/** Describes the traces of a model in a table. */
-function table(model: string, judged: readonly Judged[]): string {
+/** Formats statistics about a model's traces. */
+function table(model: string, oracleCases: readonly OracleCase[]): string {
   const rows = ['total', 'clock', 'interval'].map((order) => {
-    const of = judged.filter(({ trace }) => trace.header.order === order);
-    const bad = of.filter(({ expected }) => !expected.conforms);
+    const withOrder = oracleCases.filter(({ trace }) => trace.header.order === order);
+    const bad = withOrder.filter(({ expected }) => !expected.conforms);
     const several = bad.filter(({ expected }) => expected.maximal.length > 1);
     const tenths = Array.from({ length: 10 }, (_, tenth) =>
       bad.filter(
         ({ trace, expected }) => Math.floor((10 * expected.matched) / trace.events.length) === tenth,
       ),
     );
-    return `${order}: ${of.length} traces, ${bad.length} diverge, ${several.length} at several cuts; by the part that is matched: ${tenths.map(({ length }) => length).join(' ')}`;
+    return `${order}: ${withOrder.length} traces, ${bad.length} diverge, ${several.length} at several cuts; by the part that is matched: ${tenths.map(({ length }) => length).join(' ')}`;
   });
   return [model, ...rows].join('\n  ');
 }

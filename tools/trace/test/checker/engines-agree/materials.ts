@@ -6,25 +6,25 @@ import { jobs } from '../../../../../packages/checker/conformance/test/oracle/jo
 import { type Material, material } from '../../../../../packages/checker/conformance/test/oracle/material.js';
 import { committedExport } from '../../../src/checker/open/tlc-export.js';
 
-/** A specification with all that the engines need of it. */
+/** A specification with the inputs that each engine needs. */
 export interface Subject {
-  /** The data for random traces of the specification. */
+  /** Input for the random trace generator. */
   readonly material: Material;
   readonly graph: StateGraph;
-  /** It in TypeScript, if it is. */
+  /** The TypeScript transcription, if there is one. */
   readonly system: TransitionSystem | undefined;
-  /** Where its modules lie, and the one that TLC is given, with a cfg file of its name. */
+  /** The directory with the modules. TLC is given `module` and the cfg file of the same name. */
   readonly folder: string;
   readonly module: string;
 }
 
-/** A bundled model, with the graph that TLC exported; or Jobs, which is not a model of this project. */
-export async function subject(name: string): Promise<Subject> {
+/** Opens a bundled model with its TLC export, or the test-only specification Jobs. */
+export async function openSubject(name: string): Promise<Subject> {
   if (name === 'Jobs') {
-    const made = jobs();
+    const jobsMaterial = jobs();
     return {
-      material: made,
-      graph: made.graph,
+      material: jobsMaterial,
+      graph: jobsMaterial.graph,
       system: undefined,
       folder: import.meta.dirname,
       module: name,
@@ -51,13 +51,13 @@ export async function subject(name: string): Promise<Subject> {
   };
 }
 
-/** The operators without arguments, with the values that TLC gave them. */
+/** Returns the zero-argument operators, with the values that TLC computed. */
 function operatorsOf({ operators }: TlcExport): ReadonlyMap<string, (state: number) => TlaValue> {
   const values = new Map<string, TlaValue>();
   const valueOf = (text: string): TlaValue => {
-    const known = values.get(text) ?? parseValue(text);
-    values.set(text, known);
-    return known;
+    const value = values.get(text) ?? parseValue(text);
+    values.set(text, value);
+    return value;
   };
   return new Map(
     operators.signatures.flatMap(({ name, formals }, index) =>

@@ -2,9 +2,9 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { slow } from '../validate/bench.js';
-import { dumpOf, edge, generateBench } from './bench.js';
+import { createGenerateFixture, dumpOf, edge } from './bench.js';
 
-const { folder, write, files, run } = generateBench();
+const { folder, write, files, run } = createGenerateFixture();
 write('line.dot', dumpOf(2, 1, [edge(0, 1, 'A')]));
 write('still.dot', dumpOf(2, 2, []));
 write('stuck.dot', dumpOf(3, 1, [edge(1, 2, 'A')]));
@@ -14,11 +14,11 @@ write('used/notes.txt', 'mine');
 
 const line = ['--graph', 'line.dot', '--cover', 'steps'];
 
-describe('bad input is exit code 2 with one line', () => {
+describe('bad input exits with 2 and a one-line error', () => {
   it.each<[string, readonly string[], string | RegExp]>([
-    ['nothing to cover named', ['--graph', 'line.dot'], /--cover <what>' not specified/],
+    ['a missing --cover', ['--graph', 'line.dot'], /--cover <what>' not specified/],
     [
-      'something else to cover',
+      'an invalid --cover',
       ['--graph', 'line.dot', '--cover', 'paths'],
       /Allowed choices are actions, states, steps/,
     ],
@@ -28,11 +28,7 @@ describe('bad input is exit code 2 with one line', () => {
       /^say which specification is meant: give --model NAME .* --graph FILE .* or --spec FILE/,
     ],
     ['a model and a graph', [...line, '--model', 'MCPaxosTiny'], 'give either --model or --graph, not both'],
-    [
-      'a model that is not there',
-      ['--cover', 'steps', '--model', 'MCPaxosTinny'],
-      /did you mean MCPaxosTiny\?$/,
-    ],
+    ['an unknown model', ['--cover', 'steps', '--model', 'MCPaxosTinny'], /did you mean MCPaxosTiny\?$/],
     [
       'a model without an export',
       ['--cover', 'steps', '--model', 'MCPaxosSmall'],
@@ -43,8 +39,8 @@ describe('bad input is exit code 2 with one line', () => {
       ['--cover', 'steps', '--model', 'MCPaxosTiny', '--spec', 'A.tla'],
       /are for a specification of your own/,
     ],
-    ['a graph that is not there', ['--graph', 'gone.dot', '--cover', 'steps'], /^gone\.dot: /],
-    ['a graph that is a trace', ['--graph', 'trace.ndjson', '--cover', 'steps'], /^trace\.ndjson/],
+    ['a missing graph', ['--graph', 'gone.dot', '--cover', 'steps'], /^gone\.dot: /],
+    ['a trace given as the graph', ['--graph', 'trace.ndjson', '--cover', 'steps'], /^trace\.ndjson/],
     [
       'a graph without steps',
       ['--graph', 'still.dot', '--cover', 'states'],
@@ -55,30 +51,30 @@ describe('bad input is exit code 2 with one line', () => {
       ['--graph', 'stuck.dot', '--cover', 'steps'],
       'stuck.dot: nothing can be generated: no step begins in an initial state of the graph',
     ],
-    ['no length', [...line, '--max-length', '0'], /--max-length.* a whole number from 1 up/],
-    ['half a length', [...line, '--max-length', '1.5'], /--max-length.* a whole number from 1 up/],
+    ['a length of zero', [...line, '--max-length', '0'], /--max-length.* a whole number from 1 up/],
+    ['a fractional length', [...line, '--max-length', '1.5'], /--max-length.* a whole number from 1 up/],
     [
-      'other variables',
+      'an invalid --observe',
       [...line, '--out', 'new', '--observe', 'some'],
       /Allowed choices are all, changed, none/,
     ],
     [
-      'variables for no traces',
+      '--observe without --out',
       [...line, '--observe', 'all'],
       '--observe says what traces have: name the folder for them with --out',
     ],
     [
-      'a folder that is used',
+      'a non-empty output directory',
       [...line, '--out', 'used'],
       'used: the folder must be new or empty, and notes.txt is in it: name another one with --out, or remove it',
     ],
     [
-      'a file as a folder',
+      'a file as the output directory',
       [...line, '--out', 'line.dot'],
       'line.dot: --out takes a folder, and this is a file',
     ],
     [
-      'a folder in a file',
+      'an output directory below a file',
       [...line, '--out', 'line.dot/new'],
       /^line\.dot\/new: The folder cannot be written: ENOTDIR/,
     ],
@@ -87,9 +83,9 @@ describe('bad input is exit code 2 with one line', () => {
     const { status, stdout, stderr } = await run('generate', ...args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^(synod: warning: [^\n]*\n)*synod: [^\n]*\n$/);
-    const said = (stderr.trimEnd().split('\n').at(-1) ?? '').slice('synod: '.length);
-    const isSaid = typeof message === 'string' ? said === message : message.test(said);
-    expect(isSaid, said).toBe(true);
+    const actual = (stderr.trimEnd().split('\n').at(-1) ?? '').slice('synod: '.length);
+    const matches = typeof message === 'string' ? actual === message : message.test(actual);
+    expect(matches, actual).toBe(true);
     expect(files('.')).toEqual(before);
     expect(files('used')).toEqual(['notes.txt']);
   });

@@ -6,8 +6,8 @@ import { type Run, root, synod } from '../../synod.js';
 
 export const twoPhase: string = join(root, 'examples/two-phase-commit/export');
 
-/** A folder that goes when the tests of the file are done, and commands run in it. */
-export interface Bench {
+/** A temporary directory in which commands run. It is removed after the test file. */
+export interface GenerateFixture {
   readonly folder: string;
   readonly write: (name: string, content: string) => void;
   readonly files: (name: string) => readonly string[];
@@ -15,7 +15,7 @@ export interface Bench {
   readonly run: (...args: readonly string[]) => Promise<Run>;
 }
 
-export function generateBench(): Bench {
+export function createGenerateFixture(): GenerateFixture {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-generate-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   return {
@@ -31,17 +31,22 @@ export function generateBench(): Bench {
   };
 }
 
-/** A dump of TLC: states 0, 1, 2, … of one variable n, of which the first so many are initial. */
+/** Builds a TLC dump with states 0, 1, 2, … of one variable n. The first `initial` states are initial. */
 export function dumpOf(states: number, initial: number, edges: readonly string[]): string {
   const nodes = Array.from({ length: states }, (_, n) =>
     n < initial ? `${n + 1} [label="n = ${n}",style = filled]` : `${n + 1} [label="n = ${n}"];`,
   );
-  const head = ['strict digraph DiskGraph {', 'nodesep=0.35;', 'subgraph cluster_graph {', 'color="white";'];
-  return [...head, ...nodes, ...edges, '{rank = same; 1;}', '}', '}', ''].join('\n');
+  const header = [
+    'strict digraph DiskGraph {',
+    'nodesep=0.35;',
+    'subgraph cluster_graph {',
+    'color="white";',
+  ];
+  return [...header, ...nodes, ...edges, '{rank = same; 1;}', '}', '}', ''].join('\n');
 }
 
-/** A step of a dump; without a label, one that TLC did not name. */
+/** Builds a transition of a dump. Without `label`, it is unnamed. */
 export function edge(from: number, to: number, label?: string): string {
-  const said = label === undefined ? '' : ` [label="${label}",color="black",fontcolor="black"]`;
-  return `${from + 1} -> ${to + 1}${said};`;
+  const attributes = label === undefined ? '' : ` [label="${label}",color="black",fontcolor="black"]`;
+  return `${from + 1} -> ${to + 1}${attributes};`;
 }

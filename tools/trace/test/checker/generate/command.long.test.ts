@@ -2,12 +2,12 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { slow } from '../validate/bench.js';
-import { dumpOf, edge, generateBench, twoPhase } from './bench.js';
+import { createGenerateFixture, dumpOf, edge, twoPhase } from './bench.js';
 
-const { folder, write, files, lines, run } = generateBench();
+const { folder, write, files, lines, run } = createGenerateFixture();
 
-/** Makes sure that all traces of a folder conform. */
-async function accepted(name: string, ...args: readonly string[]): Promise<void> {
+/** Asserts that all traces in a directory conform. */
+async function expectAllConform(name: string, ...args: readonly string[]): Promise<void> {
   const paths = files(name).map((file) => join(name, file));
   const { status, stdout, stderr } = await run('validate', ...paths, ...args, '--strict');
   expect({ status, stderr }, stdout.slice(-2000)).toEqual({ status: 0, stderr: '' });
@@ -21,24 +21,20 @@ describe('synod generate', () => {
     ['states', 'all'],
     ['states', 'changed'],
     ['actions', 'none'],
-  ])(
-    'writes traces that cover all %s and observe %s variables, and all are accepted',
-    slow,
-    async (cover, observe) => {
-      const out = `${cover}-${observe}`;
-      const args = ['--graph', twoPhase, '--cover', cover, '--observe', observe, '--out', out];
-      const { status, stdout, stderr } = await run('generate', ...args);
-      expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-      const count = { steps: 394, states: 126, actions: 1 }[cover] ?? 0;
-      const last = `${String(count).padStart(4, '0')}.ndjson`;
-      expect(files(out).length).toBe(count);
-      expect(files(out).at(-1)).toBe(last);
-      expect(stdout).toContain(`written to ${out}: 0001.ndjson${count === 1 ? '' : ` to ${last}`}\n`);
-      await accepted(out, '--graph', twoPhase);
-    },
-  );
+  ])('writes conforming traces that cover all %s and observe %s variables', slow, async (cover, observe) => {
+    const out = `${cover}-${observe}`;
+    const args = ['--graph', twoPhase, '--cover', cover, '--observe', observe, '--out', out];
+    const { status, stdout, stderr } = await run('generate', ...args);
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    const count = { steps: 394, states: 126, actions: 1 }[cover] ?? 0;
+    const last = `${String(count).padStart(4, '0')}.ndjson`;
+    expect(files(out).length).toBe(count);
+    expect(files(out).at(-1)).toBe(last);
+    expect(stdout).toContain(`written to ${out}: 0001.ndjson${count === 1 ? '' : ` to ${last}`}\n`);
+    await expectAllConform(out, '--graph', twoPhase);
+  });
 
-  it('writes traces of a bundled model, with the names of parameters', slow, async () => {
+  it('writes traces of a bundled model with named parameters', slow, async () => {
     expect(
       (await run('generate', '--model', 'MCPaxosTiny', '--cover', 'actions', '--out', 'paxos')).status,
     ).toBe(0);
@@ -55,11 +51,11 @@ describe('synod generate', () => {
       params: { b: 0 },
       state: { msgs: { '#set': [{ bal: 0 }] } },
     });
-    await accepted('paxos');
+    await expectAllConform('paxos');
   });
 
   it(
-    'names parameters of a graph if the module is given, and says only what changed if that is asked',
+    "names a graph's parameters if the module is given, and can record changed variables only",
     slow,
     async () => {
       const spec = ['--spec', join(twoPhase, '../TwoPhase.tla')];
@@ -83,11 +79,11 @@ describe('synod generate', () => {
           state: expect.not.objectContaining({ coordinator: 'waiting' }),
         },
       ]);
-      await accepted('named', '--graph', twoPhase, ...spec);
+      await expectAllConform('named', '--graph', twoPhase, ...spec);
     },
   );
 
-  it('makes of a graph without names and parameters what can be made of it', slow, async () => {
+  it('handles a graph without action names or parameters', slow, async () => {
     write('bare.dot', dumpOf(4, 2, [edge(0, 2), edge(2, 3), edge(3, 2), edge(2, 2)]));
     for (const cover of ['steps', 'states', 'actions']) {
       expect(
@@ -107,11 +103,11 @@ describe('synod generate', () => {
       },
       ...[2, 2, 3, 2].map((n) => ({ state: { n } })),
     ]);
-    // An initial state that nothing begins in is looked at.
+    // An initial state without successors is covered by an observation.
     expect(lines('bare-states/0002.ndjson').slice(1)).toEqual([{ state: { n: 1 } }]);
   });
 
-  it('names what no behaviour of a length reaches', slow, async () => {
+  it('lists what cannot be reached within --max-length', slow, async () => {
     const line = [edge(0, 1, 'A'), edge(1, 2, 'B'), edge(2, 3, 'C')];
     write('line.dot', dumpOf(4, 1, line));
     const { status, stdout } = await run(
@@ -156,7 +152,7 @@ describe('synod generate', () => {
     });
   });
 
-  it('writes into an empty folder, and the same bytes each time', slow, async () => {
+  it('writes into an empty directory, deterministically', slow, async () => {
     mkdirSync(join(folder, 'empty'));
     for (const out of ['empty', 'deep/down/new']) {
       expect((await run('generate', '--graph', 'line.dot', '--cover', 'steps', '--out', out)).status).toBe(0);

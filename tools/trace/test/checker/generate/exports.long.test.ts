@@ -6,7 +6,7 @@ import { root } from '../../synod.js';
 import { slow } from '../validate/bench.js';
 import { twoPhase } from './bench.js';
 
-/** The steps that behaviours take, after it is made sure that there are such steps. */
+/** Returns the transitions that the behaviours take, after checking that each exists in the graph. */
 function stepsTaken(
   graph: StateGraph,
   generated: ReturnType<typeof generateBehaviours>,
@@ -35,7 +35,7 @@ const tiny = join(root, 'traces/tlc/MCPaxosTiny');
 const voting = join(root, 'traces/tlc/MCVoting');
 const consensus = join(root, 'traces/tlc/MCConsensus');
 
-describe('the exports of TLC', () => {
+describe('generation from TLC exports', () => {
   it.each<[string, string, Cover, number, number, number]>([
     ['MCPaxosTiny', tiny, 'steps', 22_994, 49_896, 3_111],
     ['MCPaxosTiny', tiny, 'states', 3_921, 12_200, 1_028],
@@ -48,7 +48,7 @@ describe('the exports of TLC', () => {
     ['two-phase commit', twoPhase, 'steps', 1_005, 2_766, 394],
     ['two-phase commit', twoPhase, 'states', 416, 918, 126],
     ['two-phase commit', twoPhase, 'actions', 6, 6, 1],
-  ])('%s (%s): all %s are covered with as few events as there can be', slow, async (...row) => {
+  ])('%s (%s): all %s are covered with the minimum number of events', slow, async (...row) => {
     const [, folder, cover, total, events, behaviours] = row;
     const { graph } = await openGraph(folder);
     const generated = generateBehaviours(graph, { cover });
@@ -65,7 +65,7 @@ describe('the exports of TLC', () => {
     expect({ steps: taken, states: visited, actions }[cover].size).toBe(total);
   });
 
-  it.each([10, 16, 20, 43])('MCPaxosTiny in behaviours of at most %d steps', slow, async (maxLength) => {
+  it.each([10, 16, 20, 43])('MCPaxosTiny with behaviours of at most %d steps', slow, async (maxLength) => {
     const { graph } = await openGraph(tiny);
     const generated = generateBehaviours(graph, { cover: 'steps', maxLength });
     expect(Math.max(...generated.behaviours.map(({ steps }) => steps.length))).toBeLessThanOrEqual(maxLength);
@@ -75,7 +75,7 @@ describe('the exports of TLC', () => {
   });
 
   it.each([20, 43])(
-    'MCPaxosTiny: all steps in at most %d, within 1.3 times the bound',
+    'MCPaxosTiny: behaviours of at most %d steps cover all transitions within 1.3 times the lower bound',
     slow,
     async (maxLength) => {
       const { graph } = await openGraph(tiny);

@@ -6,19 +6,16 @@ import { describe, expect, it } from 'vitest';
 import { type NewFile, writeNewFolder } from '../../../src/checker/generate/output-folder.js';
 import { root } from '../../synod.js';
 import { slow } from '../validate/bench.js';
-import { generateBench } from './bench.js';
+import { createGenerateFixture } from './bench.js';
 
-const { folder, files } = generateBench();
+const { folder, files } = createGenerateFixture();
 const writer = pathToFileURL(join(root, 'tools/trace/dist/checker/generate/output-folder.js')).href;
 
-describe('a folder that is not finished', () => {
-  it.each([['new'], ['there']])(
-    'leaves nothing behind when the program is told to end (%s)',
-    slow,
-    (name) => {
-      if (name === 'there') mkdirSync(join(folder, name));
-      const before = files('.');
-      const script = `
+describe('an unfinished output directory', () => {
+  it.each([['new'], ['existing']])('leaves nothing behind after SIGINT (%s)', slow, (name) => {
+    if (name === 'existing') mkdirSync(join(folder, name));
+    const before = files('.');
+    const script = `
       import { writeNewFolder } from ${JSON.stringify(writer)};
       function* texts() {
         yield { name: 'a', text: 'a' };
@@ -27,15 +24,14 @@ describe('a folder that is not finished', () => {
         console.log('all were made');
       }
       await writeNewFolder(${JSON.stringify(name)}, texts());`;
-      const ran = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
-        cwd: folder,
-        encoding: 'utf8',
-      });
-      expect({ signal: ran.signal, stdout: ran.stdout }).toEqual({ signal: 'SIGINT', stdout: '' });
-      expect(files('.')).toEqual(before);
-      expect(files('.').includes(name) ? files(name) : []).toEqual([]);
-    },
-  );
+    const result = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
+      cwd: folder,
+      encoding: 'utf8',
+    });
+    expect({ signal: result.signal, stdout: result.stdout }).toEqual({ signal: 'SIGINT', stdout: '' });
+    expect(files('.')).toEqual(before);
+    expect(files('.').includes(name) ? files(name) : []).toEqual([]);
+  });
 
   it('leaves nothing behind after an error', async () => {
     const before = files('.');

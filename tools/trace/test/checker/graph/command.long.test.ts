@@ -15,7 +15,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { main, root, synod } from '../../synod.js';
 
 const slow = { timeout: 60_000 };
-const one = join(root, 'traces/tlc/MCPaxosOne');
+const paxosOne = join(root, 'traces/tlc/MCPaxosOne');
 const fixture = (name: string): string => join(root, 'packages/checker/tla/fixtures', name);
 
 let folder = '';
@@ -25,7 +25,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('synod graph', () => {
-  it('writes NDJSON, and warns of what it cannot tell on standard error', slow, async () => {
+  it('writes NDJSON, and warns about missing information on standard error', slow, async () => {
     const run = await synod(['graph', fixture('ConST-tlc173.out'), '--variables', 'x, o']);
     expect(run.status, run.stderr).toBe(0);
     expect(run.stdout.split('\n')).toHaveLength(1 + 6 + 13 + 1);
@@ -35,32 +35,34 @@ describe('synod graph', () => {
   });
 
   it('reads standard input, compressed or not', slow, async () => {
-    const direct = (await synod(['graph', join(one, 'steps.dot.gz')])).stdout;
+    const direct = (await synod(['graph', join(paxosOne, 'steps.dot.gz')])).stdout;
     const piped = spawnSync(process.execPath, [main, 'graph', '-'], {
       input: readFileSync(fixture('ConL-tlchead.dot')),
     });
     expect(piped.stdout.toString()).toBe((await synod(['graph', fixture('ConL-tlchead.dot')])).stdout);
-    const bytes = readFileSync(join(one, 'steps.dot.gz'));
-    const packed = spawnSync(process.execPath, [main, 'graph', '-'], { input: bytes });
-    expect(packed.stdout.toString().split('\n')).toHaveLength(direct.split('\n').length);
-    const cut = spawnSync(process.execPath, [main, 'graph', '-'], { input: bytes.subarray(0, 900) });
-    expect(cut.status).toBe(2);
-    expect(cut.stderr.toString()).toBe('synod: standard input: The gzip file ends too early: it was cut.\n');
+    const bytes = readFileSync(join(paxosOne, 'steps.dot.gz'));
+    const compressed = spawnSync(process.execPath, [main, 'graph', '-'], { input: bytes });
+    expect(compressed.stdout.toString().split('\n')).toHaveLength(direct.split('\n').length);
+    const truncated = spawnSync(process.execPath, [main, 'graph', '-'], { input: bytes.subarray(0, 900) });
+    expect(truncated.status).toBe(2);
+    expect(truncated.stderr.toString()).toBe(
+      'synod: standard input: The gzip file ends too early: it was cut.\n',
+    );
   });
 
-  it('writes a file wholly', slow, async () => {
+  it('replaces the output file through a symlink, and writes to a device', slow, async () => {
     const out = join(folder, 'graph.json');
     const link = join(folder, 'link.json');
     writeFileSync(out, 'old');
     symlinkSync(out, link);
-    const run = await synod(['graph', one, '--to', 'json', '--out', link]);
+    const run = await synod(['graph', paxosOne, '--to', 'json', '--out', link]);
     expect(run).toEqual({ status: 0, stdout: '', stderr: '' });
     expect((JSON.parse(readFileSync(out, 'utf8')) as { states: unknown[] }).states).toHaveLength(25);
     expect(readdirSync(folder).toSorted()).toEqual(['graph.json', 'link.json']);
-    expect((await synod(['graph', one, '--out', '/dev/null'])).status).toBe(0);
+    expect((await synod(['graph', paxosOne, '--out', '/dev/null'])).status).toBe(0);
   });
 
-  it('or not at all', slow, async () => {
+  it('leaves the output file unchanged on failure', slow, async () => {
     const out = join(folder, 'graph.ndjson');
     writeFileSync(out, 'old');
     writeFileSync(join(folder, 'cut.dot'), readFileSync(fixture('ConL-tlc174.dot')).subarray(0, 900));
@@ -69,16 +71,16 @@ describe('synod graph', () => {
     expect(readdirSync(folder).toSorted()).toEqual(['cut.dot', 'graph.ndjson']);
   });
 
-  it('prints figures beside the graph it writes', slow, async () => {
+  it('prints statistics while writing the graph to a file', slow, async () => {
     const out = join(folder, 'graph.ndjson');
-    const run = await synod(['graph', one, '--stats', '--json', '--out', out]);
+    const run = await synod(['graph', paxosOne, '--stats', '--json', '--out', out]);
     expect(JSON.parse(run.stdout)).toMatchObject({ format: 1, states: 25, steps: 81, depth: 9 });
     expect(existsSync(out)).toBe(true);
     const dump = (await synod(['graph', fixture('Val-tlc174.dump'), '--stats'])).stdout;
     expect(dump).toContain('\nstates                         77\ninitial states                  –\n');
   });
 
-  it('ends well when nobody reads on', slow, async () => {
+  it('exits cleanly when the reader closes the pipe', slow, async () => {
     const child = spawn(process.execPath, [main, 'graph', join(root, 'traces/tlc/MCPaxosTiny')]);
     const errors: string[] = [];
     child.stderr.on('data', (text) => errors.push(String(text)));
@@ -90,30 +92,30 @@ describe('synod graph', () => {
   it('writes a trace as ITF', slow, async () => {
     const trace = await synod(['graph', fixture('BadL.json'), '--to', 'itf']);
     expect(JSON.parse(trace.stdout)).toMatchObject({ vars: ['o', 'x'], loop: 2 });
-    const path = await synod(['graph', one, '--to', 'itf', '--path', 'maxVal = (a1 :> v1)']);
+    const path = await synod(['graph', paxosOne, '--to', 'itf', '--path', 'maxVal = (a1 :> v1)']);
     expect((JSON.parse(path.stdout) as { states: unknown[] }).states).toHaveLength(5);
   });
 });
 
-describe('synod graph says in one line what is wrong', () => {
+describe('synod graph reports a one-line error for', () => {
   it.each<[string, readonly string[], RegExp]>([
     [
-      'a format',
-      [one, '--to', 'jsn'],
+      'a misspelled format',
+      [paxosOne, '--to', 'jsn'],
       /there is no format jsn, did you mean json\? \(ndjson, json, itf, dot\)/,
     ],
-    ['a format like none', [one, '--to', 'svg'], /there is no format svg \(ndjson/],
+    ['an unknown format', [paxosOne, '--to', 'svg'], /there is no format svg \(ndjson/],
     ['no file', [], /missing required argument 'file'/],
-    ['a file that is none', ['nowhere.dot'], /nowhere\.dot: There is no such file/],
+    ['a missing file', ['nowhere.dot'], /nowhere\.dot: There is no such file/],
     [
       'an unknown kind of file',
       [join(root, 'LICENSE')],
       /LICENSE: This is not a graph or an error trace in a known format/,
     ],
-    ['a graph as a trace', [one, '--to', 'itf'], /MCPaxosOne: A graph is not a trace.*--path/],
+    ['a graph as a trace', [paxosOne, '--to', 'itf'], /MCPaxosOne: A graph is not a trace.*--path/],
     [
-      'a state that there is not',
-      [one, '--to', 'itf', '--path', '25'],
+      'an unknown state',
+      [paxosOne, '--to', 'itf', '--path', '25'],
       /no state 25; states are numbered from 0 to 24/,
     ],
     [
@@ -122,28 +124,32 @@ describe('synod graph says in one line what is wrong', () => {
       /does not have the steps/,
     ],
     [
-      'a path without a beginning',
+      'a path without initial states',
       [fixture('ConST-tlc173.out'), '--to', 'itf', '--path', '1'],
       /does not say which states are initial/,
     ],
-    ['a path to nothing', [one, '--path', '3'], /--path goes with --to itf/],
-    ['figures in no form', [one, '--json'], /--json is for the figures of --stats/],
-    ['two things on one output', [one, '--stats', '--to', 'dot'], /give the graph a file with --out/],
-    ['a folder to write to', [one, '--out', root], /The file cannot be written: EISDIR/],
+    ['--path without --to itf', [paxosOne, '--path', '3'], /--path goes with --to itf/],
+    ['--json without --stats', [paxosOne, '--json'], /--json is for the figures of --stats/],
     [
-      'a place that is not there',
-      [one, '--out', '/nowhere/graph'],
+      'a graph and statistics both on standard output',
+      [paxosOne, '--stats', '--to', 'dot'],
+      /give the graph a file with --out/,
+    ],
+    ['a directory as the output file', [paxosOne, '--out', root], /The file cannot be written: EISDIR/],
+    [
+      'a missing output directory',
+      [paxosOne, '--out', '/nowhere/graph'],
       /\/nowhere\/graph: The file cannot be written: ENOENT/,
     ],
-  ])('%s', slow, async (_, args, says) => {
+  ])('%s', slow, async (_, args, message) => {
     const run = await synod(['graph', ...args]);
     expect(run.status, run.stderr).toBe(2);
-    // A program that asked for JSON must read there that there is no result.
+    // With --json, the failure must also be reported as JSON.
     expect(run.stdout).toMatch(args.includes('--json') ? /"exitCode": 2/ : /^$/);
     const lines = run.stderr
       .trimEnd()
       .split('\n')
       .filter((line) => !line.startsWith('synod: warning: '));
-    expect(lines).toEqual([expect.stringMatching(says)]);
+    expect(lines).toEqual([expect.stringMatching(message)]);
   });
 });

@@ -26,7 +26,7 @@ const fixtures = join(root, 'packages/checker/tla/fixtures');
 const outputs = join(root, 'packages/checker/tla/test/outputs');
 const exportOf = (model: string): string => join(root, 'traces/tlc', model);
 
-/** Those whose graph is kept. The largest take long: `npm run trials` sets `SYNOD_MODELS=all`. */
+/** The models with a committed graph. The largest are slow and run only with `SYNOD_MODELS=all` (`npm run trials`). */
 const models = readdirSync(exportOf(''))
   .filter((name) => existsSync(join(exportOf(name), 'steps.dot.gz')))
   .filter(
@@ -38,7 +38,7 @@ const models = readdirSync(exportOf(''))
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-graph-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A file of this content. */
+/** Writes a temporary file and returns its path. */
 function file(content: string | Uint8Array, name = 'file'): string {
   const path = join(folder, name);
   writeFileSync(path, content);
@@ -49,78 +49,74 @@ const fixture = (name: string): string => readFileSync(join(fixtures, name), 'ut
 
 const ndjson = (exported: ExportedGraph): string => [...ndjsonText(exported)].join('');
 
-/** TLC's output of a run with these figures. */
-function log(
-  figures: string,
+/** Writes TLC's console output for a run with the given statistics. */
+function tlcOutput(
+  statistics: string,
   { initial = '1 distinct state generated', end = 'Model checking completed. No error has been found.' } = {},
 ): string {
   const lines = [
     'TLC2 Version 2.18 of 20 March 2023',
     `Finished computing initial states: ${initial} at now.`,
   ];
-  return file([...lines, end, figures].join('\n'), 'log');
+  return file([...lines, end, statistics].join('\n'), 'log');
 }
 
-const six = '14 states generated, 6 distinct states found, 0 states left on queue.';
+const sixStates = '14 states generated, 6 distinct states found, 0 states left on queue.';
 
-/** How a graph is refused. */
-async function refusal(path: string, options: OpenGraphOptions = {}): Promise<string> {
+/** Returns the error message for a graph that must be rejected. */
+async function openError(path: string, options: OpenGraphOptions = {}): Promise<string> {
   const error: unknown = await openGraph(path, options).then(
     () => undefined,
     (reason: unknown) => reason,
   );
-  if (!(error instanceof InputError)) throw new Error(`not refused: ${String(error)}`);
+  if (!(error instanceof InputError)) throw new Error(`expected an InputError, got ${String(error)}`);
   expect(inWords(error)).not.toContain('\n');
   return inWords(error);
 }
 
-describe('an exported folder', () => {
-  it.each(models)(
-    '%s: reads back from both formats as the same graph',
-    { timeout: 60_000 },
-    async (model) => {
-      const exported = await openGraph(exportOf(model));
-      const manifest = JSON.parse(readFileSync(join(exportOf(model), 'manifest.json'), 'utf8')) as {
-        module: string;
-        variables: string[];
-        counts: { distinct: number };
-      };
-      expect(exported.graph).toMatchObject({
-        name: manifest.module,
-        variables: manifest.variables,
-        size: manifest.counts.distinct,
-      });
-      expect(exported.known).toEqual({
-        initial: true,
-        steps: true,
-        parameters: true,
-        values: true,
-        complete: true,
-      });
-      const lines = ndjson(exported);
-      expect(ndjson(await readGraph({ chunks: [lines] })) === lines).toBe(true);
-      const again = await readGraph({ chunks: jsonText(exported) });
-      expect(ndjson(again) === lines).toBe(true);
-    },
-  );
+describe('an export directory', () => {
+  it.each(models)('%s: round-trips through both formats', { timeout: 60_000 }, async (model) => {
+    const exported = await openGraph(exportOf(model));
+    const manifest = JSON.parse(readFileSync(join(exportOf(model), 'manifest.json'), 'utf8')) as {
+      module: string;
+      variables: string[];
+      counts: { distinct: number };
+    };
+    expect(exported.graph).toMatchObject({
+      name: manifest.module,
+      variables: manifest.variables,
+      size: manifest.counts.distinct,
+    });
+    expect(exported.known).toEqual({
+      initial: true,
+      steps: true,
+      parameters: true,
+      values: true,
+      complete: true,
+    });
+    const lines = ndjson(exported);
+    expect(ndjson(await readGraph({ chunks: [lines] })) === lines).toBe(true);
+    const again = await readGraph({ chunks: jsonText(exported) });
+    expect(ndjson(again) === lines).toBe(true);
+  });
 
-  it('is held to its manifest', async () => {
+  it('is verified against its manifest', async () => {
     const manifest = readFileSync(join(exportOf('MCPaxosOne'), 'manifest.json'), 'utf8');
     const dot = gunzipSync(readFileSync(join(exportOf('MCPaxosOne'), 'steps.dot.gz'))).toString();
     file(manifest, 'manifest.json');
     const steps = file(gzipSync(dot.replace('a1 :> 0', 'a1 :> 7')), 'steps.dot.gz');
-    expect(await refusal(steps)).toMatch(/steps\.dot\.gz: .*not what TLC wrote/);
-    expect(await refusal(folder)).toMatch(/steps\.dot\.gz: .*not what TLC wrote/);
-    expect(await refusal(steps, { log: 'x' })).toMatch(/--tlc-output is of no use here/);
+    expect(await openError(steps)).toMatch(/steps\.dot\.gz: .*not what TLC wrote/);
+    expect(await openError(folder)).toMatch(/steps\.dot\.gz: .*not what TLC wrote/);
+    expect(await openError(steps, { log: 'x' })).toMatch(/--tlc-output is of no use here/);
     rmSync(join(folder, 'manifest.json'));
     rmSync(steps);
-    expect(await refusal(folder)).toMatch(/manifest\.json: there is no export here/);
+    expect(await openError(folder)).toMatch(/manifest\.json: there is no export here/);
   });
 });
 
-describe("TLC's own output", () => {
+describe("TLC's console output", () => {
   it.each(['Inv', 'Dead', 'Act', 'Asrt', 'Lasso', 'Live'])(
-    'of %s has an error trace, the same with -tool and without',
+    'for %s has the same error trace with and without -tool',
     async (name) => {
       const plain = await openGraph(join(outputs, `${name}.txt`));
       expect(ndjson(await openGraph(join(outputs, `${name}.tool`)))).toBe(ndjson(plain));
@@ -129,7 +125,7 @@ describe("TLC's own output", () => {
     },
   );
 
-  it('has lassos', async () => {
+  it('can contain lassos', async () => {
     const lasso = await openGraph(join(outputs, 'Lasso.tool'));
     expect(lasso.behaviours).toEqual([{ states: [0, 1, 2], loop: 0 }]);
     expect(ndjson(lasso)).toContain('{"from":2,"action":"Next","to":0}');
@@ -142,45 +138,45 @@ describe("TLC's own output", () => {
     ['Dup', /no error trace in it, as TLC found no error/],
     ['Assume', /no error trace in it \(Assumption line 14/],
     ['Parse', /no error trace in it \(\*\*\*Parse Error\*\*\*\)/],
-  ])('of %s has none', async (name, says) => {
-    expect(await refusal(join(outputs, `${name}.txt`))).toMatch(says);
+  ])('for %s has no error trace', async (name, message) => {
+    expect(await openError(join(outputs, `${name}.txt`))).toMatch(message);
   });
 });
 
-describe('what the output of the run tells', () => {
+describe('the output of the TLC run', () => {
   const graph = (): string => file(fixture('ConL-tlchead.dot'), 'graph.dot');
 
-  it('that a graph is whole', async () => {
-    const exported = await openGraph(graph(), { log: log(six) });
+  it('confirms that a graph is complete', async () => {
+    const exported = await openGraph(graph(), { log: tlcOutput(sixStates) });
     expect(exported.known.complete).toBe(true);
-    // Initial states that are found twice are generated twice, and stand in the graph once.
+    // Duplicate initial states count as generated twice, but appear in the graph once.
     const twice = { initial: '3 states generated, with 1 of them distinct' };
-    await openGraph(graph(), { log: log(six.replace('14', '16'), twice) });
+    await openGraph(graph(), { log: tlcOutput(sixStates.replace('14', '16'), twice) });
   });
 
-  it('which states of a dump are initial', async () => {
+  it('identifies the initial states of a dump', async () => {
     const dump = join(fixtures, 'Val-tlc174.dump');
     const exported = await openGraph(dump, {
-      log: log('77 states generated, 77 distinct states found, 0 states left on queue.'),
+      log: tlcOutput('77 states generated, 77 distinct states found, 0 states left on queue.'),
     });
     expect(exported.graph.initial).toEqual([0]);
     const printed = await openGraph(join(fixtures, 'ConST-tlc173.out'), {
-      log: log(six),
+      log: tlcOutput(sixStates),
       variables: ['x', 'o'],
     });
     expect(printed.graph.initial).toEqual([0]);
     expect(printed.known.complete).toBe(true);
-    // An action constraint has printed the steps.
+    // The transitions were printed by an action constraint.
     const cfg = file('INIT Init\nNEXT Next\nACTION_CONSTRAINT EmitT\n', 'T.cfg');
-    const options = { log: log(six), variables: ['x', 'o'], cfg };
+    const options = { log: tlcOutput(sixStates), variables: ['x', 'o'], cfg };
     expect((await openGraph(join(fixtures, 'ConST-tlc173.out'), options)).known.complete).toBe(true);
   });
 
   it.each([
-    ['other states', () => log(six.replace('6', '7')), /6 states, TLC counted 7/],
+    ['a different state count', () => tlcOutput(sixStates.replace('6', '7')), /6 states, TLC counted 7/],
     [
-      'other steps',
-      () => log(six.replace('14', '15')),
+      'a different transition count',
+      () => tlcOutput(sixStates.replace('14', '15')),
       /TLC counted 15.*If the model has constraints, name its cfg/,
     ],
     [
@@ -188,78 +184,84 @@ describe('what the output of the run tells', () => {
       () => join(outputs, 'Inv.txt'),
       /Inv\.txt: TLC ended with an error \(Invariant .* is violated\)/,
     ],
-    ['states left', () => log(six.replace('0 states', '3 states')), /TLC stopped with 3 states left/],
-    ['no end', () => log(six, { end: '' }), /TLC did not say that it finished/],
-    ['no run', () => file('hello\n', 'hello'), /hello: This is not the output of a run of TLC/],
+    [
+      'states left on the queue',
+      () => tlcOutput(sixStates.replace('0 states', '3 states')),
+      /TLC stopped with 3 states left/,
+    ],
+    ['an unfinished run', () => tlcOutput(sixStates, { end: '' }), /TLC did not say that it finished/],
+    ['not TLC output', () => file('hello\n', 'hello'), /hello: This is not the output of a run of TLC/],
     ['no file', () => join(folder, 'nowhere'), /nowhere: There is no such file/],
-  ])('that it is not: %s', async (_, of, says) => {
-    expect(await refusal(graph(), { log: of() })).toMatch(says);
+  ])('does not confirm completeness: %s', async (_, createFile, message) => {
+    expect(await openError(graph(), { log: createFile() })).toMatch(message);
   });
 
-  it('nothing of what needs none', async () => {
-    expect(await refusal(join(fixtures, 'BadL.json'), { log: log(six) })).toMatch(
+  it('is rejected for inputs that do not need it', async () => {
+    expect(await openError(join(fixtures, 'BadL.json'), { log: tlcOutput(sixStates) })).toMatch(
       /--tlc-output is of no use/,
     );
-    expect(await refusal(join(outputs, 'Inv.txt'), { log: log(six) })).toMatch(/--tlc-output is of no use/);
-    const own = file(ndjson(await openGraph(graph())), 'own.ndjson');
-    expect(await refusal(own, { log: log(six) })).toMatch(/--tlc-output is of no use/);
-    expect(await refusal(own, { cfg: join(fixtures, 'ConL.cfg') })).toMatch(/--cfg is of no use/);
-    expect(await refusal(own, { variables: ['x', 'o'] })).toMatch(/--variables is of no use/);
+    expect(await openError(join(outputs, 'Inv.txt'), { log: tlcOutput(sixStates) })).toMatch(
+      /--tlc-output is of no use/,
+    );
+    const synodGraph = file(ndjson(await openGraph(graph())), 'own.ndjson');
+    expect(await openError(synodGraph, { log: tlcOutput(sixStates) })).toMatch(/--tlc-output is of no use/);
+    expect(await openError(synodGraph, { cfg: join(fixtures, 'ConL.cfg') })).toMatch(/--cfg is of no use/);
+    expect(await openError(synodGraph, { variables: ['x', 'o'] })).toMatch(/--variables is of no use/);
   });
 });
 
-describe('what the cfg tells', () => {
+describe('the cfg file', () => {
   it.each([
     ['ConS-tlc174.dot', 'ConS.cfg', /ConS\.cfg:\d+:\d+: With SYMMETRY Sym/],
     ['ConV-tlchead.dot', 'ConV.cfg', /ConV\.cfg:\d+:\d+: With VIEW Vw/],
     ['Val-tlc174.dump', 'ConV.cfg', /With VIEW Vw/],
     ['ConST-tlc173.out', 'ConS.cfg', /With SYMMETRY Sym/],
-  ])('that %s is not exact', async (name, cfg, says) => {
-    expect(await refusal(join(fixtures, name), { cfg: join(fixtures, cfg) })).toMatch(says);
+  ])('reveals that %s is not exact', async (name, cfg, message) => {
+    expect(await openError(join(fixtures, name), { cfg: join(fixtures, cfg) })).toMatch(message);
   });
 
-  it('that steps are left out which TLC counts', async () => {
+  it('reveals that a constraint omits transitions that TLC counts', async () => {
     const cfg = file('INIT Init\nNEXT Next\nCONSTRAINT StateC\n', 'C.cfg');
     const exported = await openGraph(join(fixtures, 'ConL-tlchead.dot'), {
-      log: log(six.replace('14', '15')),
+      log: tlcOutput(sixStates.replace('14', '15')),
       cfg,
     });
     expect(exported.known.complete).toBe(false);
   });
 
-  it('which strings of an error trace are model values', async () => {
+  it('identifies the model values in an error trace', async () => {
     const exported = await openGraph(join(fixtures, 'BadL.json'), { cfg: join(fixtures, 'ConL.cfg') });
     expect(ndjson(exported)).toContain('"modelValues":["p2"]');
   });
 
-  it('that an error trace has other values than the variables', async () => {
+  it('reveals that an error trace shows an ALIAS instead of the variables', async () => {
     const cfg = file('INIT Init\nNEXT Next\nALIAS A1\n', 'A.cfg');
-    expect(await refusal(join(fixtures, 'BadA.json'), { cfg })).toMatch(/A\.cfg:3:7: With ALIAS A1/);
-    expect(await refusal(join(outputs, 'Inv.tool'), { cfg })).toMatch(/With ALIAS A1/);
+    expect(await openError(join(fixtures, 'BadA.json'), { cfg })).toMatch(/A\.cfg:3:7: With ALIAS A1/);
+    expect(await openError(join(outputs, 'Inv.tool'), { cfg })).toMatch(/With ALIAS A1/);
   });
 
-  it('nothing if it cannot be read', async () => {
+  it('is rejected if it cannot be parsed', async () => {
     const cfg = file('INTI Init\n', 'B.cfg');
-    expect(await refusal(join(fixtures, 'BadA.json'), { cfg })).toMatch(/B\.cfg:1:1: Expected a keyword/);
+    expect(await openError(join(fixtures, 'BadA.json'), { cfg })).toMatch(/B\.cfg:1:1: Expected a keyword/);
   });
 });
 
-describe('a file that cannot be read', () => {
+describe('an unreadable file', () => {
   it.each([
-    ['an empty one', () => file(''), /file: The file is empty/],
+    ['an empty file', () => file(''), /file: The file is empty/],
     ['an empty gzip', () => file(gzipSync('')), /file: The file is empty/],
     [
-      'a gzip that is cut',
+      'a truncated gzip',
       () => file(gzipSync(fixture('ConL-tlc174.dot')).subarray(0, 300)),
       /ends too early: it was cut/,
     ],
     [
-      'no UTF-8',
+      'invalid UTF-8',
       () => file(Buffer.concat([Buffer.from('State 1:\nx = "'), Buffer.from([0xe9]), Buffer.from('"\n\n')])),
       /not UTF-8/,
     ],
-    ['none', () => join(folder, 'nowhere'), /nowhere: There is no such file/],
-  ])('%s', async (_, of, says) => {
-    expect(await refusal(of())).toMatch(says);
+    ['a missing file', () => join(folder, 'nowhere'), /nowhere: There is no such file/],
+  ])('%s', async (_, createFile, message) => {
+    expect(await openError(createFile())).toMatch(message);
   });
 });

@@ -2,12 +2,13 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { root } from '../../synod.js';
 
-// The state graph format, version 1, as docs/state-graph.md describes it. docs/state-graph.schema.json is made from this.
+// The state graph format, version 1, as described in docs/state-graph.md. docs/state-graph.schema.json is generated
+// from this file.
 
-/** Where the JSON Schema lies. */
+/** The path of the published JSON Schema. */
 export const schemaFile: string = join(root, 'docs/state-graph.schema.json');
 
-/** A value of TLA+ in the JSON of the Informal Trace Format. */
+/** A TLA+ value in the JSON encoding of the Informal Trace Format. */
 const value: z.ZodType = z
   .lazy(() =>
     z.union([
@@ -68,7 +69,7 @@ export const header = z
   })
   .meta({ id: 'header', description: 'The first line.' });
 
-/** The line of a state. */
+/** A state line. */
 export const state = z
   .strictObject({
     state: index.describe('Its number: that of the line among those of states, from 0.'),
@@ -77,7 +78,7 @@ export const state = z
   })
   .meta({ id: 'state', description: 'The line of a state.' });
 
-/** The line of a step. */
+/** A transition line. */
 export const step = z
   .strictObject({
     from: index.describe('The number of the state it is a step from.'),
@@ -90,17 +91,17 @@ export const step = z
   })
   .meta({ id: 'step', description: 'The line of a step.' });
 
-/** The same in one piece. */
+/** The whole graph as one JSON object. */
 export const document = z
   .strictObject({ header, states: z.array(state), steps: z.array(step) })
   .meta({ id: 'document', description: 'A whole graph as one object.' });
 
 /** The JSON Schema, as text. */
 export function schemaText(): string {
-  const whole = z.union([header, state, step, document]).meta({
+  const schema = z.union([header, state, step, document]).meta({
     title: 'Synod state graph, version 1',
     description:
       'A line of a state graph as NDJSON (header, state, step), or a whole one as JSON (document).',
   });
-  return `${JSON.stringify(z.toJSONSchema(whole), undefined, 2)}\n`;
+  return `${JSON.stringify(z.toJSONSchema(schema), undefined, 2)}\n`;
 }

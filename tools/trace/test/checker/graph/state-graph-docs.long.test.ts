@@ -20,21 +20,21 @@ const page = readFileSync(join(root, 'docs/state-graph.md'), 'utf8');
 const blocks = (language: string): readonly string[] =>
   Array.from(page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 'gs')), (match) => match[1] ?? '');
 
-/** Runs a command of the page as a shell does. */
+/** Runs a command from the page in a shell. */
 function output(command: string): string {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-docs-'));
   try {
     writeFileSync(join(folder, 'terminal.py'), blocks('python')[0] ?? '');
-    const own = command
+    const script = command
       .replace('./synod', `"${process.execPath}" tools/trace/dist/bundle/main.js`)
       .replace('terminal.py', join(folder, 'terminal.py'));
-    return execFileSync('sh', ['-c', own], { cwd: root, encoding: 'utf8' });
+    return execFileSync('sh', ['-c', script], { cwd: root, encoding: 'utf8' });
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-describe('the page on state graphs', () => {
+describe('docs/state-graph.md', () => {
   const commands = blocks('console').map((block) => [
     block.slice(2, block.indexOf('\n')),
     block.slice(block.indexOf('\n') + 1),
@@ -51,7 +51,7 @@ describe('the page on state graphs', () => {
     expect(page.match(/^\$ /gm)).toHaveLength(5);
   });
 
-  it('has every field of the header', () => {
+  it('documents every header field', () => {
     const rows = Array.from(page.matchAll(/^\| `(\w+)` \| /gm), (match) => match[1]);
     expect(rows).toEqual(Object.keys(header.shape));
   });
@@ -61,7 +61,7 @@ describe('the schema', () => {
   const exports = readdirSync(join(root, 'traces/tlc'))
     .map((name) => `traces/tlc/${name}`)
     .filter((name) => existsSync(join(root, name, 'steps.dot.gz')) && !name.endsWith('MCVotingAll'))
-    // The largest take long, and have the same kinds of values: `npm run trials` sets `SYNOD_MODELS=all`.
+    // The largest are slow and add no new kinds of values. `npm run trials` sets `SYNOD_MODELS=all` to include them.
     .filter(
       (name) =>
         process.env['SYNOD_MODELS'] === 'all' ||
@@ -75,11 +75,11 @@ describe('the schema', () => {
     'packages/checker/tla/test/outputs/Lasso.tool',
   ];
 
-  it('that is published is the one of the tests', () => {
+  it('is the same in the docs and in the tests', () => {
     expect(JSON.parse(readFileSync(schemaFile, 'utf8'))).toEqual(JSON.parse(schemaText()));
   });
 
-  it.each(files)('fits %s', { timeout: 60_000 }, async (file) => {
+  it.each(files)('accepts %s', { timeout: 60_000 }, async (file) => {
     const exported = await openGraph(join(root, file));
     const [first = '', ...rest] = [...ndjsonText(exported)];
     expect(header.safeParse(JSON.parse(first)).error).toBeUndefined();
@@ -96,9 +96,9 @@ describe('the schema', () => {
     ['a state with a wrong number', state, { state: -1, values: {} }],
     ['a value with an unknown tag', state, { state: 0, values: { x: { '#bag': [] } } }],
     ['a value that is not an integer', state, { state: 0, values: { x: 0.5 } }],
-    ['a step to nowhere', step, { from: 0 }],
-    ['a field too many', step, { from: 0, to: 0, label: 'A' }],
-  ])('does not fit %s', (_, schema, json) => {
+    ['a step without a target', step, { from: 0 }],
+    ['an extra field', step, { from: 0, to: 0, label: 'A' }],
+  ])('rejects %s', (_, schema, json) => {
     expect(schema.safeParse(json).success).toBe(false);
   });
 });

@@ -3,7 +3,7 @@ import { base, event } from './reports.js';
 
 const evil = '<script>alert(1)</script>';
 
-/** A trace with content that attacks readers of the report: it tries to run as code, or to be believed. */
+/** A report whose trace content attempts script, terminal escape and workflow command injection. */
 export const hostile: TraceReport = {
   ...base,
   files: [`"><img src=x onerror=alert(2)>.ndjson`],

@@ -1,8 +1,8 @@
 import type { EventReport, MismatchReport, TraceReport } from '@synod/conformance';
 import { afterPhase2a, base, event } from './reports.js';
 
-/** Events of one process in a file of its own. */
-function log(
+/** Builds the events of one process, in a separate file. */
+function processEvents(
   process: string,
   from: number,
   events: readonly (readonly [string, ...string[]])[],
@@ -12,22 +12,22 @@ function log(
   );
 }
 
-const a1 = log('a1', 0, [
+const a1 = processEvents('a1', 0, [
   ['Phase1b', 'a1'],
   ['Phase2b', 'a1'],
   ['Phase1b', 'a1'],
 ]);
-const a2 = log('a2', 3, [
+const a2 = processEvents('a2', 3, [
   ['Phase1b', 'a2'],
   ['Phase2b', 'a2'],
 ]);
-const p0 = log('p0', 5, [
+const p0 = processEvents('p0', 5, [
   ['Phase1a', '0'],
   ['Phase2a', '0', 'v1'],
   ['Phase2a', '0', 'v2'],
 ]);
 
-function noStep(
+function disabledAction(
   unmatched: EventReport,
   message: string,
   line: number,
@@ -43,7 +43,7 @@ function noStep(
   };
 }
 
-/** Three processes, each with a log of its own, ordered by clocks; two ways to get as far as one can. */
+/** Three processes with separate trace files, ordered by vector clocks, with two maximal cuts. */
 export const twoCuts: TraceReport = {
   ...base,
   files: ['a1.ndjson', 'a2.ndjson', 'p0.ndjson'],
@@ -75,13 +75,13 @@ export const twoCuts: TraceReport = {
         stateCount: 1,
         enabled: ['Phase1a(0)', 'Phase1a(1)', 'Phase1b(a3)', 'Phase2b(a3)'],
         next: [
-          noStep(
+          disabledAction(
             a1[2] as EventReport,
             'Phase1b is possible in this state, but not with these parameters',
             83,
             'm.bal > maxBal[a]',
           ),
-          noStep(
+          disabledAction(
             p0[2] as EventReport,
             'Phase2a is not possible in this state',
             96,
@@ -96,7 +96,12 @@ export const twoCuts: TraceReport = {
         stateCount: 1,
         enabled: ['Phase1a(0)'],
         next: [
-          noStep(a1[1] as EventReport, 'Phase2b is not possible in this state', 117, 'm.bal >= maxBal[a]'),
+          disabledAction(
+            a1[1] as EventReport,
+            'Phase2b is not possible in this state',
+            117,
+            'm.bal >= maxBal[a]',
+          ),
         ],
       },
     ],
@@ -109,7 +114,7 @@ export const twoCuts: TraceReport = {
   },
 };
 
-/** Logs of a thousand events each, and one event that nothing matches near the end of each. */
+/** Three long lanes, each with an unmatched event near its end. */
 export function longLanes(length = 1000): TraceReport {
   const processes = ['acceptor-1', 'acceptor-2', 'proposer-with-a-long-name'];
   const lanes = processes.map((process, lane) => ({
@@ -145,8 +150,14 @@ export function longLanes(length = 1000): TraceReport {
           states: [{ counter: '[a |-> 1]' }],
           stateCount: 1,
           enabled: [],
-          next: next.map((one) =>
-            noStep(one, 'Increment is not possible in this state', 12, 'counter[p] < Limit', 'Counters.tla'),
+          next: next.map((unmatched) =>
+            disabledAction(
+              unmatched,
+              'Increment is not possible in this state',
+              12,
+              'counter[p] < Limit',
+              'Counters.tla',
+            ),
           ),
         },
       ],

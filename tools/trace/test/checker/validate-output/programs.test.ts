@@ -14,14 +14,14 @@ const everything = [
   reports.action,
   reports.parameters,
   reports.init,
-  reports.couldNotTell,
+  reports.inconclusive,
   twoCuts,
   longLanes(20 + 42),
   hostile,
 ];
 
-describe('the JSON', () => {
-  it('has all of every report', () => {
+describe('the JSON report', () => {
+  it('includes every field of every report', () => {
     const json: unknown = JSON.parse(reportsJson(everything));
     expect(reportsSchema.parse(json)).toEqual(json);
     expect(json).toEqual({
@@ -34,17 +34,17 @@ describe('the JSON', () => {
 
   it.each([
     ['conforms', [reports.conforming]],
-    ['diverges', [reports.couldNotTell, reports.action]],
-    ['could not tell', [reports.conforming, reports.couldNotTell]],
+    ['diverges', [reports.inconclusive, reports.action]],
+    ['could not tell', [reports.conforming, reports.inconclusive]],
     ['could not tell', []],
-  ])('says that all together %s', (verdict, shown) => {
-    expect(JSON.parse(reportsJson(shown))).toMatchObject({ verdict });
+  ])('has the overall verdict %s', (verdict, executions) => {
+    expect(JSON.parse(reportsJson(executions))).toMatchObject({ verdict });
   });
 });
 
 describe('the JUnit report', () => {
-  it('has a case for each execution', () => {
-    const xml = reportsJunit([reports.conforming, reports.observation, reports.couldNotTell]);
+  it('has a test case for each execution', () => {
+    const xml = reportsJunit([reports.conforming, reports.observation, reports.inconclusive]);
     const lines = xml.split('\n');
     expect(lines[2]).toBe(
       '  <testsuite name="synod validate" tests="3" failures="1" errors="1" time="0.360">',
@@ -60,7 +60,7 @@ describe('the JUnit report', () => {
     );
   });
 
-  it('has no markup of a trace', () => {
+  it('escapes markup from a trace', () => {
     const xml = reportsJunit([hostile]);
     expect(xml).not.toContain('<script>');
     expect(xml).not.toContain('\u001b');
@@ -68,8 +68,8 @@ describe('the JUnit report', () => {
   });
 });
 
-describe('the annotations', () => {
-  it('show a divergence at its line, with all of why, in one line', () => {
+describe('GitHub annotations', () => {
+  it('show a divergence at its line, with the full explanation on one line', () => {
     expect(annotations([reports.action])).toEqual([
       '::error file=trace.ndjson,line=2,title=Paxos%3A action not possible::trace.ndjson:2: Paxos does not allow Phase1b(a1) here (0 of 2 events match)%0A' +
         '  action not possible: Phase1b is not possible in this state%0A' +
@@ -81,41 +81,43 @@ describe('the annotations', () => {
     ]);
   });
 
-  it('show what could not be told, and warnings', () => {
-    expect(annotations([reports.conforming, reports.couldNotTell])).toEqual([
+  it('show inconclusive results and warnings', () => {
+    expect(annotations([reports.conforming, reports.inconclusive])).toEqual([
       '::warning file=good.ndjson,title=Paxos%3A some values could not be compared::good.ndjson: the parameters of Send could not be compared: give --spec FILE.tla',
       '::error file=long.ndjson,title=Paxos%3A could not tell::long.ndjson: the frontier has more than 1000 states after line 412: raise --max-frontier',
       '::warning file=long.ndjson,title=Paxos%3A some values could not be compared::long.ndjson:801: the last line is cut off and was left out',
     ]);
   });
 
-  it('show what init says at the first line', () => {
+  it('show an initial state mismatch at the first line', () => {
     expect(annotations([reports.init])[0]).toMatch(
       /^::error file=trace\.ndjson,line=1,title=Paxos%3A initial state not possible::/,
     );
   });
 
-  it('name files from the top of the repository, and none for standard input', () => {
-    const at = (file: string): string =>
-      annotations([{ ...reports.couldNotTell, files: [file], warnings: [] }], '/project')[0] as string;
-    expect(at('/project/traces/a,b:1%.ndjson')).toMatch(/^::error file=traces\/a%2Cb%3A1%25\.ndjson,title=/);
-    expect(at('/elsewhere/a.ndjson')).toMatch(/^::error file=\/elsewhere\/a\.ndjson,title=/);
-    expect(at('-')).toMatch(/^::error title=/);
+  it('use paths relative to the repository root, and no path for standard input', () => {
+    const annotationFor = (file: string): string =>
+      annotations([{ ...reports.inconclusive, files: [file], warnings: [] }], '/project')[0] as string;
+    expect(annotationFor('/project/traces/a,b:1%.ndjson')).toMatch(
+      /^::error file=traces\/a%2Cb%3A1%25\.ndjson,title=/,
+    );
+    expect(annotationFor('/elsewhere/a.ndjson')).toMatch(/^::error file=\/elsewhere\/a\.ndjson,title=/);
+    expect(annotationFor('-')).toMatch(/^::error title=/);
   });
 
   it.each([
-    ['below the top of the repository', dirname(process.cwd()), `${basename(process.cwd())}/bad.ndjson`],
-    ['at the top', process.cwd(), 'bad.ndjson'],
-    ['where the top is not known', '/no/such/folder', 'bad.ndjson'],
-    ['outside of the repository', import.meta.dirname, 'bad.ndjson'],
-  ])('name a file of a step that runs %s', (_, top, file) => {
-    vi.stubEnv('GITHUB_WORKSPACE', top);
-    const [line] = annotations([{ ...reports.couldNotTell, files: ['bad.ndjson'], warnings: [] }]);
+    ['in a subdirectory of the repository', dirname(process.cwd()), `${basename(process.cwd())}/bad.ndjson`],
+    ['at the repository root', process.cwd(), 'bad.ndjson'],
+    ['with an unknown repository root', '/no/such/folder', 'bad.ndjson'],
+    ['outside the repository', import.meta.dirname, 'bad.ndjson'],
+  ])('resolve the path when the step runs %s', (_, workspace, file) => {
+    vi.stubEnv('GITHUB_WORKSPACE', workspace);
+    const [line] = annotations([{ ...reports.inconclusive, files: ['bad.ndjson'], warnings: [] }]);
     vi.unstubAllEnvs();
     expect(line?.split(',')[0]).toBe(`::error file=${file}`);
   });
 
-  it('are one line each, whatever a trace holds', () => {
+  it('stay on one line whatever a trace contains', () => {
     const lines = annotations([hostile]);
     expect(lines.map((line) => line.split('::')[1]?.split(' ')[0])).toEqual(['error', 'warning']);
     expect(lines.join('')).not.toMatch(/\p{Cc}|##\[/u);

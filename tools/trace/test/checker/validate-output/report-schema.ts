@@ -1,7 +1,7 @@
 import type { Difference, TraceReport } from '@synod/conformance';
 import { z } from 'zod';
 
-// The shape that `synod validate --json` promises, each field and no other.
+// The exact schema of the `synod validate --json` output.
 
 const conjunct = z.strictObject({
   text: z.string(),
@@ -24,7 +24,7 @@ const event = z.strictObject({
   text: z.string(),
 });
 
-// JSON leaves out what is undefined.
+// JSON omits undefined fields.
 const difference = z.strictObject({
   path: z.string(),
   trace: z.json(),
@@ -124,7 +124,7 @@ export const reportsSchema = z.strictObject({
   leftOut: z.array(z.strictObject({ file: z.string(), reason: z.string() })).optional(),
 });
 
-// Every field of the schema is one of the type, and the other way round: the compiler checks it.
+// Compile-time check that the schema and the types have the same fields.
 type Fields<T> = T extends readonly (infer E)[] ? Fields<E> : T extends object ? keyof T : never;
 type Same<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
 type Divergence = NonNullable<TraceReport['divergence']>;

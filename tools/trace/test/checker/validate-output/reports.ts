@@ -1,7 +1,7 @@
 import type { DivergenceReport, EventReport, TraceReport } from '@synod/conformance';
 
-// Reports written by hand, with what the specification Paxos and the model MCPaxosTiny would give. What is
-// printed of them must not change with the search that finds them.
+// Fixed reports, as Paxos and MCPaxosTiny would produce them, so that the formatting tests do not depend on the search
+// algorithm.
 
 export const base: Omit<TraceReport, 'files' | 'events' | 'matched' | 'verdict'> = {
   spec: 'Paxos',
@@ -68,7 +68,7 @@ export const conformingModel: TraceReport = {
   seconds: 2.46,
 };
 
-/** The vote is possible, but the acceptor logged another ballot than it must have voted in. */
+/** The vote is enabled, but the acceptor recorded a different ballot from the one it must have voted in. */
 const wrongVote = event(4, 'Phase2b', ['a1'], {
   state: { maxBal: { a1: 1 }, maxVal: { a1: 'v1' } },
 });
@@ -129,7 +129,7 @@ export const observation: TraceReport = {
   },
 };
 
-/** Nobody has begun ballot 0, so nobody can promise; the first line was lost. */
+/** The first line was lost, so ballot 0 has not started and no acceptor can promise. */
 const early = event(0, 'Phase1b', ['a1']);
 
 export const action: TraceReport = {
@@ -270,7 +270,7 @@ export const init: TraceReport = {
   },
 };
 
-export const couldNotTell: TraceReport = {
+export const inconclusive: TraceReport = {
   ...base,
   files: ['long.ndjson'],
   verdict: 'could not tell',

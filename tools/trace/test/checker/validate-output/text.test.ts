@@ -9,27 +9,27 @@ import * as reports from './reports.js';
 
 const plain = pc.createColors(false);
 
-describe('what the terminal shows', () => {
+describe('the terminal report', () => {
   it.each<[string, readonly TraceReport[]]>([
-    ['table', [reports.conforming, reports.conformingModel, reports.couldNotTell]],
+    ['table', [reports.conforming, reports.conformingModel, reports.inconclusive]],
     ['observation', [reports.observation]],
     ['action', [reports.action]],
     ['parameters', [reports.parameters]],
     ['init', [reports.init]],
     ['two-cuts', [twoCuts]],
     ['long-lanes', [longLanes(1000)]],
-  ])('of %s is the golden text', async (name, shown) => {
+  ])('for %s matches the golden file', async (name, shown) => {
     await expect(`${reportText(shown, plain)}\n`).toMatchFileSnapshot(`golden/${name}.txt`);
   });
 
   it('is the same with colours', () => {
-    const all = [reports.observation, twoCuts, reports.couldNotTell];
+    const all = [reports.observation, twoCuts, reports.inconclusive];
     const coloured = reportText(all, pc.createColors(true));
     expect(coloured).toContain('\u001b[31mx Phase1b(a1)');
     expect(stripVTControlCharacters(coloured)).toBe(reportText(all, plain));
   });
 
-  it('has no character that a terminal obeys, and no line that begins as a workflow command', () => {
+  it('contains no control characters and no line that looks like a workflow command', () => {
     const text = reportText([hostile], plain);
     expect(text).toContain('\\u001b[31m\\u000a::warning::forged');
     expect(text).toContain('"\\u202e"');
@@ -37,14 +37,14 @@ describe('what the terminal shows', () => {
     expect(text.split('\n').filter((line) => /^\s*::|##\[/.test(line))).toEqual([]);
   });
 
-  it('tells of a divergence of which nothing more is known', () => {
+  it('describes a divergence that has no details', () => {
     const { divergence: _, ...bare } = reports.observation;
     expect(reportText([bare], plain).split('\n')[0]).toBe(
       'trace.ndjson: Paxos does not allow this execution (4 of 6 events match)',
     );
   });
 
-  it('counts the longest prefixes that it does not show', () => {
+  it('counts the longest prefixes that it omits', () => {
     const divergence = twoCuts.divergence as DivergenceReport;
     const prefixes = Array.from({ length: 9 }, () => divergence.prefixes[1] as PrefixReport);
     const text = reportText(
@@ -59,19 +59,19 @@ describe('what the terminal shows', () => {
     ]);
   });
 
-  it('begins with the prefix that the first unmatched event belongs to', () => {
+  it('starts with the prefix of the first unmatched event', () => {
     const divergence = twoCuts.divergence as DivergenceReport;
     const other = { ...divergence, prefixes: divergence.prefixes.toReversed() };
     expect(reportText([{ ...twoCuts, divergence: other }], plain)).toBe(reportText([twoCuts], plain));
   });
 
-  it('suggests no lost line where no initial state has the values that "init" gives', () => {
+  it('suggests no missing line if no initial state matches "init"', () => {
     const { suggestions = [] } = reports.action.divergence ?? {};
     const divergence = { ...(reports.init.divergence as DivergenceReport), suggestions };
     expect(reportText([{ ...reports.init, divergence }], plain)).toBe(reportText([reports.init], plain));
   });
 
-  it('of an observation without an action says so', () => {
+  it('describes an observation without an action', () => {
     const [prefix] = reports.observation.divergence?.prefixes ?? [];
     const first = { index: 4, file: 'trace.ndjson', line: 6, state: { maxBal: 1 }, text: 'any step' };
     const next = prefix?.next.map((mismatch) => ({ ...mismatch, event: first })) ?? [];
@@ -88,7 +88,7 @@ describe('what the terminal shows', () => {
 });
 
 describe('the lanes', () => {
-  const many = (processes: number, text: string): TraceReport => {
+  const reportWithProcesses = (processes: number, text: string): TraceReport => {
     const lanes = Array.from({ length: processes }, (_, i) => ({
       process: `process-${i}`,
       events: [reports.event(i, text, [], { process: `process-${i}` })],
@@ -111,10 +111,11 @@ describe('the lanes', () => {
     return { ...twoCuts, divergence };
   };
 
-  it.each([2, 3, 5, 8, 9, 30])('of %d processes fit a log viewer', (processes) => {
-    const lines = reportText([many(processes, 'An action with a name that is rather long')], plain).split(
-      '\n',
-    );
+  it.each([2, 3, 5, 8, 9, 30])('of %d processes fit in 100 columns', (processes) => {
+    const lines = reportText(
+      [reportWithProcesses(processes, 'An action with a name that is rather long')],
+      plain,
+    ).split('\n');
     const drawn = lines.filter(
       (line) => /^ +\d+ {2}/.test(line) || line.startsWith('  line') || line.includes('----'),
     );
@@ -122,13 +123,13 @@ describe('the lanes', () => {
     expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThanOrEqual(100);
   });
 
-  it('always have those that could go on', () => {
-    const text = reportText([many(30, 'Act')], plain);
+  it('always include the processes that have an unmatched event', () => {
+    const text = reportText([reportWithProcesses(30, 'Act')], plain);
     expect(text.match(/^ .* x Act/gm)).toHaveLength(2);
     expect(text).toContain('  23 more processes are not shown');
   });
 
-  it('have no cross for an event that waits for others', () => {
+  it('do not mark an event as rejected if it is waiting for other events', () => {
     const divergence = twoCuts.divergence as DivergenceReport;
     const [prefix] = divergence.prefixes as [PrefixReport];
     const prefixes = [{ ...prefix, next: prefix.next.slice(0, 1) }];
@@ -139,7 +140,7 @@ describe('the lanes', () => {
     ]);
   });
 
-  it('have the events of several files in no order that nobody knows: by how far they are from the cut', () => {
+  it('order events from several files by distance from the cut if their order is unknown', () => {
     const [prefix] = twoCuts.divergence?.prefixes.slice(1) ?? [];
     expect(prefix?.behaviour).toBeUndefined();
     const rows = reportText([twoCuts], plain)
@@ -157,19 +158,19 @@ describe('the lanes', () => {
   });
 });
 
-describe('what goes to standard error', () => {
-  it('is every warning, with its file once', () => {
+describe('standard error', () => {
+  it('has every warning, naming its file once', () => {
     expect(warningLines(reports.conforming)).toEqual([
       'good.ndjson: the parameters of Send could not be compared: give --spec FILE.tla',
     ]);
-    expect(warningLines(reports.couldNotTell)).toEqual([
+    expect(warningLines(reports.inconclusive)).toEqual([
       'long.ndjson:801: the last line is cut off and was left out',
     ]);
     expect(warningLines(hostile)[0]).not.toContain('\n');
   });
 
-  it('is why it could not be told', () => {
-    expect(reasonLine(reports.couldNotTell)).toBe(
+  it('has the reason for an inconclusive result', () => {
+    expect(reasonLine(reports.inconclusive)).toBe(
       'long.ndjson: the frontier has more than 1000 states after line 412: raise --max-frontier',
     );
     expect(reasonLine(reports.conforming)).toBeUndefined();

@@ -2,19 +2,19 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Run, root } from '../../synod.js';
-import { bench, recorded, slow } from './bench.js';
+import { createFixture, recorded, slow } from './bench.js';
 
-const { write, validate } = bench();
+const { write, validate } = createFixture();
 
 const total = '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}';
 const clocks = '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny","order":"clock"}';
 const intervals = '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny","order":"interval"}';
 const header = (more: string): string => `{"trace":1,"spec":"Paxos","model":"MCPaxosTiny",${more}}`;
-const there = (name: string): string => join(root, recorded(name));
+const recordedPath = (name: string): string => join(root, recorded(name));
 const step = '{"action":"Phase1a","params":{"b":0}}';
-const by = (place: string): string => `${place.slice(0, -1)},"action":"Phase1a"}`;
+const eventWith = (fields: string): string => `${fields.slice(0, -1)},"action":"Phase1a"}`;
 
-/** The problem, the lines of the trace, and the expected message without the name of the file. */
+/** Each case has a title, the trace's content, and the expected message without the file name. */
 const traces: readonly [string, readonly string[] | string | Uint8Array, string][] = [
   [
     'a bad line',
@@ -37,7 +37,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
     ':2: state.maxBall: MCPaxosTiny has no variable maxBall (did you mean maxBal?); it has maxBal, maxVBal, maxVal, msgs.',
   ],
   [
-    'such a variable in init',
+    'an unknown variable in init',
     [header('"init":{"msg":{"#set":[]}}'), step],
     ':1: init.msg: MCPaxosTiny has no variable msg (did you mean msgs?); it has maxBal, maxVBal, maxVal, msgs.',
   ],
@@ -68,36 +68,44 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   ],
   [
     'a gap in seq',
-    [total, by('{"process":"p","seq":0}'), by('{"process":"p","seq":2}')],
+    [total, eventWith('{"process":"p","seq":0}'), eventWith('{"process":"p","seq":2}')],
     ':3: seq: process p goes from 0 (line 2) to 2; expected is 1, for a log is numbered from 0 without gaps or repeats.',
   ],
   [
     'a repeat in seq',
-    [clocks, by('{"process":"p","seq":0,"clock":{"p":1}}'), by('{"process":"p","seq":0,"clock":{"p":2}}')],
+    [
+      clocks,
+      eventWith('{"process":"p","seq":0,"clock":{"p":1}}'),
+      eventWith('{"process":"p","seq":0,"clock":{"p":2}}'),
+    ],
     ':3: seq: process p has 0 twice; expected is 1, for a log is numbered from 0 without gaps or repeats.',
   ],
   [
     'clocks that contradict each other',
     [
       clocks,
-      by('{"process":"p","seq":0,"clock":{"p":1,"q":1}}'),
-      by('{"process":"q","seq":0,"clock":{"p":1,"q":1}}'),
+      eventWith('{"process":"p","seq":0,"clock":{"p":1,"q":1}}'),
+      eventWith('{"process":"q","seq":0,"clock":{"p":1,"q":1}}'),
     ],
     ':2: this event and event 0 of q each come before the other, by what clock and seq say: correct them.',
   ],
   [
-    'a clock that does not rise',
-    [clocks, by('{"process":"p","seq":0,"clock":{"p":1}}'), by('{"process":"p","seq":1,"clock":{"p":1}}')],
+    'a clock that does not increase',
+    [
+      clocks,
+      eventWith('{"process":"p","seq":0,"clock":{"p":1}}'),
+      eventWith('{"process":"p","seq":1,"clock":{"p":1}}'),
+    ],
     ':3: clock: the own entry of process p is 1 at seq 1, and 1 at seq 0 (line 2): it must rise with every event.',
   ],
   [
     'an event without a clock',
-    [clocks, by('{"process":"p","seq":0}')],
+    [clocks, eventWith('{"process":"p","seq":0}')],
     ':2: clock: with "order": "clock", every event needs process, seq and clock.',
   ],
   [
     'an end before the start',
-    [intervals, by('{"process":"p","seq":0,"start":5,"end":4}')],
+    [intervals, eventWith('{"process":"p","seq":0,"start":5,"end":4}')],
     ':2: start: 5 is after "end", which is 4.',
   ],
   [
@@ -106,12 +114,12 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
     ':1: trace: this is format version 2; this program reads 1.',
   ],
   [
-    'another module than that of its model',
+    'a module that does not match the model',
     ['{"trace":1,"spec":"Voting","model":"MCPaxosTiny"}', step],
     ':1: spec: this trace is one of Voting, but is checked against Paxos: name the model or the graph of Voting.',
   ],
   [
-    'an event with nothing in it',
+    'an empty event',
     [total, step, '{"process":"p","meta":{"host":"h1"}}'],
     ':3: there is nothing in this event: it needs at least one of "action", "state" and "derived", not empty.',
   ],
@@ -136,27 +144,27 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
     ':3: this line is not UTF-8: a trace is UTF-8 text, one JSON object a line, not compressed.',
   ],
   [
-    'a gzip file that was cut',
+    'a truncated gzip file',
     gzipSync(`${total}\n${`${step}\n`.repeat(1000)}`).subarray(0, 60),
     ': The gzip file ends too early: it was cut. Copy or export it again.',
   ],
   [
-    'something else',
+    'a file that is not a trace',
     ['# A README'],
     ': this is not an execution: expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.',
   ],
   [
-    'nothing to hold it against',
+    'no specification',
     ['{"trace":1,"spec":"Paxos"}', step],
     ': say which specification this trace is for: give --model NAME for a bundled model ("synod models" lists them), --graph FILE for an export of TLC, or --spec FILE.tla for a specification of your own',
   ],
   [
-    'a model that there is not',
+    'an unknown model',
     ['{"trace":1,"spec":"Paxos","model":"MCPaxosTony"}', step],
     ': there is no model MCPaxosTony; did you mean MCPaxosTiny?',
   ],
   [
-    'a state of ITF without a variable',
+    'an ITF state that lacks a variable',
     ['{"vars":["chosen","x"],"states":[{"chosen":{"#set":[]}}]}'],
     ':1: states[0] lacks x, which "vars" names.',
   ],
@@ -164,37 +172,37 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
 
 describe('a trace that cannot be read or compared', () => {
   let run: Run;
-  let said: readonly string[];
+  let errors: readonly string[];
   beforeAll(async () => {
     const files = traces.map(([, content], index) => write(`${index}.log`, content));
     run = await validate(files);
-    said = run.stderr.trimEnd().split('\n');
+    errors = run.stderr.trimEnd().split('\n');
   }, slow.timeout);
 
-  it('is said in one line on standard error, and nothing on standard output: 2', () => {
+  it('exits with 2, one line on standard error and nothing on standard output', () => {
     expect(run.status).toBe(2);
     expect(run.stdout).toBe('');
-    expect(said).toHaveLength(traces.length);
+    expect(errors).toHaveLength(traces.length);
   });
 
-  it.each(traces.map(([what, , message], index) => [what, index, message] as const))(
+  it.each(traces.map(([title, , message], index) => [title, index, message] as const))(
     '%s',
     (_, index, message) => {
-      expect(said[index]).toBe(`synod: ${index}.log${message}`);
+      expect(errors[index]).toBe(`synod: ${index}.log${message}`);
     },
   );
 
-  it('alone ends the same', slow, async () => {
-    expect(await validate(['1.log'])).toEqual({ status: 2, stdout: '', stderr: `${said[1]}\n` });
+  it('gives the same error when validated alone', slow, async () => {
+    expect(await validate(['1.log'])).toEqual({ status: 2, stdout: '', stderr: `${errors[1]}\n` });
   });
 });
 
-describe('what cannot be judged at all', () => {
-  const good = there('paxos.ndjson');
+describe('input that cannot be validated at all', () => {
+  const good = recordedPath('paxos.ndjson');
   const logs = join(root, 'examples/logs/ccf.ndjson');
 
   it.each<[string, () => readonly string[], string]>([
-    ['a file that is not there', () => ['gone.ndjson'], 'gone.ndjson: There is no such file.'],
+    ['a missing file', () => ['gone.ndjson'], 'gone.ndjson: There is no such file.'],
     [
       'a folder without traces',
       () => [join(root, 'packages/checker/spec/src')],
@@ -206,7 +214,7 @@ describe('what cannot be judged at all', () => {
       `${good}:1: spec: this trace is one of Paxos, but is checked against Voting: name the model or the graph of Paxos.`,
     ],
     [
-      'a graph that is not of the module',
+      'a graph that does not match the module',
       () => [good, '--graph', join(root, 'traces/tlc/MCVoting'), '--spec', join(root, 'specs/Paxos.tla')],
       `${join(root, 'traces/tlc/MCVoting')}: this is a graph of another specification: it has the variables votes, maxBal, and Paxos declares maxBal, maxVBal, maxVal, msgs.`,
     ],

@@ -1,15 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Run } from '../../synod.js';
-import { bench, linesOf, rows, slow } from './bench.js';
+import { createFixture, linesOf, rows, slow } from './bench.js';
 
-const { write, validate } = bench();
+const { write, validate } = createFixture();
 
 const [header = '', ...events] = linesOf('paxos-ballot-5.ndjson');
 const withBallots = (ballots: string): readonly string[] => [
   header.replace('"constants":{', `"constants":{"Ballot":${ballots},`),
   ...events,
 ];
-const about = (text: string, name: string): string | undefined =>
+const lineFor = (text: string, name: string): string | undefined =>
   text.split('\n').find((line) => line.startsWith(`synod: ${name}:`) || line.startsWith(`${name} `));
 
 describe('ballots beyond the exported graph, with the TypeScript specification,', () => {
@@ -36,21 +36,21 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
     bounded = await validate(['plain.ndjson', 'absurd.ndjson', '--ballots', '4']);
   }, slow.timeout);
 
-  it('go as far as the trace does', () => {
+  it('extend as far as the trace needs', () => {
     expect(rows(run.stdout).slice(0, 2)).toEqual([
       'plain.ndjson Paxos MCPaxosTiny in TypeScript 8 8 model, ballots 0..5 conforms',
       'declared.ndjson Paxos MCPaxosTiny in TypeScript 8 8 model, ballots 0..6 conforms',
     ]);
   });
 
-  it('are not told of if the declared ones alone stand in the way', () => {
-    expect(about(run.stderr, 'too-few.ndjson')).toBe(
+  it('give an inconclusive result if only the declared ballots prevent a match', () => {
+    expect(lineFor(run.stderr, 'too-few.ndjson')).toBe(
       'synod: too-few.ndjson: with the ballots 0..3 the trace cannot go on at too-few.ndjson:4, with 0..5 it can: give all ballots in constants.Ballot',
     );
   });
 
-  it('need the constants, from the header or a model', () => {
-    expect(about(run.stderr, 'none.ndjson')).toBe(
+  it('need constants from the header or a model', () => {
+    expect(lineFor(run.stderr, 'none.ndjson')).toBe(
       'synod: none.ndjson:1: constants: nothing gives the values of Value, Acceptor, Quorum, None, which Paxos needs: give them in the header, or name a model with --model.',
     );
     expect(rows(run.stdout)).toContain(
@@ -58,22 +58,22 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
     );
   });
 
-  it('are not more than can be explored', () => {
-    expect(about(run.stderr, 'much.ndjson')).toMatch(
+  it('are limited to what can be explored', () => {
+    expect(lineFor(run.stderr, 'much.ndjson')).toMatch(
       /^synod: much\.ndjson:1: ballots would be 0\.\.5000000, and no more than \d+ are explored: number the ballots of a trace from 0, or say how many there are with --ballots\.$/,
     );
     expect(run.status).toBe(2);
   });
 
-  it('are bounded by --ballots, which is not a verdict where it stands in the way, and one elsewhere', () => {
-    expect(about(bounded.stderr, 'plain.ndjson')).toBe(
+  it('are bounded by --ballots: inconclusive if the bound prevents a match, otherwise a verdict', () => {
+    expect(lineFor(bounded.stderr, 'plain.ndjson')).toBe(
       'synod: plain.ndjson: with the ballots 0..4 the trace cannot go on at plain.ndjson:4, with 0..6 it can: say how far with --ballots 6',
     );
-    expect(about(bounded.stdout, 'absurd.ndjson')).toMatch(/model, ballots 0\.\.4 .* diverges$/);
+    expect(lineFor(bounded.stdout, 'absurd.ndjson')).toMatch(/model, ballots 0\.\.4 .* diverges$/);
     expect(bounded.status).toBe(1);
   });
 
-  it('say so in JSON', slow, async () => {
+  it('are reported in JSON', slow, async () => {
     const { status, stdout } = await validate(['plain.ndjson', '--ballots', '6', '--json']);
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: 'conforms',
@@ -82,7 +82,7 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
     expect(status).toBe(0);
   });
 
-  it('are not ballots of the graph', slow, async () => {
+  it('are rejected without --engine model', slow, async () => {
     const { status, stderr } = await validate(['declared.ndjson']);
     expect(stderr).toBe(
       'synod: declared.ndjson:1: constants.Ballot: the trace has {0, 1, 2, 3, 4, 5, 6}, and MCPaxosTiny has {0, 1}: choose the model it was recorded for, or --engine model, which takes the constants of the trace.\n',

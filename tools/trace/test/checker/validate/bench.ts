@@ -4,37 +4,37 @@ import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { type Run, type RunOptions, root, synod } from '../../synod.js';
 
-/** A run takes about a second, and longer where much else runs. */
+/** A run takes about a second, and longer on a loaded machine. */
 export const slow = { timeout: 60_000 } as const;
 
-/** Runs `synod validate` as somebody would, in the repository unless said otherwise. */
+/** Runs `synod validate`, in the repository root by default. */
 export function validate(args: readonly string[], options: RunOptions = {}): Promise<Run> {
   return synod(['validate', ...args], options);
 }
 
-/** A recorded run. */
+/** Returns the path of a recorded execution. */
 export function recorded(name: string): string {
   return `traces/executions/${name}`;
 }
 
-/** The lines of a recorded run. */
+/** Returns the lines of a recorded execution. */
 export function linesOf(name: string): readonly string[] {
   return readFileSync(join(root, recorded(name)), 'utf8')
     .trimEnd()
     .split('\n');
 }
 
-/** A folder that goes when the tests of the file are done. */
-export interface Bench {
+/** A temporary directory that is removed after the test file. */
+export interface ValidateFixture {
   readonly folder: string;
-  /** Writes a file; an array is its lines. @returns its name */
+  /** Writes a file and returns its name. An array is written as lines. */
   readonly write: (name: string, content: readonly string[] | string | Uint8Array) => string;
   readonly read: (name: string) => string;
-  /** Runs `synod validate` in the folder. */
+  /** Runs `synod validate` in the directory. */
   readonly validate: (args: readonly string[], options?: RunOptions) => Promise<Run>;
 }
 
-export function bench(): Bench {
+export function createFixture(): ValidateFixture {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-validate-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   return {
@@ -49,7 +49,7 @@ export function bench(): Bench {
   };
 }
 
-/** The rows of the table, without their times. */
+/** Returns the rows of the result table, without timings. */
 export function rows(stdout: string): readonly string[] {
   const table = stdout
     .slice(stdout.lastIndexOf('\n\n') + 1)

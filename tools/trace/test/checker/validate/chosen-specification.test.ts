@@ -1,47 +1,47 @@
 import { describe, expect, it } from 'vitest';
-import { bench } from './bench.js';
+import { createFixture } from './bench.js';
 
-describe('what a trace is checked against', () => {
-  const { write, validate } = bench();
-  const begun = '{"action":"Phase1a","params":{"b":0}}';
-  const named = (spec: string, model: string): string => JSON.stringify({ trace: 1, spec, model });
+describe('the specification for a trace', () => {
+  const { write, validate } = createFixture();
+  const phase1a = '{"action":"Phase1a","params":{"b":0}}';
+  const headerFor = (spec: string, model: string): string => JSON.stringify({ trace: 1, spec, model });
 
   it.each([
-    // MultiPaxosLeader extends MultiPaxos, and allows less.
+    // MultiPaxosLeader extends MultiPaxos but allows fewer behaviours.
     [
-      'another module, though this one extends it',
-      named('MultiPaxos', 'MCMultiPaxosLeader'),
+      'a module that the model only extends',
+      headerFor('MultiPaxos', 'MCMultiPaxosLeader'),
       [],
       /is one of MultiPaxos/,
     ],
     [
       'the module of another model',
-      named('Voting', 'MCPaxosTiny'),
+      headerFor('Voting', 'MCPaxosTiny'),
       ['--follow', '--timeout', '60'],
       /is one of Voting/,
     ],
     [
-      'Next, where its parts have names',
-      named('Paxos', 'MCPaxosTiny'),
+      'Next itself, if its subactions have names',
+      headerFor('Paxos', 'MCPaxosTiny'),
       ['--engine', 'graph'],
       /has no action Next/,
     ],
   ])('is not %s', async (_, header, options, message) => {
-    const file = write('other.ndjson', [header, begun, '{"action":"Next"}']);
+    const file = write('other.ndjson', [header, phase1a, '{"action":"Next"}']);
     const { status, stderr } = await validate([file, ...options]);
     expect([status, stderr]).toEqual([2, expect.stringMatching(message)]);
   });
 
-  it('is the TypeScript where the model is too large to be kept: it has the ballots of the trace', async () => {
+  it("is the TypeScript one, with the trace's ballots, if the model is too large for a committed export", async () => {
     const file = write('wide.ndjson', [
-      named('Paxos', 'MCPaxosSmall'),
+      headerFor('Paxos', 'MCPaxosSmall'),
       '{"action":"Phase1a","params":{"b":5}}',
     ]);
     const { status, stdout } = await validate([file]);
     expect([status, stdout]).toEqual([0, expect.stringContaining('model, ballots 0..5')]);
   });
 
-  it('are the rules of the replicated log, if that is wanted', async () => {
+  it("is the replicated log's window rules with --engine window", async () => {
     const constants = { Acceptor: ['a1'], Quorum: [['a1']] };
     const header = { trace: 1, spec: 'ReplicatedLog', constants, order: 'clock', meta: { configuration: 1 } };
     const event = { process: 'a1', seq: 0, clock: { a1: 1 }, action: 'Phase1a', params: { b: 0 } };

@@ -4,25 +4,28 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { main, plain } from '../../synod.js';
-import { bench, linesOf, rows, slow } from './bench.js';
+import { createFixture, linesOf, rows, slow } from './bench.js';
 
-const { folder, write } = bench();
+const { folder, write } = createFixture();
 
-interface Ended {
+interface ProcessResult {
   readonly status: number | null;
   readonly signal: string | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-// A test that fails leaves none behind.
+// Tracked so that a failing test leaves no process behind.
 const running = new Set<ChildProcess>();
 afterEach(() => {
   for (const child of running) child.kill('SIGKILL');
 });
 
-/** Starts `synod validate … --follow`, and says how it ends. */
-function follow(args: readonly string[]): { readonly child: ChildProcess; readonly ended: Promise<Ended> } {
+/** Starts `synod validate … --follow`, and returns the process and a promise of its result. */
+function follow(args: readonly string[]): {
+  readonly child: ChildProcess;
+  readonly ended: Promise<ProcessResult>;
+} {
   const child = spawn(process.execPath, [main, 'validate', ...args, '--follow'], {
     cwd: folder,
     env: { ...process.env, ...plain },
@@ -31,7 +34,7 @@ function follow(args: readonly string[]): { readonly child: ChildProcess; readon
   let [stdout, stderr] = ['', ''];
   child.stdout.on('data', (data: Buffer) => (stdout += data.toString()));
   child.stderr.on('data', (data: Buffer) => (stderr += data.toString()));
-  const ended = new Promise<Ended>((resolve) => {
+  const ended = new Promise<ProcessResult>((resolve) => {
     child.on('close', (status, signal) => {
       running.delete(child);
       resolve({ status, signal, stdout, stderr });
@@ -40,31 +43,33 @@ function follow(args: readonly string[]): { readonly child: ChildProcess; readon
   return { child, ended };
 }
 
-/** Interrupts it. A program that had not begun to listen is killed by that, and is begun again and given longer. */
-async function interrupted(args: readonly string[]): Promise<Ended> {
-  for (let wait = 1000; ; wait *= 2) {
+/**
+ * Runs the command and interrupts it. If SIGINT arrives before its handler is installed, retries with a longer wait.
+ */
+async function interrupted(args: readonly string[]): Promise<ProcessResult> {
+  for (let waitMs = 1000; ; waitMs *= 2) {
     const { child, ended } = follow(args);
-    await pause(wait);
+    await pause(waitMs);
     child.kill('SIGINT');
     const end = await ended;
     if (end.signal === null) return end;
   }
 }
 
-const wrong = linesOf('paxos-forgotten-promise.ndjson');
-// A model that is opened faster.
+const diverging = linesOf('paxos-forgotten-promise.ndjson');
+// This model opens faster.
 const chosen = linesOf('consensus.ndjson');
 const chosenTwice = linesOf('consensus-two-values.ndjson');
 
-describe('a log that grows', () => {
+describe('a growing trace', () => {
   it.each([
     ['graph', 'grow.ndjson Paxos MCPaxosTiny 9 8 graph diverges'],
     ['model', 'grow.ndjson Paxos MCPaxosTiny in TypeScript 9 8 model, ballots 0..1 diverges'],
-  ])('is followed until it diverges, by the engine %s', slow, async (engine, verdict) => {
-    // Nothing is written after the wrong line, so that it must be found by itself.
-    const file = write('grow.ndjson', wrong.slice(0, 4));
+  ])('is followed until it diverges, with the %s engine', slow, async (engine, verdict) => {
+    // Nothing is written after the diverging line, so that line alone must trigger the report.
+    const file = write('grow.ndjson', diverging.slice(0, 4));
     const { ended } = follow([file, '--engine', engine]);
-    for (const line of wrong.slice(4, 10)) {
+    for (const line of diverging.slice(4, 10)) {
       appendFileSync(join(folder, file), line.slice(0, 20));
       await pause(50);
       appendFileSync(join(folder, file), `${line.slice(20)}\n`);
@@ -77,7 +82,7 @@ describe('a log that grows', () => {
     expect(rows(stdout)).toEqual([verdict]);
   });
 
-  it('gets its verdict so far when it is interrupted, with all that was written', slow, async () => {
+  it('gets a verdict on everything written so far when interrupted', slow, async () => {
     const file = write('open.ndjson', `${chosen.join('\n')}\n{"action":"Ne`);
     const { status, stdout, stderr } = await interrupted([file]);
     expect(rows(stdout)).toEqual([
@@ -92,19 +97,19 @@ describe('a log that grows', () => {
   it('is inconclusive if the events that its clocks refer to never arrive', slow, async () => {
     const clocks = write('clocks.ndjson', linesOf('paxos-clock-forgotten-promise/a1.ndjson'));
     const { status, stderr } = await interrupted([clocks]);
-    // Until it is interrupted, the events of the other processes may still arrive.
+    // Until the interrupt, the other processes' events may still arrive.
     expect(stderr).toMatch(/^synod: clocks\.ndjson:2: clock: this event depends on event 1 of process "p\d"/);
     expect(status).toBe(2);
   });
 
-  it('could not be judged if the time is over first', slow, async () => {
+  it('is inconclusive if the timeout expires first', slow, async () => {
     const file = write('late.ndjson', chosen);
     const { status, stdout, stderr } = await follow([file, '--timeout', '1']).ended;
     expect(stderr).toMatch(/^synod: late\.ndjson: time ran out after \d events?: give a longer --timeout\n$/);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
 
-  it('is inconclusive if it diverges after a damaged line', slow, async () => {
+  it('is inconclusive if it diverges after a corrupt line', slow, async () => {
     const map = write('map.json', '{"map":1,"spec":"Paxos","lines":[{"action":"$.step"}]}');
     const file = write('damaged.log', ['{"step":"Phase1a","took":NaN}', '{"step":"Phase1b"}']);
     const { status, stderr } = await follow([file, '--map', map, '--model', 'MCPaxosTiny']).ended;
@@ -112,7 +117,7 @@ describe('a log that grows', () => {
     expect(status).toBe(2);
   });
 
-  it('is refused where a line is wrong', slow, async () => {
+  it('is rejected at an invalid line', slow, async () => {
     const file = write('bad.ndjson', chosen);
     const { ended } = follow([file]);
     appendFileSync(join(folder, file), '{"action":"Nxt"}\n');
@@ -133,7 +138,7 @@ describe('standard input that stays open', () => {
     expect(status).toBe(1);
   });
 
-  it('is left when the time is over', slow, async () => {
+  it('is abandoned when the timeout expires', slow, async () => {
     const { child, ended } = follow(['-', '--timeout', '4']);
     child.stdin?.write(`${chosen.join('\n')}\n`);
     const { status, stderr } = await ended;

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { bench, rows, slow } from './bench.js';
+import { createFixture, rows, slow } from './bench.js';
 
-const { write, validate } = bench();
+const { write, validate } = createFixture();
 
-// A specification of nobody's, and its graph as TLC writes it: with the parameters of each step (a recent TLC) and
-// without (TLC 2.18).
+// A third-party specification and its TLC dump, with step parameters (recent TLC) and without (TLC 2.18).
 const spec = write('Tank.tla', [
   '---- MODULE Tank ----',
   'EXTENDS Naturals',
@@ -46,8 +45,8 @@ const plain = write(
   'plain.dot',
   dot((text) => text.replace(/\(.*/, '')),
 );
-// TLC's own words, by which the graph is known to be whole.
-const log = write('tank.log', [
+// TLC's console output, which shows that the graph is complete.
+const tlcOutput = write('tank.log', [
   'TLC2 Version 2.18 of Day Month 20?? (rev: cab6f13)',
   'Model checking completed. No error has been found.',
   '9 states generated, 4 distinct states found, 0 states left on queue.',
@@ -70,33 +69,39 @@ const notCompared =
   'parameters are not compared: the steps of the graph carry none (an export that names each step with its parameters does).';
 
 describe('a graph without parameters', () => {
-  it('warns once that it cannot compare them, and judges the rest', slow, async () => {
-    const { status, stdout, stderr } = await validate([good, '--graph', plain, '--tlc-output', log]);
+  it('warns once that parameters cannot be compared, and validates the rest', slow, async () => {
+    const { status, stdout, stderr } = await validate([good, '--graph', plain, '--tlc-output', tlcOutput]);
     expect(stderr).toBe(`synod: warning: good.ndjson: ${notCompared}\n`);
     expect(rows(stdout)).toEqual(['good.ndjson Tank plain.dot 3 3 graph conforms']);
     expect(status).toBe(0);
   });
 
-  it('is not enough with --strict, but a divergence is one', slow, async () => {
+  it('is inconclusive with --strict, but a divergence still counts', slow, async () => {
     const wrong = write('wrong.ndjson', [header, '{"action":"Fill","params":{"n":2},"state":{"level":3}}']);
-    const strict = await validate([good, '--graph', plain, '--tlc-output', log, '--strict']);
+    const strict = await validate([good, '--graph', plain, '--tlc-output', tlcOutput, '--strict']);
     expect(strict.stderr).toBe(
       `synod: warning: good.ndjson: ${notCompared}\nsynod: good.ndjson: ${notCompared}\n`,
     );
     expect({ status: strict.status, stdout: strict.stdout }).toEqual({ status: 2, stdout: '' });
-    const both = await validate([wrong, good, '--graph', plain, '--tlc-output', log, '--strict']);
+    const both = await validate([wrong, good, '--graph', plain, '--tlc-output', tlcOutput, '--strict']);
     expect(both.status).toBe(1);
   });
 });
 
 describe('a graph with parameters', () => {
-  it('has them by position', slow, async () => {
+  it('compares them by position', slow, async () => {
     const positions = write('positions.ndjson', [
       header,
       '{"action":"Fill","params":[2]}',
       '{"action":"Fill","params":[2]}',
     ]);
-    const { status, stdout, stderr } = await validate([positions, '--graph', graph, '--tlc-output', log]);
+    const { status, stdout, stderr } = await validate([
+      positions,
+      '--graph',
+      graph,
+      '--tlc-output',
+      tlcOutput,
+    ]);
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
     expect(stdout.split('\n').slice(0, 3)).toEqual([
       'positions.ndjson:3: Tank does not allow Fill(2) here (1 of 2 events match)',
@@ -105,8 +110,8 @@ describe('a graph with parameters', () => {
     ]);
   });
 
-  it('has their names only from the module', slow, async () => {
-    const nameless = await validate([over, '--graph', graph, '--tlc-output', log]);
+  it('needs the module for their names', slow, async () => {
+    const nameless = await validate([over, '--graph', graph, '--tlc-output', tlcOutput]);
     expect(nameless.stderr).toBe(
       'synod: warning: over.ndjson: the parameters of Fill are not compared: their names are not known. Name the module with --spec, or give them by position.\n',
     );
@@ -117,7 +122,7 @@ describe('a graph with parameters', () => {
       '--graph',
       graph,
       '--tlc-output',
-      log,
+      tlcOutput,
       '--spec',
       spec,
     ]);
@@ -128,14 +133,14 @@ describe('a graph with parameters', () => {
     expect(status).toBe(1);
   });
 
-  it('has the false conjunct and derived operators from the module and its cfg', slow, async () => {
+  it('gets the false conjunct and derived operators from the module and its cfg', slow, async () => {
     const full = write('full.ndjson', [
       '{"trace":1,"spec":"Tank","constants":{"Most":3}}',
       '{"action":"Fill","params":{"n":2},"derived":{"Full":false}}',
       '{"action":"Fill","params":{"n":1},"derived":{"Full":true}}',
       '{"action":"Drain","derived":{"Full":true}}',
     ]);
-    const named = ['--graph', graph, '--tlc-output', log, '--spec', spec, '--cfg', cfg];
+    const named = ['--graph', graph, '--tlc-output', tlcOutput, '--spec', spec, '--cfg', cfg];
     const { status, stdout, stderr } = await validate([over, full, ...named]);
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
     expect(stdout).toMatch(
@@ -149,7 +154,7 @@ full.ndjson:4: Drain does not lead to the state that was logged here (2 of 3 eve
 `);
   });
 
-  it('says what it cannot compare without module or cfg', slow, async () => {
+  it('warns about what cannot be compared without the module or cfg', slow, async () => {
     const trace = write('more.ndjson', [
       '{"trace":1,"spec":"Tank","constants":{"Most":4}}',
       '{"action":"Drain","derived":{"Full":true}}',
@@ -161,7 +166,7 @@ full.ndjson:4: Drain does not lead to the state that was logged here (2 of 3 eve
       'synod: warning: more.ndjson: the constants of the trace are not compared: name the module with --spec and its cfg file with --cfg.',
       '',
     ]);
-    const withoutCfg = await validate([trace, '--graph', graph, '--tlc-output', log, '--spec', spec]);
+    const withoutCfg = await validate([trace, '--graph', graph, '--tlc-output', tlcOutput, '--spec', spec]);
     expect(withoutCfg.stderr.split('\n')).toEqual([
       'synod: warning: more.ndjson: derived operators are not compared: the graph does not carry them. To have them evaluated, name the module with --spec and its cfg file with --cfg.',
       'synod: warning: more.ndjson: the constants of the trace are not compared: name the cfg file of the module with --cfg.',
@@ -174,14 +179,14 @@ full.ndjson:4: Drain does not lead to the state that was logged here (2 of 3 eve
     );
   });
 
-  it('says that a cfg is of another module', slow, async () => {
+  it('warns about a cfg that belongs to another module', slow, async () => {
     const other = write('MCTank.cfg', ['CONSTANT Most <- MCMost', 'INIT Init', 'NEXT Next']);
     const { stderr } = await validate([
       over,
       '--graph',
       graph,
       '--tlc-output',
-      log,
+      tlcOutput,
       '--spec',
       spec,
       '--cfg',

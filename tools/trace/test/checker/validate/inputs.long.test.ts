@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { root, synod } from '../../synod.js';
-import { bench, validate as inRepository, recorded, rows, slow } from './bench.js';
+import { createFixture, validate as inRepository, recorded, rows, slow } from './bench.js';
 
-const { write, read, validate } = bench();
+const { write, read, validate } = createFixture();
 const conforming = readFileSync(join(root, recorded('consensus.ndjson')));
 const diverging = readFileSync(join(root, recorded('consensus-two-values.ndjson')));
 
@@ -19,7 +19,7 @@ describe('standard input and gzip', () => {
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });
 
-  it('standard input is told by that name', slow, async () => {
+  it('standard input is named as such in messages', slow, async () => {
     const { status, stdout } = await validate(['-'], { input: diverging });
     expect(status).toBe(1);
     expect(stdout.split('\n')[0]).toBe(
@@ -32,15 +32,15 @@ describe('standard input and gzip', () => {
     );
   });
 
-  it('a compressed file is told by the line in it', slow, async () => {
+  it('locations in a compressed file refer to its uncompressed lines', slow, async () => {
     const { status, stdout } = await validate([write('run.ndjson.gz', gzipSync(diverging))]);
     expect(status).toBe(1);
     expect(stdout).toMatch(/^run\.ndjson\.gz:3: Consensus does not allow Next here/);
   });
 });
 
-describe('a line that was cut at the end', () => {
-  it('is left out with a warning; then the rest is judged', slow, async () => {
+describe('a truncated last line', () => {
+  it('is skipped with a warning, and the rest is validated', slow, async () => {
     const { status, stdout, stderr } = await validate([
       write('cut.ndjson', `${conforming.toString()}{"action":"Ne`),
     ]);
@@ -61,7 +61,7 @@ describe('a trace in the Informal Trace Format', () => {
     write('path.itf.json', stdout);
   }, slow.timeout);
 
-  it('conforms as synod graph writes it, by the module and by model', slow, async () => {
+  it('conforms as synod graph writes it, with the spec and model engines', slow, async () => {
     const { status, stdout } = await validate(['path.itf.json', '--model', 'MCPaxosTiny']);
     expect(rows(stdout)).toEqual(['path.itf.json Paxos MCPaxosTiny, compiled 12 12 spec conforms']);
     expect(status).toBe(0);
@@ -71,7 +71,7 @@ describe('a trace in the Informal Trace Format', () => {
     ]);
   });
 
-  it('diverges where a value is another', slow, async () => {
+  it('diverges if a value is changed', slow, async () => {
     const lines = read('path.itf.json').split('\n');
     const index = lines.findIndex((line) => line.includes('"mbal":-1'));
     lines[index] = lines[index]?.replace('"mbal":-1', '"mbal":0') ?? '';
@@ -88,11 +88,11 @@ describe('a trace in the Informal Trace Format', () => {
   });
 });
 
-describe('an error trace of TLC', () => {
+describe('a TLC error trace', () => {
   const errorTrace = (last: string): string =>
     `{"counterexample":{"action":[[[1,{"chosen":[]}],{"name":"Next","location":{"beginLine":30,"beginColumn":9,"endLine":31,"endColumn":38,"module":"Consensus"}},[2,{"chosen":${last}}]]],"state":[[1,{"chosen":[]}],[2,{"chosen":${last}}]]},"vars":["chosen"]}`;
 
-  it('conforms as TLC writes it, and not with a value that no state has', slow, async () => {
+  it('conforms as TLC writes it, and diverges with an unreachable value', slow, async () => {
     const good = write('good.json', errorTrace('["v2"]'));
     const bad = write('bad.json', errorTrace('["v2","v3"]'));
     const { status, stdout } = await validate([good, bad, '--model', 'MCConsensus']);
@@ -107,12 +107,12 @@ describe('an error trace of TLC', () => {
   });
 });
 
-describe('the logs of the examples', () => {
+describe('the example application logs', () => {
   it.each([
     ['etcd', 'Terms', 9, 'etcd-wrong.ndjson:16: Terms does not allow Vote(n3, n2, 1) here'],
     ['ccf', 'Entries', 11, 'ccf-wrong.ndjson:8: Entries does not allow Commit(2) here'],
   ])(
-    '%s conform by their mapping, and the wrong one diverges',
+    '%s: the correct log conforms through its mapping, and the wrong one diverges',
     slow,
     async (log, module, events, message) => {
       const [good, wrong] = ['', '-wrong'].map((end) => `examples/logs/${log}${end}.ndjson`) as [

@@ -10,9 +10,9 @@ import {
   tillModule,
 } from '../../../../../packages/checker/conformance/test/till.js';
 import { reportsSchema } from '../validate-output/report-schema.js';
-import { bench, slow } from './bench.js';
+import { createFixture, slow } from './bench.js';
 
-const { write, read, validate } = bench();
+const { write, read, validate } = createFixture();
 write('Till.tla', tillModule);
 write('Till.cfg', tillConfig);
 write('Shelf.tla', shelfModule);
@@ -26,7 +26,9 @@ const writeTrace = (name: string, lines: readonly object[]): string =>
   );
 const overdrawn = writeTrace('run.ndjson', [till, { action: 'Pay', params: [3] }]);
 
-async function byTlc(args: readonly string[]): Promise<ReturnType<typeof reportsSchema.parse>['executions']> {
+async function validateWithTlc(
+  args: readonly string[],
+): Promise<ReturnType<typeof reportsSchema.parse>['executions']> {
   const { stdout } = await validate([...args, '--engine', 'tlc', '--json']);
   return reportsSchema.parse(JSON.parse(stdout)).executions;
 }
@@ -52,11 +54,11 @@ it('evaluates invariants with TLC', slow, async () => {
     { ...till, init: { cash: 10 } },
     { action: 'Pay', params: [1] },
   ]);
-  const reports = await byTlc([...files, broken, '--spec', 'Till.tla', '--invariants']);
+  const reports = await validateWithTlc([...files, broken, '--spec', 'Till.tla', '--invariants']);
   expect(reports.map(({ verdict, reason = '' }) => [verdict, reason])).toEqual([
-    ...invariantCases.map(({ verdict, says = '' }): readonly unknown[] => [
+    ...invariantCases.map(({ verdict, says: message = '' }): readonly unknown[] => [
       verdict,
-      expect.stringContaining(says),
+      expect.stringContaining(message),
     ]),
     ['could not tell', expect.stringContaining('the invariants could not be checked')],
   ]);
@@ -65,7 +67,12 @@ it('evaluates invariants with TLC', slow, async () => {
 it('honours midRun with TLC', slow, async () => {
   const rejected = { action: 'Pay', params: [1], state: { cash: 2 } };
   const late = writeTrace('late.ndjson', [{ ...till, meta: { midRun: true } }, rejected]);
-  const reports = await byTlc([late, writeTrace('whole.ndjson', [till, rejected]), '--spec', 'Till.tla']);
+  const reports = await validateWithTlc([
+    late,
+    writeTrace('whole.ndjson', [till, rejected]),
+    '--spec',
+    'Till.tla',
+  ]);
   expect(reports.map(({ verdict }) => verdict)).toEqual(['could not tell', 'diverges']);
 });
 
@@ -73,10 +80,10 @@ it('compares {} with TLC', { timeout: 180_000 }, async () => {
   const files = emptyObjectCases.map(({ header, events }, i) =>
     writeTrace(`shelf${i}.ndjson`, [{ trace: 1, spec: 'Shelf', ...header }, ...events]),
   );
-  const reports = await byTlc([...files, '--spec', 'Shelf.tla']);
-  const found = reports.map(({ verdict, warnings }) => [
+  const reports = await validateWithTlc([...files, '--spec', 'Shelf.tla']);
+  const results = reports.map(({ verdict, warnings }) => [
     verdict,
     warnings[0]?.replace(/^[^:]*/, 'run').split(': {} ')[0],
   ]);
-  expect(found).toEqual(emptyObjectCases.map(({ verdict, warning }) => [verdict, warning]));
+  expect(results).toEqual(emptyObjectCases.map(({ verdict, warning }) => [verdict, warning]));
 });

@@ -3,9 +3,9 @@ import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
 import { clusterOf } from '@synod/roles';
 import { fileTraces, memoryDisk, memoryNetwork as nodeNetwork, openLedger, startNode } from '@synod/runtime';
 import { describe, expect, it } from 'vitest';
-import { bench, linesOf, slow } from './bench.js';
+import { createFixture, linesOf, slow } from './bench.js';
 
-const { folder, read, write, validate } = bench();
+const { folder, read, write, validate } = createFixture();
 
 /** For each start of a cluster, the members that write a trace. The disks survive from one start to the next. */
 type Runs = readonly (readonly string[])[];
@@ -71,10 +71,10 @@ async function runNodes(name: string, runs: Runs): Promise<void> {
   }
 }
 
-async function expectInconclusive(args: readonly string[], place: string = '.ndjson:'): Promise<void> {
+async function expectInconclusive(args: readonly string[], location: string = '.ndjson:'): Promise<void> {
   const { status, stderr } = await validate(['--together', ...args]);
   expect(status).toBe(2);
-  expect(stderr).toContain(place);
+  expect(stderr).toContain(location);
   expect(stderr).toContain('steps before this line were not traced');
 }
 
@@ -105,7 +105,7 @@ describe('a replicated log', slow, () => {
   });
 });
 
-describe('single-value nodes', slow, () => {
+describe('single-decree nodes', slow, () => {
   it.each([
     ['starts late', [[], both]],
     ['is switched off and on again', [both, [], both]],

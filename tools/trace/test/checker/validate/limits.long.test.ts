@@ -1,41 +1,41 @@
 import { describe, expect, it } from 'vitest';
-import { bench, linesOf, slow } from './bench.js';
+import { createFixture, linesOf, slow } from './bench.js';
 
-const { write, validate } = bench();
+const { write, validate } = createFixture();
 
 const hidden = '"hidden":["Phase1a","Phase1b","Phase2a","Phase2b"]';
-const anything = `{"trace":1,"spec":"Paxos","model":"MCPaxosTiny",${hidden}}`;
-/** No state is like this, so that all that hidden steps lead to must be looked at. */
+const allHidden = `{"trace":1,"spec":"Paxos","model":"MCPaxosTiny",${hidden}}`;
+/** No state matches this event, so the search must exhaust every state that hidden steps reach. */
 const impossible = '{"action":"Phase1a","params":{"b":1},"state":{"maxBal":{"a1":0},"maxVBal":{"a1":2}}}';
-const refused = (message: string): object => ({ status: 2, stdout: '', stderr: `synod: ${message}\n` });
+const failure = (message: string): object => ({ status: 2, stdout: '', stderr: `synod: ${message}\n` });
 
 describe('--max-frontier', () => {
-  it('ends where more states are possible, and says where', slow, async () => {
+  it('stops when more states are possible, and reports the line', slow, async () => {
     const trace = write('total.ndjson', [
       '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}',
       '{"action":"Phase1a","params":{"b":0}}',
       '{"action":"Phase1b"}',
     ]);
     expect(await validate([trace, '--max-frontier', '2'])).toEqual(
-      refused(
+      failure(
         'total.ndjson:3: more than 2 states are possible after this event: give a greater --max-frontier, or log more of what happens.',
       ),
     );
     expect((await validate([trace, '--max-frontier', '3'])).status).toBe(0);
   });
 
-  it('bounds what hidden steps lead to', slow, async () => {
-    const trace = write('hidden.ndjson', [anything, impossible]);
+  it('bounds the states reached by hidden steps', slow, async () => {
+    const trace = write('hidden.ndjson', [allHidden, impossible]);
     expect(await validate([trace, '--engine', 'model', '--ballots', '3', '--max-frontier', '500'])).toEqual(
-      refused(
+      failure(
         'hidden.ndjson:2: hidden steps lead to more than 500 states: give a greater --max-frontier, or log more of what happens.',
       ),
     );
   });
 
-  it('bounds the pairs of a partial order', slow, async () => {
+  it('bounds the (cut, state) pairs of a partial order', slow, async () => {
     const header = '{"trace":1,"spec":"Voting","model":"MCVoting","order":"clock"}';
-    // Which of them comes first decides which others are possible.
+    // Whichever comes first determines which of the others are enabled.
     const raise = (process: string, b: number): string =>
       `{"process":"${process}","seq":0,"clock":{"${process}":1},"action":"IncreaseMaxBal","params":{"a":"a1","b":${b}}}`;
     const trace = write('partial.ndjson', [
@@ -54,16 +54,16 @@ describe('--max-frontier', () => {
 });
 
 describe('--timeout', () => {
-  it('ends, and says where', slow, async () => {
+  it('stops the search and reports the line', slow, async () => {
     const total = write('run.ndjson', linesOf('paxos.ndjson'));
     expect(await validate([total, '--timeout', '0.000001'])).toEqual(
-      refused('run.ndjson:2: time ran out when 0 events had been matched: give a longer --timeout.'),
+      failure('run.ndjson:2: time ran out when 0 events had been matched: give a longer --timeout.'),
     );
   });
 
-  it('ends while hidden steps are followed', slow, async () => {
-    // Without the time it would take about a minute.
-    const trace = write('long.ndjson', [anything, impossible]);
+  it('stops while exploring hidden steps', slow, async () => {
+    // Without the timeout this would take about a minute.
+    const trace = write('long.ndjson', [allHidden, impossible]);
     const { status, stderr } = await validate([
       trace,
       '--engine',
@@ -79,7 +79,7 @@ describe('--timeout', () => {
     expect(status).toBe(2);
   });
 
-  it('other traces are not the worse for it', slow, async () => {
+  it('does not hide errors in other traces', slow, async () => {
     const bad = write('bad.ndjson', [
       '{"trace":1,"spec":"Consensus","model":"MCConsensus"}',
       '{"action":"Nxt"}',

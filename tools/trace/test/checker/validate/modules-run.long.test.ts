@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root, withFolder } from '../../synod.js';
 
-/** The modules of this repository in which a function runs, by V8's coverage of the program before it is bundled. */
-function modulesRun(args: readonly string[], folder: string, run: string): readonly string[] {
+/** Returns this repository's modules in which a function ran, using V8 coverage of the unbundled program. */
+function executedModules(args: readonly string[], folder: string, run: string): readonly string[] {
   const coverage = join(folder, run);
   const env = { ...process.env, SYNOD_CACHE: folder, NODE_V8_COVERAGE: coverage };
   const { status } = spawnSync(process.execPath, ['tools/trace/dist/main.js', ...args], { cwd: root, env });
@@ -24,12 +24,12 @@ function modulesRun(args: readonly string[], folder: string, run: string): reado
   return [...new Set(urls)];
 }
 
-it('validates with fewer than 165 modules, and the second time without the parser of TLA+', () =>
+it('validates with fewer than 165 modules, and without the TLA+ parser on the second run', () =>
   withFolder(async (folder) => {
     const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
     const parser = expect.stringContaining('/parse/module.js');
-    const first = modulesRun(args, folder, 'first');
+    const first = executedModules(args, folder, 'first');
     expect(first.length).toBeLessThan(165);
     expect(first).toContainEqual(parser);
-    expect(modulesRun(args, folder, 'second')).not.toContainEqual(parser);
+    expect(executedModules(args, folder, 'second')).not.toContainEqual(parser);
   }));

@@ -4,11 +4,11 @@ import { describe, expect, it, vi } from 'vitest';
 import { program } from '../../../src/program.js';
 import { slow, validate } from './bench.js';
 
-/** The error for some options before anything is read. */
-async function refusal(options: string): Promise<string> {
+/** Returns the error that the options cause before any file is read. */
+async function optionError(options: string): Promise<string> {
   try {
-    const words = ['validate', 'trace.ndjson', ...options.split(' ')];
-    await program(() => {}).parseAsync(words, { from: 'user' });
+    const args = ['validate', 'trace.ndjson', ...options.split(' ')];
+    await program(() => {}).parseAsync(args, { from: 'user' });
   } catch (error) {
     if (error instanceof InputError) return inWords(error);
     if (error instanceof CommanderError) return error.message;
@@ -55,10 +55,10 @@ describe('options', () => {
     ],
     ['--grph g', "error: unknown option '--grph'\n(Did you mean --graph?)"],
   ])('%s', async (options, message) => {
-    expect(await refusal(options)).toBe(message);
+    expect(await optionError(options)).toBe(message);
   });
 
-  it('are refused in one line, with the exit code 2', slow, async () => {
+  it('are rejected with a one-line error and exit code 2', slow, async () => {
     const run = await validate(['trace.ndjson', '--grph', 'g']);
     expect(run).toEqual({
       status: 2,
@@ -67,13 +67,13 @@ describe('options', () => {
     });
   });
 
-  it('are all in the help, and a trace is needed', async () => {
+  it('are listed in the help, and a trace is required', async () => {
     const written: string[] = [];
     const write = vi
       .spyOn(process.stdout, 'write')
       .mockImplementation((text) => written.push(String(text)) > 0);
-    const shown = await refusal('--help').finally(() => write.mockRestore());
-    expect(shown).toBe('(outputHelp)');
+    const result = await optionError('--help').finally(() => write.mockRestore());
+    expect(result).toBe('(outputHelp)');
     const help = written.join('');
     for (const option of [
       '--together',

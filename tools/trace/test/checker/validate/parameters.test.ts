@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Run, synod, withFolder } from '../../synod.js';
 
-/** A specification whose steps have parameters from sets that nobody can go through. */
+/** Actions whose parameters range over sets that cannot be enumerated. */
 const actions = {
   Go: "Go(x, y) == at # <<x, y>> /\\ at' = <<x, y>> /\\ UNCHANGED <<sum, store, sent>>",
   Add: "Add(n) == sum' = sum + n /\\ UNCHANGED <<at, store, sent>>",
@@ -13,13 +13,13 @@ const actions = {
 
 interface Case {
   readonly next: string;
-  readonly log: readonly object[];
-  /** Further definitions, before Next. */
+  readonly events: readonly object[];
+  /** Additional definitions, placed before Next. */
   readonly with?: string;
   readonly header?: object;
 }
 
-async function judged({ next, log, with: more = '', header = {} }: Case): Promise<Run> {
+async function validateCase({ next, events, with: more = '', header = {} }: Case): Promise<Run> {
   const text = `---- MODULE Many ----
 EXTENDS Integers, Sequences
 CONSTANT Keys
@@ -31,7 +31,7 @@ ${more}
 Next == ${next}
 ====
 `;
-  const lines = [{ trace: 1, spec: 'Many', ...header }, ...log];
+  const lines = [{ trace: 1, spec: 'Many', ...header }, ...events];
   let run: Run | undefined;
   await withFolder(async (folder) => {
     writeFileSync(join(folder, 'Many.tla'), text);
@@ -48,27 +48,30 @@ const put = '\\E k \\in Keys, v \\in Nat : Put(k, v)';
 const third = "Third(n) == Len(at) > 2 /\\ sum' = n + at[3] /\\ UNCHANGED <<at, store, sent>>";
 const send = '\\E m \\in Message : Send(m)';
 
-describe('a log of steps whose parameters come from sets without an end', () => {
+describe('a trace whose parameters range over infinite sets', () => {
   it.each<[string, Case]>([
-    ['gives them by position', { next: go, log: [{ action: 'Go', params: [3, 4] }] }],
-    ['gives them by name, in any order', { next: go, log: [{ action: 'Go', params: { y: 4, x: 3 } }] }],
+    ['gives them by position', { next: go, events: [{ action: 'Go', params: [3, 4] }] }],
+    ['gives them by name, in any order', { next: go, events: [{ action: 'Go', params: { y: 4, x: 3 } }] }],
     [
-      'gives one, and the state tells the other',
-      { next: go, log: [{ action: 'Go', params: { y: 4 }, state: { at: [3, 4] } }] },
+      'gives one, and the state determines the other',
+      { next: go, events: [{ action: 'Go', params: { y: 4 }, state: { at: [3, 4] } }] },
     ],
-    ['gives none, and the state tells both', { next: go, log: [{ action: 'Go', state: { at: [3, 4] } }] }],
-    ['gives the state alone', { next: go, log: [{ state: { at: [3, 4] } }, { state: { at: [4, 4] } }] }],
-    ['tells a number by its sum', { next: add, log: [{ action: 'Add', state: { sum: 12 } }] }],
     [
-      'tells it by a part of the state',
-      { next: put, log: [{ action: 'Put', params: { k: 'b' }, state: { store: { b: 7 } } }] },
+      'gives none, and the state determines both',
+      { next: go, events: [{ action: 'Go', state: { at: [3, 4] } }] },
+    ],
+    ['gives the state alone', { next: go, events: [{ state: { at: [3, 4] } }, { state: { at: [4, 4] } }] }],
+    ['determines a number through a sum', { next: add, events: [{ action: 'Add', state: { sum: 12 } }] }],
+    [
+      'determines a number through a partial state',
+      { next: put, events: [{ action: 'Put', params: { k: 'b' }, state: { store: { b: 7 } } }] },
     ],
     [
       'takes one from a set that depends on another, through definitions',
       {
         with: 'Far(a, b) == a > 2 /\\ \\E c \\in {b} : Go(a, c)',
         next: '\\E x \\in Nat : \\E y \\in x..(x + 2000000) : Far(x, y)',
-        log: [
+        events: [
           { action: 'Go', params: [3, 4] },
           { action: 'Far', params: [5, 2000005] },
         ],
@@ -76,38 +79,38 @@ describe('a log of steps whose parameters come from sets without an end', () => 
     ],
     [
       'takes them from pairs',
-      { next: '\\E <<x, y>> \\in Nat \\X Nat : Go(x, y)', log: [{ action: 'Go', params: [3, 4] }] },
+      { next: '\\E <<x, y>> \\in Nat \\X Nat : Go(x, y)', events: [{ action: 'Go', params: [3, 4] }] },
     ],
     [
-      'takes them from pairs, of which one has its place by the other',
+      'takes them from pairs in which one element indexes the other',
       {
         next: '\\E <<k, v>> \\in Keys \\X (0..3) : Put(k, v)',
-        log: [{ action: 'Put', state: { store: { b: 2 } } }],
+        events: [{ action: 'Put', state: { store: { b: 2 } } }],
       },
     ],
     [
       'has records, with the names of model values',
-      { next: send, log: [{ action: 'Send', params: [{ type: 'tell', n: 3, to: 'a' }] }] },
+      { next: send, events: [{ action: 'Send', params: [{ type: 'tell', n: 3, to: 'a' }] }] },
     ],
     [
       'has sets',
       {
         next: '\\E m \\in SUBSET Nat : Send(m)',
-        log: [{ action: 'Send', params: [{ '#set': [1, 2000000] }] }],
+        events: [{ action: 'Send', params: [{ '#set': [1, 2000000] }] }],
       },
     ],
     [
       'has a set of several model values',
       {
         next: '\\E m \\in SUBSET Keys : Send(m)',
-        log: [{ action: 'Send', params: [{ '#set': ['a', 'c'] }] }],
+        events: [{ action: 'Send', params: [{ '#set': ['a', 'c'] }] }],
       },
     ],
     [
-      'has a string and a model value of one name',
+      'has a string and a model value with the same name',
       {
         next: '\\E m \\in [type : {"a"}, n : Nat, to : Keys] : Send(m)',
-        log: [{ action: 'Send', params: [{ type: 'a', n: 3, to: 'a' }] }],
+        events: [{ action: 'Send', params: [{ type: 'a', n: 3, to: 'a' }] }],
       },
     ],
     [
@@ -115,69 +118,69 @@ describe('a log of steps whose parameters come from sets without an end', () => 
       {
         next: '\\E f \\in [{a} -> 0..2] : Send(f)',
         with: 'a == CHOOSE k \\in Keys : TRUE',
-        log: [{ action: 'Send', state: { sent: { '#set': [{ a: 1 }] } } }],
+        events: [{ action: 'Send', state: { sent: { '#set': [{ a: 1 }] } } }],
       },
     ],
     [
       'gives a part of a function on integers',
       {
         next: '\\E m \\in [0..3 -> 0..10] : Send(m)',
-        log: [{ action: 'Send', params: [{ '#map': [[0, 7]] }] }],
+        events: [{ action: 'Send', params: [{ '#map': [[0, 7]] }] }],
       },
     ],
     [
-      'tells an entry of a sequence, and then what a guard has to let through first',
+      'determines a sequence element, then a value behind a guard',
       {
         with: `Log(n) == at' = Append(at, n) /\\ UNCHANGED <<sum, store, sent>>\n${third}`,
         next: '\\E n \\in Nat : Log(n) \\/ Third(n)',
-        log: [
+        events: [
           { action: 'Log', state: { at: [0, 0, 4] } },
           { action: 'Third', state: { sum: 7 } },
         ],
       },
     ],
     [
-      'is of two processes',
+      'has two processes',
       {
         next: `(${go}) \\/ (${add})`,
         header: { order: 'clock' },
-        log: [
+        events: [
           { process: 'p', seq: 0, clock: { p: 1 }, action: 'Go', params: [1, 2] },
           { process: 'q', seq: 0, clock: { q: 1 }, action: 'Add', params: [4], state: { sum: 9 } },
         ],
       },
     ],
-  ])('conforms if it %s', async (_, given) => {
-    const { status, stdout, stderr } = await judged(given);
+  ])('conforms if it %s', async (_, testCase) => {
+    const { status, stdout, stderr } = await validateCase(testCase);
     expect(status, stdout + stderr).toBe(0);
   });
 
   it.each<[string, Case, readonly string[]]>([
     [
       'a value that is not in the set',
-      { next: go, log: [{ action: 'Go', params: [3, -4] }] },
+      { next: go, events: [{ action: 'Go', params: [3, -4] }] },
       ['not possible in this state with these parameters', 'x, y \\in Nat', 'y: -4'],
     ],
     [
-      'a value of another kind',
-      { next: go, log: [{ action: 'Go', params: [3, 'four'] }] },
+      'a value of another type',
+      { next: go, events: [{ action: 'Go', params: [3, 'four'] }] },
       ['with these parameters', 'x, y \\in Nat', 'y: "four"'],
     ],
     [
       'a guard',
-      { next: go, log: [{ action: 'Go', params: [0, 0] }] },
+      { next: go, events: [{ action: 'Go', params: [0, 0] }] },
       ['with these parameters', 'at # <<x, y>>'],
     ],
     [
       'a field of a record',
-      { next: send, log: [{ action: 'Send', params: [{ type: 'ask', n: -1 }] }] },
+      { next: send, events: [{ action: 'Send', params: [{ type: 'ask', n: -1 }] }] },
       ['with these parameters', 'm \\in Message'],
     ],
     [
       'a value of a function on integers',
       {
         next: '\\E m \\in [0..1 -> Nat] : Send(m)',
-        log: [
+        events: [
           {
             action: 'Send',
             params: [
@@ -194,70 +197,73 @@ describe('a log of steps whose parameters come from sets without an end', () => 
       ['with these parameters', 'm \\in [0..1 -> Nat]'],
     ],
     [
-      'a guard, without which the state could not tell the parameter',
-      { with: third, next: '\\E n \\in Nat : Third(n)', log: [{ action: 'Third', state: { sum: 7 } }] },
+      'a guard that protects the inference of the parameter',
+      { with: third, next: '\\E n \\in Nat : Third(n)', events: [{ action: 'Third', state: { sum: 7 } }] },
       ['Third does not lead from this state to the logged state'],
     ],
     [
-      'the state, where that tells the parameter',
-      { next: add, log: [{ action: 'Add', state: { sum: 4 } }] },
+      'the state that determines the parameter',
+      { next: add, events: [{ action: 'Add', state: { sum: 4 } }] },
       ['whatever its parameters are, Add does not lead from this state to the logged state', 'n: -1'],
     ],
     [
-      'the state after a step that is possible',
-      { next: go, log: [{ action: 'Go', params: [3, 4], state: { at: [3, 5] } }] },
+      'the state after an enabled step',
+      { next: go, events: [{ action: 'Go', params: [3, 4], state: { at: [3, 5] } }] },
       ['does not lead to the logged state', 'the trace says [3,5], the specification has <<3, 4>>'],
     ],
-  ])('diverges by %s, and the report says so', async (_, given, says) => {
-    const { status, stdout, stderr } = await judged(given);
-    for (const part of says) expect(stdout + stderr).toContain(part);
+  ])('diverges because of %s, and the report explains it', async (_, testCase, expected) => {
+    const { status, stdout, stderr } = await validateCase(testCase);
+    for (const part of expected) expect(stdout + stderr).toContain(part);
     expect(status).toBe(1);
   });
 
   it.each<[string, Case, string]>([
     [
-      'nothing tells a parameter',
-      { next: go, log: [{ action: 'Go', params: { x: 3 } }] },
+      'nothing determines a parameter',
+      { next: go, events: [{ action: 'Go', params: { x: 3 } }] },
       'log.ndjson:2: y is one of Nat, which has no end: log it with the parameters, or the state that it leads to',
     ],
     [
-      'nobody knows how many values there are',
-      { next: '\\E n \\in {i \\in Nat : i < 3} : Add(n)', log: [{ action: 'Add' }] },
+      'the set may be infinite',
+      { next: '\\E n \\in {i \\in Nat : i < 3} : Add(n)', events: [{ action: 'Add' }] },
       'which may have no end: log it',
     ],
     [
-      'a record may have more fields than the log gives',
-      { next: send, log: [{ action: 'Send', params: [{ type: 'tell', n: 3 }] }] },
+      'a record may have more fields than the trace gives',
+      { next: send, events: [{ action: 'Send', params: [{ type: 'tell', n: 3 }] }] },
       'which has no end: log all of it, not a part',
     ],
     [
-      'an integer is larger than those of TLC',
-      { next: add, log: [{ action: 'Add', params: [1_700_000_000_000] }] },
+      'an integer exceeds 32 bits',
+      { next: add, events: [{ action: 'Add', params: [1_700_000_000_000] }] },
       'log.ndjson:2: 1700000000000 is beyond 32 bits',
     ],
-  ])('cannot be judged if %s', async (_, given, says) => {
-    const { status, stderr } = await judged(given);
-    expect(stderr).toContain(says);
+  ])('is inconclusive if %s', async (_, testCase, expected) => {
+    const { status, stderr } = await validateCase(testCase);
+    expect(stderr).toContain(expected);
     expect(status).toBe(2);
   });
 });
 
-it('a step has the name of each definition that leads to it, with the arguments that this has', async () => {
-  const given = {
+it("a step can be named after any enclosing definition, with that definition's arguments", async () => {
+  const testCase = {
     with: 'Fill(n) == n > 0 /\\ Add(n)\nSpill(n) == Add(-n) /\\ n > 0\nTwice(n) == Fill(2 * n)',
     next: '\\E n \\in 1..3 : Fill(n) \\/ Spill(n) \\/ Twice(n)',
   };
-  const log = [
+  const events = [
     { action: 'Fill', params: { n: 2 }, state: { sum: 7 } },
     { action: 'Spill', params: { n: 1 }, state: { sum: 6 } },
     { action: 'Add', params: { n: -1 }, state: { sum: 5 } },
     { action: 'Fill', params: { n: 6 }, state: { sum: 11 } },
     { action: 'Twice', params: { n: 1 }, state: { sum: 13 } },
   ];
-  expect((await judged({ ...given, log })).status).toBe(0);
-  const { status, stdout } = await judged({ ...given, log: [{ action: 'Fill', params: { n: 5 } }] });
+  expect((await validateCase({ ...testCase, events })).status).toBe(0);
+  const { status, stdout } = await validateCase({
+    ...testCase,
+    events: [{ action: 'Fill', params: { n: 5 } }],
+  });
   expect(stdout).toContain('Fill is possible in this state, but not with these parameters');
   expect(status).toBe(1);
-  const unknown = await judged({ ...given, log: [{ action: 'Pour' }] });
+  const unknown = await validateCase({ ...testCase, events: [{ action: 'Pour' }] });
   expect(unknown.stderr).toContain('has no action Pour; it has Add, Fill, Spill, Twice');
 });

@@ -3,17 +3,17 @@ import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
 import { openProject, validateLogs } from '@synod/models/internal';
 import { beforeAll, expect, it } from 'vitest';
-import { separateLogs } from '../../../src/checker/validate/executions.js';
+import { separateReplicatedLogRuns } from '../../../src/checker/validate/executions.js';
 import { traceFiles } from '../../../src/checker/validate/trace-files.js';
 import { terminalProgress } from '../../../src/terminal/display.js';
 import { root } from '../../synod.js';
-import { bench } from './bench.js';
+import { createFixture } from './bench.js';
 
-const { folder } = bench();
+const { folder } = createFixture();
 const traces = join(folder, 'traces');
 
-/** Three members write their traces, and one of them is removed. */
-async function runAndChange(): Promise<void> {
+/** Runs three members with tracing, and removes one of them. */
+async function runReconfiguration(): Promise<void> {
   const ids = ['a1', 'a2', 'a3'];
   const network = memoryNetwork(ids);
   const logs = await Promise.all(
@@ -36,18 +36,18 @@ async function runAndChange(): Promise<void> {
     })().catch(() => {});
   await Promise.all(logs.map((log) => log.propose('before')));
   const leader = logs.find((log) => log.status().role === 'leading');
-  const left = logs.find((log) => log !== leader);
-  await leader?.changeMembers({ type: 'remove', id: left?.status().member ?? '' });
-  await left?.stopped.catch(() => {});
-  const stay = logs.filter((log) => log !== left);
-  await Promise.all(stay.map((log) => log.propose('after')));
-  for (const log of stay) await log.stop();
+  const removed = logs.find((log) => log !== leader);
+  await leader?.changeMembers({ type: 'remove', id: removed?.status().member ?? '' });
+  await removed?.stopped.catch(() => {});
+  const remaining = logs.filter((log) => log !== removed);
+  await Promise.all(remaining.map((log) => log.propose('after')));
+  for (const log of remaining) await log.stop();
 }
 
-async function judged(): Promise<readonly string[]> {
-  const { files, perhaps } = traceFiles([traces]);
+async function verdicts(): Promise<readonly string[]> {
+  const { files, uncertain } = traceFiles([traces]);
   const options = { together: true, color: false };
-  const { runs } = await separateLogs(files, options, perhaps);
+  const { runs } = await separateReplicatedLogRuns(files, options, uncertain);
   const context = { expired: () => false, progress: terminalProgress() };
   const reports = await validateLogs(() => openProject(root), runs, options, context);
   return reports.map(({ spec, verdict, reason }) =>
@@ -55,29 +55,33 @@ async function judged(): Promise<readonly string[]> {
   );
 }
 
-beforeAll(runAndChange, 60_000);
+beforeAll(runReconfiguration, 60_000);
 
-it('traces of two configurations are two runs, and one log', async () => {
-  expect(await judged()).toEqual(['ReplicatedLog: conforms', 'ReplicatedLog: conforms', 'Members: conforms']);
+it('traces of two configurations are validated as two runs and as one log', async () => {
+  expect(await verdicts()).toEqual([
+    'ReplicatedLog: conforms',
+    'ReplicatedLog: conforms',
+    'Members: conforms',
+  ]);
 });
 
-it('members that begin elsewhere than at the stop are found', async () => {
+it("detects members that do not start at the previous configuration's stop", async () => {
   const { files } = traceFiles([join(traces, 'configuration.2')]);
   const [file = ''] = files;
   const text = readFileSync(file, 'utf8');
   writeFileSync(file, text.replace(/"before":\d+/, '"before":99'));
-  expect((await judged()).at(-1)).toMatch(/^Members: diverges: .*SameStart.* has begun with 99$/);
+  expect((await verdicts()).at(-1)).toMatch(/^Members: diverges: .*SameStart.* has begun with 99$/);
   writeFileSync(file, text);
 });
 
-it('without the stop, nobody can tell', async () => {
+it('is inconclusive if no trace records the stop', async () => {
   for (const file of traceFiles([traces]).files) {
     if (file.includes('configuration.2')) continue;
     const [header = '', ...events] = readFileSync(file, 'utf8').trimEnd().split('\n');
-    const without = events.map((line) => JSON.stringify({ ...JSON.parse(line), meta: undefined }));
-    writeFileSync(file, `${[header, ...without].join('\n')}\n`);
+    const stripped = events.map((line) => JSON.stringify({ ...JSON.parse(line), meta: undefined }));
+    writeFileSync(file, `${[header, ...stripped].join('\n')}\n`);
   }
-  expect((await judged()).at(-1)).toMatch(
+  expect((await verdicts()).at(-1)).toMatch(
     /^Members: could not tell: .* no trace of configuration 1 has the stop/,
   );
 });

@@ -19,12 +19,12 @@ const claims = Array.from(
 );
 
 describe('the README of the recorded runs', () => {
-  it('says what each file shows', () => {
-    const told = new Set(claims.flatMap(({ files }) => files));
-    const there = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  it('describes every file', () => {
+    const documented = new Set(claims.flatMap(({ files }) => files));
+    const existing = readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .map((name) => name.replaceAll('\\', '/'))
       .filter((name) => name.endsWith('.ndjson'));
-    expect([...told].toSorted()).toEqual(there.toSorted());
+    expect([...documented].toSorted()).toEqual(existing.toSorted());
     expect(readme.length).toBeGreaterThan(500);
   });
 });
@@ -36,22 +36,22 @@ describe('recorded runs without options', () => {
     run = await validate(single.flatMap(({ files }) => files.map(recorded)));
   }, slow.timeout);
 
-  it('are judged each by itself: 1 dominates', () => {
+  it('are validated separately, and exit code 1 takes precedence', () => {
     expect(run.status).toBe(1);
-    const untold = single.filter(({ verdict }) => verdict === 'could not tell');
+    const inconclusive = single.filter(({ verdict }) => verdict === 'could not tell');
     const lines = run.stderr.split('\n').slice(0, -1);
     expect(lines.map((text) => /^synod: (\S+):/.exec(text)?.[1])).toEqual(
-      untold.flatMap(({ files }) => files.map(recorded)),
+      inconclusive.flatMap(({ files }) => files.map(recorded)),
     );
     expect(rows(run.stdout)).toHaveLength(single.length);
   });
 
   it.each(single)('$files: $verdict', ({ files: [file = ''], verdict }) => {
-    const found = rows(run.stdout).find((line) => line.startsWith(`${recorded(file)} `));
-    expect(found).toMatch(new RegExp(` spec ${verdict.replace(/ at line \d+$/, '')}$`));
+    const row = rows(run.stdout).find((line) => line.startsWith(`${recorded(file)} `));
+    expect(row).toMatch(new RegExp(` spec ${verdict.replace(/ at line \d+$/, '')}$`));
     const line = / at line (\d+)$/.exec(verdict)?.[1];
-    const heads = run.stdout.split('\n').filter((text) => text.startsWith(`${recorded(file)}:`));
-    expect(heads.map((text) => /^\S+:(\d+):/.exec(text)?.[1])).toEqual(line === undefined ? [] : [line]);
+    const headlines = run.stdout.split('\n').filter((text) => text.startsWith(`${recorded(file)}:`));
+    expect(headlines.map((text) => /^\S+:(\d+):/.exec(text)?.[1])).toEqual(line === undefined ? [] : [line]);
   });
 });
 
@@ -63,8 +63,8 @@ describe('recorded runs with options', () => {
       const { status, stdout } = await validate([...files.map(recorded), ...options.split(' ')]);
       const [, kind = '', line, file = ''] = /^(.*?)(?: at line (\d+) of (\S+))?$/.exec(verdict) ?? [];
       expect(status).toBe(['conforms', 'diverges', 'could not tell'].indexOf(kind));
-      const place = line === undefined ? '' : `${recorded(file)}:${line}: `;
-      expect(stdout.startsWith(place)).toBe(true);
+      const location = line === undefined ? '' : `${recorded(file)}:${line}: `;
+      expect(stdout.startsWith(location)).toBe(true);
     },
   );
 });

@@ -3,17 +3,17 @@ import { divergenceText } from '@synod/conformance/text';
 import type { PageContent } from '@synod/page';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Run } from '../../synod.js';
-import { bench, linesOf, slow } from './bench.js';
+import { createFixture, linesOf, slow } from './bench.js';
 
-const { write, read, validate } = bench();
+const { write, read, validate } = createFixture();
 
-describe('one run, told to programs', () => {
+describe('machine-readable output of one run', () => {
   let run: Run;
   beforeAll(async () => {
     write('lost.ndjson', linesOf('paxos-lost-line.ndjson'));
     write('good.ndjson', linesOf('consensus.ndjson'));
     write('bad.ndjson', ['{"trace":1,"spec":"Consensus","model":"MCConsensus"}', '{"acti', '{}']);
-    // Values of a trace are anybody's.
+    // Trace values are untrusted.
     write('hostile.ndjson', [
       '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}',
       '{"action":"Phase1b","state":{"maxVal":{"a1":"<img src=x onerror=alert(1)>\\n::error::forged"}}}',
@@ -25,11 +25,11 @@ describe('one run, told to programs', () => {
     });
   }, slow.timeout);
 
-  it('exits with 1: a divergence counts for more than what could not be read', () => {
+  it('exits with 1, because a divergence takes precedence over an unreadable trace', () => {
     expect(run.status).toBe(1);
   });
 
-  it('is JSON on standard output, and nothing else', () => {
+  it('prints only JSON on standard output', () => {
     const { format, verdict, executions } = JSON.parse(run.stdout);
     expect({ format, verdict }).toEqual({ format: 1, verdict: 'diverges' });
     expect(executions).toMatchObject([
@@ -65,7 +65,7 @@ describe('one run, told to programs', () => {
     ]);
   });
 
-  it('suggests the step that was not logged', () => {
+  it('suggests the missing step', () => {
     expect(JSON.parse(run.stdout).executions[1].divergence.suggestions).toEqual([
       { type: 'once', step: 'Phase1a(1)', matched: 8, conforms: true },
       { type: 'hidden', step: 'Phase1a', matched: 8, conforms: true },
@@ -94,7 +94,7 @@ describe('one run, told to programs', () => {
     });
   });
 
-  it('is a JUnit report with a case a trace', () => {
+  it('writes a JUnit report with one test case per trace', () => {
     const xml = read('report.xml');
     expect(xml).toMatch(/<testsuite name="synod validate" tests="4" failures="2" errors="1" /);
     expect(xml).toContain(
@@ -105,7 +105,7 @@ describe('one run, told to programs', () => {
     expect(xml).not.toContain('<img');
   });
 
-  it('is a page of HTML, in which nothing of a trace is markup', () => {
+  it('writes an HTML report with trace content escaped', () => {
     const html = read('report.html');
     expect(html).toMatch(/^<!doctype html>\n/);
     const data = /<script type="application\/json" id="given">(.*)<\/script>/.exec(html)?.[1] ?? '';
@@ -128,8 +128,8 @@ describe('one run, told to programs', () => {
   });
 });
 
-describe('for people', () => {
-  it('nothing is annotated, and a pipe gets no colours whatever CI says', slow, async () => {
+describe('terminal output', () => {
+  it('has no annotations, and no colours in a pipe even in CI', slow, async () => {
     const env = { FORCE_COLOR: '1', CI: 'true', CLICOLOR_FORCE: '1' };
     const { status, stdout, stderr } = await validate(['lost.ndjson', '--suggest-hidden', '--shrink'], {
       env,
@@ -147,7 +147,7 @@ describe('for people', () => {
 `);
   });
 
-  it('a report that cannot be written is said, after the verdict', slow, async () => {
+  it('reports an unwritable report file after the verdict', slow, async () => {
     const { status, stdout, stderr } = await validate([
       'good.ndjson',
       '--junit',
@@ -159,13 +159,13 @@ describe('for people', () => {
   });
 });
 
-it('tells a report that was read from JSON as the command tells it', slow, async () => {
+it('formats a report parsed from JSON the same way as the command does', slow, async () => {
   const file = write('forgotten.ndjson', linesOf('paxos-forgotten-promise.ndjson'));
   const { executions } = JSON.parse((await validate([file, '--json'])).stdout) as {
     executions: [TraceReport];
   };
   const text = divergenceText(executions[0]);
-  // The report has this set as one text.
+  // The JSON report stores this set as a single string.
   expect(text).toMatch(/\/\\ msgs = \{\[.*\],\n +\[/);
   expect((await validate([file])).stdout).toContain(text);
 });

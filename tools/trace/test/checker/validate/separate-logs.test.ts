@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { separateLogs } from '../../../src/checker/validate/executions.js';
-import { bench } from './bench.js';
+import { separateReplicatedLogRuns } from '../../../src/checker/validate/executions.js';
+import { createFixture } from './bench.js';
 
-const { folder, write } = bench();
+const { folder, write } = createFixture();
 const header = { trace: 1, spec: 'ReplicatedLog', order: 'clock', meta: { configuration: 1 } };
 
 describe('a run of the replicated log', () => {
@@ -11,25 +11,29 @@ describe('a run of the replicated log', () => {
     const log = write('log.ndjson', [JSON.stringify(header)]);
     const paxos = write('paxos.ndjson', ['{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}']);
     const notes = write('notes.txt', 'ReplicatedLog');
-    const [one, other, text] = [log, paxos, notes].map((name) => join(folder, name)) as [
+    const [logPath, paxosPath, notesPath] = [log, paxos, notes].map((name) => join(folder, name)) as [
       string,
       string,
       string,
     ];
-    const perhaps = new Set([text]);
+    const uncertain = new Set([notesPath]);
     const options = { color: false };
-    expect(await separateLogs([one, other], options, perhaps)).toEqual({
-      runs: [[one]],
-      files: [other],
-      others: [],
+    expect(await separateReplicatedLogRuns([logPath, paxosPath], options, uncertain)).toEqual({
+      runs: [[logPath]],
+      files: [paxosPath],
+      skipped: [],
     });
-    const together = await separateLogs([one, text], { ...options, together: true }, perhaps);
-    expect([together.runs, together.files, together.others.map(({ file }) => file)]).toEqual([
-      [[one]],
+    const together = await separateReplicatedLogRuns(
+      [logPath, notesPath],
+      { ...options, together: true },
+      uncertain,
+    );
+    expect([together.runs, together.files, together.skipped.map(({ file }) => file)]).toEqual([
+      [[logPath]],
       [],
-      [text],
+      [notesPath],
     ]);
-    const named = await separateLogs([one], { ...options, spec: 'Log.tla' }, perhaps);
+    const named = await separateReplicatedLogRuns([logPath], { ...options, spec: 'Log.tla' }, uncertain);
     expect(named.runs).toEqual([]);
   });
 });

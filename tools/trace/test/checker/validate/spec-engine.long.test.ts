@@ -5,7 +5,7 @@ import { type Run, synod, withFolder } from '../../synod.js';
 
 const slow = { timeout: 60_000 };
 
-/** A lock without bounds: a new client may ask at any time, so that its graph has no end. */
+/** An unbounded queue: a new client can join at any time, so the state space is infinite. */
 const module = `---- MODULE Queue ----
 EXTENDS Naturals, Sequences
 CONSTANT Most
@@ -32,7 +32,7 @@ const good = [
   { action: 'Serve', state: { served: 3 } },
 ];
 
-/** Runs a command in a folder that has the specification and a trace. */
+/** Runs a command in a directory that contains the specification and a trace. */
 async function run(
   args: (file: (name: string) => string) => readonly string[],
   { lines = good, text = module }: { lines?: readonly object[]; text?: string } = {},
@@ -48,7 +48,7 @@ async function run(
   return result as Run;
 }
 
-const judging =
+const validateArgs =
   (...more: readonly string[]) =>
   (file: (name: string) => string): readonly string[] => [
     'validate',
@@ -61,36 +61,36 @@ const judging =
   ];
 
 describe('synod validate --engine spec', slow, () => {
-  it('judges by a specification whose graph has no end, without an export', async () => {
-    const { status, stdout, stderr } = await run(judging());
+  it('validates against an infinite-state specification, without an export', async () => {
+    const { status, stdout, stderr } = await run(validateArgs());
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout).toMatch(/Queue\.tla, compiled +3 +3 +spec +\S+ s +conforms/);
   });
 
-  it('names the conjunct that is false from the text', async () => {
+  it('reports the false conjunct from the source', async () => {
     const third = { action: 'Join', params: { n: 1 } };
-    const { status, stdout } = await run(judging(), { lines: [...good.slice(0, 3), third] });
+    const { status, stdout } = await run(validateArgs(), { lines: [...good.slice(0, 3), third] });
     expect(status).toBe(1);
     expect(stdout).toMatch(/Queue does not allow Join\(1\) here \(2 of 3 events match\)/);
     expect(stdout).toMatch(/false: Len\(queue\) < Most .*Queue\.tla:7/);
   });
 
-  it('names it for parameters that no step has had', async () => {
-    const { stdout } = await run(judging(), { lines: [good[0] as object, { action: 'Serve' }] });
+  it('reports it for an action that no earlier step has taken', async () => {
+    const { stdout } = await run(validateArgs(), { lines: [good[0] as object, { action: 'Serve' }] });
     expect(stdout).toMatch(/false: queue # <<>> .*Queue\.tla:11/);
   });
 
-  it('says what the state and the operators have otherwise', async () => {
+  it('reports a mismatch in a derived operator', async () => {
     const wrong = { action: 'Join', params: { n: 1 }, derived: { Waiting: 1 } };
-    const { status, stdout } = await run(judging(), { lines: [...good.slice(0, 2), wrong] });
+    const { status, stdout } = await run(validateArgs(), { lines: [...good.slice(0, 2), wrong] });
     expect(status).toBe(1);
     expect(stdout).toMatch(/Waiting/);
   });
 
-  it('takes --config and --cfg alike, and refuses two that differ', async () => {
+  it('accepts both --config and --cfg, and rejects conflicting values', async () => {
     const withFile = (option: string) => (file: (name: string) => string) => [
-      ...judging()(file),
+      ...validateArgs()(file),
       option,
       file('Queue.cfg'),
     ];
@@ -114,45 +114,45 @@ describe('synod validate --engine spec', slow, () => {
     ],
     ['another module', { lines: [{ trace: 1, spec: 'Stack' }, ...good.slice(1)] }, [], /is one of Stack/],
     [
-      'an action that there is not',
+      'an unknown action',
       { lines: [good[0] as object, { action: 'Joyn', params: { n: 1 } }] },
       [],
       /: action: \w+ has no action Joyn \(did you mean Join\?\)/,
     ],
     [
-      'what the compiler does not take, by name',
+      'an unsupported construct',
       { text: module.replace('Serve ==\n', 'Serve ==\n  /\\ served = CHOOSE n : n > 0\n') },
       [],
       /^synod: \S+Queue\.tla:11:\d+: .*CHOOSE without a set/,
     ],
     [
-      'a rule of TLA+ that is broken on the way, with its place',
+      'an evaluation error',
       { text: module.replace('served + Head(queue)', 'served + Head(Tail(Tail(queue)))') },
       [],
       /cannot be evaluated: .*/,
     ],
     [
-      'a module that there is not',
+      'a missing module',
       {},
       ['--spec', 'nowhere/Queue.tla'],
       /the module cannot be read: there is no such file/,
     ],
-    ['a cfg that there is not', {}, ['--config', 'nowhere.cfg'], /nowhere\.cfg/],
+    ['a missing cfg', {}, ['--config', 'nowhere.cfg'], /nowhere\.cfg/],
     [
       'a module without a cfg file',
       {},
       ['--spec', 'examples/two-phase-commit/TwoPhase.tla'],
       /TwoPhase\.cfg: there is no such file\. TwoPhase\.tla needs it: .* gives each constant a value/,
     ],
-    ['a graph beside it', {}, ['--graph', 'x.dot'], /--engine spec compiles the module/],
-  ])('refuses %s in one line', async (_, files, more, says) => {
-    const { status, stderr } = await run(judging(...more), files);
-    expect(stderr).toMatch(says);
+    ['an additional --graph', {}, ['--graph', 'x.dot'], /--engine spec compiles the module/],
+  ])('rejects %s with a one-line error', async (_, files, more, pattern) => {
+    const { status, stderr } = await run(validateArgs(...more), files);
+    expect(stderr).toMatch(pattern);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
     expect(status).toBe(2);
   });
 
-  it('judges traces of the bundled models', async () => {
+  it('validates traces of the bundled models', async () => {
     const { status, stdout } = await synod([
       'validate',
       'traces/executions/paxos.ndjson',
@@ -164,13 +164,13 @@ describe('synod validate --engine spec', slow, () => {
   });
 });
 
-describe('without a graph the module is compiled', slow, () => {
+describe('without a graph, the module is compiled', slow, () => {
   const bounded = module.replace("served' = served + Head(queue)", "served' = Head(queue)");
 
   it.each<[string, readonly string[], RegExp]>([
     ['generate', ['--cover', 'actions'], /Join/],
     ['coverage', [], /1 trace/],
-  ])('by synod %s', async (command, more, says) => {
+  ])('by synod %s', async (command, more, pattern) => {
     const { status, stdout, stderr } = await run(
       (file) => [
         command,
@@ -185,10 +185,10 @@ describe('without a graph the module is compiled', slow, () => {
     );
     expect(stderr).toBe('');
     expect(status).toBe(0);
-    expect(stdout).toMatch(says);
+    expect(stdout).toMatch(pattern);
   });
 
-  it('and --cfg alone is refused', async () => {
+  it('and --cfg alone is rejected', async () => {
     const { status, stderr } = await run((file) => [
       'generate',
       '--cover',

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
-import { bench, linesOf, recorded, rows, slow } from './bench.js';
+import { createFixture, linesOf, recorded, rows, slow } from './bench.js';
 
-const { write, validate } = bench();
+const { write, validate } = createFixture();
 
-const there = (name: string): string => join(root, recorded(name));
-const [a1, a2, p0] = ['a1', 'a2', 'p0'].map((process) => there(`paxos-clock/${process}.ndjson`)) as [
+const recordedPath = (name: string): string => join(root, recorded(name));
+const [a1, a2, p0] = ['a1', 'a2', 'p0'].map((process) => recordedPath(`paxos-clock/${process}.ndjson`)) as [
   string,
   string,
   string,
@@ -21,18 +21,18 @@ const expectConforms = (run: { readonly status: number | null; readonly stdout: 
 };
 
 describe('several files as one execution', () => {
-  it('conform in whatever order they are given', slow, async () => {
+  it('conform in any argument order', slow, async () => {
     expectConforms(await validate([p0, a2, a1, '--together']));
     expectConforms(await validate([a1, a2, p0, '--together']));
   });
 
-  it('are inconclusive by themselves, because their clocks refer to each other', slow, async () => {
+  it('are inconclusive separately, because their clocks refer to each other', slow, async () => {
     const { status, stdout, stderr } = await validate([a1, a2, p0]);
     expect(status).toBe(2);
     expect(stdout + stderr).toMatch(/a1\.ndjson:2.*p0/);
   });
 
-  it('may have the log of one process in two parts, and come from standard input', slow, async () => {
+  it("may split one process's trace in two, and may include standard input", slow, async () => {
     const early = write('early.ndjson', [header, ...events.slice(0, 2)]);
     const late = write('late.ndjson', [header, ...events.slice(2)]);
     const input = readFileSync(p0);
@@ -44,7 +44,7 @@ describe('several files as one execution', () => {
     );
   });
 
-  it('hide what any of them hides', slow, async () => {
+  it('hide the actions that any of them hides', slow, async () => {
     const hidden = header.replace('"order"', '"hidden":["Phase1a","Phase2a"],"order"');
     // The proposer is not traced, so no clock may refer to it.
     const withoutProposer = (lines: readonly string[]) =>
@@ -55,23 +55,23 @@ describe('several files as one execution', () => {
     const hiding = write('hiding.ndjson', withoutProposer([hidden, ...events]));
     const { status, stdout } = await validate([hiding, second, '--together']);
     expect(status, stdout).toBe(0);
-    const open = await validate([
+    const withoutHidden = await validate([
       write('a1.ndjson', withoutProposer([header, ...events])),
       second,
       '--together',
     ]);
-    expect(open.status).toBe(1);
-    expect(open.stdout).toMatch(
+    expect(withoutHidden.status).toBe(1);
+    expect(withoutHidden.stdout).toMatch(
       /a1\.ndjson:2: Paxos does not allow Phase1b\(a1\) here \(process a1, seq 0; 0 of 7/,
     );
   });
 });
 
-describe('times', () => {
-  it('order less than lines do', slow, async () => {
+describe('time intervals', () => {
+  it('constrain the order less than line order does', slow, async () => {
     const [first = '', ...others] = linesOf('paxos-interval.ndjson');
     const total = write('total.ndjson', [first.replace('interval', 'total'), ...others]);
-    const { status, stdout } = await validate([there('paxos-interval.ndjson'), total]);
+    const { status, stdout } = await validate([recordedPath('paxos-interval.ndjson'), total]);
     expect(status).toBe(1);
     expect(stdout.split('\n')[0]).toBe(
       'total.ndjson:6: Phase2b(a1) does not lead to the state that was logged here (process a1, seq 1; 4 of 7 events match)',
@@ -83,37 +83,37 @@ describe('times', () => {
   });
 });
 
-describe('files that are no one execution', () => {
+describe('files that do not form one execution', () => {
   const other = linesOf('paxos-clock/a2.ndjson').join('\n');
   const total = linesOf('paxos.ndjson').join('\n');
 
   it.each<[string, string, string]>([
     [
-      'by their constants',
+      'different constants',
       other.replace('"trace":1', '"trace":1,"constants":{"Value":["v1"]}'),
       `a2.ndjson:1: constants.Value: it is {"v1"} here and not given in ${a1}; files that are one execution agree on it.`,
     ],
     [
-      'by their modules',
+      'different modules',
       other.replace('"Paxos"', '"Voting"'),
       `a2.ndjson:1: spec: it is Voting here and Paxos in ${a1}; files that are one execution agree on it.`,
     ],
     [
-      'by their orders',
+      'different orders',
       total,
       `a2.ndjson:1: order: it is "total" here and "clock" in ${a1}; files that are one execution agree on it.`,
     ],
     [
-      'by a seq that two of them have',
+      'a duplicate seq',
       other.replaceAll('"a2"', '"a1"'),
       `a2.ndjson:2: seq: process a1 has 0 twice (${a1}:2); expected is 4, for a log is numbered from 0 without gaps or repeats.`,
     ],
-  ])('are refused: %s', slow, async (_, content, message) => {
+  ])('are rejected: %s', slow, async (_, content, message) => {
     const run = await validate([a1, write('a2.ndjson', content), '--together']);
     expect(run).toEqual({ status: 2, stdout: '', stderr: `synod: ${message}\n` });
   });
 
-  it('are refused: by a total order, which says nothing of two files', slow, async () => {
+  it('are rejected: a total order does not relate two files', slow, async () => {
     const [one, two] = ['one.ndjson', 'two.ndjson'].map((name) => write(name, total));
     const { stderr } = await validate([one ?? '', two ?? '', '--together']);
     expect(stderr).toMatch(/^synod: two\.ndjson:1: order: with "total".*one\.ndjson.*"clock" or "interval"/);
