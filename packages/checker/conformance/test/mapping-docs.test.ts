@@ -82,13 +82,13 @@ describe('the mapping schema', () => {
     ['an unknown tag', { lines: [{ ...all, state: { x: { '#sets': [] } } }] }],
     ['an unknown step', { lines: [{ action: { '#from': '$.a', maps: {} } }] }],
     ['an unknown conversion', { lines: [{ action: { '#from': '$.a', as: 'integer' } }] }],
-    ['a set that is none', { lines: [{ ...all, state: { x: { '#set': 1 } } }] }],
-    ['a condition that is none', { lines: [{ ...all, when: { '$.a': { matches: 'x' } } }] }],
+    ['an invalid set', { lines: [{ ...all, state: { x: { '#set': 1 } } }] }],
+    ['an invalid condition', { lines: [{ ...all, when: { '$.a': { matches: 'x' } } }] }],
     ['no alternatives', { lines: [{ ...all, when: { '$.a': [] } }] }],
-    ['a table to null', { tables: { t: { a: null } }, lines: [all] }],
+    ['a table with a null value', { tables: { t: { a: null } }, lines: [all] }],
     ['another order', { order: 'partial', lines: [all] }],
-    ['another way with other lines', { otherLines: 'warn', lines: [all] }],
-    ['a name that is none', { let: { 'a b': 1 }, lines: [all] }],
+    ['an invalid otherLines', { otherLines: 'warn', lines: [all] }],
+    ['an invalid name', { let: { 'a b': 1 }, lines: [all] }],
   ])('rejects a mapping that the reader rejects for %s', async (_, fields) => {
     expect(wholeMapping.safeParse(JSON.parse(mappingText(fields))).success).toBe(false);
     expect(await rejectionOf(() => readMapping(mappingText(fields), 'm.json'))).toMatch(/^m\.json:1: /);

@@ -43,11 +43,11 @@ describe('bit sets', () => {
   });
 
   it.each([
-    ['of another size', 'AAA='],
+    ['wrong length', 'AAA='],
     ['cut', 'AA'],
-    ['with what is not a base64', 'A!=='],
-    ['with a number beyond the last', 'gA=='],
-    ['written in another way', 'AR=='],
+    ['invalid character', 'A!=='],
+    ['bit out of range', 'gA=='],
+    ['non-canonical encoding', 'AR=='],
   ])('reject invalid base64: %s', (_, text) => {
     expect(decodeBits('AQ==', 7)).toEqual(setOf(7, 0));
     expect(decodeBits(text, 7)).toBeUndefined();

@@ -69,7 +69,7 @@ describe('the order of events', () => {
   it.each([
     ['nanoseconds since 1970', (time: number) => `1772442847500000${String(time).padStart(3, '0')}`],
     [
-      'seconds with nine digits behind the point',
+      'seconds with nine decimal places',
       (time: number) => `1772442847.500000${String(time).padStart(3, '0')}`,
     ],
     [

@@ -27,14 +27,14 @@ it('fails with the first difference and a path to it', async () => {
 });
 
 it.each<[string, unknown, unknown, RegExp]>([
-  ['a module that is not there', Lock, 'nowhere/Lock.tla', /nowhere\/Lock\.tla/],
+  ['a missing module', Lock, 'nowhere/Lock.tla', /nowhere\/Lock\.tla/],
   [
-    'what could not be compared',
+    'an incomplete comparison',
     { ...Lock, operators: {} },
     module,
     /not everything was compared:\n.*Exclusive/,
   ],
-  ['what is not a specification', {}, module, /an object with Init and Next/],
+  ['a value that is not a specification', {}, module, /an object with Init and Next/],
   ['no module', Lock, undefined, /takes the path of a TLA\+ module/],
 ])('throws, with or without not, for %s', async (_, specification, path, message) => {
   await expect(expect(specification).toTranscribe(path as string)).rejects.toThrow(message);

@@ -80,21 +80,21 @@ describe('toConformTo', () => {
   });
 
   it.each<[string, unknown, RegExp]>([
-    ['a file that is not there', join(dir, 'nowhere.ndjson'), /nowhere\.ndjson: There is no such file\./],
+    ['a missing file', join(dir, 'nowhere.ndjson'), /nowhere\.ndjson: There is no such file\./],
     ['a folder', dir, /This is a folder/],
     ['no events', [], /has no events/],
-    ['an empty text', '', /empty text/],
-    ['a header alone', textOf([header]), /^the trace: the trace has no events/],
+    ['an empty string', '', /empty text/],
+    ['only a header', textOf([header]), /^the trace: the trace has no events/],
     ['no trace', '{"a": 1}', /this is not an execution/],
-    ['a line that is none', `${textOf([header])}x\n{}\n`, /^the trace:2: this line is not JSON/],
-    ['an event with a wrong field', [{ action: 'Add', para: 1 }], /^the trace\[0\]: .*para/],
-    ['what is not an event', [add(1), undefined], /^the trace\[1\]: /],
-    ['what is not JSON', [{ action: 'Add', meta: 1n }], /^the trace\[0\]: .*BigInt/],
-    ['an action that there is not', [{ action: 'Sub' }], /Sub/],
-    ['a variable that there is not', [{ state: { m: 1 } }], /m/],
+    ['an invalid line', `${textOf([header])}x\n{}\n`, /^the trace:2: this line is not JSON/],
+    ['an event with an invalid field', [{ action: 'Add', para: 1 }], /^the trace\[0\]: .*para/],
+    ['a value that is not an event', [add(1), undefined], /^the trace\[1\]: /],
+    ['a value that is not JSON', [{ action: 'Add', meta: 1n }], /^the trace\[0\]: .*BigInt/],
+    ['an unknown action', [{ action: 'Sub' }], /Sub/],
+    ['an unknown variable', [{ state: { m: 1 } }], /m/],
     ['a trace of another specification', textOf([{ trace: 1, spec: 'Other' }, add(1)]), /one of Other/],
     [
-      'a trace with other constants',
+      'a trace with different constants',
       textOf([{ ...header, constants: { Max: 9 } }, add(1)]),
       /constants\.Max: the trace has 9, and Counter in TypeScript has 4/,
     ],
@@ -164,11 +164,11 @@ describe('toCover', () => {
     ['no traces', [], { steps: 0 }, /and there are none/],
     ['one trace instead of several', 'x.ndjson', { steps: 0 }, /this is string/],
     ['events instead of traces', good, { steps: 0 }, /traces\[0\]: expected is/],
-    ['nothing asked for', all, {}, /is asked for nothing/],
-    ['nothing at all asked for', all, undefined, /is asked for nothing/],
+    ['empty thresholds', all, {}, /is asked for nothing/],
+    ['no thresholds', all, undefined, /is asked for nothing/],
     ['no percentage', all, { steps: 950 }, /from 0 to 100/],
-    ['a trace that diverges', [good, bad], { steps: 1 }, /^event 2: Add\(2\) does not lead to the state/],
-    ['a trace that cannot be read', [good, join(dir, 'none')], { steps: 1 }, /no such file/],
+    ['a diverging trace', [good, bad], { steps: 1 }, /^event 2: Add\(2\) does not lead to the state/],
+    ['an unreadable trace', [good, join(dir, 'none')], { steps: 1 }, /no such file/],
   ])('throws, with or without not, for %s', (_, traces, thresholds, message) => {
     expect(failure(() => expect(traces).toCover(model, thresholds as object))).toMatch(message);
     expect(failure(() => expect(traces).not.toCover(model, thresholds as object))).toMatch(message);

@@ -257,24 +257,24 @@ describe('values', () => {
   const record = { type: '1a', bal: 0 };
 
   it.each<[string, Json, TlaValue, boolean]>([
-    ['a string is the model value of its name', 'a1', a1, true],
-    ['and the string', 'a1', 'a1', true],
-    ['a number is not its digits', '1', 1, false],
+    ['a string matches the model value of that name', 'a1', a1, true],
+    ['a string matches itself', 'a1', 'a1', true],
+    ['a string of digits does not match the number', '1', 1, false],
     ['a large integer', { '#bigint': '9007199254740993' }, 9007199254740993n, true],
-    ['a small one written as if it were large', { '#bigint': '7' }, 7, true],
-    ['a set in any order, with repetitions', { '#set': [2, 1, 2] }, set([1, 2]), true],
-    ['a set with less', { '#set': [2] }, set([1, 2]), false],
-    ['a set with more', { '#set': [1, 2, 3] }, set([1, 2]), false],
+    ['a small integer written as #bigint', { '#bigint': '7' }, 7, true],
+    ['a set in any order, with duplicates', { '#set': [2, 1, 2] }, set([1, 2]), true],
+    ['a set with fewer elements', { '#set': [2] }, set([1, 2]), false],
+    ['a set with more elements', { '#set': [1, 2, 3] }, set([1, 2]), false],
     ['some elements of a set', { '#contains': [2] }, set([1, 2]), true],
-    ['an element that a set does not have', { '#contains': [2, 3] }, set([1, 2]), false],
-    ['a part of an element', { '#contains': [{ bal: 0 }] }, set([record]), true],
-    ['no part of an element within #set', { '#set': [{ bal: 0 }] }, set([record]), false],
+    ['an element that is not in the set', { '#contains': [2, 3] }, set([1, 2]), false],
+    ['a partial element', { '#contains': [{ bal: 0 }] }, set([record]), true],
+    ['no partial element within #set', { '#set': [{ bal: 0 }] }, set([record]), false],
     ['a function at one argument', { a1: { '#contains': [1] } }, f, true],
-    ['a function where it is something else', { a2: { '#contains': [1] } }, f, false],
+    ['a function with a different value', { a2: { '#contains': [1] } }, f, false],
     ['a function outside its domain', { a3: { '#set': [] } }, f, false],
-    ['a function with #map, of which a part is enough', { '#map': [['a2', { '#set': [] }]] }, f, true],
+    ['a partial function with #map', { '#map': [['a2', { '#set': [] }]] }, f, true],
     [
-      'a function with #map where one of two is something else',
+      'a function with #map where one of two values differs',
       {
         '#map': [
           ['a2', { '#set': [] }],
@@ -286,8 +286,8 @@ describe('values', () => {
     ],
     ['an empty object is not a scalar', {}, 7, false],
     ['a tuple', { '#tup': [0, 'v1'] }, [0, modelValue('v1')], true],
-    ['a tuple is written whole', [0], [0, 1], false],
-    ['a tuple at one place', { '#map': [[2, 1]] }, [0, 1], true],
+    ['a tuple must be complete', [0], [0, 1], false],
+    ['a tuple at one index', { '#map': [[2, 1]] }, [0, 1], true],
     [
       'a sequence that is a function on 1..n',
       [5, 6],
@@ -297,7 +297,7 @@ describe('values', () => {
       ]),
       true,
     ],
-    ['no part of what is within a tuple', [{ bal: 0 }], [record], false],
+    ['no partial value within a tuple', [{ bal: 0 }], [record], false],
     ['the empty function', [], {}, true],
     ['a set is not a tuple', [1, 2], set([1, 2]), false],
   ])('%s', (_, json, value, expected) => {

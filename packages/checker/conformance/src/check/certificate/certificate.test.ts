@@ -35,20 +35,20 @@ describe('a certificate', () => {
   });
 
   it.each<[string, Change, RegExp]>([
-    ['an initial state more', { start: [0, 1] }, /2 initial states, where the certificate has 1/],
-    ['another initial state', { start: [1] }, /other initial states/],
+    ['an extra initial state', { start: [0, 1] }, /2 initial states, where the certificate has 1/],
+    ['a different initial state', { start: [1] }, /other initial states/],
     [
-      'a state more',
+      'an extra state',
       { add: (n, by, max) => (n < max ? [n + by] : []) },
       /6 states, where the certificate has 5/,
     ],
     [
-      'a step fewer',
+      'a missing step',
       { add: (n, by, max) => (n === 1 && by === 2 ? [] : n + by <= max ? [n + by] : []) },
       /6 steps/,
     ],
     [
-      'a step elsewhere',
+      'a redirected step',
       { add: (n, by, max) => (n === 1 && by === 2 ? [2] : n + by <= max ? [n + by] : []) },
       /other steps than the certificate, 7/,
     ],

@@ -68,24 +68,28 @@ function within(n: number): boolean {
 }
 
 it.each<[string, number, (state: State) => string | number | boolean]>([
-  ['whether an element is there', 2, ({ votes }) => at(votes, 'a1').has([0, 'v'])],
-  ['the same again', 2, ({ votes }) => at(votes, 'a1').has([0, 'v']) && at(votes, 'a1').has([0, 'v'])],
+  ['one set membership', 2, ({ votes }) => at(votes, 'a1').has([0, 'v'])],
+  [
+    'the same membership twice',
+    2,
+    ({ votes }) => at(votes, 'a1').has([0, 'v']) && at(votes, 'a1').has([0, 'v']),
+  ],
   [
     'two elements, the second in some states only',
     3,
     ({ votes }) => at(votes, 'a1').has([0, 'v']) && at(votes, 'a2').has([1, 'v']),
   ],
   ['an element of a set that is a variable', 2, ({ sent }) => sent.has(1)],
-  ['an element that no state has', 1, ({ sent }) => sent.has(3)],
+  ['an element that is in no state', 1, ({ sent }) => sent.has(3)],
   ['the elements of one set', 2, ({ votes }) => exists(at(votes, 'a2'), (vote) => equal(vote, [1, 'v']))],
-  ['those beside one', 1, ({ votes }) => forAll(at(votes, 'a2'), (vote) => !equal(vote, [2, 'v']))],
+  ['all elements but one', 1, ({ votes }) => forAll(at(votes, 'a2'), (vote) => !equal(vote, [2, 'v']))],
   ['its size', 4, ({ votes }) => at(votes, 'a2').size],
-  ['its elements, one after the other', 4, ({ votes }) => [...at(votes, 'a2')].length],
+  ['its elements in order', 4, ({ votes }) => [...at(votes, 'a2')].length],
   ['its key', 4, ({ votes }) => key(at(votes, 'a2'))],
   ['its hash', 4, ({ votes }) => at(votes, 'a2').hash],
-  ['a part of it', 2, ({ sent }) => filter(sent, (n) => n > 1).size],
+  ['a filtered set', 2, ({ sent }) => filter(sent, (n) => n > 1).size],
   [
-    'a part of what all are in',
+    'a set filtered twice',
     4,
     ({ sent }) =>
       filter(
@@ -93,27 +97,27 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
         (n) => n > 1,
       ).size,
   ],
-  ['one of its elements beside a variable', 3, ({ sent, turn }) => forAll(sent, (n) => n > 1 || n > turn)],
+  ['the elements and a variable', 3, ({ sent, turn }) => forAll(sent, (n) => n > 1 || n > turn)],
   ['pairs of its elements', 3, ({ sent }) => exists(sent, (n) => exists(sent, (m) => m > n))],
-  ['a set within limits', 3, ({ sent }) => sent.has(2) || exists(sent, within)],
+  ['a set through a bounded predicate', 3, ({ sent }) => sent.has(2) || exists(sent, within)],
   ['an image', 4, ({ sent }) => key(map(sent, (n) => n * 2))],
   ['whether it is in another', 4, ({ sent }) => isSubset(sent, set([1]))],
   ['whether another is in it', 3, ({ sent }) => isSubset(set([1, 2]), sent)],
   ['whether two sets are equal', 16, ({ votes }) => equal(at(votes, 'a1'), at(votes, 'a2'))],
-  ['a set in another', 4, ({ sent }) => set<TlaValue>([set([1])]).has(sent)],
-  ['a number that a function has', 2, ({ maxBal }) => at(maxBal, 'a1') > 0],
+  ['a set as an element of another', 4, ({ sent }) => set<TlaValue>([set([1])]).has(sent)],
+  ['one value of a function', 2, ({ maxBal }) => at(maxBal, 'a1') > 0],
   ['both, in some states', 3, ({ maxBal }) => at(maxBal, 'a1') > 0 || at(maxBal, 'a2') > 0],
   [
-    'all values of a function, as far as they are right',
+    "a function's values up to the first failure",
     3,
     ({ maxBal }) => isFunctionOn(maxBal, acceptors, (n) => n < 1),
   ],
-  ['its arguments alone', 1, ({ maxBal }) => maxBal.domain.length],
+  ['only its domain', 1, ({ maxBal }) => maxBal.domain.length],
   ['its key', 4, ({ maxBal }) => key(maxBal)],
-  ['what it becomes', 4, ({ maxBal }) => at(except(maxBal, 'a1', 5), 'a2')],
-  ['a tuple that has it', 4, ({ maxBal }) => key([0, maxBal])],
+  ['the result of EXCEPT on it', 4, ({ maxBal }) => at(except(maxBal, 'a1', 5), 'a2')],
+  ['a tuple that contains it', 4, ({ maxBal }) => key([0, maxBal])],
   [
-    'a function of it',
+    'a function built from it',
     4,
     ({ maxBal }) =>
       at(
@@ -122,13 +126,13 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
       ),
   ],
   [
-    'two variables alone',
+    'only two variables',
     7,
     ({ maxBal, turn }) => forAll(acceptors, (a) => at(maxBal, a) >= turn) && key(maxBal) !== '',
   ],
   ['a copy of the state', 8, (state) => key({ ...state, turn: 1 }.maxBal)],
   [
-    'what is looked at in one state only',
+    'a value in only one state',
     6,
     ({ turn, sent, maxBal }) =>
       turn === 1 ? at(maxBal, 'a2') : sent.has(2) && sent.has(1) ? key(at(maxBal, 'a1')) : 'no',

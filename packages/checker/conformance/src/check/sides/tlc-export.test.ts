@@ -63,8 +63,8 @@ describe('readTlcExport', () => {
   });
 
   it.each([
-    ['a label that the manifest does not have', { dot: dot.replace('Stay', 'Leave') }, /steps\.dot|Leave/],
-    ['a step without its state', { dot: dot.replace('22 [label="n = 1"];\n', '') }, /22/],
+    ['a label that is not in the manifest', { dot: dot.replace('Stay', 'Leave') }, /steps\.dot|Leave/],
+    ['a step with an unknown state', { dot: dot.replace('22 [label="n = 1"];\n', '') }, /22/],
     ['a graph of fewer states than TLC counted', { distinct: 3 }, /3/],
     [
       'a state without its operators',
@@ -72,13 +72,13 @@ describe('readTlcExport', () => {
       /1 states, and the graph has 2/,
     ],
     [
-      'operators of a state that there is not',
+      'operator values for an unknown state',
       { states: `${states}<<"S", <<7>>, TRUE, {}>>\n` },
       /does not have/,
     ],
     ['a line of another kind', { states: states.replace('"S"', '"T"') }, /is not <<"S"/],
-    ['a value that cannot be read', { states: states.replace('FALSE', 'FAL?E') }, /Expected/],
-    ['a line with an operator too few', { states: states.replace(', {<<1>>}', '') }, /2 values/],
+    ['an unparsable value', { states: states.replace('FALSE', 'FAL?E') }, /Expected/],
+    ['a line with a missing operator', { states: states.replace(', {<<1>>}', '') }, /2 values/],
   ])('rejects %s', async (_, change, message) => {
     await expect(readTlcExport(source(change))).rejects.toThrow(message);
   });

@@ -83,16 +83,12 @@ describe('StateLines', () => {
 
   it.each([
     ['another head', good.replace('"S"', '"T"'), 'is not <<"S", state, 2 values>>'],
-    ['a value too few', good.replace(', TRUE', ''), 'is not <<"S", state, 2 values>>'],
-    ['a value too many', good.replace('TRUE', 'TRUE, 1'), 'is not <<"S", state, 2 values>>'],
-    ['a variable too many', good.replace('<<1>>>>', '<<1>>, 1>>'), 'is not <<"S", state, 2 values>>'],
-    ['more behind it', `${good} `, 'is not <<"S", state, 2 values>>'],
-    ['an end too few', good.slice(0, -1), 'is not <<"S", state, 2 values>>'],
-    [
-      'a state that there is not',
-      good.replace('{1, 2}', '"none"'),
-      'has a state that the graph does not have',
-    ],
+    ['a missing value', good.replace(', TRUE', ''), 'is not <<"S", state, 2 values>>'],
+    ['an extra value', good.replace('TRUE', 'TRUE, 1'), 'is not <<"S", state, 2 values>>'],
+    ['an extra variable', good.replace('<<1>>>>', '<<1>>, 1>>'), 'is not <<"S", state, 2 values>>'],
+    ['trailing text', `${good} `, 'is not <<"S", state, 2 values>>'],
+    ['a missing closing bracket', good.slice(0, -1), 'is not <<"S", state, 2 values>>'],
+    ['an unknown state', good.replace('{1, 2}', '"none"'), 'has a state that the graph does not have'],
   ])('rejects a line with %s and reports its number', (_, other, message) => {
     for (const blocks of [[[other]], [[good, other]], [[good], [other]]]) {
       const result = resultOrError(() => readLines(blocks));

@@ -51,7 +51,7 @@ describe('checkTranscription', () => {
       { type: 'operator', operator: 'Must', expected: '{}', actual: '{<<ann>>}', count: 16 },
     ],
     [
-      'a wrong operator that is not a question',
+      'a wrong non-Boolean operator',
       { place: (s, r) => (s.lent.has(r) ? 2 : 0) },
       { type: 'operator', operator: 'Place(ann)', expected: '1', actual: '0', count: 9 },
     ],
@@ -116,11 +116,11 @@ describe('parts that were not compared', () => {
   it.each<[string, SeededBug, TranscriptionOptions, RegExp]>([
     ['another module', { specification: { name: 'Loan' } }, {}, /is named Loan, and this is Loans/],
     ['other variables', { specification: { variables: ['lent'] } }, {}, /declares the variables asked, lent/],
-    ['a constant too many', { specification: { constantNames: ['Readers'] } }, {}, /did you mean Reader\?/],
+    ['an extra constant', { specification: { constantNames: ['Readers'] } }, {}, /did you mean Reader\?/],
     ['more states than the limit', {}, { limit: 10 }, /more than 10 states/],
     ['no cfg file', {}, { cfg: 'nowhere.cfg' }, /nowhere\.cfg: There is no such file/],
     [
-      'a question with other answers',
+      'a predicate with a non-Boolean result',
       { must: (_, s, r) => s.asked.has(r) && 5 },
       {},
       /Must is TRUE or FALSE/,

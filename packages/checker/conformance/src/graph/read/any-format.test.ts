@@ -177,8 +177,8 @@ describe('printed states and transitions', () => {
   });
 
   it.each([
-    ['another number of states', { distinct: 7 }, /6 states, TLC counted 7/],
-    ['another number of steps', { distinct: 6, generated: 15, initial: 1 }, /13 steps, TLC counted 14/],
+    ['a different number of states', { distinct: 7 }, /6 states, TLC counted 7/],
+    ['a different number of steps', { distinct: 6, generated: 15, initial: 1 }, /13 steps, TLC counted 14/],
   ])('are rejected if TLC counted %s', async (_, counts, message) => {
     await expect(read(text, { counts })).rejects.toThrow(message);
   });

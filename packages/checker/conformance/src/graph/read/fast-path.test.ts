@@ -94,10 +94,10 @@ describe('the fast path for graph lines', () => {
   });
 
   it.each([
-    ['a step that says twice where it comes from', '{"from":1,"action":"Send","from":0,"to":2}'],
-    ['a state that says twice what a variable is', '{"state":3,"values":{"n":1,"n":2,"msgs":3}}'],
-    ['a step to a state that is not there', '{"from":1,"action":"Send","params":["a1",{"#set":[1]}],"to":3}'],
-    ['a set with more beside it', '{"state":3,"values":{"n":1,"msgs":{"#set":[1],"x":2}}}'],
+    ['a step with a duplicate source field', '{"from":1,"action":"Send","from":0,"to":2}'],
+    ['a state with a duplicate variable', '{"state":3,"values":{"n":1,"n":2,"msgs":3}}'],
+    ['a step to an unknown state', '{"from":1,"action":"Send","params":["a1",{"#set":[1]}],"to":3}'],
+    ['a set with an extra field', '{"state":3,"values":{"n":1,"msgs":{"#set":[1],"x":2}}}'],
     [
       'a value that is nested too deeply',
       `{"state":3,"values":{"n":1,"msgs":${'['.repeat(1100)}${']'.repeat(1100)}}}`,

@@ -11,13 +11,21 @@ const space = graphSpace(explore(ticks(['a'], 3)).graph, { parameters: true });
 
 it.each([
   [
-    'before it, it may be right',
+    'is inconclusive if a corrupt line precedes the divergence',
     ['{"hour":1}', '{"hour":2,"took":NaN}', '{"hour":0}'],
     'log:3, but log:2 was',
   ],
-  ['after it, it is wrong', ['{"hour":1}', '{"hour":0}', '{"hour":2,"took":NaN}'], 'wrong'],
-  ['nowhere, it is wrong', ['{"hour":1}', 'open "a": no such file', '{"hour":0}'], 'wrong'],
-])('a diverging trace with a corrupt line %s', async (_, lines, expected) => {
+  [
+    'diverges if the corrupt line comes later',
+    ['{"hour":1}', '{"hour":0}', '{"hour":2,"took":NaN}'],
+    'wrong',
+  ],
+  [
+    'diverges if the skipped line is plain text',
+    ['{"hour":1}', 'open "a": no such file', '{"hour":0}'],
+    'wrong',
+  ],
+])('a mismatching trace %s', async (_, lines, expected) => {
   const rule = { action: 'Tick', params: ['a'], state: { hands: { a: '$.hour' } } };
   const ticking = mapping({ spec: 'Ticks', lines: [rule] });
   const trace = await readMappedLog(ticking, { chunks: [`${lines.join('\n')}\n`], file: 'log' });

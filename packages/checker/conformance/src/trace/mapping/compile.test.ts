@@ -45,7 +45,7 @@ describe('a mapping file', () => {
     ['a trace', '{"trace":1,"spec":"S"}', 'm.json: the mapping: expected is an object with "map": 1'],
     ['another version', '{"map":2,"spec":"S","lines":[{}]}', 'm.json:1: map: must be 1; it is 2.'],
     [
-      'nothing but depth',
+      'nested too deeply',
       `{"map":1,"spec":"S","lines":[{"state":${nested(100_000)}}]}`,
       'nested deeper than 200',
     ],
@@ -63,7 +63,7 @@ describe('a mapping file', () => {
   it.each([
     ['an unknown field', { line: [] }, 'm.json:1: line: there is no such field (did you mean lines?).'],
     [
-      'one like no other',
+      'an unknown field with no suggestion',
       { xyzzy: 1 },
       'm.json:1: xyzzy: there is no such field; known are map, spec, constants',
     ],
@@ -73,15 +73,15 @@ describe('a mapping file', () => {
       'rule 2: acton: there is no such field (did you mean action?)',
     ],
     [
-      'one of every',
+      'an unknown field in every',
       { every: { proces: 'a' } },
       'every.proces: there is no such field (did you mean process?)',
     ],
     ['an action in every', { every: { action: 'a' } }, 'every.action: there is no such field'],
-    ['no name of a spec', { spec: 3 }, 'spec: must be a name, in quotes; it is 3.'],
-    ['an empty name of a spec', { spec: '' }, 'spec must not be empty'],
-    ['constants that are none', { constants: { N: null } }, 'constants.N: '],
-    ['an initial state that is none', { init: { x: 0.5 } }, 'init.x: '],
+    ['a non-string spec name', { spec: 3 }, 'spec: must be a name, in quotes; it is 3.'],
+    ['an empty spec name', { spec: '' }, 'spec must not be empty'],
+    ['invalid constants', { constants: { N: null } }, 'constants.N: '],
+    ['an invalid initial state', { init: { x: 0.5 } }, 'init.x: '],
     [
       'another order',
       { order: 'partial' },
@@ -93,20 +93,20 @@ describe('a mapping file', () => {
       'hidden: must be an array of names of actions; it is "A".',
     ],
     [
-      'another way with other lines',
+      'an invalid otherLines',
       { otherLines: 'warn' },
       'otherLines: must be "count", "refuse" or "ignore"; it is "warn".',
     ],
-    ['rules that all ignore', { lines: [{ ignore: true }] }, 'm.json:1: lines: all rules ignore their lines'],
-    ['a table that is none', { tables: { node: ['a'] } }, 'tables.node: '],
-    ['a table to null', { tables: { node: { a: null } } }, 'tables.node.a: null'],
-    ['a name that is none', { let: { 'a b': 1 } }, 'let["a b"]: '],
+    ['only ignore rules', { lines: [{ ignore: true }] }, 'm.json:1: lines: all rules ignore their lines'],
+    ['an invalid table', { tables: { node: ['a'] } }, 'tables.node: '],
+    ['a table with a null value', { tables: { node: { a: null } } }, 'tables.node.a: null'],
+    ['an invalid name', { let: { 'a b': 1 } }, 'let["a b"]: '],
     [
-      'a name before it is there',
+      'a name used before its definition',
       { let: { a: '$<b>', b: 1 } },
       'let.a: $<b> is neither in "let" above it nor a group (?<b>…) of the rule: there is none.',
     ],
-    ['a name of itself', { let: { a: '$<a>' } }, 'let.a: $<a> is neither'],
+    ['a self-referential name', { let: { a: '$<a>' } }, 'let.a: $<a> is neither'],
   ])('with %s is rejected', async (_, fields, message) => {
     expect(await rejectionOf(() => mapping({ lines: [rule], ...fields }))).toContain(message);
   });
@@ -117,7 +117,7 @@ describe('a mapping file', () => {
       {},
       'rule 2: it says nothing of a step: it needs at least one of "action", "state", "derived" and "ignore".',
     ],
-    ['a process alone', { process: 'a' }, 'rule 2: it says nothing of a step'],
+    ['only a process', { process: 'a' }, 'rule 2: it says nothing of a step'],
     [
       'ignore and an action',
       { ignore: true, action: 'A' },
@@ -130,26 +130,26 @@ describe('a mapping file', () => {
       'rule 2: state.x: null stands for no value of TLA+: leave the field out.',
     ],
     [
-      'a path that is none',
+      'an invalid path',
       { action: '$.a..b' },
       'rule 2: action: $.a..b does not read as a path like $.a.b[0] or $["a.b"]',
     ],
-    [
-      'a name of a field that is none',
-      { state: { '$.a..b': 1 } },
-      'rule 2: state: $.a..b does not read as a path',
-    ],
+    ['an invalid field name', { state: { '$.a..b': 1 } }, 'rule 2: state: $.a..b does not read as a path'],
     [
       'an unknown tag',
       { state: { x: { '#sets': [] } } },
       'rule 2: state.x: #sets is none of #from, #constant, #set',
     ],
     [
-      'a tag and more',
+      'a tag with an extra field',
       { state: { x: { '#set': [], y: 1 } } },
       'rule 2: state.x: an object with #set must have nothing else.',
     ],
-    ['a set of nothing', { state: { x: { '#set': '$.a' } } }, 'rule 2: state.x: #set must have an array.'],
+    [
+      'a #set without an array',
+      { state: { x: { '#set': '$.a' } } },
+      'rule 2: state.x: #set must have an array.',
+    ],
     [
       'an unknown step',
       { action: { '#from': '$.a', maps: {} } },
@@ -161,7 +161,7 @@ describe('a mapping file', () => {
       'rule 2: action.map: there is no "nod" in "tables" (did you mean node?).',
     ],
     [
-      'a table that is none',
+      'an invalid table',
       { action: { '#from': '$.a', map: 1 } },
       'rule 2: action.map: a table is an object from old values to new ones, and this is 1.',
     ],
@@ -181,7 +181,7 @@ describe('a mapping file', () => {
       'rule 2: action.optional: it must be true, and is "yes".',
     ],
     [
-      'a bad expression',
+      'an invalid regular expression',
       { action: { '#from': '$.a', match: '(' } },
       'rule 2: action.match: this regular expression does not read: ',
     ],
@@ -216,7 +216,7 @@ describe('a mapping file', () => {
       'when["msg.id"]: the name of a condition must be a path: write "$.msg.id".',
     ],
     [
-      'a name with a blank',
+      'a name with a space',
       { 'msg id': 1 },
       'when["msg id"]: the name of a condition must be a path like $.a.b[0] or $["a.b"].',
     ],
@@ -224,13 +224,17 @@ describe('a mapping file', () => {
     ['no alternatives', { '$.a': [] }, 'when["$.a"]: an array here lists the values of which one is asked.'],
     ['an array', { '$.a': [[1]] }, 'when["$.a"]: an array here lists the values'],
     [
-      'a bad expression',
+      'an invalid regular expression',
       { '$.a': { match: 'a\n(' } },
       'when["$.a"]: this regular expression does not read: ',
     ],
-    ['an escape that means nothing', { '$.a': { match: '\\-' } }, 'this regular expression does not read: '],
+    ['an invalid escape', { '$.a': { match: '\\-' } }, 'this regular expression does not read: '],
     ['no expression', { '$.a': { match: 1 } }, '"match" must be a regular expression, and is 1.'],
-    ['existence that is none', { '$.a': { exists: 'yes' } }, '"exists" must be true or false, and is "yes".'],
+    [
+      'an invalid existence test',
+      { '$.a': { exists: 'yes' } },
+      '"exists" must be true or false, and is "yes".',
+    ],
     [
       'something unknown',
       { '$.a': { matches: 'a' } },

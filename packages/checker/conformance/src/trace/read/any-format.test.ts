@@ -57,7 +57,7 @@ describe('the trace format is detected from the content', () => {
       `log: this is a state graph, not an execution: ${expected}`,
     ],
     [
-      'one in one piece',
+      'a state graph as one JSON document',
       '{"header":{},"states":[],"steps":[]}',
       `log: this is a state graph, not an execution: ${expected}`,
     ],
@@ -72,7 +72,7 @@ describe('the trace format is detected from the content', () => {
       'log:1: the header has an unknown field "states"; what is not compared goes into "meta".',
     ],
     [
-      'a trace behind other lines',
+      'a trace after unrelated lines',
       'Attaching to node1\n{"trace":1,"spec":"P"}\n{"action":"A"}\n',
       'log:1: this line is not JSON, or it was cut: a trace has one JSON object a line.',
     ],

@@ -29,12 +29,12 @@ describe('a file that is not a trace is rejected', () => {
       'log:1: the first line must be the header, an object with "trace": 1 and "spec": the name of the TLA+ module.',
     ],
     [
-      'a header that is none',
+      'an invalid header',
       ['[1]', step],
       'log:1: the first line must be the header, an object with "trace": 1 and "spec": the name of the TLA+ module.',
     ],
     [
-      'a header that is cut',
+      'a truncated header',
       ['{"trace":1,"spec"', step],
       'log:1: this line is not JSON, or it was cut: a trace has one JSON object a line.',
     ],
@@ -56,12 +56,12 @@ describe('a file that is not a trace is rejected', () => {
       'log:1: the header has an unknown field "hiden" (did you mean hidden?); what is not compared goes into "meta".',
     ],
     [
-      'a mistyped field that is needed',
+      'a mistyped required field',
       ['{"trace":1,"sepc":"P"}', step],
       'log:1: the header has an unknown field "sepc" (did you mean spec?); what is not compared goes into "meta".',
     ],
     [
-      'a field too many',
+      'an unknown field',
       header('"__proto__":1'),
       'log:1: the header has an unknown field "__proto__"; what is not compared goes into "meta".',
     ],
@@ -71,41 +71,41 @@ describe('a file that is not a trace is rejected', () => {
       'log:1: order must be "total", "clock" or "interval"; it is "causal".',
     ],
     [
-      'hidden actions that are none',
+      'invalid hidden actions',
       header('"hidden":"A"'),
       'log:1: hidden must be an array of names of actions; it is "A".',
     ],
     [
-      'a hidden action that is none',
+      'an invalid hidden action',
       header('"hidden":["A",5]'),
       'log:1: hidden[1] must be a name, in quotes; it is 5.',
     ],
     [
-      'constants that are none',
+      'invalid constants',
       header('"constants":[]'),
       'log:1: constants must be an object: values by the names of constants; it is an array.',
     ],
     [
-      'a constant that is none',
+      'an invalid constant',
       header('"constants":{"N":[null]}'),
       'log:1: constants.N[0]: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
     ],
     [
-      'a constant in part',
+      'a partial constant',
       header('"constants":{"N":{"#contains":[]}}'),
       'log:1: constants.N: #contains is not known here.',
     ],
     [
-      'init that is none',
+      'an invalid init',
       header('"init":1'),
       'log:1: init must be an object: values by the names of variables; it is 1.',
     ],
     [
-      'a value in init that is none',
+      'an invalid value in init',
       header('"init":{"x":{"a":0.1}}'),
       'log:1: init.x.a: 0.1 is not an exact integer: write {"#bigint": "…"}.',
     ],
-    ['a model that is none', header('"model":null'), 'log:1: model must be a name, in quotes; it is null.'],
+    ['an invalid model', header('"model":null'), 'log:1: model must be a name, in quotes; it is null.'],
   ])('%s', async (_, lines, message) => {
     expect(await rejectionOf(() => read(...lines))).toBe(message);
   });

@@ -82,13 +82,13 @@ describe('incompatible files are rejected', () => {
       `two:1: constants.V: it is {"a", "b"} here and {"a"} in one; ${agree}`,
     ],
     [
-      'constants that one has',
+      'constants, given only in the first file',
       { constants: { N: 3 } },
       {},
       `two:1: constants.N: it is not given here and 3 in one; ${agree}`,
     ],
     [
-      'constants that the other has',
+      'constants, given only in the second file',
       {},
       { constants: { N: 3 } },
       `two:1: constants.N: it is 3 here and not given in one; ${agree}`,
@@ -137,7 +137,7 @@ describe('a process whose events are in several files', () => {
       `two:2: seq: process a has 1 twice (one:3); expected is 2, ${numbered}`,
     ],
     [
-      'repeats what was early',
+      'repeats a seq',
       [event('b', 0), event('a', 3)],
       [event('a', 3)],
       `two:2: seq: process a has 3 twice (one:3); expected is 0, ${numbered}`,
@@ -149,13 +149,13 @@ describe('a process whose events are in several files', () => {
       `two:2: seq: process a goes from 0 (one:2) to 2; expected is 1, ${numbered}`,
     ],
     [
-      'does not begin',
+      'does not start at 0',
       [event('b', 0)],
       [event('a', 2)],
       `two:2: seq: process a begins with 2; expected is 0, ${numbered}`,
     ],
     [
-      'has clocks that fall',
+      'has decreasing clocks',
       [event('a', 0, 5)],
       [event('a', 1, 4)],
       'two:2: clock: the own entry of process a is 4 at seq 1, and 5 at seq 0 (one:2): it must rise with every event.',

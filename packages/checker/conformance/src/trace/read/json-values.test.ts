@@ -18,18 +18,18 @@ describe('JSON values in a log are found', () => {
   const both = ['1 {"a":1}', '2 {"b":"}"}'];
 
   it.each([
-    ['one a line', '{"a":1}\n{"b":"}"}\n', both],
+    ['one per line', '{"a":1}\n{"b":"}"}\n', both],
     ['in an array', '[{"a":1},\n{"b":"}"}]\n', both],
-    ['in an array with commas first', '[ {"a":1}\n, {"b":"}"}\n]\n', both],
-    ['in an array in one line', '[{"a":1},{"b":2}]', ['1 {"a":1}', '1 {"b":2}']],
+    ['in an array with leading commas', '[ {"a":1}\n, {"b":"}"}\n]\n', both],
+    ['in an array on one line', '[{"a":1},{"b":2}]', ['1 {"a":1}', '1 {"b":2}']],
     [
       'in an array, each over several lines',
       '[\n  {\n    "a": 1\n  },\n  {\n    "b": [\n      2\n    ]\n  }\n]\n',
       ['2 {"a":1}', '5 {"b":[2]}'],
     ],
-    ['in arrays of an array', '[[{"a":1}],[{"b":2}]]', ['1 {"a":1}', '1 {"b":2}']],
+    ['in nested arrays', '[[{"a":1}],[{"b":2}]]', ['1 {"a":1}', '1 {"b":2}']],
     [
-      'in arrays of an array, over several lines',
+      'in nested arrays, over several lines',
       '[\n  [\n    {\n      "a": 1\n    }\n  ],\n  [{"b": 2}]\n]\n{"c":3}\n',
       ['3 {"a":1}', '7 {"b":2}', '9 {"c":3}'],
     ],
@@ -38,7 +38,7 @@ describe('JSON values in a log are found', () => {
       '{\n "a": {\n  "x": 1}\n}{\n "b": 2\n}\n{"c":3}',
       ['1 {"a":{"x":1}}', '4 {"b":2}', '7 {"c":3}'],
     ],
-    ['in files that were joined, with their marks', '{"a":1}\n\ufeff{"b":"}"}\n', both],
+    ['in concatenated files, with their byte order marks', '{"a":1}\n\ufeff{"b":"}"}\n', both],
   ])('%s', (_, text, expected) => {
     expect(found(text)).toEqual(expected);
     expect(found(text.replaceAll('\n', '\r\n'))).toEqual(expected);
@@ -85,21 +85,17 @@ it('prose with quotes is not a corrupt value, but a Python dict or an escaped ob
 
 describe('a fragment of a value is never a value itself', () => {
   it.each([
-    ['a line cut at its end', '{"a":{"b":1}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
-    ['a line cut in a text', '{"a":"b\n{"c":3}\n', ['1 !', '2 {"c":3}']],
-    ['a line cut at its start', 'x":1,"a":{"b":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
-    ['a line that goes on in another one', '{"a":1,"x{"b":{"c":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['a line truncated at its end', '{"a":{"b":1}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['a line truncated inside a string', '{"a":"b\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['a line truncated at its start', 'x":1,"a":{"b":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['a line interrupted by another', '{"a":1,"x{"b":{"c":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
     ['NaN', '{"a":NaN,"b":{"c":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
     [
       'NaN over several lines',
       '{\n  "a": NaN,\n  "b": {"c":1},\n  "d": [\n    {"c":2}\n  ]\n}\n{"c":3}\n',
       ['2 !', '2 !', '3 !', '4 !', '5 !', '6 -', '7 -', '8 {"c":3}'],
     ],
-    [
-      'words behind it',
-      '{"a":1} {"b":1} and so on\n{"c":3}\n',
-      ['1 {"a":1}', '1 {"b":1}', '1 !', '2 {"c":3}'],
-    ],
+    ['trailing text', '{"a":1} {"b":1} and so on\n{"c":3}\n', ['1 {"a":1}', '1 {"b":1}', '1 !', '2 {"c":3}']],
   ])('%s', (_, text, expected) => {
     expect(found(text)).toEqual(expected);
   });

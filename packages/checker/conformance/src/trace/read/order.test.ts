@@ -15,17 +15,17 @@ const q = (seq: number, own: number = seq + 1): object => ({ process: 'q', seq, 
 
 describe('in a total order', () => {
   it.each<[string, object[]]>([
-    ['nothing is needed', [{}, {}]],
+    ['seq is optional', [{}, {}]],
     [
-      'each process counts its own',
+      'each process is numbered separately',
       [
         { process: 'p', seq: 0 },
         { process: 'q', seq: 0 },
         { process: 'p', seq: 1 },
       ],
     ],
-    ['so does what has no process', [{ seq: 0 }, { process: 'q', seq: 0 }, { seq: 1 }]],
-    ['a line without seq may have been counted', [{ seq: 0 }, {}, {}, { seq: 3 }]],
+    ['events without a process are numbered separately', [{ seq: 0 }, { process: 'q', seq: 0 }, { seq: 1 }]],
+    ['a line without seq may use up a number', [{ seq: 0 }, {}, {}, { seq: 3 }]],
     ['or not', [{ seq: 0 }, {}, {}, { seq: 1 }, { seq: 2 }]],
     ['clocks and times are not compared', [{ clock: { p: 2 }, start: 5, end: 3 }, { clock: { p: 1 } }]],
   ])('%s', async (_, events) => {
@@ -84,27 +84,27 @@ describe('in clock order', () => {
     ['no seq', [{ process: 'p', clock: { p: 1 } }], `log:2: seq: ${needs}`],
     ['no clock', [p(0), { process: 'p', seq: 1 }], `log:3: clock: ${needs}`],
     [
-      'no own entry',
+      'no entry for its own process',
       [{ process: 'p', seq: 0, clock: { q: 1 } }],
       'log:2: clock: it lacks the entry of the process that logged the event, "p".',
     ],
     [
-      'an own entry that only looks like one',
+      'an inherited property as its own entry',
       [{ process: 'toString', seq: 0, clock: { q: 1 } }],
       'log:2: clock: it lacks the entry of the process that logged the event, "toString".',
     ],
     [
-      'an own entry that stands still',
+      'an own entry that does not advance',
       [p(0, 4), p(1, 4)],
       'log:3: clock: the own entry of process p is 4 at seq 1, and 4 at seq 0 (line 2): it must rise with every event.',
     ],
     [
-      'an own entry that falls',
+      'an own entry that decreases',
       [q(0), p(1, 3), p(0, 4)],
       'log:3: clock: the own entry of process p is 3 at seq 1, and 4 at seq 0 (line 4): it must rise with every event.',
     ],
     [
-      'a seq that begins late',
+      'a seq that starts above 0',
       [p(1), p(2)],
       `log:2: seq: process p begins with 1; expected is 0, ${numbered}`,
     ],
@@ -113,9 +113,9 @@ describe('in clock order', () => {
       [p(0), q(0), p(4), p(3)],
       `log:5: seq: process p goes from 0 (line 2) to 3; expected is 1, ${numbered}`,
     ],
-    ['a seq twice', [p(0), p(1), p(0)], `log:4: seq: process p has 0 twice; expected is 2, ${numbered}`],
+    ['a duplicate seq', [p(0), p(1), p(0)], `log:4: seq: process p has 0 twice; expected is 2, ${numbered}`],
     [
-      'a late seq twice',
+      'a duplicate out-of-order seq',
       [p(0), p(2), p(2)],
       `log:4: seq: process p has 2 twice (line 3); expected is 1, ${numbered}`,
     ],

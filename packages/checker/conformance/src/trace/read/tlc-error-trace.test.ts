@@ -79,7 +79,7 @@ describe('a TLC error trace', () => {
       /^log: state 2\.odd: null is not a value of TLA\+: /,
     ],
     [
-      'a parameter that is none',
+      'an invalid parameter',
       trace({ parameters: ['a'], context: { a: null } }),
       /^log: step 1\.a: null is not a value/,
     ],
@@ -88,7 +88,11 @@ describe('a TLC error trace', () => {
       '{"state":[[1,{"x":1}]],"action":[],"vars":["y\\nz"]}',
       /^log: State 1 lacks y\\u000az/,
     ],
-    ['its end cut', specimen('BadL.json').slice(0, 300), /^log(?::\d+)*: This is not JSON, or it was cut\./],
+    [
+      'a truncated end',
+      specimen('BadL.json').slice(0, 300),
+      /^log(?::\d+)*: This is not JSON, or it was cut\./,
+    ],
   ])('with %s is rejected', async (_, text, message) => {
     expect(await rejectionOf(() => read(text))).toMatch(message);
   });
