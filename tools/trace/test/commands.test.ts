@@ -119,15 +119,15 @@ describe('the commands of a cluster', () => {
     const nodes = await threeNodes();
     const address = `127.0.0.1:${nodes.ports[0]}`;
     const config = nodes.other('one.json', { nodes: [{ id: 'a1', address }] });
-    const { child, said, ended } = start(nodes.args('a1', { config }));
+    const { child, firstLine, exited } = start(nodes.args('a1', { config }));
     try {
-      expect(await said).toContain('is ready');
+      expect(await firstLine).toContain('is ready');
       const asked = ['--instance', 'law', '--config', config];
       const chosen = { status: 0, stdout: 'law: "A" is chosen\n', stderr: '' };
       expect(await synod(['propose', 'A', ...asked])).toEqual(chosen);
       expect(await synod(['query', ...asked])).toEqual(chosen);
       child.kill('SIGTERM');
-      await ended;
+      await exited;
       const { status, stdout } = await synod(['ledger', join(nodes.folder, 'a1')]);
       expect(stdout).toContain('law');
       expect(status).toBe(0);
@@ -154,7 +154,7 @@ it('a server keeps keys, locks and variables', async () => {
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data, http: `127.0.0.1:${http}` }));
   const server = start(['serve', '--config', config]);
   try {
-    expect(await server.said).toContain('a1');
+    expect(await server.firstLine).toContain('a1');
     const where = ['--config', config];
     const done = { status: 0, stdout: '', stderr: '' };
     expect(await synod(['kv', 'put', 'pears', '3', ...where])).toEqual(done);
@@ -162,7 +162,7 @@ it('a server keeps keys, locks and variables', async () => {
     expect(await synod(['locks', 'leader', 'basket', ...where])).toMatchObject({ status: 1, stdout: '' });
     expect(await synod(['var', 'propose', 'cook', 'Ada', ...where])).toEqual({ ...done, stdout: 'Ada\n' });
     server.child.kill('SIGTERM');
-    expect((await server.ended).status).toBe(0);
+    expect((await server.exited).status).toBe(0);
   } finally {
     server.child.kill('SIGKILL');
   }

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
-import { main, synodApart, withFolder } from './synod.js';
+import { main, spawnSynod, withFolder } from './synod.js';
 
 /** Every state is larger than the one before, and there is no last one. */
 const growing = `---- MODULE Grow ----
@@ -21,7 +21,7 @@ it('when memory runs out, one line says so and what to do', async () => {
     writeFileSync(file, growing);
     writeFileSync(join(folder, 'Grow.cfg'), 'INIT Init NEXT Next');
     const env = { NODE_OPTIONS: '--max-old-space-size=40' };
-    const { status, stdout, stderr } = synodApart(['explore', file, '--json'], { env });
+    const { status, stdout, stderr } = spawnSynod(['explore', file, '--json'], { env });
     expect(stderr).toMatch(/^synod: memory ran out at \d+ MB: .* NODE_OPTIONS=--max-old-space-size=\d+\n$/);
     expect({ status, error: JSON.parse(stdout) }).toMatchObject({ status: 2, error: { exitCode: 2 } });
   });

@@ -39,7 +39,11 @@ export interface RunOptions {
 export const main: string = join(root, 'tools/trace/dist/bundle/main.js');
 
 /** The environment of the command: without colours, and not that of a CI job, wherever the tests run. */
-export const plain: NodeJS.ProcessEnv = { GITHUB_ACTIONS: undefined, CI: undefined, FORCE_COLOR: undefined };
+export const baseEnv: NodeJS.ProcessEnv = {
+  GITHUB_ACTIONS: undefined,
+  CI: undefined,
+  FORCE_COLOR: undefined,
+};
 
 /** One line on standard error, exit code 2, and nothing that looks like a stack. */
 export function expectOneLine(run: Run, ...says: readonly RegExp[]): void {
@@ -56,18 +60,18 @@ let last: Promise<unknown> = Promise.resolve();
  * and its exit code, are those that its own process would have. One run waits for another.
  */
 export function synod(args: readonly string[], options: RunOptions = {}): Promise<Run> {
-  if (options.input !== undefined) return Promise.resolve(synodApart(args, options));
+  if (options.input !== undefined) return Promise.resolve(spawnSynod(args, options));
   const run = last.then(() => runHere(args, options));
   last = run.catch(() => undefined);
   return run;
 }
 
 /** Runs the command line in a process of its own. */
-export function synodApart(args: readonly string[], options: RunOptions = {}): Run {
+export function spawnSynod(args: readonly string[], options: RunOptions = {}): Run {
   const { status, stdout, stderr } = spawnSync(process.execPath, [options.main ?? main, ...args], {
     cwd: options.cwd ?? root,
     encoding: 'utf8',
-    env: { ...process.env, ...plain, ...options.env },
+    env: { ...process.env, ...baseEnv, ...options.env },
     ...(options.input === undefined ? {} : { input: options.input }),
   });
   return { status, stdout, stderr };
@@ -83,7 +87,7 @@ async function runHere(args: readonly string[], options: RunOptions): Promise<Ru
   const [errors, restoreErrors] = captured(stderr);
   globalThis.console = new Console({ stdout, stderr });
   process.chdir(options.cwd ?? root);
-  setEnvironment({ ...environment, ...plain, ...options.env });
+  setEnvironment({ ...environment, ...baseEnv, ...options.env });
   process.argv = [process.execPath, options.main ?? main, ...args];
   process.exitCode = undefined;
   try {

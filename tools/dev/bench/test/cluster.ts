@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { type Started, start } from '../../../trace/test/cluster/nodes.js';
+import { type SynodProcess, start } from '../../../trace/test/cluster/nodes.js';
 import { makeCertificates } from '../src/cluster/certificates.js';
 import { findGo } from '../src/cluster/go-program.js';
 import { freePorts } from '../src/cluster/target.js';
@@ -54,7 +54,7 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
     return { id: `a${at + 1}`, address, etcd, http };
   });
   const initial = all.slice(0, count);
-  const running = new Map<string, Started>();
+  const running = new Map<string, SynodProcess>();
   const members: TestCluster = {
     folder,
     initial,
@@ -89,13 +89,13 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
         'error',
       ]);
       running.set(info.id, member);
-      if ((await member.said) === '') throw new Error((await member.ended).stderr);
+      if ((await member.firstLine) === '') throw new Error((await member.exited).stderr);
     },
     async kill(info) {
       const member = running.get(info.id);
       running.delete(info.id);
       member?.child.kill('SIGKILL');
-      const ended = await member?.ended;
+      const ended = await member?.exited;
       if (ended?.status) throw new Error(`${info.id} has ended by itself: ${ended.stderr}`);
     },
     stop: () =>

@@ -21,7 +21,7 @@ it('keeps a paused leader if the election timeout is long', async () => {
   });
   onTestFinished(async () => {
     for (const { child } of servers) child.kill('SIGKILL');
-    await Promise.all(servers.map(({ ended }) => ended));
+    await Promise.all(servers.map(({ exited }) => exited));
     rmSync(folder, { recursive: true });
   });
   const leader = (): Promise<ServiceStatus> =>

@@ -27,7 +27,7 @@ it('a node listens behind the address that others call', async () => {
   const data = join(folder, 'a1');
   const started = start(['node', '--config', config, '--id', 'a1', '--data', data, '--listen', listen]);
   try {
-    expect(await started.said).toBe(
+    expect(await started.firstLine).toBe(
       `a1 of parliament is ready at 127.0.0.1:${outside}, and listens at ${listen}`,
     );
     const client = await connect({ host: '127.0.0.1', port: outside });
@@ -35,7 +35,7 @@ it('a node listens behind the address that others call', async () => {
     await client.close();
   } finally {
     started.child.kill('SIGTERM');
-    expect(await started.ended).toMatchObject({ status: 0 });
+    expect(await started.exited).toMatchObject({ status: 0 });
     router.close();
     rmSync(folder, { recursive: true, force: true });
   }

@@ -39,10 +39,10 @@ describe('synod cluster', () => {
   });
 
   it('stops its nodes when it is told to, and leaves nothing behind', async () => {
-    const { child, said, ended } = start(['cluster', '--nodes', '1']);
-    expect(await said).toBe('a1: up. From another terminal:');
+    const { child, firstLine, exited } = start(['cluster', '--nodes', '1']);
+    expect(await firstLine).toBe('a1: up. From another terminal:');
     child.kill('SIGINT');
-    const { stdout } = await ended;
+    const { stdout } = await exited;
     const [, config = ''] = /--config (\S+)/.exec(stdout) ?? [];
     expect(config).toContain('cluster.json');
     expect(existsSync(config)).toBe(false);
@@ -50,11 +50,11 @@ describe('synod cluster', () => {
 
   it('interrupted, tells of the rounds that were made, and takes no silence for a failure', async () => {
     const data = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
-    const { child, ended } = start(['cluster', '--rounds', '500', '--seed', '5', '--data', data]);
+    const { child, exited } = start(['cluster', '--rounds', '500', '--seed', '5', '--data', data]);
     const second = join(data, 'traces', 'round-2');
     while (!existsSync(second)) await new Promise((resolve) => setTimeout(resolve, 10));
     child.kill('SIGINT');
-    const { stdout } = await ended;
+    const { stdout } = await exited;
     expect(stdout).toMatch(
       /^(\d+) rounds, seed 5: as it must be\n[^]*\nstopped: \1 of 500 rounds were made, and nothing in them is wrong\.\n$/,
     );

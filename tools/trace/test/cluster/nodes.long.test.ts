@@ -4,10 +4,10 @@ import { openLedger } from '@synod/runtime';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { type Run, synod } from '../synod.js';
-import { type Nodes, run, type Started, threeNodes } from './nodes.js';
+import { type Nodes, run, type SynodProcess, threeNodes } from './nodes.js';
 
 let nodes: Nodes;
-let started: readonly Started[];
+let started: readonly SynodProcess[];
 let metrics: number;
 
 beforeAll(async () => {
@@ -31,7 +31,7 @@ const query = (...more: readonly string[]): Promise<Run> =>
 
 describe('nodes in processes of their own', () => {
   it('say that they are ready', async () => {
-    expect(await started[0]?.said).toBe(`a1 of parliament is ready at 127.0.0.1:${nodes.ports[0]}`);
+    expect(await started[0]?.firstLine).toBe(`a1 of parliament is ready at 127.0.0.1:${nodes.ports[0]}`);
   });
 
   it('choose one value, whoever is asked; each instance is its own', async () => {
@@ -75,7 +75,7 @@ describe('nodes in processes of their own', () => {
 
   it('go on without one of three, and it comes back with what it had promised', async () => {
     started[2]?.child.kill('SIGKILL');
-    await started[2]?.ended;
+    await started[2]?.exited;
     expect(await propose('C', '--instance', 'decree')).toMatchObject({ status: 0 });
     // The next one is asked.
     expect(await query('--instance', 'law')).toMatchObject({ status: 0 });

@@ -6,15 +6,15 @@ import { freePorts } from '../../src/cluster/local/ports.js';
 import { main, type Run, root } from '../synod.js';
 
 /** A node, or any command, in a process of its own. */
-export interface Started {
+export interface SynodProcess {
   readonly child: ChildProcess;
   /** Resolves with the first line that it prints, or with nothing if it prints none. */
-  readonly said: Promise<string>;
-  readonly ended: Promise<Run>;
+  readonly firstLine: Promise<string>;
+  readonly exited: Promise<Run>;
 }
 
 /** Starts the command line as somebody would, and does not wait for it. */
-export function start(args: readonly string[], cwd: string = root): Started {
+export function start(args: readonly string[], cwd: string = root): SynodProcess {
   const child = spawn(process.execPath, [main, ...args], { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
   let stdout = '';
   let stderr = '';
@@ -35,12 +35,12 @@ export function start(args: readonly string[], cwd: string = root): Started {
       resolve({ status, stdout, stderr });
     });
   });
-  return { child, said, ended };
+  return { child, firstLine: said, exited: ended };
 }
 
 /** Runs a command to its end, while others run. */
 export function run(...args: readonly string[]): Promise<Run> {
-  return start(args).ended;
+  return start(args).exited;
 }
 
 /** Three nodes that are started by hand. */
@@ -53,7 +53,7 @@ export interface Nodes {
     id: string,
     change?: { readonly config?: string; readonly data?: string },
   ) => readonly string[];
-  readonly start: (id: string, ...more: readonly string[]) => Promise<Started>;
+  readonly start: (id: string, ...more: readonly string[]) => Promise<SynodProcess>;
   /** Writes another configuration beside it. */
   readonly other: (file: string, change: object) => string;
   readonly stop: () => Promise<void>;
@@ -68,7 +68,7 @@ export async function threeNodes(): Promise<Nodes> {
     return join(folder, file);
   };
   const config = other('cluster.json', {});
-  const started: Started[] = [];
+  const started: SynodProcess[] = [];
   const traces = join(folder, 'traces');
   const args: Nodes['args'] = (id, { config: file = config, data = join(folder, id) } = {}) =>
     `node --config ${file} --id ${id} --data ${data} --trace ${traces} --log-level warn`.split(' ');
@@ -81,12 +81,12 @@ export async function threeNodes(): Promise<Nodes> {
     async start(id, ...more) {
       const node = start([...args(id), ...more]);
       started.push(node);
-      await node.said;
+      await node.firstLine;
       return node;
     },
     async stop() {
       for (const { child } of started) child.kill('SIGTERM');
-      await Promise.all(started.map(({ ended }) => ended));
+      await Promise.all(started.map(({ exited }) => exited));
       rmSync(folder, { recursive: true, force: true });
     },
   };

@@ -4,8 +4,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '../../src/cluster/local/ports.js';
-import { main, plain, type Run, synod } from '../synod.js';
-import { type Started, start } from './nodes.js';
+import { baseEnv, main, type Run, synod } from '../synod.js';
+import { type SynodProcess, start } from './nodes.js';
 
 /** The commands of a part of the page, in their order. */
 export interface Part {
@@ -81,17 +81,17 @@ export async function machines(): Promise<Machines> {
   const members = Object.fromEntries(['a1', 'a2', 'a3'].map((id) => [id, address(id)]));
   const config = join(folder, 'synod.json');
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: 'data/{id}' }));
-  const running = new Map<string, Started>();
+  const running = new Map<string, SynodProcess>();
   const end = async (id: string, signal: NodeJS.Signals): Promise<void> => {
     running.get(id)?.child.kill(signal);
-    await running.get(id)?.ended;
+    await running.get(id)?.exited;
     running.delete(id);
   };
   const serve = async (id: string, args: readonly string[]): Promise<string> => {
     const member = start(['serve', ...args, '--id', id, '--log-level', 'error'], folder);
     running.set(id, member);
-    const said = await member.said;
-    if (said === '') throw new Error((await member.ended).stderr);
+    const said = await member.firstLine;
+    if (said === '') throw new Error((await member.exited).stderr);
     return `${said}\n`;
   };
   const own = ['--config', config];
@@ -159,7 +159,7 @@ function shell(line: string, cwd: string, endpoints: readonly string[]): Promise
   const [, words] = /^synod ([\w\s.:/-]+)$/.exec(line) ?? [];
   // Nothing there is for a shell, and a process of its own would take longer than the work.
   if (words !== undefined) return synod(words.trim().split(/\s+/), { cwd, env: own }).then(doneOf);
-  const env = { ...process.env, ...plain, ...own };
+  const env = { ...process.env, ...baseEnv, ...own };
   const script = `exec 2>&1\nsynod() { "${process.execPath}" "${main}" "$@"; }\n${line}`;
   const child = spawn('sh', ['-c', script], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';

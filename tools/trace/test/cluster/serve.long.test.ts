@@ -11,7 +11,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Authority, authority } from '../../../../packages/cluster/runtime/test/certificates.js';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { main } from '../synod.js';
-import { run, type Started, start } from './nodes.js';
+import { run, type SynodProcess, start } from './nodes.js';
 
 const ids = ['a1', 'a2', 'a3'];
 
@@ -39,7 +39,7 @@ async function servers(): Promise<Servers> {
       fileOf(id),
       JSON.stringify({ cluster: 'shop', members, data: '{id}', tls, http: http[id] }),
     );
-  const running = new Map<string, Started>();
+  const running = new Map<string, SynodProcess>();
   return {
     made,
     config: fileOf('a1'),
@@ -47,11 +47,11 @@ async function servers(): Promise<Servers> {
     async start(id) {
       const server = start(['serve', '--config', fileOf(id), '--id', id, '--log-level', 'error']);
       running.set(id, server);
-      return server.said;
+      return server.firstLine;
     },
     async kill(id) {
       running.get(id)?.child.kill('SIGKILL');
-      await running.get(id)?.ended;
+      await running.get(id)?.exited;
       running.delete(id);
     },
     async get(id, path) {
@@ -60,7 +60,7 @@ async function servers(): Promise<Servers> {
     },
     async stop() {
       for (const { child } of running.values()) child.kill('SIGTERM');
-      const ended = await Promise.all(Array.from(running.values(), (server) => server.ended));
+      const ended = await Promise.all(Array.from(running.values(), (server) => server.exited));
       running.clear();
       return ended.map(({ status }) => status);
     },
@@ -123,7 +123,7 @@ describe('a store of three servers', async () => {
     const data = join(all.made.folder, 'node');
     const node = start(['node', '--config', config, '--id', 'a1', '--data', data, '--log-level', 'error']);
     onTestFinished(() => void node.child.kill('SIGKILL'));
-    expect(await node.said).toMatch(/^a1 of parliament is ready/);
+    expect(await node.firstLine).toMatch(/^a1 of parliament is ready/);
     expect(await run('propose', 'K', '--config', config)).toMatchObject({ status: 0, stderr: '' });
     writeFileSync(config, JSON.stringify({ cluster: 'parliament', nodes }));
     expect((await run('query', '--config', config)).stderr).toMatch(/a1 talks TLS only: call it with cert/);
@@ -156,11 +156,11 @@ it('runs three of them for those who want to try', async () => {
   process.kill(Number(await said(/kill -9 (\d+)/)), 'SIGKILL');
   const command = await said(/synod (serve --config .* --id a2)/);
   const again = start(command.split(' '));
-  expect(await again.said).toMatch(/^a2 of dev is ready at /);
+  expect(await again.firstLine).toMatch(/^a2 of dev is ready at /);
   expect(String((await store.get('greeting'))?.value)).toBe('hello');
   await store.close();
   again.child.kill('SIGTERM');
-  const { status, stderr } = await again.ended;
+  const { status, stderr } = await again.exited;
   expect(status).toBe(0);
   // Into a pipe the log is for programs.
   expect(JSON.parse(stderr.split('\n')[0] ?? '')).toMatchObject({

@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
-import { main, plain } from '../../synod.js';
+import { baseEnv, main } from '../../synod.js';
 import { createFixture, linesOf, rows, slow } from './bench.js';
 
 const { folder, write } = createFixture();
@@ -28,7 +28,7 @@ function follow(args: readonly string[]): {
 } {
   const child = spawn(process.execPath, [main, 'validate', ...args, '--follow'], {
     cwd: folder,
-    env: { ...process.env, ...plain },
+    env: { ...process.env, ...baseEnv },
   });
   running.add(child);
   let [stdout, stderr] = ['', ''];
