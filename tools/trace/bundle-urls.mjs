@@ -1,13 +1,13 @@
-// Files that a module finds by its own URL must be found after bundling too.
+// Files that a module locates relative to its own URL must still be found after bundling.
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
 /**
- * Replaces `import.meta.url` by the URL of the compiled file, wherever its package is installed; and the URL of what is bundled
- * itself by where that is.
+ * Returns a transform that replaces `import.meta.url` with the URL of the compiled file, wherever its package is
+ * installed. The URL of a file that is itself a bundle entry is replaced with its location in the bundle.
  *
- * @param entries what is bundled and has a URL: names in the bundle, and files relative to the workspace
- * @param dependencies packages that the bundle can find
+ * @param entries maps the name of each bundle entry to its file, relative to the workspace
+ * @param dependencies the packages that the bundle can resolve
  */
 export function withUrls({ workspace, bundle, entries, dependencies }) {
   const names = new Map(Object.entries(entries).map(([name, file]) => [resolve(workspace, file), name]));

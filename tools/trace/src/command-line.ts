@@ -2,30 +2,30 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help, type Option } from 'commander';
-import { furtherCommands, summaries } from './command-table.js';
+import { advancedCommands, summaries } from './command-table.js';
 import type { CommandDefinition, CommandRunner } from './terminal/define-command.js';
 
-/** The first words of the help. Who reads them knows neither this project nor TLA+. */
+/** The introduction of the help, written for readers who know neither this project nor TLA+. */
 const description = `Checks that programs do what their TLA+ specifications say.
 
 A specification (NAME.tla) says which steps a system may take. A cfg file (NAME.cfg) gives it small constants, so that all of its states can be tried: together they are a model. A trace is a program's log of the steps that it took. TLC is the checker that most people use for TLA+; it needs Java, and few commands need it.`;
 
-/** The command line, of whose commands only the names and summaries are known at first. */
+/** The root command. Initially its subcommands have only a name and a summary. */
 export interface CommandLine {
   readonly synod: Command;
-  /** Gives a command its options and its work. */
+  /** Adds the options and the action to a subcommand. */
   readonly define: (command: Command, add: CommandDefinition) => void;
 }
 
 /**
- * @param finish is given the exit code of the command that was run
- * @param listsAll whether its help lists the commands that few need, too
- * @param explains whether it has the commands that are about others
+ * @param finish called with the exit code of the command that ran
+ * @param listAll whether the help also lists the advanced commands
+ * @param withHelpCommands whether to include the help and completion commands
  */
 export function commandLine(
   finish: (exitCode: number) => void,
-  listsAll: boolean,
-  explains: boolean = true,
+  listAll: boolean,
+  withHelpCommands: boolean = true,
 ): CommandLine {
   const synod = new Command('synod')
     .description(description)
@@ -43,24 +43,24 @@ export function commandLine(
       subcommandTerm: (command) => command.name(),
       minWidthToWrap: 20,
       optionDescription,
-      ...(listsAll ? {} : { formatHelp: shortHelp }),
+      ...(listAll ? {} : { formatHelp: shortHelp }),
     });
   for (const [heading, group] of Object.entries(summaries)) {
-    if (heading === 'Help:' && !explains) continue;
+    if (heading === 'Help:' && !withHelpCommands) continue;
     synod.commandsGroup(heading);
     for (const [name, summary] of Object.entries(group))
       synod.command(name, { hidden: summary === '' }).summary(summary);
   }
-  if (explains) synod.helpCommand('help [command]', 'explain a command, with an example');
+  if (withHelpCommands) synod.helpCommand('help [command]', 'explain a command, with an example');
   synod.addHelpText(
     'after',
     () =>
-      `${listsAll ? '' : '\nThere are more commands: "synod help --all" lists them.\n'}
+      `${listAll ? '' : '\nThere are more commands: "synod help --all" lists them.\n'}
 In a project where synod is installed, write "npx synod".
 In a clone of synod, write "./synod".
 
 Example:
-  synod validate synod/trace.ndjson --spec synod/Tickets.tla${manual()}`,
+  synod validate synod/trace.ndjson --spec synod/Tickets.tla${manualHint()}`,
   );
 
   const run: CommandRunner = async (work) => {
@@ -73,31 +73,32 @@ Example:
   };
   const define = (command: Command, add: CommandDefinition): void => {
     add(command, run);
-    if (command.commands.length > 0) command.exitOverride(explainOrder(command));
+    if (command.commands.length > 0) command.exitOverride(addOptionOrderHint(command));
   };
   return { synod, define };
 }
 
-/** Says of an option whether a command cannot do without it. */
+/** Marks mandatory options as required. */
 const optionDescription = (option: Option): string =>
   `${new Help().optionDescription(option)}${option.mandatory ? ' (required)' : ''}`;
 
-/** Only the order is wrong with `synod kv --config FILE get KEY`, which other programs take. */
-function explainOrder({ commands: own }: Command): (error: CommanderError) => never {
+/** Adds a hint to the error for `synod kv --config FILE get KEY`. Other programs accept options in that position. */
+function addOptionOrderHint({ commands: subcommands }: Command): (error: CommanderError) => never {
   return ({ exitCode, code, message }) => {
-    const order = `: options stand behind a command, which is ${own.map((one) => one.name()).join(', ')}`;
-    throw new CommanderError(exitCode, code, code === 'commander.unknownOption' ? message + order : message);
+    const hint = `: options stand behind a command, which is ${subcommands.map((subcommand) => subcommand.name()).join(', ')}`;
+    throw new CommanderError(exitCode, code, code === 'commander.unknownOption' ? message + hint : message);
   };
 }
 
-/** Help that leaves out the commands that few need. They are proposed all the same to who mistypes one. */
+/** Formats the help without the advanced commands. They are still suggested when a command is mistyped. */
 function shortHelp(command: Command, helper: Help): string {
   const all = helper.visibleCommands(command);
-  const few = command.parent === null ? all.filter((one) => !furtherCommands.has(one.name())) : all;
+  const listed =
+    command.parent === null ? all.filter((subcommand) => !advancedCommands.has(subcommand.name())) : all;
   return Help.prototype.formatHelp.call(
     helper,
     command,
-    Object.assign(helper, { visibleCommands: () => few }),
+    Object.assign(helper, { visibleCommands: () => listed }),
   );
 }
 
@@ -106,12 +107,12 @@ function version(): string {
   return (manifest as { readonly version: string }).version;
 }
 
-/** Where the documentation is, if it was installed with the program. */
-function manual(): string {
-  let folder = dirname(fileURLToPath(import.meta.url));
-  for (let above = dirname(folder); above !== folder; folder = above, above = dirname(folder)) {
-    const page = join(folder, 'docs', 'README.md');
-    if (existsSync(page) && existsSync(join(folder, 'specs', 'models.json'))) return `\n\nManual: ${page}`;
+/** A pointer to the manual, if it was installed with the program. */
+function manualHint(): string {
+  let dir = dirname(fileURLToPath(import.meta.url));
+  for (let parent = dirname(dir); parent !== dir; dir = parent, parent = dirname(dir)) {
+    const page = join(dir, 'docs', 'README.md');
+    if (existsSync(page) && existsSync(join(dir, 'specs', 'models.json'))) return `\n\nManual: ${page}`;
   }
   return '';
 }

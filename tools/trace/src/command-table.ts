@@ -1,6 +1,6 @@
 import type { CommandDefinition } from './terminal/define-command.js';
 
-/** The summaries of all commands, as the help lists them. */
+/** The summary of each command, grouped as in the help. */
 export const summaries = {
   'For your own project:': {
     init: 'start with a small example in your repository',
@@ -59,8 +59,8 @@ export const summaries = {
 type Summaries = typeof summaries;
 type Name = { [Group in keyof Summaries]: keyof Summaries[Group] }[keyof Summaries];
 
-/** Loads the options and the work of a command. A start loads those of the command that it runs, and no others. */
-export const load: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
+/** Lazy loaders for the command definitions, so that the CLI loads only the command that it runs. */
+export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
   init: async () => (await import('./checker/init/command.js')).addInit,
   explore: async () => (await import('./checker/explore/command.js')).addExplore,
   validate: async () => (await import('./checker/validate/command.js')).addValidate,
@@ -104,14 +104,14 @@ export const load: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
 };
 
 type Names = ReadonlySet<string | undefined>;
-const namesIn = (text: string): Names => new Set(text.split(' '));
+const nameSet = (text: string): Names => new Set(text.split(' '));
 
-/** Commands that few need. They work as all do; only `synod help --all` lists them. */
-export const furtherCommands: Names = namesIn(
+/** Rarely needed commands, which only `synod help --all` lists. */
+export const advancedCommands: Names = nameSet(
   'export graph show live valence cluster node propose query ledger locks specrefs mutants certificate disagreement',
 );
 
-/** Commands that hold as much in memory as their input has them hold. */
-export const largeCommands: Names = namesIn(
+/** Commands whose memory use grows with their input. They run in a worker thread. */
+export const memoryIntensiveCommands: Names = nameSet(
   'certificate check coverage drive explore export generate graph history live show study types valence validate',
 );

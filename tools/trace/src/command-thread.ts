@@ -1,4 +1,5 @@
-// The thread that a command runs in, made to look like the main thread: that one alone has the streams and gets the signals.
+// Entry point of the worker thread that runs a command. It emulates the standard streams and the signals, which Node
+// gives only to the main thread.
 import { createReadStream, fstatSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { constants } from 'node:os';
@@ -6,13 +7,16 @@ import { type Readable, Writable } from 'node:stream';
 import { isatty, ReadStream, WriteStream } from 'node:tty';
 import { parentPort, workerData } from 'node:worker_threads';
 import { run } from './run.js';
-import type { FromThread, ThreadStart } from './run-in-thread.js';
+import type { ThreadData, ThreadMessage } from './run-in-thread.js';
 
-const { argv, dealtWith } = workerData as ThreadStart;
-const tell = (said: FromThread): void => parentPort?.postMessage(said);
+const { argv, ackCount } = workerData as ThreadData;
+const post = (message: ThreadMessage): void => parentPort?.postMessage(message);
 
-/** Text written to `process.stdout` of a thread goes through the main thread, is no terminal, and is cut when the thread exits. */
-function output(fd: number): Writable {
+/**
+ * Opens the descriptor directly, because a worker's own `process.stdout` goes through the main thread, is never a TTY,
+ * and is truncated when the worker exits.
+ */
+function openOutput(fd: number): Writable {
   if (isatty(fd)) return new WriteStream(fd);
   if (isPipe(fd)) return new Socket({ fd, readable: false, writable: true });
   return new Writable({
@@ -28,20 +32,21 @@ function output(fd: number): Writable {
   });
 }
 
-function input(fd: number): Readable {
+function openInput(fd: number): Readable {
   if (isatty(fd)) return new ReadStream(fd);
   if (isPipe(fd)) return new Socket({ fd, readable: true, writable: false });
   return createReadStream('', { fd, autoClose: false });
 }
 
 function isPipe(fd: number): boolean {
-  // Node 20 looks at the last result that is not in big integers while it resolves links to modules, and stops at one of a pipe.
-  const about = fstatSync(fd, { bigint: true });
-  return about.isFIFO() || about.isSocket();
+  // Node 20 reuses the last non-bigint stat result while it resolves symlinks to modules, and stops if that result
+  // describes a pipe.
+  const stats = fstatSync(fd, { bigint: true });
+  return stats.isFIFO() || stats.isSocket();
 }
 
-/** Each stream is opened when it is first asked for, as Node does it. */
-function replace(name: 'stdin' | 'stdout' | 'stderr', open: () => Readable | Writable): void {
+/** Replaces a standard stream with one that is opened on first use, as Node does. */
+function replaceStream(name: 'stdin' | 'stdout' | 'stderr', open: () => Readable | Writable): void {
   let stream: Readable | Writable | undefined;
   Object.defineProperty(process, name, {
     configurable: true,
@@ -56,22 +61,22 @@ function replace(name: 'stdin' | 'stdout' | 'stderr', open: () => Readable | Wri
 const isSignal = (name: string | symbol): name is NodeJS.Signals => Object.hasOwn(constants.signals, name);
 
 /**
- * Has the main thread begin or cease to listen to a signal, and waits until it has: who ceases may next send the signal to this
- * process, to be ended by it, or have V8 listen.
+ * Asks the main thread to add or remove a signal listener, and blocks until it has. After removing a listener, the
+ * caller may raise the signal to terminate the process, or let V8 handle it.
  */
-function agree(type: 'listen' | 'ignore', signal: NodeJS.Signals): void {
-  const before = Atomics.load(dealtWith, 0);
-  tell({ type, signal });
-  Atomics.wait(dealtWith, 0, before);
+function syncListener(type: 'listen' | 'ignore', signal: NodeJS.Signals): void {
+  const before = Atomics.load(ackCount, 0);
+  post({ type, signal });
+  Atomics.wait(ackCount, 0, before);
 }
 
-/** Has the main thread listen to a signal exactly as long as somebody here does. */
-function passSignals(): void {
+/** Makes the main thread listen for a signal exactly as long as this thread has a listener for it. */
+function forwardSignals(): void {
   process.on('newListener', (name: string | symbol) => {
-    if (isSignal(name) && process.listenerCount(name) === 0) agree('listen', name);
+    if (isSignal(name) && process.listenerCount(name) === 0) syncListener('listen', name);
   });
   process.on('removeListener', (name: string | symbol) => {
-    if (isSignal(name) && process.listenerCount(name) === 0) agree('ignore', name);
+    if (isSignal(name) && process.listenerCount(name) === 0) syncListener('ignore', name);
   });
   parentPort?.on('message', (signal: NodeJS.Signals) => {
     process.emit(signal, signal);
@@ -80,8 +85,8 @@ function passSignals(): void {
 }
 
 process.argv = [...argv];
-replace('stdin', () => input(0));
-replace('stdout', () => output(1));
-replace('stderr', () => output(2));
-passSignals();
-await run(() => tell({ type: 'printed' }));
+replaceStream('stdin', () => openInput(0));
+replaceStream('stdout', () => openOutput(1));
+replaceStream('stderr', () => openOutput(2));
+forwardSignals();
+await run(() => post({ type: 'printed' }));

@@ -15,45 +15,47 @@ export function addCompletion(completion: Command, run: CommandRunner): void {
     .action((shell: string) =>
       run(async () => {
         const { script } = await import('@bomb.sh/tab');
-        const lines = linesOf(() => script(shell, 'synod', thisProgram()));
-        // The package makes constants of its variables. A shell that reads its start file again could not set them.
+        const lines = captureLines(() => script(shell, 'synod', selfCommand()));
+        // The library declares its variables readonly, which fails when a shell sources its startup file a second time.
         console.log(lines.join('\n').replace(/^readonly /gm, ''));
-        // The package has bash offer nothing where the program offers nothing. Files are what is meant there.
+        // The library makes bash offer nothing if the program has no completions. Fall back to file names instead.
         if (shell === 'bash') console.log('complete -o default -F __synod_complete synod');
         return 0;
       }),
     );
 }
 
-/** `synod complete -- WORDS…`, which the script calls at each Tab. */
+/** `synod complete -- WORDS…`, which the completion script calls on each Tab. */
 export function addComplete(complete: Command, run: CommandRunner): void {
   complete.argument('[words...]').action((words: string[]) =>
     run(async () => {
       const { default: tab } = await import('@bomb.sh/tab/commander');
-      const { withAllOptions } = await import('./program.js');
-      // The package adds two commands of the names of these.
-      const program = withAllOptions(commandLine(() => {}, true, false));
+      const { defineAllCommands } = await import('./program.js');
+      // The library adds its own `completion` and `complete` commands, so ours are left out.
+      const program = defineAllCommands(commandLine(() => {}, true, false));
       for (const command of program.commands) command.description(command.summary());
-      const offered = linesOf(() => tab(program, { completionCommandName: 'completion' }).parse(words));
-      // The last line tells the shell to offer no files (:4). Most words here are files: where nothing else fits, it should.
-      console.log((offered.length > 1 ? offered : [':0']).join('\n'));
+      const completions = captureLines(() =>
+        tab(program, { completionCommandName: 'completion' }).parse(words),
+      );
+      // The last line (:4) disables file completion. Most arguments are files, so enable it if nothing else matches.
+      console.log((completions.length > 1 ? completions : [':0']).join('\n'));
       return 0;
     }),
   );
 }
 
-/** How the shell calls this very program, be it on the PATH or not. */
-function thisProgram(): string {
+/** The shell command that runs this program, whether or not it is on the PATH. */
+function selfCommand(): string {
   return [process.execPath, process.argv[1] ?? 'synod'].map((part) => `'${part}'`).join(' ');
 }
 
-/** The lines that some work prints. The package prints its answer, and returns nothing. */
-function linesOf(work: () => void): readonly string[] {
+/** Captures the lines that a function logs. The library prints its result instead of returning it. */
+function captureLines(print: () => void): readonly string[] {
   const lines: string[] = [];
   const { log } = console;
   console.log = (line: string) => void lines.push(line);
   try {
-    work();
+    print();
   } finally {
     console.log = log;
   }

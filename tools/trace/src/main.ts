@@ -1,16 +1,16 @@
 #!/usr/bin/env node
 import { url } from 'node:inspector';
-import { largeCommands } from './command-table.js';
+import { memoryIntensiveCommands } from './command-table.js';
 
-/** The argument that names the command. Of the options before it, one has a value. */
-function commandIn(args: readonly string[]): string | undefined {
+/** Finds the command name. `--project` is the only global option that takes a value. */
+function findCommandName(args: readonly string[]): string | undefined {
   return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--project');
 }
 
-/** The numbers of the signals that end a program. */
+/** The numbers of the terminating signals. */
 const signals = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 };
 
-// The first process of a container ignores every signal that it does not handle. Commands that handle none must end all the same.
+// PID 1 of a container ignores every signal that it has no handler for, but commands without handlers must still exit.
 if (process.pid === 1) {
   for (const [signal, number] of Object.entries(signals)) {
     process.on(signal, () => {
@@ -19,8 +19,8 @@ if (process.pid === 1) {
   }
 }
 
-// This is decided before more is loaded, so that nothing is loaded twice. Who debugs the program finds it in the main thread.
-if (largeCommands.has(commandIn(process.argv.slice(2))) && url() === undefined) {
+// Decide before loading anything else, so that no module is loaded twice. Under a debugger, stay in the main thread.
+if (memoryIntensiveCommands.has(findCommandName(process.argv.slice(2))) && url() === undefined) {
   const { runInThread } = await import('./run-in-thread.js');
   process.exitCode = await runInThread();
 } else {

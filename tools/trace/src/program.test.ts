@@ -10,8 +10,8 @@ import { program } from './program.js';
 const synod = program(() => {}, true);
 const visible = synod.createHelp().visibleCommands(synod);
 
-/** The help of a command, as a terminal of this width shows it. */
-function helpOf(command: Command, width: number): string {
+/** Renders a command's help for a terminal of the given width. */
+function renderHelp(command: Command, width: number): string {
   let text = '';
   command
     .configureOutput({ getOutHelpWidth: () => width, writeOut: (written) => (text += written) })
@@ -19,7 +19,7 @@ function helpOf(command: Command, width: number): string {
   return text;
 }
 
-const examplesIn = (help: string): readonly string[] =>
+const findExamples = (help: string): readonly string[] =>
   help
     .split(/^Examples?:$/m)
     .slice(1)
@@ -31,62 +31,59 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-describe('the help', () => {
-  it('begins with what most people need, and says where the others are', () => {
-    const [few, all] = [program(() => {}), synod].map((one) => helpOf(one, 80)) as [string, string];
-    expect(few).toContain('"synod help --all"');
-    expect(few).not.toMatch(/^ {2}valence /m);
+describe('help', () => {
+  it('lists the common commands and says how to list the rest', () => {
+    const [short, all] = [program(() => {}), synod].map((cmd) => renderHelp(cmd, 80)) as [string, string];
+    expect(short).toContain('"synod help --all"');
+    expect(short).not.toMatch(/^ {2}valence /m);
     expect(all).toMatch(/^ {2}valence /m);
-    expect(few.match(/^ {2}[a-z]+ {2,}/gm)?.length).toBeLessThan(26);
-    expect(few).toMatch(/^ {2}validate /m);
+    expect(short.match(/^ {2}[a-z]+ {2,}/gm)?.length).toBeLessThan(26);
+    expect(short).toMatch(/^ {2}validate /m);
   });
 
-  it('proposes all of them to who mistypes one', async () => {
+  it('suggests advanced commands for a typo too', async () => {
     const mistyped = program(() => {}).parseAsync(['certificat'], { from: 'user' });
     await expect(mistyped).rejects.toThrow('Did you mean certificate?');
   });
 
   it.each(visible.filter((command) => command.name() !== 'help'))(
-    'of $_name has a summary, and an example that the command takes',
+    'of $_name has a summary and valid examples',
     async (command) => {
       expect(command.summary()).toMatch(/^[a-z].*[^.]$/);
       expect(command.helpGroup()).toMatch(/^(?:For |Help:)/);
-      const examples = examplesIn(helpOf(command, 80));
+      const examples = findExamples(renderHelp(command, 80));
       expect(examples).not.toEqual([]);
       for (const example of examples) {
-        const taken = vi.fn<(name: string) => void>();
+        const invoked = vi.fn<(name: string) => void>();
         const fresh = program(() => {});
         for (const each of fresh.commands)
-          for (const one of [each, ...each.commands]) one.action(() => taken(each.name()));
+          for (const cmd of [each, ...each.commands]) cmd.action(() => invoked(each.name()));
         const words = Array.from(
           example.matchAll(/'([^']*)'|(\S+)/g),
           ([, quoted, plain]) => quoted ?? plain,
         );
         await fresh.parseAsync(words as string[], { from: 'user' });
-        expect(taken).toHaveBeenCalledExactlyOnceWith(command.name());
+        expect(invoked).toHaveBeenCalledExactlyOnceWith(command.name());
       }
     },
   );
 
-  it.each([synod, ...visible])(
-    'of $_name fits 60 columns, and names no file of the repository',
-    (command) => {
-      const help = helpOf(command, 60);
-      const lines = help.split(/^Examples?:$/m)[0]?.split('\n') ?? [];
-      expect(lines.filter((line) => line.length > 60)).toEqual([]);
-      expect(help.replace(/^Manual: .*$/m, '')).not.toMatch(/\b(?:docs|specs|traces|tools|packages)\//);
-    },
-  );
+  it.each([synod, ...visible])('of $_name fits 60 columns and names no file of the repository', (command) => {
+    const help = renderHelp(command, 60);
+    const lines = help.split(/^Examples?:$/m)[0]?.split('\n') ?? [];
+    expect(lines.filter((line) => line.length > 60)).toEqual([]);
+    expect(help.replace(/^Manual: .*$/m, '')).not.toMatch(/\b(?:docs|specs|traces|tools|packages)\//);
+  });
 });
 
-describe('the examples', () => {
+describe('help examples', () => {
   it('name specifications that "synod init" writes', () => {
     const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-examples-'));
     try {
       vi.spyOn(console, 'log').mockReturnValue();
       initCommand('synod', folder);
       const words = [synod, ...visible].flatMap((command) =>
-        examplesIn(helpOf(command, 80)).flatMap((example) => example.split(' ')),
+        findExamples(renderHelp(command, 80)).flatMap((example) => example.split(' ')),
       );
       const named = words.filter((word) => /\.(?:tla|cfg)$/.test(word));
       expect(named.length).toBeGreaterThan(5);
@@ -97,31 +94,33 @@ describe('the examples', () => {
   });
 });
 
-it('the usage of ledger says that it takes a folder or --trial', () => {
+it('the usage of ledger shows both a directory and --trial', () => {
   const help = visible.find((command) => command.name() === 'ledger')?.helpInformation();
   expect(help).toMatch(/^Usage: synod ledger \[options\] <folder>\n {7}synod ledger --trial \[options\]\n\n/);
 });
 
 describe('synod kv', () => {
-  it('lists --base64 where there are values, and accepts it everywhere', () => {
+  it('accepts --base64 in every subcommand, and lists it in those that handle values', () => {
     const commands = visible.find((command) => command.name() === 'kv')?.commands ?? [];
     expect(commands.filter(({ options }) => !options.some(({ long }) => long === '--base64'))).toEqual([]);
-    const silent = commands.filter((command) => !helpOf(command, 80).includes('--base64'));
-    expect(silent.map((command) => command.name())).toEqual(['delete', 'compact', 'quota']);
+    const unlisted = commands.filter((command) => !renderHelp(command, 80).includes('--base64'));
+    expect(unlisted.map((command) => command.name())).toEqual(['delete', 'compact', 'quota']);
   });
 });
 
-describe('a cfg file of TLC', () => {
-  it('is named with --cfg or --config in each command that takes one', () => {
-    const takes = (option: string): readonly string[] =>
-      visible.filter(({ options }) => options.some(({ long }) => long === option)).map((one) => one.name());
-    const ofClusters = new Set('backup lock member node propose query restore serve status'.split(' '));
-    expect(takes('--cfg')).toEqual(takes('--config').filter((name) => !ofClusters.has(name)));
-    expect(takes('--cfg').length).toBeGreaterThan(5);
+describe('a TLC cfg file', () => {
+  it('can be given as --cfg or --config in every command that takes one', () => {
+    const commandsWith = (option: string): readonly string[] =>
+      visible.filter(({ options }) => options.some(({ long }) => long === option)).map((cmd) => cmd.name());
+    const clusterCommands = new Set('backup lock member node propose query restore serve status'.split(' '));
+    expect(commandsWith('--cfg')).toEqual(
+      commandsWith('--config').filter((name) => !clusterCommands.has(name)),
+    );
+    expect(commandsWith('--cfg').length).toBeGreaterThan(5);
   });
 });
 
-describe('an option that has a new name', () => {
+describe('a renamed option', () => {
   it.each([
     ['history x', '--object queue', '--model queue'],
     ['graph x', '--tlc-output run.txt', '--log run.txt'],
@@ -130,23 +129,23 @@ describe('an option that has a new name', () => {
     ['certificate', '--tlc', '--live'],
     ['export', '--compare', '--check'],
     ['ledger x', '--verify', '--check'],
-  ])('has the same value with both, in synod %s', async (call, now, earlier) => {
+  ])('has the same value under both names in synod %s', async (call, current, former) => {
     const values: unknown[] = [];
-    for (const option of [now, earlier]) {
+    for (const option of [current, former]) {
       const fresh = program(() => {});
       for (const each of fresh.commands) each.action(() => void values.push(each.opts()));
       await fresh.parseAsync(`${call} ${option}`.split(' '), { from: 'user' });
     }
     expect(values[0]).toEqual(values[1]);
-    expect(Object.values(values[0] as object)).toContain(now.split(' ')[1] ?? true);
-    const help = helpOf(visible.find((one) => one.name() === call.split(' ')[0]) as Command, 100);
-    expect(help).toMatch(new RegExp(`^ {2}${now.split(' ')[0]} `, 'm'));
-    expect(help).not.toMatch(new RegExp(`^ {2}.*${earlier.split(' ')[0]}[, ].*  `, 'm'));
+    expect(Object.values(values[0] as object)).toContain(current.split(' ')[1] ?? true);
+    const help = renderHelp(visible.find((cmd) => cmd.name() === call.split(' ')[0]) as Command, 100);
+    expect(help).toMatch(new RegExp(`^ {2}${current.split(' ')[0]} `, 'm'));
+    expect(help).not.toMatch(new RegExp(`^ {2}.*${former.split(' ')[0]}[, ].*  `, 'm'));
   });
 });
 
-describe('the completion of a shell', () => {
-  it('can be read twice by bash, as when its start file is read again', async () => {
+describe('shell completion', () => {
+  it('can be sourced twice by bash', async () => {
     const log = vi.spyOn(console, 'log').mockReturnValue();
     await program(() => {}).parseAsync(['completion', 'bash'], { from: 'user' });
     const script = log.mock.calls.join('\n');
@@ -168,9 +167,9 @@ describe('the completion of a shell', () => {
       ['drive', '--cover', ''],
       ['actions', 'states', 'steps', ':4'],
     ],
-    // No name that we know: the shell offers files.
+    // No name matches, so the shell completes file names.
     [['validate', 'trace'], [':0']],
-  ])('has for %j the words %j', async (words, expected) => {
+  ])('completes %j to %j', async (words, expected) => {
     const log = vi.spyOn(console, 'log').mockReturnValue();
     await program(() => {}).parseAsync(['complete', '--', ...words], { from: 'user' });
     const [printed = ''] = log.mock.lastCall ?? [];

@@ -1,23 +1,25 @@
 import type { Command } from 'commander';
 import { type CommandLine, commandLine } from './command-line.js';
-import { load } from './command-table.js';
+import { commandLoaders } from './command-table.js';
 
 const definitions = new Map(
-  await Promise.all(Object.entries(load).map(async ([name, loadOne]) => [name, await loadOne()] as const)),
+  await Promise.all(
+    Object.entries(commandLoaders).map(async ([name, load]) => [name, await load()] as const),
+  ),
 );
 
 /**
- * The command line with the options of all commands, for those who look at them, or run several commands. Each command sets the exit
- * code through `finish`, and its work is loaded when it is run.
+ * Builds the CLI with all commands defined, for callers that inspect the options or run several commands. A command's
+ * handler is loaded when the command runs.
  *
- * @param finish is given the exit code of the command that was run
- * @param listsAll whether its help lists the commands that few need, too
+ * @param finish called with the exit code of the command that ran
+ * @param listAll whether the help also lists the advanced commands
  */
-export function program(finish: (exitCode: number) => void, listsAll: boolean = false): Command {
-  return withAllOptions(commandLine(finish, listsAll));
+export function program(finish: (exitCode: number) => void, listAll: boolean = false): Command {
+  return defineAllCommands(commandLine(finish, listAll));
 }
 
-export function withAllOptions({ synod, define }: CommandLine): Command {
+export function defineAllCommands({ synod, define }: CommandLine): Command {
   for (const command of synod.commands) {
     const add = definitions.get(command.name());
     if (add !== undefined) define(command, add);

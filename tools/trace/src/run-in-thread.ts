@@ -1,50 +1,50 @@
 import { SHARE_ENV, Worker } from 'node:worker_threads';
 
-/** The data that the thread gets at its start. */
-export interface ThreadStart {
+/** The `workerData` of the command thread. */
+export interface ThreadData {
   readonly argv: readonly string[];
-  /** How many messages about signals the main thread has dealt with. */
-  readonly dealtWith: Int32Array;
+  /** Shared counter of the signal requests that the main thread has handled. */
+  readonly ackCount: Int32Array;
 }
 
-/** The messages of the thread: it begins or ceases to listen to a signal, or it prints a result in JSON. */
-export type FromThread =
+/** A message from the command thread: add or remove a signal listener, or note that a JSON result was printed. */
+export type ThreadMessage =
   | { readonly type: 'listen' | 'ignore'; readonly signal: NodeJS.Signals }
   | { readonly type: 'printed' };
 
 /**
- * Runs the command in a thread of its own. When the main thread has no memory left, V8 prints its own state and aborts, and nothing
- * in JavaScript can keep it from that. Of another thread Node ends only this one, and says why.
+ * Runs the command in a worker thread. If the main thread runs out of memory, V8 dumps its state and aborts, and
+ * JavaScript cannot prevent that. If a worker does, Node terminates only the worker and reports why.
  */
 export function runInThread(): Promise<number> {
-  const dealtWith = new Int32Array(new SharedArrayBuffer(4));
-  const workerData: ThreadStart = { argv: process.argv, dealtWith };
-  // It has the memory that the main thread would have: Node reckons both in the same way.
+  const ackCount = new Int32Array(new SharedArrayBuffer(4));
+  const workerData: ThreadData = { argv: process.argv, ackCount };
+  // The worker gets the same heap limit as the main thread, because Node computes both in the same way.
   const thread = new Worker(new URL('./command-thread.js', import.meta.url), {
     workerData,
     env: SHARE_ENV,
-    // Nobody reads the streams that Node makes: it would ask the thread for more, which has others.
+    // Do not pipe the worker's default streams: Node would request data from them, and the worker has replaced them.
     stdout: true,
     stderr: true,
   });
-  const passOn = (signal: NodeJS.Signals): void => thread.postMessage(signal);
+  const forward = (signal: NodeJS.Signals): void => thread.postMessage(signal);
   let isPrinted = false;
   let failure: { readonly error: unknown } | undefined;
-  const agree = (): void => {
-    Atomics.add(dealtWith, 0, 1);
-    Atomics.notify(dealtWith, 0);
+  const acknowledge = (): void => {
+    Atomics.add(ackCount, 0, 1);
+    Atomics.notify(ackCount, 0);
   };
-  thread.on('message', (said: FromThread) => {
-    if (said.type === 'printed') isPrinted = true;
-    else if (said.type === 'listen') {
-      process.on(said.signal, passOn);
-      agree();
+  thread.on('message', (message: ThreadMessage) => {
+    if (message.type === 'printed') isPrinted = true;
+    else if (message.type === 'listen') {
+      process.on(message.signal, forward);
+      acknowledge();
     } else {
-      // A signal that has come already is passed on first: Node looks for them between the two.
+      // Forward any signal that has already arrived first. Node polls for signals between the two callbacks.
       setImmediate(() =>
         setImmediate(() => {
-          process.off(said.signal, passOn);
-          agree();
+          process.off(message.signal, forward);
+          acknowledge();
         }),
       );
     }
@@ -54,8 +54,8 @@ export function runInThread(): Promise<number> {
   });
   return new Promise((resolve, reject) => {
     thread.on('exit', (exitCode) => {
-      // The thread has nothing more to do, but waits. The main thread does so too, and Node or synod.cjs notices.
-      if (exitCode === unsettled) return;
+      // The worker awaits a promise that never settles. Leave ours pending too, so that Node or synod.cjs reports it.
+      if (exitCode === unsettledAwaitExitCode) return;
       if (failure === undefined) return resolve(exitCode);
       const { error } = failure;
       import('./terminal/report-failure.js').then(
@@ -66,5 +66,5 @@ export function runInThread(): Promise<number> {
   });
 }
 
-/** Node's exit code where an `await` of the first file never ends. */
-const unsettled = 13;
+/** Node's exit code for an unsettled top-level `await`. */
+const unsettledAwaitExitCode = 13;

@@ -1,16 +1,16 @@
 import { type Command, CommanderError } from 'commander';
 import { commandLine } from './command-line.js';
-import { load } from './command-table.js';
+import { commandLoaders } from './command-table.js';
 import { hasJsonFlag } from './terminal/json-frame.js';
 
 /**
- * Runs the command that `process.argv` names, and sets the exit code.
+ * Runs the command named in `process.argv` and sets the exit code.
  *
- * @param onPrint is told when a command that was asked for JSON prints it
+ * @param onPrint called when a command that was run with `--json` first writes to standard output
  */
 export async function run(onPrint?: () => void): Promise<void> {
   const { stdout } = process;
-  // A reader that has seen enough, such as `head`, is no error.
+  // A reader that closes the pipe early, such as `head`, is not an error.
   stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(0);
     console.error(`synod: standard output cannot be written: ${error.message}`);
@@ -19,25 +19,25 @@ export async function run(onPrint?: () => void): Promise<void> {
   let isPrinted = false;
   if (hasJsonFlag(process.argv.slice(2))) {
     const write = stdout.write.bind(stdout);
-    stdout.write = ((...given: Parameters<typeof write>) => {
+    stdout.write = ((...writeArgs: Parameters<typeof write>) => {
       if (!isPrinted) onPrint?.();
       isPrinted = true;
-      return write(...given);
+      return write(...writeArgs);
     }) as typeof write;
   }
 
   try {
-    const [node = '', file = '', ...words] = process.argv;
-    const listsAll = /^(?:help|--help|-h) --all$/.test(words.join(' '));
+    const [node = '', file = '', ...args] = process.argv;
+    const listAll = /^(?:help|--help|-h) --all$/.test(args.join(' '));
     const { synod, define } = commandLine((exitCode) => {
       process.exitCode = exitCode;
-    }, listsAll);
-    // Only what is run or explained gets its options, and its name is one of the words.
+    }, listAll);
+    // Define only the commands named in the arguments. The one to run, or to show help for, is among them.
     for (const command of synod.commands) {
-      const name = command.name() as keyof typeof load;
-      if (words.includes(name)) define(command, await load[name]());
+      const name = command.name() as keyof typeof commandLoaders;
+      if (args.includes(name)) define(command, await commandLoaders[name]());
     }
-    await synod.parseAsync(listsAll ? [node, file, '--help'] : withHelpAtEnd(process.argv, synod));
+    await synod.parseAsync(listAll ? [node, file, '--help'] : rewriteNestedHelp(process.argv, synod));
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return;
     const { reportFailure } = await import('./terminal/report-failure.js');
@@ -46,21 +46,21 @@ export async function run(onPrint?: () => void): Promise<void> {
 }
 
 /**
- * Makes `kv put --help` of `help kv put`, of which commander would take the first word only. A name that is unknown ends the words:
- * commander then says so.
+ * Rewrites `help kv put` to `kv put --help`, because commander's help command takes only one name. The arguments are
+ * cut after an unknown name, which commander then reports.
  */
-function withHelpAtEnd(argv: readonly string[], synod: Command): readonly string[] {
+function rewriteNestedHelp(argv: readonly string[], synod: Command): readonly string[] {
   const [node = '', file = '', first, ...names] = argv;
   if (first !== 'help' || names.length < 2) return argv;
   const path = [node, file];
-  let at = synod;
+  let parent = synod;
   for (const name of names) {
-    // Words after a command without others inside must not run it.
-    if (at.commands.length === 0) break;
+    // Drop the arguments after a leaf command, so that they cannot make it run.
+    if (parent.commands.length === 0) break;
     path.push(name);
-    const found = at.commands.find((command) => command.name() === name);
+    const found = parent.commands.find((command) => command.name() === name);
     if (found === undefined) return path;
-    at = found;
+    parent = found;
   }
   return [...path, '--help'];
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { expectOneLine, synod } from './synod.js';
 
-describe('a command that is mistyped', () => {
+describe('an invalid command line gives a one-line error', () => {
   it.each<[string, readonly string[], RegExp]>([
     [
       'a model whose export is not kept',
@@ -30,13 +30,13 @@ describe('a command that is mistyped', () => {
       ['check', 'MCPaxosOne', '--junit', '/nowhere/report.xml'],
       /report\.xml.*cannot be written/,
     ],
-  ])('%s', async (_, args, says) => {
-    expectOneLine(await synod(args), says);
+  ])('%s', async (_, args, pattern) => {
+    expectOneLine(await synod(args), pattern);
   });
 });
 
 describe('colours', () => {
-  it('are left out of a pipe, whatever a CI server sets', async () => {
+  it('are disabled in a pipe, whatever the CI environment sets', async () => {
     const { status, stdout } = await synod(['models'], { env: { CI: 'true', FORCE_COLOR: '1' } });
     expect(status).toBe(0);
     expect(stdout).toMatch(/^model /);

@@ -5,8 +5,8 @@ import { root } from './synod.js';
 
 const folder = join(root, 'tools/trace/dist/bundle');
 
-/** All that a file of the bundle loads before it does anything. */
-function loadedWith(file: string): ReadonlySet<string> {
+/** The transitive static imports of a bundle file. */
+function staticImports(file: string): ReadonlySet<string> {
   const found = new Set<string>();
   const visit = (name: string): void => {
     if (found.has(name)) return;
@@ -21,29 +21,29 @@ function loadedWith(file: string): ReadonlySet<string> {
 }
 
 /** The bundle file that contains a compiled file. esbuild marks each with a comment. */
-const containing = (file: string): string =>
+const chunkContaining = (file: string): string =>
   readdirSync(folder).find((name) =>
     readFileSync(join(folder, name), 'utf8').includes(`// tools/trace/dist/${file}.js\n`),
   ) ?? `no ${file}`;
 
-describe('the command line in few files', () => {
-  it('loads no more than a command needs', () => {
+describe('the CLI bundle', () => {
+  it('loads only what a command needs', () => {
     for (const name of [
       'paxos/check/handler',
       'paxos/check/worker',
       'checker/validate/handler',
       'run',
       'command-thread',
-    ].map(containing)) {
-      const loaded = loadedWith(name);
+    ].map(chunkContaining)) {
+      const loaded = staticImports(name);
       expect(loaded).toContain('node:fs');
       expect([...loaded].filter((from) => /^(?:zod|acorn|pino|@synod\/)/.test(from))).toEqual([]);
     }
-    expect(loadedWith(containing('selfcheck/mutants/handler'))).not.toContain('acorn');
+    expect(staticImports(chunkContaining('selfcheck/mutants/handler'))).not.toContain('acorn');
   });
 
   it('does not load the transcribed specifications to validate a trace', () => {
-    const chunks = [...loadedWith(containing('checker/validate/handler'))].filter((name) =>
+    const chunks = [...staticImports(chunkContaining('checker/validate/handler'))].filter((name) =>
       name.startsWith('./'),
     );
     const text = chunks.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
@@ -54,7 +54,7 @@ describe('the command line in few files', () => {
     );
   });
 
-  it('names no place on the machine that it was made on', () => {
+  it('contains no path of the build machine', () => {
     for (const name of readdirSync(folder)) {
       expect(readFileSync(join(folder, name), 'utf8').includes(root), name).toBe(false);
     }

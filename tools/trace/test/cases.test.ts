@@ -4,13 +4,13 @@ import { expect, it } from 'vitest';
 import { synod } from './synod.js';
 
 /**
- * A small specification or log that was once answered wrongly. What synod refuses although TLC answers it is held to saying so:
- * `right` has TLC's answer.
+ * A regression case: a small specification or trace that once got a wrong result. If synod rejects an input that TLC
+ * handles, the case checks that it says so, and `right` records TLC's result.
  */
 interface Case {
   readonly command: string;
   readonly exit: number;
-  /** Parts of what is printed. */
+  /** Substrings of the expected output. */
   readonly says: readonly string[];
   readonly right: string;
 }

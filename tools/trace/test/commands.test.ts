@@ -12,9 +12,9 @@ const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-commands-'));
 const traces = 'traces/executions';
 const noJava = { env: { PATH: '/nowhere', JAVA_HOME: undefined } };
 
-/** Each command, run once on the project itself: its arguments, its exit code, and a line of what it prints. */
+/** One run of each command on this repository: its arguments, its exit code, and a line of its output. */
 const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOptions?])[] = [
-  // Its work takes a minute: certificate.long.test.ts has it.
+  // A real check takes a minute, so it is in certificate.long.test.ts.
   ['certificate', ['MCPaxosTiny'], 2, /^synod: .*certificate.*$/m],
   ['specrefs', [], 0, /^[\d,]+ definitions/m],
   ['live', ['MCConsensusLive'], 0, /confirmed/],
@@ -47,7 +47,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['init', ['tickets'], 0, /tickets\/Tickets\.tla/, { cwd: folder }],
 ];
 
-/** One client writes, and reads what it has written. */
+/** A history in which one client writes a value and reads it back. */
 writeFileSync(
   join(folder, 'register.ndjson'),
   ['invoke write 1', 'ok write 1', 'invoke read null', 'ok read 1']
@@ -56,9 +56,9 @@ writeFileSync(
     .join(''),
 );
 
-const patient = { timeout: 600_000 };
+const slow = { timeout: 600_000 };
 
-describe('each command does its work', () => {
+describe('smoke test of each command', () => {
   for (const [command, args, exitCode, line, options] of runs) {
     it(`synod ${command}`, async () => {
       const { status, stdout, stderr } = await synod([command, ...args], options);
@@ -67,12 +67,12 @@ describe('each command does its work', () => {
     });
   }
 
-  // Those whose check takes longest are in check.long.test.ts.
-  it('synod check: the committed models conform, and it says what was compared', patient, async () => {
+  // The slowest models are in check.long.test.ts.
+  it('synod check: the committed models conform, and it reports what was compared', slow, async () => {
     await expectChecked('others');
   });
 
-  it('no command is missing here', () => {
+  it('covers every command', () => {
     const nodes = [
       'check',
       'cluster',
@@ -90,8 +90,8 @@ describe('each command does its work', () => {
       'restore',
       'status',
     ];
-    const there = program(() => {}).commands.map((command) => command.name());
-    expect(there.toSorted()).toEqual([...runs.map(([name]) => name), ...nodes].toSorted());
+    const allCommands = program(() => {}).commands.map((command) => command.name());
+    expect(allCommands.toSorted()).toEqual([...runs.map(([name]) => name), ...nodes].toSorted());
   });
 });
 
@@ -99,33 +99,33 @@ it.each([
   [['help', 'kv', 'put'], /^Usage: synod kv put /],
   [['help', 'kv'], /^Usage: synod kv /],
   [['tlc', '--help'], /^Usage: synod tlc /],
-])('synod %j explains a command', async (args, wanted) => {
+])('synod %j prints the help of a command', async (args, expected) => {
   const { status, stdout } = await synod(args, noJava);
-  expect(stdout).toMatch(wanted);
+  expect(stdout).toMatch(expected);
   expect(status).toBe(0);
 });
 
 it.each([
   ['help', 'nothing', 'of'],
   ['help', 'kv', 'nothing'],
-])('synod %s %s %s: an unknown command is exit code 2', async (...args) => {
+])('synod %s %s %s: an unknown command exits with 2', async (...args) => {
   const { status, stderr } = await synod(args, noJava);
   expect(stderr).toMatch(/^synod: .*unknown command 'nothing'/);
   expect(status).toBe(2);
 });
 
-describe('the commands of a cluster', () => {
-  it('a node chooses a value, which can be asked for, and which its ledger has', async () => {
+describe('cluster commands', () => {
+  it('a node chooses a value, returns it to a query, and stores it in its ledger', async () => {
     const nodes = await threeNodes();
     const address = `127.0.0.1:${nodes.ports[0]}`;
-    const config = nodes.other('one.json', { nodes: [{ id: 'a1', address }] });
+    const config = nodes.writeConfig('one.json', { nodes: [{ id: 'a1', address }] });
     const { child, firstLine, exited } = start(nodes.args('a1', { config }));
     try {
       expect(await firstLine).toContain('is ready');
-      const asked = ['--instance', 'law', '--config', config];
+      const flags = ['--instance', 'law', '--config', config];
       const chosen = { status: 0, stdout: 'law: "A" is chosen\n', stderr: '' };
-      expect(await synod(['propose', 'A', ...asked])).toEqual(chosen);
-      expect(await synod(['query', ...asked])).toEqual(chosen);
+      expect(await synod(['propose', 'A', ...flags])).toEqual(chosen);
+      expect(await synod(['query', ...flags])).toEqual(chosen);
       child.kill('SIGTERM');
       await exited;
       const { status, stdout } = await synod(['ledger', join(nodes.folder, 'a1')]);
@@ -137,7 +137,7 @@ describe('the commands of a cluster', () => {
     }
   });
 
-  it('synod cluster runs one by itself', async () => {
+  it('synod cluster starts a cluster and chooses a value', async () => {
     const data = join(folder, 'cluster');
     const { status, stdout } = await synod(['cluster', '--nodes', '1', '--propose', 'A', '--data', data]);
     expect(stdout).toMatch(/"A" is chosen\n$/);
@@ -146,7 +146,7 @@ describe('the commands of a cluster', () => {
   });
 });
 
-it('a server keeps keys, locks and variables', async () => {
+it('a server stores keys, locks and variables', async () => {
   const [port, http] = await freePorts(2);
   const config = join(folder, 'synod.json');
   const members = { a1: `127.0.0.1:${port}` };
@@ -155,12 +155,18 @@ it('a server keeps keys, locks and variables', async () => {
   const server = start(['serve', '--config', config]);
   try {
     expect(await server.firstLine).toContain('a1');
-    const where = ['--config', config];
-    const done = { status: 0, stdout: '', stderr: '' };
-    expect(await synod(['kv', 'put', 'pears', '3', ...where])).toEqual(done);
-    expect(await synod(['lock', ...where, 'basket', '--', 'true'])).toEqual(done);
-    expect(await synod(['locks', 'leader', 'basket', ...where])).toMatchObject({ status: 1, stdout: '' });
-    expect(await synod(['var', 'propose', 'cook', 'Ada', ...where])).toEqual({ ...done, stdout: 'Ada\n' });
+    const configFlag = ['--config', config];
+    const success = { status: 0, stdout: '', stderr: '' };
+    expect(await synod(['kv', 'put', 'pears', '3', ...configFlag])).toEqual(success);
+    expect(await synod(['lock', ...configFlag, 'basket', '--', 'true'])).toEqual(success);
+    expect(await synod(['locks', 'leader', 'basket', ...configFlag])).toMatchObject({
+      status: 1,
+      stdout: '',
+    });
+    expect(await synod(['var', 'propose', 'cook', 'Ada', ...configFlag])).toEqual({
+      ...success,
+      stdout: 'Ada\n',
+    });
     server.child.kill('SIGTERM');
     expect((await server.exited).status).toBe(0);
   } finally {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { hasJsonFlag } from '../src/terminal/json-frame.js';
 import { expectOneLine, synod } from './synod.js';
 
-describe('a command that was asked for JSON and has no result', () => {
+describe('a command that fails with --json', () => {
   it.each([
     [['explore', 'nowhere/No.tla'], 'nowhere/No.tla: the module cannot be read: there is no such file'],
     [['check', 'MCPaxosTini'], 'there is no model MCPaxosTini; did you mean MCPaxosTiny?'],
@@ -11,14 +11,14 @@ describe('a command that was asked for JSON and has no result', () => {
       'give either --model or --graph, not both',
     ],
     [['explore', 'MCPaxosTiny', '--bogus'], "unknown option '--bogus'"],
-  ])('%j says why as JSON too', async (args, error) => {
+  ])('%j also prints the error as JSON', async (args, error) => {
     const { status, stdout, stderr } = await synod([...args, '--json']);
     expect(JSON.parse(stdout)).toEqual({ format: 1, exitCode: 2, verdict: 'could not tell', error });
     expect({ status, stderr }).toEqual({ status: 2, stderr: `synod: ${error}\n` });
     expect((await synod(args)).stdout).toBe('');
   });
 
-  it('does not say it behind a result', async () => {
+  it('prints no JSON error after a result', async () => {
     const { status, stdout, stderr } = await synod([
       'validate',
       'traces/executions/paxos.ndjson',
@@ -31,11 +31,11 @@ describe('a command that was asked for JSON and has no result', () => {
     expect(stderr).toMatch(/^synod: nowhere\/report\.html: the report cannot be written/);
   });
 
-  it('is never a verdict, whatever the file system refuses', async () => {
+  it('reports a file system error as an error, not as a verdict', async () => {
     expectOneLine(await synod(['history', 'x'.repeat(300)]), /: ENAMETOOLONG: name too long/);
   });
 
-  it('is not one that was asked by what stands behind --', () => {
+  it('ignores a --json after --', () => {
     expect(hasJsonFlag(['drive', '--json', '--', 'node', 'queue.js'])).toBe(true);
     expect(hasJsonFlag(['drive', '--', 'node', 'queue.js', '--json'])).toBe(false);
   });

@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { root } from './synod.js';
 
-// In a container, the command is the first process. Linux gives that one no signal that it does not handle.
-const within = ['--pid', '--fork', '--kill-child'];
-const mayUnshare = spawnSync('unshare', [...within, 'true']).status === 0;
+// In a container the command is PID 1, to which Linux delivers only the signals that it handles.
+const unshareFlags = ['--pid', '--fork', '--kill-child'];
+const mayUnshare = spawnSync('unshare', [...unshareFlags, 'true']).status === 0;
 const reason = mayUnshare ? '' : ' (skipped: unshare is not permitted here)';
 
-test.skipIf(!mayUnshare)(`a command that waits ends at a SIGTERM, also in a container${reason}`, async () => {
+test.skipIf(!mayUnshare)(`a waiting command exits on SIGTERM as PID 1 of a container${reason}`, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-first-process-'));
-  // It is called, and says nothing.
+  // A server that accepts connections and never responds.
   const silent = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => {
     silent.close();
@@ -26,11 +26,11 @@ test.skipIf(!mayUnshare)(`a command that waits ends at a SIGTERM, also in a cont
   const nodes = [{ id: 'a1', address: `127.0.0.1:${port}` }];
   writeFileSync(config, JSON.stringify({ cluster: 'silent', nodes }));
   const command = [join(root, 'tools/trace/dist/bundle/main.js'), 'propose', 'A', '--config', config];
-  const unshare = spawn('unshare', [...within, process.execPath, ...command, '--timeout', '300']);
-  const ended = once(unshare, 'exit');
-  const [called] = (await once(silent, 'connection')) as [{ destroy: () => void }];
+  const unshare = spawn('unshare', [...unshareFlags, process.execPath, ...command, '--timeout', '300']);
+  const exited = once(unshare, 'exit');
+  const [connection] = (await once(silent, 'connection')) as [{ destroy: () => void }];
   const { pid } = unshare;
   process.kill(Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')), 'SIGTERM');
-  expect(await ended).toEqual([143, null]);
-  called.destroy();
+  expect(await exited).toEqual([143, null]);
+  connection.destroy();
 });

@@ -9,27 +9,27 @@ import { freePorts } from '../src/cluster/local/ports.js';
 import { root } from './synod.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-json-'));
-const inFolder = (name: string, text: string): string => {
+const writeTemp = (name: string, text: string): string => {
   const file = join(folder, name);
   writeFileSync(file, text);
   return file;
 };
 const header = '{"trace":1,"spec":"Consensus"}\n';
-const good = inFolder('good.ndjson', `${header}{"action":"Next"}\n`);
-const bad = inFolder('bad.ndjson', `${header}{"action":"Next"}\n{"action":"Next"}\n`);
-const empty = inFolder('empty.ndjson', '');
-const history = inFolder(
+const good = writeTemp('good.ndjson', `${header}{"action":"Next"}\n`);
+const bad = writeTemp('bad.ndjson', `${header}{"action":"Next"}\n{"action":"Next"}\n`);
+const empty = writeTemp('empty.ndjson', '');
+const history = writeTemp(
   'history.edn',
   '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 3}\n',
 );
 mkdirSync(join(folder, 'n1'));
-// The only member of a store, which has stopped before it is asked.
-const stopped = inFolder(
+// The configuration of a single-member store that is stopped before the tests run.
+const stopped = writeTemp(
   'synod.json',
   JSON.stringify({ cluster: 'shop', members: { a1: '127.0.0.1:1' }, data: '{id}' }),
 );
 
-/** A cheap call of each command that has `--json`, its exit code and its verdict. */
+/** A cheap invocation of each command that has `--json`, with its exit code and verdict. */
 const calls: readonly (readonly [call: string, exitCode: number, verdict: string])[] = [
   ['check MCConsensus', 0, 'conforms'],
   ['models', 0, 'done'],
@@ -59,13 +59,13 @@ const calls: readonly (readonly [call: string, exitCode: number, verdict: string
   [`graph ${join(root, 'traces/tlc/MCConsensus')} --stats`, 0, 'done'],
 ];
 
-const transaction = inFolder(
+const transaction = writeTemp(
   'txn.json',
   '{"compare":[],"success":[{"type":"put","key":"pears","value":"2"}]}',
 );
 
-/** The same for the commands that ask a store; each has what those before it have written. */
-const asked: readonly (readonly [call: string, exitCode: number, verdict: string])[] = [
+/** The same for the commands that need a store. They run in order and share its state. */
+const storeCalls: readonly (readonly [call: string, exitCode: number, verdict: string])[] = [
   ['kv put pears 3', 0, 'done'],
   ['kv get pears', 0, 'done'],
   ['kv get plums', 1, 'no such key'],
@@ -89,20 +89,20 @@ const asked: readonly (readonly [call: string, exitCode: number, verdict: string
   ['member replace a7', 1, 'refused'],
 ];
 
-/** These need more than one member, or its files: their own tests look at the frame. */
-const elsewhere = ['backup', 'ledger', 'propose', 'query', 'restore', 'status'];
+/** These need several members or a member's files, so their own tests check the JSON envelope. */
+const testedElsewhere = ['backup', 'ledger', 'propose', 'query', 'restore', 'status'];
 
-/** The full names of the commands below one that have `--json`. */
-function withJson(command: Command, above: readonly string[] = []): readonly string[] {
-  return command.commands.flatMap((one) => {
-    const names = [...above, one.name()];
-    const own = one.options.some(({ long }) => long === '--json') ? [names.join(' ')] : [];
-    return [...own, ...withJson(one, names)];
+/** The full names of all subcommands that have `--json`. */
+function jsonCommands(command: Command, parents: readonly string[] = []): readonly string[] {
+  return command.commands.flatMap((subcommand) => {
+    const names = [...parents, subcommand.name()];
+    const own = subcommand.options.some(({ long }) => long === '--json') ? [names.join(' ')] : [];
+    return [...own, ...jsonCommands(subcommand, names)];
   });
 }
 
-/** The output of a command, and its exit code. */
-async function called(call: string): Promise<{ readonly text: string; readonly exitCode: number }> {
+/** Runs a command with `--json`, and returns its output and exit code. */
+async function runWithJson(call: string): Promise<{ readonly text: string; readonly exitCode: number }> {
   let text = '';
   let exitCode = -1;
   vi.spyOn(console, 'error').mockReturnValue();
@@ -136,12 +136,12 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-describe('a result in JSON', () => {
-  it.each([...calls, ...asked])(
-    'of `%s` begins with format, exitCode %d and verdict %s',
+describe('a JSON result', () => {
+  it.each([...calls, ...storeCalls])(
+    'of `%s` starts with format, exitCode %d and verdict %s',
     async (call, code, verdict) => {
-      const isAsked = asked.some(([other]) => other === call);
-      const { text, exitCode } = await called(isAsked ? `${call} --endpoints ${address}` : call);
+      const needsStore = storeCalls.some(([other]) => other === call);
+      const { text, exitCode } = await runWithJson(needsStore ? `${call} --endpoints ${address}` : call);
       const result: object = JSON.parse(text);
       expect(Object.keys(result).slice(0, 3)).toEqual(['format', 'exitCode', 'verdict']);
       expect(result).toMatchObject({ format: 1, exitCode: code, verdict });
@@ -149,11 +149,11 @@ describe('a result in JSON', () => {
     },
   );
 
-  it('is looked at for every command that has one', () => {
-    const looked = new Set([
-      ...[...calls, ...asked].map(([call]) => /^(?:(?:kv|locks|var|member) )?\S+/.exec(call)?.[0]),
-      ...elsewhere,
+  it('is tested for every command that has --json', () => {
+    const tested = new Set([
+      ...[...calls, ...storeCalls].map(([call]) => /^(?:(?:kv|locks|var|member) )?\S+/.exec(call)?.[0]),
+      ...testedElsewhere,
     ]);
-    expect(withJson(program(() => {})).toSorted()).toEqual([...looked].toSorted());
+    expect(jsonCommands(program(() => {})).toSorted()).toEqual([...tested].toSorted());
   });
 });

@@ -26,7 +26,7 @@ const calls = [
   'generate --model MCPaxosTiny --cover steps --max-length 9',
 ];
 
-it.each(calls)('a terminal of 60 columns has room for what `%s` prints', async (call) => {
+it.each(calls)('the output of `%s` fits a terminal of 60 columns', async (call) => {
   let text = '';
   vi.spyOn(console, 'log').mockImplementation((line: string) => {
     text += `${line}\n`;

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { main, spawnSynod, withFolder } from './synod.js';
 
-/** Every state is larger than the one before, and there is no last one. */
+/** A specification whose states grow without bound. */
 const growing = `---- MODULE Grow ----
 EXTENDS Naturals
 VARIABLES s, n
@@ -15,7 +15,7 @@ Next == s' = s \\cup {[a |-> n, b |-> [i \\in 1..3000 |-> i + n]]} /\\ n' = n + 
 ====
 `;
 
-it('when memory runs out, one line says so and what to do', async () => {
+it('running out of memory gives a one-line error with advice', async () => {
   await withFolder((folder) => {
     const file = join(folder, 'Grow.tla');
     writeFileSync(file, growing);
@@ -27,7 +27,7 @@ it('when memory runs out, one line says so and what to do', async () => {
   });
 });
 
-/** It says when the search has begun, and never ends. */
+/** A specification with infinitely many states, which prints a line once the search has started. */
 const endless = `---- MODULE Endless ----
 EXTENDS Naturals, TLC
 VARIABLE n
@@ -36,7 +36,7 @@ Next == n' = n + 1 /\\ (n = 9 => PrintT("begun"))
 ====
 `;
 
-it('a signal reaches the thread that a command runs in', async () => {
+it('a signal reaches the worker thread that runs a command', async () => {
   await withFolder(async (folder) => {
     const file = join(folder, 'Endless.tla');
     writeFileSync(file, endless);

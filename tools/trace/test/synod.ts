@@ -27,46 +27,46 @@ export interface Run {
 }
 
 export interface RunOptions {
-  /** The content of standard input. Only a process of its own reads it. */
+  /** The content of standard input. Setting it runs the command in a child process. */
   readonly input?: string | Uint8Array;
-  /** Variables to set, and, being undefined, to take away. */
+  /** Environment variables to set. A value of undefined removes the variable. */
   readonly env?: NodeJS.ProcessEnv;
   readonly cwd?: string;
   readonly main?: string;
 }
 
-/** The program that users run. */
+/** The bundled CLI, as users run it. */
 export const main: string = join(root, 'tools/trace/dist/bundle/main.js');
 
-/** The environment of the command: without colours, and not that of a CI job, wherever the tests run. */
+/** Environment overrides that disable colours and CI detection, wherever the tests run. */
 export const baseEnv: NodeJS.ProcessEnv = {
   GITHUB_ACTIONS: undefined,
   CI: undefined,
   FORCE_COLOR: undefined,
 };
 
-/** One line on standard error, exit code 2, and nothing that looks like a stack. */
-export function expectOneLine(run: Run, ...says: readonly RegExp[]): void {
+/** Asserts exit code 2 and a single line on standard error, without a stack trace. */
+export function expectOneLine(run: Run, ...patterns: readonly RegExp[]): void {
   expect(run.status, run.stderr).toBe(2);
   expect(run.stderr.trimEnd().split('\n'), run.stderr).toHaveLength(1);
   expect(run.stderr).not.toMatch(/\n\s+at /);
-  for (const text of says) expect(run.stderr).toMatch(text);
+  for (const text of patterns) expect(run.stderr).toMatch(text);
 }
 
-let last: Promise<unknown> = Promise.resolve();
+let previousRun: Promise<unknown> = Promise.resolve();
 
 /**
- * Runs the command line: what users run, but in this process, where it is loaded once for all tests of a file. What it prints,
- * and its exit code, are those that its own process would have. One run waits for another.
+ * Runs the bundled CLI in this process, so that it is loaded only once per test file. The output and the exit code are
+ * the same as in a separate process. Concurrent calls run one after another.
  */
 export function synod(args: readonly string[], options: RunOptions = {}): Promise<Run> {
   if (options.input !== undefined) return Promise.resolve(spawnSynod(args, options));
-  const run = last.then(() => runHere(args, options));
-  last = run.catch(() => undefined);
+  const run = previousRun.then(() => runInProcess(args, options));
+  previousRun = run.catch(() => undefined);
   return run;
 }
 
-/** Runs the command line in a process of its own. */
+/** Runs the CLI in a child process. */
 export function spawnSynod(args: readonly string[], options: RunOptions = {}): Run {
   const { status, stdout, stderr } = spawnSync(process.execPath, [options.main ?? main, ...args], {
     cwd: options.cwd ?? root,
@@ -77,31 +77,31 @@ export function spawnSynod(args: readonly string[], options: RunOptions = {}): R
   return { status, stdout, stderr };
 }
 
-const exitCodeNow = (): number => Number(process.exitCode ?? 0);
+const currentExitCode = (): number => Number(process.exitCode ?? 0);
 
-async function runHere(args: readonly string[], options: RunOptions): Promise<Run> {
+async function runInProcess(args: readonly string[], options: RunOptions): Promise<Run> {
   const { argv, exitCode, stdout, stderr } = process;
-  const [folder, environment, ownConsole] = [process.cwd(), { ...process.env }, globalThis.console];
+  const [folder, environment, originalConsole] = [process.cwd(), { ...process.env }, globalThis.console];
   const listeners = stdout.listeners('error');
-  const [out, restoreOut] = captured(stdout);
-  const [errors, restoreErrors] = captured(stderr);
+  const [out, restoreOut] = capture(stdout);
+  const [errors, restoreErrors] = capture(stderr);
   globalThis.console = new Console({ stdout, stderr });
   process.chdir(options.cwd ?? root);
   setEnvironment({ ...environment, ...baseEnv, ...options.env });
   process.argv = [process.execPath, options.main ?? main, ...args];
   process.exitCode = undefined;
   try {
-    // main.js would begin a thread for some commands, whose output could not be read here.
+    // Bypass main.js, which runs some commands in a worker thread whose output cannot be captured here.
     const { run } = await import(new URL('run.js', pathToFileURL(options.main ?? main)).href);
     await run();
-    return { status: exitCodeNow(), stdout: out.join(''), stderr: errors.join('') };
+    return { status: currentExitCode(), stdout: out.join(''), stderr: errors.join('') };
   } finally {
     restoreOut();
     restoreErrors();
     for (const listener of stdout.listeners('error')) {
       if (!listeners.includes(listener)) stdout.off('error', listener as () => void);
     }
-    globalThis.console = ownConsole;
+    globalThis.console = originalConsole;
     setEnvironment(environment);
     process.chdir(folder);
     process.argv = argv;
@@ -109,34 +109,34 @@ async function runHere(args: readonly string[], options: RunOptions): Promise<Ru
   }
 }
 
-/** Collects what is written to a stream, until it is restored. */
-function captured(stream: NodeJS.WriteStream): readonly [readonly string[], () => void] {
-  const texts: string[] = [];
-  const write = (chunk: string | Uint8Array, ...more: readonly unknown[]): boolean => {
-    texts.push(typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString());
-    const done = more.at(-1);
+/** Captures writes to a stream. Returns the chunks and a function that restores the stream. */
+function capture(stream: NodeJS.WriteStream): readonly [readonly string[], () => void] {
+  const chunks: string[] = [];
+  const write = (chunk: string | Uint8Array, ...rest: readonly unknown[]): boolean => {
+    chunks.push(typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString());
+    const done = rest.at(-1);
     if (typeof done === 'function') process.nextTick(done as () => void);
     return true;
   };
   const spy = vi.spyOn(stream, 'write').mockImplementation(write);
-  return [texts, () => spy.mockRestore()];
+  return [chunks, () => spy.mockRestore()];
 }
 
-function setEnvironment(wanted: NodeJS.ProcessEnv): void {
-  for (const name of Object.keys(process.env)) if (wanted[name] === undefined) delete process.env[name];
-  for (const [name, value] of Object.entries(wanted)) if (value !== undefined) process.env[name] = value;
+function setEnvironment(env: NodeJS.ProcessEnv): void {
+  for (const name of Object.keys(process.env)) if (env[name] === undefined) delete process.env[name];
+  for (const [name, value] of Object.entries(env)) if (value !== undefined) process.env[name] = value;
 }
 
-/** A copy of specs/ and traces/ that can be damaged, gone when the work is done. */
-export function withProject(work: (project: string) => void | Promise<void>): Promise<void> {
+/** Runs a callback on a temporary copy of specs/ and traces/, which it may modify. */
+export function withProject(action: (project: string) => void | Promise<void>): Promise<void> {
   return withFolder((project) => {
     cpSync(join(root, 'specs'), join(project, 'specs'), { recursive: true });
     cpSync(join(root, 'traces'), join(project, 'traces'), { recursive: true });
-    return work(project);
+    return action(project);
   });
 }
 
-/** Runs the command line, unbundled, with one compiled file of a package changed, in a tree of its own. */
+/** Runs the unbundled CLI from a temporary tree in which one compiled file of a package is patched. */
 export async function synodWith(
   change: { readonly package: string; readonly file: string; readonly from: string; readonly to: string },
   args: readonly string[],
@@ -144,24 +144,27 @@ export async function synodWith(
   let run: Run | undefined;
   await withFolder(async (tree) => {
     const copy = (folder: string): void => {
-      // Of the specifications, the program names lines of the sources. Of the tools it needs compiled files, and not those bundled.
+      // The transcriptions need their sources, whose lines the CLI cites. The tools need only their unbundled compiled
+      // files.
       const isTool = folder.startsWith('tools/');
-      const needless = isTool ? /\.d\.ts$|\.map$|\/dist\/bundle$/ : /\.d\.ts(?:\.map)?$/;
+      const excluded = isTool ? /\.d\.ts$|\.map$|\/dist\/bundle$/ : /\.d\.ts(?:\.map)?$/;
       for (const part of ['dist', ...(isTool ? [] : ['src']), 'package.json']) {
-        const filter = (file: string): boolean => !needless.test(file);
+        const filter = (file: string): boolean => !excluded.test(file);
         cpSync(join(root, folder, part), join(tree, folder, part), { recursive: true, filter });
       }
     };
-    // A package that is not copied would find the unchanged one.
-    const reader = ['compiler', 'conformance'].includes(change.package) ? ['compiler', 'conformance'] : [];
-    const changed = ['consensus', 'voting', 'paxos', 'models', ...reader];
+    // Copy the dependent packages too, or they would resolve the unpatched one.
+    const checkerPackages = ['compiler', 'conformance'].includes(change.package)
+      ? ['compiler', 'conformance']
+      : [];
+    const copied = ['consensus', 'voting', 'paxos', 'models', ...checkerPackages];
     copy('tools/trace');
-    for (const name of changed) copy(packageFolder(root, name));
+    for (const name of copied) copy(packageFolder(root, name));
     const modules = join(tree, 'node_modules');
-    for (const folder of ['tools/trace', ...reader.map((name) => packageFolder(root, name))]) {
-      link(join(root, folder, 'node_modules'), modules, (name) => !changed.includes(name));
+    for (const folder of ['tools/trace', ...checkerPackages.map((name) => packageFolder(root, name))]) {
+      linkPackages(join(root, folder, 'node_modules'), modules, (name) => !copied.includes(name));
     }
-    for (const name of changed) link1(join(tree, packageFolder(root, name)), join(modules, '@synod', name));
+    for (const name of copied) linkDir(join(tree, packageFolder(root, name)), join(modules, '@synod', name));
 
     const file = join(tree, packageFolder(root, change.package), 'dist', change.file);
     const text = readFileSync(file, 'utf8');
@@ -172,23 +175,23 @@ export async function synodWith(
   return run as Run;
 }
 
-function link(from: string, to: string, wanted: (name: string) => boolean): void {
+function linkPackages(from: string, to: string, include: (name: string) => boolean): void {
   for (const name of readdirSync(from)) {
     if (name.startsWith('.')) continue;
-    if (name.startsWith('@')) link(join(from, name), join(to, name), wanted);
-    else if (wanted(name)) link1(realpathSync(join(from, name)), join(to, name));
+    if (name.startsWith('@')) linkPackages(join(from, name), join(to, name), include);
+    else if (include(name)) linkDir(realpathSync(join(from, name)), join(to, name));
   }
 }
 
-function link1(target: string, place: string): void {
-  mkdirSync(dirname(place), { recursive: true });
-  if (!existsSync(place)) symlinkSync(target, place, 'dir');
+function linkDir(target: string, path: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  if (!existsSync(path)) symlinkSync(target, path, 'dir');
 }
 
-export async function withFolder(work: (folder: string) => void | Promise<void>): Promise<void> {
+export async function withFolder(action: (folder: string) => void | Promise<void>): Promise<void> {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
   try {
-    await work(folder);
+    await action(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

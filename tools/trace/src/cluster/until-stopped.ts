@@ -1,14 +1,14 @@
 import type { RunningNode } from '@synod/runtime';
 
-const leave = (): never => process.exit(0);
+const exit = (): never => process.exit(0);
 
 /**
- * Waits until a node has started, which takes a member long that waits to be added. Told to stop before that, the process ends
- * at once: nothing has begun.
+ * Waits for a node to start, which can take long for a member that is waiting to be added. A stop request during that
+ * time exits the process immediately, because there is nothing to shut down yet.
  */
-export async function started<T>(start: Promise<T>, withParent: boolean): Promise<T> {
-  process.on('SIGTERM', leave).on('SIGINT', leave);
-  if (withParent) process.stdin.once('end', leave).once('error', leave).resume();
+export async function untilStarted<T>(start: Promise<T>, withParent: boolean): Promise<T> {
+  process.on('SIGTERM', exit).on('SIGINT', exit);
+  if (withParent) process.stdin.once('end', exit).once('error', exit).resume();
   try {
     return await start;
   } catch (error) {
@@ -16,36 +16,36 @@ export async function started<T>(start: Promise<T>, withParent: boolean): Promis
     if (withParent) process.stdin.pause().unref();
     throw error;
   } finally {
-    process.off('SIGTERM', leave).off('SIGINT', leave);
-    if (withParent) process.stdin.off('end', leave).off('error', leave);
+    process.off('SIGTERM', exit).off('SIGINT', exit);
+    if (withParent) process.stdin.off('end', exit).off('error', exit);
   }
 }
 
 /**
- * Waits until a node has stopped: told to by SIGTERM or SIGINT, or by the end of standard input. Interrupted a second
- * time, the process ends at once: what is not durable then was told to nobody.
+ * Waits for a node to stop, and stops it on SIGTERM, on SIGINT, or when standard input closes. A SIGINT during the
+ * shutdown exits immediately, which is safe because only durable state has been acknowledged.
  *
- * @throws what the node could not go on after
+ * @throws the error that made the node fail
  */
 export async function untilStopped(
   node: Pick<RunningNode, 'stop' | 'stopped'>,
   withParent: boolean,
 ): Promise<void> {
-  let told = false;
+  let isStopping = false;
   const stop = (signal: NodeJS.Signals): void => {
-    // A terminal and a parent may both say it, and mean one thing.
-    if (told && signal === 'SIGINT') process.exit(130);
-    told = true;
-    // A failure is thrown below.
+    // A SIGTERM after a SIGINT is the same request, sent by both the terminal and the parent.
+    if (isStopping && signal === 'SIGINT') process.exit(130);
+    isStopping = true;
+    // A failure surfaces through `node.stopped` below.
     node.stop().catch(() => {});
   };
   process.on('SIGTERM', stop).on('SIGINT', stop);
-  const parentGone = (): void => void node.stop().catch(() => {});
-  if (withParent) process.stdin.once('end', parentGone).once('error', parentGone).resume();
+  const onParentExit = (): void => void node.stop().catch(() => {});
+  if (withParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
   try {
     await node.stopped;
   } finally {
     process.off('SIGTERM', stop).off('SIGINT', stop);
-    if (withParent) process.stdin.off('end', parentGone).pause().unref();
+    if (withParent) process.stdin.off('end', onParentExit).pause().unref();
   }
 }

@@ -4,23 +4,23 @@ import { join } from 'node:path';
 import { readConfiguration } from '@synod/runtime';
 import { readServerConfiguration } from '@synod/services';
 import { expect, it, onTestFinished } from 'vitest';
-import { configured } from './user-errors.js';
+import { readConfigFile } from './user-errors.js';
 
 it.each([
   ['a comment', '{\n  // the shop\n  "cluster": "shop"\n}', 2, 'a comment begins with //'],
   ['a comma too many', '{\n  "cluster": "shop",\n}', 3, 'a comma stands before }'],
-])('names the line of a configuration with %s', async (_, text, line, message) => {
+])('reports the line number for a configuration with %s', async (_, text, line, message) => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-configured-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'synod.json');
   writeFileSync(file, text);
   for (const read of [readServerConfiguration, readConfiguration])
-    await expect(configured<unknown>(read, file)).rejects.toMatchObject({
+    await expect(readConfigFile<unknown>(read, file)).rejects.toMatchObject({
       place: { file, line },
       message: expect.stringContaining(message),
     });
   writeFileSync(file, '{}');
-  await expect(configured(readConfiguration, file)).rejects.toThrow(
+  await expect(readConfigFile(readConfiguration, file)).rejects.toThrow(
     `the configuration ${file} cannot be used`,
   );
 });

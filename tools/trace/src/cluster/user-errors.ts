@@ -1,38 +1,39 @@
 import type { MemberConfiguration } from '@synod/services';
 import { InputError, parseJson } from '@synod/tla';
 
-/** Errors of the runtime, the recorder and services that a user can do something about, as the command line says such things: in one line. */
-export async function withUserErrors<T>(work: () => Promise<T>): Promise<T> {
+/** Converts user-facing errors of the runtime, the recorder and the services to one-line `InputError`s. */
+export async function withUserErrors<T>(action: () => Promise<T>): Promise<T> {
   try {
-    return await work();
+    return await action();
   } catch (error) {
     if (!isUserError(error) && !isServiceError(error)) throw error;
     throw new InputError(error.code, error.message.replace(/\s*\n\s*/g, ' '), undefined, { cause: error });
   }
 }
 
-/** Told by name, since their classes are loaded only where they are needed. */
+/** Checks the name instead of the class, because the packages that define the classes are loaded lazily. */
 export function isUserError(error: unknown): error is Error & { readonly code: string } {
   return error instanceof Error && (error.name === 'RuntimeError' || error.name === 'RecorderError');
 }
 
-/** An error of a member of a service, or of a client of one. */
+/** Whether the error comes from a service member or client. */
 export function isServiceError(error: unknown): error is Error & { readonly code: string } {
   return error instanceof Error && (error.name === 'ServiceError' || error.name === 'CompactedError');
 }
 
-/** The configuration of a member of a store. @param id the one with an address of this machine, unless given */
-export async function ownMember(config: string, id: string | undefined): Promise<MemberConfiguration> {
+/** Reads a store member's configuration. @param id defaults to the member that has an address of this machine */
+export async function readMemberConfig(config: string, id: string | undefined): Promise<MemberConfiguration> {
   const { memberConfiguration, readServerConfiguration } = await import('@synod/services');
-  return memberConfiguration(await configured(readServerConfiguration, config), id);
+  return memberConfiguration(await readConfigFile(readServerConfiguration, config), id);
 }
 
 /**
- * Reads a configuration. Where it is not JSON, the error has the line and the cause, such as a comment: its own reader knows neither.
+ * Reads a configuration file. For invalid JSON, the error gives the line and the cause, such as a comment, which `read`
+ * does not report.
  *
- * @throws InputError, or what `read` throws
+ * @throws InputError, or whatever `read` throws
  */
-export async function configured<T>(read: (file: string) => T, file: string): Promise<T> {
+export async function readConfigFile<T>(read: (file: string) => T, file: string): Promise<T> {
   try {
     return read(file);
   } catch (error) {

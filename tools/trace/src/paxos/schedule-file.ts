@@ -9,32 +9,32 @@ import {
 import { InputError, whyUnreadable } from '@synod/tla';
 import { readTextSync } from '@synod/tla/node';
 
-/** In bytes: a schedule of the most moves that are read has about so many. */
-const largest = 256 * 1024 * 1024;
+/** About the size of a schedule with the maximum number of moves. */
+const maxFileBytes = 256 * 1024 * 1024;
 
 /**
- * The schedule that `synod simulate` or `synod story` has saved.
+ * Reads a schedule saved by `synod simulate` or `synod story`.
  *
- * @throws InputError if the file cannot be read, or is not a schedule
+ * @throws InputError if the file is unreadable or is not a schedule
  */
 export function readScheduleFile(file: string): Schedule {
-  return readIn(file, readSchedule);
+  return parseFile(file, readSchedule);
 }
 
-/** The same for a cluster that keeps a log. */
+/** Like {@link readScheduleFile}, for a replicated log. */
 export function readLogScheduleFile(file: string): LogSchedule {
-  return readIn(file, readLogSchedule);
+  return parseFile(file, readLogSchedule);
 }
 
-function readIn<T>(file: string, read: (text: string) => T): T {
+function parseFile<T>(file: string, parse: (text: string) => T): T {
   try {
-    return read(textOf(file));
+    return parse(readLimitedText(file));
   } catch (cause) {
     if (cause instanceof InputError || !(cause instanceof Error)) throw cause;
     if (cause instanceof ScheduleError) {
       const { code, line, message } = cause;
-      const place = line === undefined ? { file } : { file, line };
-      throw new InputError(code, message.replace(/^line \d+: /u, ''), place, { cause });
+      const location = line === undefined ? { file } : { file, line };
+      throw new InputError(code, message.replace(/^line \d+: /u, ''), location, { cause });
     }
     throw new InputError(
       'cannot-read',
@@ -45,11 +45,11 @@ function readIn<T>(file: string, read: (text: string) => T): T {
   }
 }
 
-function textOf(file: string): string {
-  const found = statSync(file);
-  // A device may never end.
-  if (!found.isFile()) throw new InputError('cannot-read', 'this is not a file', { file });
-  if (found.size > largest)
-    throw new InputError('limit', `the schedule has more than ${largest} bytes`, { file });
+function readLimitedText(file: string): string {
+  const stats = statSync(file);
+  // A device may produce endless input.
+  if (!stats.isFile()) throw new InputError('cannot-read', 'this is not a file', { file });
+  if (stats.size > maxFileBytes)
+    throw new InputError('limit', `the schedule has more than ${maxFileBytes} bytes`, { file });
   return readTextSync(file);
 }

@@ -1,26 +1,26 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { machines } from './operations.js';
+import { startMachines } from './operations.js';
 
 const config = '--config /etc/synod/synod.json';
 
-it('after a restore, the commands that members and "synod status" advise are taken as they stand', async () => {
-  const all = await machines();
-  onTestFinished(() => all.stop());
+it('after a restore, the commands that members and "synod status" suggest work verbatim', async () => {
+  const cluster = await startMachines();
+  onTestFinished(() => cluster.stop());
   const run = async (line: string, on?: string): Promise<string> => {
-    const { output } = await all.run({ type: 'command', line, on, shown: undefined });
+    const { output } = await cluster.run({ type: 'command', line, on, shown: undefined });
     return output;
   };
   await run(`synod backup shop.backup ${config}`);
-  await all.run({ type: 'lost', members: ['a1', 'a2', 'a3'] });
+  await cluster.run({ type: 'lost', members: ['a1', 'a2', 'a3'] });
   await run(`synod restore shop.backup ${config} --id a1`);
   await run(`synod serve ${config} --id a1`, 'a1');
-  const said = await run(`synod serve ${config} --id a3`, 'a3');
+  const startupOutput = await run(`synod serve ${config} --id a3`, 'a3');
   await run(`synod serve ${config} --id a2`, 'a2');
 
   const advice = /^a2 waits to be added to the store: "(synod member add a2 [^"]*)"\.$/m;
   await expect.poll(() => run(`synod status ${config}`), { timeout: 60_000 }).toMatch(advice);
-  const [, told = ''] = advice.exec(await run(`synod status ${config}`)) ?? [];
-  expect(await run(told)).toBe('The members are a1, a2 now.\n');
-  const [, logged = ''] = /^a3 waits to be added to the cluster: (.*)$/m.exec(said) ?? [];
-  expect(await run(logged)).toBe('The members are a1, a2, a3 now.\n');
+  const [, statusAdvice = ''] = advice.exec(await run(`synod status ${config}`)) ?? [];
+  expect(await run(statusAdvice)).toBe('The members are a1, a2 now.\n');
+  const [, memberAdvice = ''] = /^a3 waits to be added to the cluster: (.*)$/m.exec(startupOutput) ?? [];
+  expect(await run(memberAdvice)).toBe('The members are a1, a2, a3 now.\n');
 });

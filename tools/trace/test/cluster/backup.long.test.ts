@@ -9,7 +9,7 @@ import { synod } from '../synod.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-backup-'));
 
-/** Starts a member of a store, which stops with the test. */
+/** Starts a store member that stops when the test ends. */
 async function start(id: string, members: Record<string, string>, data: string): Promise<StoreMember> {
   const member = await replicate(store, {
     id,
@@ -23,41 +23,42 @@ async function start(id: string, members: Record<string, string>, data: string):
   return member;
 }
 
-/** Writes the same number to two keys at once, again and again. */
-async function count(
+/** Repeatedly writes an increasing number to two keys in one transaction. */
+async function writeCounter(
   client: StoreClient,
-  at: number,
-  load: { isOver: boolean },
-  told: number[],
+  index: number,
+  load: { isStopped: boolean },
+  acknowledged: number[],
 ): Promise<void> {
   const value = 'x'.repeat(1000);
-  for (let number = 1; !load.isOver; number += 1) {
-    const put = (key: string) => ({ type: 'put', key: `${key}/${at}`, value: `${number} ${value}` }) as const;
+  for (let number = 1; !load.isStopped; number += 1) {
+    const put = (key: string) =>
+      ({ type: 'put', key: `${key}/${index}`, value: `${number} ${value}` }) as const;
     await client.txn({ success: [put('one'), put('other')] });
-    told[at] = number;
+    acknowledged[index] = number;
   }
 }
 
-it('a running store is backed up under load, and a new cluster begins with that', async () => {
+it('backs up a store under load, and restores the backup as a new cluster', async () => {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const ports = await freePorts(3);
-  const members = Object.fromEntries(ports.map((port, at) => [`a${at + 1}`, `127.0.0.1:${port}`]));
+  const members = Object.fromEntries(ports.map((port, index) => [`a${index + 1}`, `127.0.0.1:${port}`]));
   const [address = '', second = ''] = Object.values(members);
   const all = await Promise.all(Object.keys(members).map((id) => start(id, members, 'old')));
   const client = await connectStore(Object.values(members), { timeout: 3000 });
   onTestFinished(() => client.close());
   const held = await client.lock('door');
-  const load = { isOver: false };
-  const told = Array.from({ length: 8 }, () => 0);
-  const writing = told.map((_, at) => count(client, at, load, told));
-  while (Math.min(...told) < 3) await new Promise((resolve) => setTimeout(resolve, 5));
+  const load = { isStopped: false };
+  const acknowledged = Array.from({ length: 8 }, () => 0);
+  const writing = acknowledged.map((_, index) => writeCounter(client, index, load, acknowledged));
+  while (Math.min(...acknowledged) < 3) await new Promise((resolve) => setTimeout(resolve, 5));
 
-  const before = [...told];
+  const before = [...acknowledged];
   const file = join(folder, 'shop.backup');
-  const where = ['--endpoints', address];
-  expect(await synod(['backup', file, ...where])).toMatchObject({ status: 0, stderr: '' });
-  const after = [...told];
-  load.isOver = true;
+  const endpoints = ['--endpoints', address];
+  expect(await synod(['backup', file, ...endpoints])).toMatchObject({ status: 0, stderr: '' });
+  const after = [...acknowledged];
+  load.isStopped = true;
   await Promise.all(writing);
   expect(after).not.toEqual(before);
   expect(await synod(['ledger', file])).toMatchObject({
@@ -65,7 +66,7 @@ it('a running store is backed up under load, and a new cluster begins with that'
     stdout: expect.stringMatching(/a backup of shop.*\n.*\nwhole: /),
   });
 
-  // The old cluster is gone, and the new one has its addresses.
+  // Stop the old cluster. The new one reuses its addresses.
   const watching = client.watch('one/1').next();
   watching.catch(() => undefined);
   await Promise.all(all.map((member) => member.stop()));
@@ -74,25 +75,27 @@ it('a running store is backed up under load, and a new cluster begins with that'
   const restored = await synod(['restore', file, '--config', config, '--id', 'a1']);
   expect(restored).toMatchObject({ status: 0, stdout: expect.stringContaining('synod member add a2') });
   const first = await start('a1', members, 'new');
-  const other = await connectStore([address]);
-  onTestFinished(() => other.close());
+  const newClient = await connectStore([address]);
+  onTestFinished(() => newClient.close());
   const numbers = async (name: string): Promise<readonly number[]> =>
     Promise.all(
-      told.map(async (_, at) => Number.parseInt(String((await other.get(`${name}/${at}`))?.value), 10)),
+      acknowledged.map(async (_, index) =>
+        Number.parseInt(String((await newClient.get(`${name}/${index}`))?.value), 10),
+      ),
     );
-  const found = await numbers('one');
-  expect(await numbers('other')).toEqual(found);
-  expect(found.filter((number, at) => number < (before[at] ?? 0))).toEqual([]);
-  expect((await other.lock('door')).token).toBeGreaterThan(held.token);
+  const restoredValues = await numbers('one');
+  expect(await numbers('other')).toEqual(restoredValues);
+  expect(restoredValues.filter((number, index) => number < (before[index] ?? 0))).toEqual([]);
+  expect((await newClient.lock('door')).token).toBeGreaterThan(held.token);
 
-  // A client of the old one learns it, and goes on.
-  expect(String((await client.get('one/1'))?.value)).toMatch(`${found[1]} x`);
+  // A client of the old cluster detects the new one and continues.
+  expect(String((await client.get('one/1'))?.value)).toMatch(`${restoredValues[1]} x`);
   await expect(watching).rejects.toMatchObject({ code: 'new-cluster' });
   expect(held.lost.aborted).toBe(true);
   await expect(client.put('one/1', '')).rejects.toMatchObject({ code: 'new-cluster' });
   await client.put('one/1', '');
 
-  // A second member joins, which had another disk in the old one.
+  // A second member joins, with a different disk than it had in the old cluster.
   const joining = start('a2', members, 'new');
   const log = await connectLog(address, { cluster: 'shop' });
   await expect
@@ -104,9 +107,9 @@ it('a running store is backed up under load, and a new cluster begins with that'
   expect((await joining).status().identity).toBe(first.status().identity);
 
   await first.stop();
-  const damaged = join(folder, 'damaged.backup');
-  writeFileSync(damaged, readFileSync(file).with(10_000, 1));
-  expect(await synod(['ledger', damaged])).toMatchObject({
+  const corrupt = join(folder, 'damaged.backup');
+  writeFileSync(corrupt, readFileSync(file).with(10_000, 1));
+  expect(await synod(['ledger', corrupt])).toMatchObject({
     status: 1,
     stdout: expect.stringMatching(/damaged: .* is damaged at byte \d+: .*It cannot be restored/),
   });

@@ -21,7 +21,7 @@ export interface CappedMember {
   readonly config: string;
   readonly address: string;
   readonly ports: Readonly<Record<'native' | 'metrics' | 'etcd', number>>;
-  /** Rejects as soon as the process ends, so that a test does not wait for a dead member. */
+  /** Rejects as soon as the process exits, so that a test does not wait for a dead member. */
   survives<T>(work: Promise<T>): Promise<T>;
   /** Returns the value of a metric. @param labels the start of its labels, such as `port="native"` */
   metric(name: string, labels?: string): Promise<number>;
@@ -41,15 +41,18 @@ const capMegabytes = 1000;
 export async function cappedMember(options: CappedOptions = {}): Promise<CappedMember> {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-capped-'));
   const [native = 0, metrics = 0, etcd = 0, absent = 0] = await freePorts(4);
-  const at = (port: number): string => `127.0.0.1:${port}`;
-  const members = { a1: at(native), ...(options.lacksQuorum === true && { a2: at(absent) }) };
+  const localAddress = (port: number): string => `127.0.0.1:${port}`;
+  const members = {
+    a1: localAddress(native),
+    ...(options.lacksQuorum === true && { a2: localAddress(absent) }),
+  };
   const config = join(folder, 'synod.json');
   const fields = {
     cluster: 'shop',
     members,
     data: 'a1',
-    http: at(metrics),
-    etcd: at(etcd),
+    http: localAddress(metrics),
+    etcd: localAddress(etcd),
     ...options.settings,
   };
   writeFileSync(config, JSON.stringify(fields));
@@ -75,17 +78,18 @@ export async function cappedMember(options: CappedOptions = {}): Promise<CappedM
   });
   const survives = <T>(work: Promise<T>): Promise<T> =>
     Promise.race([work, exited.then(() => Promise.reject(new Error(`the member ended: ${reason}`)))]);
-  const metricsText = async (): Promise<string> => (await fetch(`http://${at(metrics)}/metrics`)).text();
+  const metricsText = async (): Promise<string> =>
+    (await fetch(`http://${localAddress(metrics)}/metrics`)).text();
   // This metric appears when the member serves clients.
   while (!(await metricsText().catch(() => '')).includes('synod_state_keys')) await survives(delay(20));
   return {
     child,
     config,
-    address: at(native),
+    address: localAddress(native),
     ports: { native, metrics, etcd },
     survives,
     async metric(name, labels = '') {
-      const line = (await metricsText()).split('\n').find((each) => each.startsWith(`${name}{${labels}`));
+      const line = (await metricsText()).split('\n').find((sample) => sample.startsWith(`${name}{${labels}`));
       return Number(line?.split(' ').at(-1));
     },
   };
@@ -99,7 +103,7 @@ export async function openSocket(port: number): Promise<Socket> {
   return socket;
 }
 
-/** Opens a native connection that reads nothing, but keeps sending signs of life. */
+/** Opens a native connection that reads nothing, but keeps sending keep-alives. */
 export async function carelessClient(port: number): Promise<Socket> {
   const socket = await openSocket(port);
   socket.write(encodeFrame({ type: 'hello', as: 'client', version: 1 }));
@@ -112,9 +116,9 @@ export function write(socket: Socket, bytes: Uint8Array): Promise<void> {
   return new Promise((resolve) => void socket.write(bytes, () => resolve()));
 }
 
-/** Encodes a request `count` times, each with an id of its own. */
-export function requestFrames(count: number, type: ServiceRequest['type'], question: unknown): Buffer {
-  const body = question instanceof Uint8Array ? question : encodeData(question);
+/** Encodes a request `count` times, each with a different id. */
+export function requestFrames(count: number, type: ServiceRequest['type'], request: unknown): Buffer {
+  const body = request instanceof Uint8Array ? request : encodeData(request);
   const frame = (_: unknown, id: number): Buffer =>
     encodeFrame({ type: 'bytes', bytes: encodeServiceRequest({ type, id, body }) });
   return Buffer.concat(Array.from({ length: count }, frame));

@@ -20,15 +20,15 @@ import {
 const megabyte = Buffer.alloc(1_000_000);
 const large = { key: Buffer.from('large/'), rangeEnd: Buffer.from('large0') };
 
-async function clientOf({ address }: CappedMember): Promise<StoreClient> {
+async function connectClient({ address }: CappedMember): Promise<StoreClient> {
   const store = await connectStore([address]);
-  // Its member may be gone by then.
+  // The member may have exited by then.
   onTestFinished(() => void store.close());
   return store;
 }
 
 /** Writes 7 MB, and reads them in one response. @returns the number of keys read */
-async function work(store: StoreClient): Promise<number> {
+async function writeAndRead(store: StoreClient): Promise<number> {
   for (let n = 0; n < 7; n += 1) await store.put(`large/${n}`, megabyte);
   return (await store.range({ prefix: 'large/' })).kvs.length;
 }
@@ -37,8 +37,8 @@ function times<T>(count: number, make: () => Promise<T>): Promise<T[]> {
   return Promise.all(Array.from({ length: count }, make));
 }
 
-async function until(member: CappedMember, holds: () => Promise<boolean>): Promise<void> {
-  while (!(await member.survives(holds()))) await delay(50);
+async function until(member: CappedMember, condition: () => Promise<boolean>): Promise<void> {
+  while (!(await member.survives(condition()))) await delay(50);
 }
 
 /** Sends the same bytes over many connections that read nothing. */
@@ -55,35 +55,35 @@ function flood(member: CappedMember, connections: number, bytes: Uint8Array): Pr
 describe.runIf(process.platform === 'linux')('a member under a memory cap keeps serving', () => {
   it('while clients leave large frames unfinished', async () => {
     const member = await cappedMember();
-    const store = await clientOf(member);
+    const store = await connectClient(member);
     const frame = encodeFrame({ type: 'bytes', bytes: Buffer.alloc(60_000_000) });
     await flood(member, 30, frame.subarray(0, 50_000_000));
-    expect(await member.survives(work(store))).toBe(7);
+    expect(await member.survives(writeAndRead(store))).toBe(7);
   });
 
   it('while clients request large ranges and read none', async () => {
     const member = await cappedMember();
-    const store = await clientOf(member);
-    await work(store);
+    const store = await connectClient(member);
+    await writeAndRead(store);
     await flood(member, 40, requestFrames(2000, 'read', { type: 'range', ...large }));
     await until(member, async () => (await member.metric('synod_refused_connections', 'reason="slow"')) > 0);
-    expect(await member.survives(work(store))).toBe(7);
+    expect(await member.survives(writeAndRead(store))).toBe(7);
   });
 
   it('while clients watch large values and read none', async () => {
     const member = await cappedMember();
-    const store = await clientOf(member);
+    const store = await connectClient(member);
     await flood(member, 30, requestFrames(50, 'follow', { type: 'watch', ...large }));
     await until(member, async () => (await member.metric('synod_watches')) === 1500);
     const changes = store.watch({ prefix: 'large/' }, { revision: 1 });
-    expect(await member.survives(work(store))).toBe(7);
+    expect(await member.survives(writeAndRead(store))).toBe(7);
     for (let n = 0; n < 7; n += 1)
       expect(String((await member.survives(changes.next())).value?.events[0]?.kv.key)).toBe(`large/${n}`);
   });
 
   it('while requests pile up without a quorum', async () => {
     const member = await cappedMember({ lacksQuorum: true });
-    const store = await clientOf(member);
+    const store = await connectClient(member);
     const command = Buffer.alloc(4_000_000);
     const proposal = encodeFrame({
       type: 'bytes',
@@ -97,21 +97,21 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
 
   it('after requests with false lengths', async () => {
     const member = await cappedMember();
-    const store = await clientOf(member);
+    const store = await connectClient(member);
     await store.put('opens', 'session 1');
     // Each of these nested arrays claims 30 million elements.
     const bomb = Buffer.from('dd01c9c380'.repeat(100), 'hex');
     const entry = encodeEntry({ type: 'run', session: 1, sequence: 2, forget: 0, command: bomb });
     const frames = (['stale', 'read', 'follow'] as const).map((type) => requestFrames(1, type, bomb));
     await flood(member, 1, Buffer.concat([...frames, requestFrames(1, 'send', entry)]));
-    expect(await member.survives(work(store))).toBe(7);
+    expect(await member.survives(writeAndRead(store))).toBe(7);
   });
 
   it('while idle connections to all ports exceed its descriptors', async () => {
     const member = await cappedMember({ descriptors: 256 });
     const rejected = (port: string): Promise<number> =>
       member.metric('synod_connections_rejected_total', `port="${port}"`);
-    const store = await clientOf(member);
+    const store = await connectClient(member);
     for (let n = 0; n < 300; n += 1) await carelessClient(member.ports.native);
     // From then on these clients hold all slots. The silent sockets below would time out and free theirs.
     await until(member, async () => (await rejected('native')) > 100);
@@ -121,7 +121,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
     }
     await expect(connectStore([member.address])).rejects.toThrow('too many connections (the limit is 144)');
     // This is enough for a snapshot, which needs new descriptors.
-    for (let n = 0; n < 12; n += 1) expect(await member.survives(work(store))).toBe(7);
+    for (let n = 0; n < 12; n += 1) expect(await member.survives(writeAndRead(store))).toBe(7);
     await until(member, async () => (await member.metric('synod_snapshots_total')) > 0);
     expect((await synod(['status', '--config', member.config])).status).toBe(0);
     expect((await fetch(`http://127.0.0.1:${member.ports.metrics}/ready`)).status).toBe(200);
@@ -130,7 +130,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
 
   it('when watches on both ports reach maxWatches', async () => {
     const member = await cappedMember({ settings: { maxWatches: 2 } });
-    const store = await clientOf(member);
+    const store = await connectClient(member);
     const etcdWatch = async (signal: AbortSignal): Promise<unknown> => {
       const body = JSON.stringify({ create_request: { key: btoa('key') } });
       const url = `http://127.0.0.1:${member.ports.etcd}/v3/watch`;
@@ -180,7 +180,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
         stderr.destroy();
       },
     });
-    await member.survives(clientOf(member).then(work));
+    await member.survives(connectClient(member).then(writeAndRead));
     member.child.kill('SIGTERM');
     expect(await once(member.child, 'exit')).toEqual([0, null]);
   });

@@ -38,47 +38,50 @@ async function start() {
 }
 
 /** A connection's worth of gRPC calls with the same body. */
-function calls(count: number, path: string, body: Buffer, ends: boolean): Buffer {
+function calls(count: number, path: string, body: Buffer, endStream: boolean): Buffer {
   const frames = [http2Start];
   for (let id = 1; id < 2 * count; id += 2) {
     frames.push(grpcHeadersFrame(id, path));
-    for (let at = 0; at < body.length; at += 16_384)
-      frames.push(http2Frame(0, ends ? 1 : 0, id, body.subarray(at, at + 16_384)));
+    for (let offset = 0; offset < body.length; offset += 16_384)
+      frames.push(http2Frame(0, endStream ? 1 : 0, id, body.subarray(offset, offset + 16_384)));
   }
   return Buffer.concat(frames);
 }
 
 // The memory cap reads /proc.
-describe.runIf(process.platform === 'linux')("a member under a memory cap keeps serving etcd's port", () => {
-  it('while clients leave large requests unfinished', async () => {
-    const { member, work, flood } = await start();
-    await flood(10, calls(110, '/etcdserverpb.KV/Put', unfinished(1_000_000), false));
-    expect(await member.survives(work())).toEqual(['0', '0']);
-  });
+describe.runIf(process.platform === 'linux')(
+  'a member under a memory cap keeps serving the etcd port',
+  () => {
+    it('while clients leave large requests unfinished', async () => {
+      const { member, work, flood } = await start();
+      await flood(10, calls(110, '/etcdserverpb.KV/Put', unfinished(1_000_000), false));
+      expect(await member.survives(work())).toEqual(['0', '0']);
+    });
 
-  it('while clients request large values and read none', async () => {
-    const { member, session, work, flood } = await start();
-    await flood(40, calls(200, '/etcdserverpb.KV/Range', frameMessage('RangeRequest', { key }), true));
-    await flood(2, Buffer.from(http1Post('kv/range', { key: key.toString('base64') }).repeat(600)));
-    expect(await member.survives(statusOf(session, 'Range', { key, keys_only: true }))).toBe('0');
-    expect(await member.survives(work())).toEqual(['0', '0']);
-  });
+    it('while clients request large values and read none', async () => {
+      const { member, session, work, flood } = await start();
+      await flood(40, calls(200, '/etcdserverpb.KV/Range', frameMessage('RangeRequest', { key }), true));
+      await flood(2, Buffer.from(http1Post('kv/range', { key: key.toString('base64') }).repeat(600)));
+      expect(await member.survives(statusOf(session, 'Range', { key, keys_only: true }))).toBe('0');
+      expect(await member.survives(work())).toEqual(['0', '0']);
+    });
 
-  it('while clients watch large values on many streams and read none', async () => {
-    const { member, work, flood } = await start();
-    const watch = frameMessage('WatchRequest', { create_request: { key, start_revision: 1 } });
-    await flood(10, calls(120, '/etcdserverpb.Watch/Watch', watch, false));
-    expect(await member.survives(work())).toEqual(['0', '0']);
-  });
+    it('while clients watch large values on many streams and read none', async () => {
+      const { member, work, flood } = await start();
+      const watch = frameMessage('WatchRequest', { create_request: { key, start_revision: 1 } });
+      await flood(10, calls(120, '/etcdserverpb.Watch/Watch', watch, false));
+      expect(await member.survives(work())).toEqual(['0', '0']);
+    });
 
-  it('while watches carry large metadata', async () => {
-    const { member, url, work } = await start();
-    const session = openSession(url);
-    const watch = frameMessage('WatchRequest', { create_request: { key: Buffer.from('quiet') } });
-    for (let n = 0; n < 300; n += 1)
-      await member.survives(
-        once(startCall(session, 'Watch', watch, { note: 'a'.repeat(60_000) }).stream, 'data'),
-      );
-    expect(await member.survives(work())).toEqual(['0', '0']);
-  });
-});
+    it('while watches carry large metadata', async () => {
+      const { member, url, work } = await start();
+      const session = openSession(url);
+      const watch = frameMessage('WatchRequest', { create_request: { key: Buffer.from('quiet') } });
+      for (let n = 0; n < 300; n += 1)
+        await member.survives(
+          once(startCall(session, 'Watch', watch, { note: 'a'.repeat(60_000) }).stream, 'data'),
+        );
+      expect(await member.survives(work())).toEqual(['0', '0']);
+    });
+  },
+);

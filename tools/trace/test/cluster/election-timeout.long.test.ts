@@ -11,10 +11,10 @@ it('keeps a paused leader if the election timeout is long', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-election-'));
   const ids = ['a1', 'a2', 'a3'];
   const addresses = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
-  const members = Object.fromEntries(ids.map((id, at) => [id, addresses[at]]));
-  const servers = ids.map((id, at) => {
+  const members = Object.fromEntries(ids.map((id, index) => [id, addresses[index]]));
+  const servers = ids.map((id, index) => {
     const config = join(folder, `${id}.json`);
-    const ports = { http: addresses[3 + at], etcd: addresses[6 + at] };
+    const ports = { http: addresses[3 + index], etcd: addresses[6 + index] };
     const timing = { heartbeatIntervalMs: 100, electionTimeoutMs: 500 };
     writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: id, ...ports, ...timing }));
     return start(['serve', '--config', config, '--id', id, '--election-timeout', '40000']);

@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-async function write(): Promise<void> {
+async function writeLedger(): Promise<void> {
   const ledger = await openLedger(folder, { cluster: 'synod', node: 'a1' });
   ledger.append({ instance: 'law', record: { type: 'ballot', bal: 3 } });
   ledger.append({ instance: 'law', record: { type: 'promise', bal: 3 } });
@@ -27,9 +27,9 @@ async function write(): Promise<void> {
   await ledger.close();
 }
 
-describe('what a ledger holds', () => {
-  test('in words', async () => {
-    await write();
+describe('synod ledger on the ledger of a node', () => {
+  test('prints the records as text', async () => {
+    await writeLedger();
     const { status, stdout, stderr } = await synod(['ledger', folder]);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout).toBe(`${file}: a1 of the cluster synod, 4 records, 510 bytes
@@ -44,8 +44,8 @@ instance "a \\"bill\\""
 `);
   });
 
-  test('as JSON', async () => {
-    await write();
+  test('prints the records as JSON', async () => {
+    await writeLedger();
     const { status, stdout } = await synod(['ledger', folder, '--json']);
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -59,15 +59,15 @@ instance "a \\"bill\\""
     });
   });
 
-  test('with the configuration that it was written under', async () => {
+  test('prints the configuration that the ledger was written under', async () => {
     const configuration = 'f39e0cd0348f3021';
     await (await openLedger(folder, { cluster: 'synod', node: 'a1', configuration })).close();
-    const whose = `a1 of the cluster synod (configuration ${configuration}), 0 records, 149 bytes`;
-    expect((await synod(['ledger', folder])).stdout).toBe(`${file}: ${whose}\n`);
+    const owner = `a1 of the cluster synod (configuration ${configuration}), 0 records, 149 bytes`;
+    expect((await synod(['ledger', folder])).stdout).toBe(`${file}: ${owner}\n`);
   });
 
-  test('with a torn tail, and one that lacks a line feed', async () => {
-    await write();
+  test('reports a torn tail and a missing final line feed', async () => {
+    await writeLedger();
     truncateSync(file, 509);
     const { status, stdout } = await synod(['ledger', folder]);
     expect(status).toBe(0);
@@ -78,8 +78,8 @@ instance "a \\"bill\\""
     expect(shorter.stdout).not.toContain('4  votes');
   });
 
-  test('damaged: 2, with the place', async () => {
-    await write();
+  test('exits with 2 and the byte offset if the ledger is corrupt', async () => {
+    await writeLedger();
     const bytes = readFileSync(file);
     bytes[199] = 0;
     writeFileSync(file, bytes);
@@ -91,10 +91,10 @@ instance "a \\"bill\\""
     );
   });
 
-  test('judged with --verify: 0 if it is whole, and 1 with the place if it is damaged', async () => {
-    await write();
-    const whole = await synod(['ledger', folder, '--verify']);
-    expect(whole).toMatchObject({ status: 0, stdout: expect.stringMatching(/4 records, .*\nwhole: /) });
+  test('with --verify, exits with 0 if it is intact, and with 1 and the byte offset if it is corrupt', async () => {
+    await writeLedger();
+    const intact = await synod(['ledger', folder, '--verify']);
+    expect(intact).toMatchObject({ status: 0, stdout: expect.stringMatching(/4 records, .*\nwhole: /) });
     writeFileSync(file, readFileSync(file).with(199, 0));
     const { status, stdout } = await synod(['ledger', folder, '--verify', '--json']);
     expect([status, JSON.parse(stdout)]).toMatchObject([
@@ -103,7 +103,7 @@ instance "a \\"bill\\""
     ]);
   });
 
-  test('one that does not say whose it is: 2, as no crash leaves it', async () => {
+  test('exits with 2 if the header is missing, which a crash cannot cause', async () => {
     writeFileSync(file, '');
     const { status, stdout, stderr } = await synod(['ledger', folder]);
     expect([status, stdout]).toEqual([2, `${file}, 0 records, 0 bytes\n`]);
@@ -120,7 +120,7 @@ instance "a \\"bill\\""
     [['ledger', 'somewhere', '--verify'], /somewhere has no ledger/],
     [['ledger', '--trial', '--verify'], /--verify is for a folder or a backup/],
     [['ledger', 'package.json'], /package.json is no backup/],
-  ])('%j is refused in a line', async (args, message) => {
+  ])('rejects %j with a one-line error', async (args, message) => {
     const { status, stderr } = await synod(args);
     expect(status).toBe(2);
     expect(stderr).toMatch(message);
@@ -128,11 +128,11 @@ instance "a \\"bill\\""
   });
 });
 
-describe('the log of a member', () => {
+describe('synod ledger on the log of a member', () => {
   const open = (): Promise<LogStorage> =>
     openLogStorage({ folder, node: 'a1', cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'shop' }) });
 
-  test('in words, as JSON, and damaged', async () => {
+  test('prints text and JSON, and reports corruption', async () => {
     const storage = await open();
     const snapshot = await storage.writeSnapshot({ slot: 16, index: 40 });
     await snapshot.write(new Uint8Array(70_000));

@@ -7,35 +7,35 @@ import { expect, it } from 'vitest';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { start } from './nodes.js';
 
-it('a node listens behind the address that others call', async () => {
+it('a node can listen on an address other than its advertised one', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-listen-'));
-  const [outside = 0, inside = 0] = await freePorts(2);
-  const listen = `127.0.0.1:${inside}`;
-  // Told on the command line, it pays no attention to what the file has.
-  const node = { id: 'a1', address: `127.0.0.1:${outside}`, listen: `127.0.0.1:${outside}` };
+  const [advertisedPort = 0, listenPort = 0] = await freePorts(2);
+  const listen = `127.0.0.1:${listenPort}`;
+  // The --listen flag overrides the address in the file.
+  const node = { id: 'a1', address: `127.0.0.1:${advertisedPort}`, listen: `127.0.0.1:${advertisedPort}` };
   const config = join(folder, 'cluster.json');
   writeFileSync(config, JSON.stringify({ cluster: 'parliament', nodes: [node] }));
-  // As a router does, or a container.
+  // Forward the port, as a router or a container runtime does.
   const router = createServer((from) => {
-    const to = call(inside, '127.0.0.1');
+    const to = call(listenPort, '127.0.0.1');
     from.on('error', () => to.destroy()).pipe(to);
     to.on('error', () => from.destroy()).pipe(from);
   });
   await new Promise<void>((resolve) => {
-    router.listen(outside, '127.0.0.1', resolve);
+    router.listen(advertisedPort, '127.0.0.1', resolve);
   });
   const data = join(folder, 'a1');
-  const started = start(['node', '--config', config, '--id', 'a1', '--data', data, '--listen', listen]);
+  const server = start(['node', '--config', config, '--id', 'a1', '--data', data, '--listen', listen]);
   try {
-    expect(await started.firstLine).toBe(
-      `a1 of parliament is ready at 127.0.0.1:${outside}, and listens at ${listen}`,
+    expect(await server.firstLine).toBe(
+      `a1 of parliament is ready at 127.0.0.1:${advertisedPort}, and listens at ${listen}`,
     );
-    const client = await connect({ host: '127.0.0.1', port: outside });
+    const client = await connect({ host: '127.0.0.1', port: advertisedPort });
     expect(await client.propose('law', 'K')).toEqual({ type: 'chosen', val: 'K' });
     await client.close();
   } finally {
-    started.child.kill('SIGTERM');
-    expect(await started.exited).toMatchObject({ status: 0 });
+    server.child.kill('SIGTERM');
+    expect(await server.exited).toMatchObject({ status: 0 });
     router.close();
     rmSync(folder, { recursive: true, force: true });
   }

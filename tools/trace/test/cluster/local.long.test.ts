@@ -14,7 +14,7 @@ import { synod } from '../synod.js';
 import { run, start } from './nodes.js';
 
 describe('synod cluster', () => {
-  it('runs one instance, shows what happens in plain words, and ends', async () => {
+  it('runs one instance, prints its steps, and exits', async () => {
     const { status, stdout, stderr } = await run('cluster', '--propose', 'A,B');
     expect([status, stderr]).toEqual([0, '']);
     expect(stdout).toContain('a client proposes "A" at a1\n');
@@ -23,7 +23,7 @@ describe('synod cluster', () => {
     expect(stdout).toMatch(/\nall 3 nodes say that "[AB]" is chosen\n$/);
   });
 
-  it('kills nodes at all kinds of moments, and holds all that they did against Paxos.tla', async () => {
+  it('kills nodes at various crash points, and validates their traces against Paxos.tla', async () => {
     const data = join(mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-')), 'data');
     const { status, stdout } = await run('cluster', '--rounds', '3', '--seed', '5', '--data', data);
     expect(stdout).toMatch(/^3 rounds, seed 5: as it must be\n/);
@@ -33,12 +33,12 @@ describe('synod cluster', () => {
     const [merged = ''] = readdirSync(join(data, 'merged'));
     const file = join(data, 'merged', merged);
     expect(readFileSync(file, 'utf8')).toContain('"order":"clock"');
-    // They are traces like any other.
+    // The merged files are ordinary traces.
     expect((await synod(['validate', file, '--engine', 'model'])).status).toBe(0);
     rmSync(join(data, '..'), { recursive: true });
   });
 
-  it('stops its nodes when it is told to, and leaves nothing behind', async () => {
+  it('stops its nodes on SIGINT and removes its files', async () => {
     const { child, firstLine, exited } = start(['cluster', '--nodes', '1']);
     expect(await firstLine).toBe('a1: up. From another terminal:');
     child.kill('SIGINT');
@@ -48,7 +48,7 @@ describe('synod cluster', () => {
     expect(existsSync(config)).toBe(false);
   });
 
-  it('interrupted, tells of the rounds that were made, and takes no silence for a failure', async () => {
+  it('reports the completed rounds when interrupted, and does not count the unfinished one as a failure', async () => {
     const data = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
     const { child, exited } = start(['cluster', '--rounds', '500', '--seed', '5', '--data', data]);
     const second = join(data, 'traces', 'round-2');
@@ -61,7 +61,7 @@ describe('synod cluster', () => {
     rmSync(data, { recursive: true });
   });
 
-  it('overwrites nothing that is not its own', async () => {
+  it('does not overwrite files that it did not write', async () => {
     const data = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
     const config = join(data, 'cluster.json');
     writeFileSync(config, '{"cluster":"parliament"}');
@@ -84,7 +84,7 @@ describe('synod cluster', () => {
     [['--propose', 'A,,B'], 'a value of --propose is empty'],
     [['--nodes', '10'], 'it must be a whole number from 1 to 9.'],
     [['--data', '/dev/null/x', '--propose', 'A'], 'a cluster cannot keep its files in /dev/null/x'],
-  ])('refuses %j in one line', async (options, message) => {
+  ])('rejects %j with a one-line error', async (options, message) => {
     const { status, stdout, stderr } = await synod(['cluster', ...options]);
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toContain(message);

@@ -21,12 +21,12 @@ async function propose(members: Members, id: string, command: string): Promise<n
   }
 }
 
-/** Waits until something is the case. */
-async function until(is: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await is())) await delay(20);
+/** Polls until a condition holds. */
+async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
+  while (!(await condition())) await delay(20);
 }
 
-describe('a log of real processes', () => {
+describe('a replicated log of real processes', () => {
   let members: Members;
   let leader = '';
   let others: readonly [string, string] = ['', ''];
@@ -51,35 +51,35 @@ describe('a log of real processes', () => {
     };
   });
 
-  it('goes on without a leader that stands still, which follows when it comes back', async () => {
+  it('stays available while the leader is paused, and the leader resumes as a follower', async () => {
     members.signal(leader, 'SIGSTOP');
     onTestFinished(() => members.signal(leader, 'SIGCONT'));
     const index = await propose(members, others[0], 'without it');
     members.signal(leader, 'SIGCONT');
-    // What it knew is out of date. A command that it is given comes after the others.
+    // The old leader's state is stale. A command proposed to it must be ordered after the others.
     expect(await propose(members, leader, 'with it')).toBeGreaterThan(index);
     expect(await leaderOf(leader)).not.toBe(leader);
   });
 
-  it('goes on without a member that comes back with an empty disk, which is replaced by itself then', async () => {
-    const [lost, kept] = others;
+  it('stays available when a member restarts with an empty disk, and can replace it under the same id', async () => {
+    const [lost, survivor] = others;
     await members.end(lost);
     rmSync(join(folder, lost), { recursive: true });
     void members.start(lost).catch(() => {});
     await until(async () => (await members.status(lost))?.joining !== undefined);
-    await propose(members, kept, 'two are enough');
+    await propose(members, survivor, 'two are enough');
     await until(async () => {
-      const client = await members.client((await leaderOf(kept)) ?? kept);
+      const client = await members.client((await leaderOf(survivor)) ?? survivor);
       const changed = await client?.changeMembers({ type: 'replace', id: lost }).catch(() => undefined);
       return changed !== undefined;
     });
     expect(await propose(members, lost, 'with a new disk')).toBeGreaterThan(0);
   });
 
-  it('ends a member whose disk takes no more, with a sentence', async () => {
+  it('stops a member whose disk is full, with an error message', async () => {
     const [, full] = others;
     const limited = spawnSync('prlimit', ['--pid', String(members.pid(full)), '--fsize=1024']);
-    // Only Linux has it.
+    // prlimit exists only on Linux.
     if (limited.status !== 0) return;
     void propose(members, full, 'x'.repeat(2000));
     await until(() => members.failures.length > 0);
@@ -89,7 +89,7 @@ describe('a log of real processes', () => {
   });
 });
 
-it('synod cluster --log kills members, and holds all that they did against ReplicatedLog.tla', async () => {
+it('synod cluster --log kills members, and validates their traces against ReplicatedLog.tla', async () => {
   const { status, stdout, stderr } = await run('cluster', '--log', '--commands', '500', '--seed', '3');
   expect(stderr).toBe('');
   expect(stdout).toMatch(/^[5-7]\d\d commands, seed 3: as it must be\n/);

@@ -29,12 +29,12 @@ const propose = (value: string, ...more: readonly string[]): Promise<Run> =>
 const query = (...more: readonly string[]): Promise<Run> =>
   synod(['query', '--config', nodes.config, ...more]);
 
-describe('nodes in processes of their own', () => {
-  it('say that they are ready', async () => {
+describe('nodes in separate processes', () => {
+  it('report that they are ready', async () => {
     expect(await started[0]?.firstLine).toBe(`a1 of parliament is ready at 127.0.0.1:${nodes.ports[0]}`);
   });
 
-  it('choose one value, whoever is asked; each instance is its own', async () => {
+  it('choose one value per instance, whichever node is asked', async () => {
     expect(await query('--instance', 'law')).toMatchObject({
       status: 1,
       stdout: 'law: no value is known to be chosen yet\n',
@@ -58,8 +58,8 @@ describe('nodes in processes of their own', () => {
         stdout: 'law: "A" is chosen\n',
       });
     }
-    const asked = await query('--instance', 'bill', '--node', 'a2', '--json');
-    expect(JSON.parse(asked.stdout)).toMatchObject({ instance: 'bill', chosen: 'B', node: 'a2' });
+    const queried = await query('--instance', 'bill', '--node', 'a2', '--json');
+    expect(JSON.parse(queried.stdout)).toMatchObject({ instance: 'bill', chosen: 'B', node: 'a2' });
     expect(readdirSync(join(nodes.folder, 'traces', 'law'))).toEqual(['a1.ndjson', 'a2.ndjson', 'a3.ndjson']);
   });
 
@@ -73,11 +73,11 @@ describe('nodes in processes of their own', () => {
     expect(text).toMatch(/^synod_refused_connections\{reason="malformed",node="a1"\} 0$/m);
   });
 
-  it('go on without one of three, and it comes back with what it had promised', async () => {
+  it('tolerate the loss of one of three nodes, which recovers its promises on restart', async () => {
     started[2]?.child.kill('SIGKILL');
     await started[2]?.exited;
     expect(await propose('C', '--instance', 'decree')).toMatchObject({ status: 0 });
-    // The next one is asked.
+    // The client falls back to the next node.
     expect(await query('--instance', 'law')).toMatchObject({ status: 0 });
     const unreachable = await query('--node', 'a3');
     expect(unreachable).toMatchObject({ status: 2, stdout: '' });
@@ -90,7 +90,7 @@ describe('nodes in processes of their own', () => {
   });
 });
 
-describe('what cannot be', () => {
+describe('invalid setups and requests', () => {
   it.each<readonly [string, () => Promise<readonly string[]> | readonly string[], RegExp]>([
     ['the storage of a node that is running', () => nodes.args('a1'), /^synod: .*a1/],
     [
@@ -100,27 +100,27 @@ describe('what cannot be', () => {
     ],
     [
       'the storage of another node',
-      async () => nodes.args('a1', { data: await storage('a2') }),
+      async () => nodes.args('a1', { data: await createDataDir('a2') }),
       /^synod: .* is the ledger of a2, not of a1: /,
     ],
     [
       'the storage of another cluster',
       async () => {
-        const config = nodes.other('other.json', { cluster: 'senate' });
-        return nodes.args('a2', { data: await storage('a2'), config });
+        const config = nodes.writeConfig('other.json', { cluster: 'senate' });
+        return nodes.args('a2', { data: await createDataDir('a2'), config });
       },
       /^synod: .* is of the cluster parliament, not of senate: /,
     ],
     [
       'the storage of another configuration: its ballots may be those of others',
-      async () => nodes.args('a2', { data: await storage('a2', '0123456789abcdef') }),
+      async () => nodes.args('a2', { data: await createDataDir('a2', '0123456789abcdef') }),
       /^synod: .* was written under another configuration of the cluster parliament \(0123456789abcdef, not [0-9a-f]{16}\): /,
     ],
     [
       'quorums that do not intersect',
       () => {
         const quorums = { type: 'explicit', quorums: [['a1'], ['a2', 'a3']] };
-        return nodes.args('a1', { config: nodes.other('apart.json', { quorums }) });
+        return nodes.args('a1', { config: nodes.writeConfig('apart.json', { quorums }) });
       },
       /^synod: .*apart\.json.* the quorums \{a1\} and \{a2, a3\} do not intersect/,
     ],
@@ -154,41 +154,41 @@ describe('what cannot be', () => {
       () => ['query', '--instance', '../x', '--config', nodes.config],
       /"\.\.\/x" cannot be the name of an instance/,
     ],
-  ])('%s is refused in one line', async (_, args, message) => {
+  ])('rejects %s with a one-line error', async (_, args, message) => {
     const { status, stdout, stderr } = await synod(await args());
     expect(stderr).toMatch(message);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
     expect([status, stdout]).toEqual([2, '']);
   });
 
-  it('a second node with the same id at another address is told by the others, and ends', async () => {
+  it('a duplicate node id at another address is detected by the peers, and the duplicate exits', async () => {
     const [port] = await freePorts(1);
-    const addresses = ['a1', 'a2', 'a3'].map((id, at) => ({
+    const addresses = ['a1', 'a2', 'a3'].map((id, index) => ({
       id,
-      address: `127.0.0.1:${id === 'a2' ? port : nodes.ports[at]}`,
+      address: `127.0.0.1:${id === 'a2' ? port : nodes.ports[index]}`,
     }));
-    const config = nodes.other('second.json', { nodes: addresses });
+    const config = nodes.writeConfig('second.json', { nodes: addresses });
     const second = nodes.args('a2', { data: join(nodes.folder, 'third'), config }).toSpliced(-4, 2);
     const { status, stderr } = await run(...second);
     const lines = stderr.trimEnd().split('\n');
     expect(lines.pop()).toMatch(
       /^synod: another process runs as a2: a[13] at 127\.0\.0\.1:\d+ is connected to it/,
     );
-    // Each line of the log says who wrote it, and who is meant.
+    // Each log line names its node and the peer concerned.
     for (const line of lines)
       expect(JSON.parse(line)).toMatchObject({ node: 'a2', peer: expect.stringMatching(/^a[13]$/) });
     expect(lines.length).toBeGreaterThan(0);
     expect(status).toBe(2);
   });
 
-  it('has disturbed nobody', async () => {
+  it('leave the running cluster unaffected', async () => {
     expect(await query('--instance', 'law')).toMatchObject({ status: 0, stdout: 'law: "A" is chosen\n' });
     expect(await propose('D', '--instance', 'later')).toMatchObject({ status: 0 });
   });
 });
 
-/** The folder of a node that does not run. */
-async function storage(node: string, configuration?: string): Promise<string> {
+/** Creates the data directory of a node that is not running. */
+async function createDataDir(node: string, configuration?: string): Promise<string> {
   const folder = join(nodes.folder, `stopped-${node}-${configuration}`);
   const ledger = await openLedger(folder, {
     cluster: 'parliament',

@@ -5,45 +5,45 @@ import { join } from 'node:path';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { main, type Run, root } from '../synod.js';
 
-/** A node, or any command, in a process of its own. */
+/** A `synod` command running in a child process. */
 export interface SynodProcess {
   readonly child: ChildProcess;
-  /** Resolves with the first line that it prints, or with nothing if it prints none. */
+  /** Resolves to the first line of standard output, or to an empty string if there is none. */
   readonly firstLine: Promise<string>;
   readonly exited: Promise<Run>;
 }
 
-/** Starts the command line as somebody would, and does not wait for it. */
+/** Spawns the bundled CLI without waiting for it. */
 export function start(args: readonly string[], cwd: string = root): SynodProcess {
   const child = spawn(process.execPath, [main, ...args], { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
   let stdout = '';
   let stderr = '';
-  let tell: (line: string) => void = () => {};
-  const said = new Promise<string>((resolve) => {
-    tell = resolve;
+  let resolveFirstLine: (line: string) => void = () => {};
+  const firstLine = new Promise<string>((resolve) => {
+    resolveFirstLine = resolve;
   });
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     stdout += text;
-    if (stdout.includes('\n')) tell(stdout.slice(0, stdout.indexOf('\n')));
+    if (stdout.includes('\n')) resolveFirstLine(stdout.slice(0, stdout.indexOf('\n')));
   });
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr += text;
   });
-  const ended = new Promise<Run>((resolve) => {
+  const exited = new Promise<Run>((resolve) => {
     child.once('close', (status) => {
-      tell('');
+      resolveFirstLine('');
       resolve({ status, stdout, stderr });
     });
   });
-  return { child, firstLine: said, exited: ended };
+  return { child, firstLine, exited };
 }
 
-/** Runs a command to its end, while others run. */
+/** Runs a command to completion without blocking the event loop. */
 export function run(...args: readonly string[]): Promise<Run> {
   return start(args).exited;
 }
 
-/** Three nodes that are started by hand. */
+/** A three-node cluster whose nodes the test starts individually. */
 export interface Nodes {
   readonly folder: string;
   readonly config: string;
@@ -51,11 +51,11 @@ export interface Nodes {
   /** The arguments that start a node. */
   readonly args: (
     id: string,
-    change?: { readonly config?: string; readonly data?: string },
+    overrides?: { readonly config?: string; readonly data?: string },
   ) => readonly string[];
-  readonly start: (id: string, ...more: readonly string[]) => Promise<SynodProcess>;
-  /** Writes another configuration beside it. */
-  readonly other: (file: string, change: object) => string;
+  readonly start: (id: string, ...extraArgs: readonly string[]) => Promise<SynodProcess>;
+  /** Writes another configuration file in the same directory, and returns its path. */
+  readonly writeConfig: (file: string, overrides: object) => string;
   readonly stop: () => Promise<void>;
 }
 
@@ -63,11 +63,11 @@ export async function threeNodes(): Promise<Nodes> {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
   const ports = await freePorts(4);
   const nodes = ['a1', 'a2', 'a3'].map((id, i) => ({ id, address: `127.0.0.1:${ports[i]}` }));
-  const other: Nodes['other'] = (file, change) => {
-    writeFileSync(join(folder, file), JSON.stringify({ cluster: 'parliament', nodes, ...change }));
+  const writeConfig: Nodes['writeConfig'] = (file, overrides) => {
+    writeFileSync(join(folder, file), JSON.stringify({ cluster: 'parliament', nodes, ...overrides }));
     return join(folder, file);
   };
-  const config = other('cluster.json', {});
+  const config = writeConfig('cluster.json', {});
   const started: SynodProcess[] = [];
   const traces = join(folder, 'traces');
   const args: Nodes['args'] = (id, { config: file = config, data = join(folder, id) } = {}) =>
@@ -77,9 +77,9 @@ export async function threeNodes(): Promise<Nodes> {
     config,
     ports,
     args,
-    other,
-    async start(id, ...more) {
-      const node = start([...args(id), ...more]);
+    writeConfig,
+    async start(id, ...extraArgs) {
+      const node = start([...args(id), ...extraArgs]);
       started.push(node);
       await node.firstLine;
       return node;

@@ -5,29 +5,29 @@ import { join } from 'node:path';
 import { memberConfiguration, readServerConfiguration } from '@synod/services';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../synod.js';
-import { asPromised, asShown, machines, partsOf } from './operations.js';
+import { actualTranscript, expectedTranscript, parseSections, startMachines } from './operations.js';
 
 const page = 'docs/operations.md';
 
-/** Each part begins with three members that are well, and has their folders for itself. */
-describe(`the commands of ${page} do what it says`, () => {
-  const parts = partsOf(readFileSync(join(root, page), 'utf8'));
+/** Each section starts with three healthy members and fresh data directories. */
+describe(`the commands in ${page} work as documented`, () => {
+  const sections = parseSections(readFileSync(join(root, page), 'utf8'));
 
-  it.each(parts.map(({ heading, steps }) => [heading, steps] as const))('%s', async (_, steps) => {
-    const all = await machines();
-    onTestFinished(() => all.stop());
+  it.each(sections.map(({ heading, steps }) => [heading, steps] as const))('%s', async (_, steps) => {
+    const cluster = await startMachines();
+    onTestFinished(() => cluster.stop());
     for (const step of steps) {
-      const done = await all.run(step);
-      expect(asShown(step, done)).toEqual(asPromised(step));
+      const result = await cluster.run(step);
+      expect(actualTranscript(step, result)).toEqual(expectedTranscript(step));
     }
   });
 });
 
 describe('the files in deploy/', () => {
   const deploy = join(root, 'deploy');
-  const there = spawnSync('systemd-analyze', ['--version']).status === 0;
+  const hasSystemd = spawnSync('systemd-analyze', ['--version']).status === 0;
 
-  it.skipIf(!there)('have a unit that systemd accepts', () => {
+  it.skipIf(!hasSystemd)('include a unit that systemd accepts', () => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-unit-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     copyFileSync(join(deploy, 'synod.service'), join(folder, 'synod.service'));
@@ -41,7 +41,7 @@ describe('the files in deploy/', () => {
     expect([status, stderr]).toEqual([0, '']);
   });
 
-  it('start the program wherever npm has linked it', () => {
+  it('start synod wherever npm has linked it', () => {
     const unit = readFileSync(join(deploy, 'synod.service'), 'utf8');
     const [, env = '', ...command] = /^ExecStart=(\S+) (\S+) (\S+)/m.exec(unit) ?? [];
     expect(command).toEqual(['synod', 'serve']);
@@ -56,7 +56,7 @@ describe('the files in deploy/', () => {
     expect(stdout).toContain('synod serve');
   });
 
-  it('have the same check of health for an image that lacks it', () => {
+  it('repeat the health check of the image in the compose file', () => {
     const check = /\["(?:CMD", ")?(node", "-e", "[^"]+)"\]/;
     const [image, compose] = ['Containerfile', 'compose.yaml'].map(
       (file) => check.exec(readFileSync(join(deploy, file), 'utf8'))?.[1],
@@ -65,7 +65,7 @@ describe('the files in deploy/', () => {
     expect(compose).toBe(image);
   });
 
-  it('have a configuration in which each container finds itself', () => {
+  it('include a configuration that matches the host name of each container', () => {
     const configuration = readServerConfiguration(join(deploy, 'synod.json'));
     const compose = readFileSync(join(deploy, 'compose.yaml'), 'utf8');
     const hosts = Array.from(compose.matchAll(/hostname: (\w+)/g), ([, host = '']) => host);

@@ -7,52 +7,52 @@ import { freePorts } from '../../src/cluster/local/ports.js';
 import { baseEnv, main, type Run, synod } from '../synod.js';
 import { type SynodProcess, start } from './nodes.js';
 
-/** The commands of a part of the page, in their order. */
-export interface Part {
+/** A section of the page, with its steps in order. */
+export interface Section {
   readonly heading: string;
   readonly steps: readonly Step[];
 }
 
-/** A command that the page shows, or what has happened before the next one. */
+/** A command on the page, or an event that occurs before the next command. */
 export type Step =
   | {
       readonly type: 'command';
       readonly line: string;
-      /** The member whose machine it is run on, if that matters. */
+      /** The member on whose machine it runs, if that matters. */
       readonly on: string | undefined;
-      /** The output that the page shows, if it shows any. */
+      /** The output shown on the page, if any. */
       readonly shown: string | undefined;
     }
-  /** These machines are gone, with their disks. */
+  /** These machines are lost, together with their disks. */
   | { readonly type: 'lost'; readonly members: readonly string[] };
 
 /**
- * Reads the parts of a page that have commands.
+ * Parses the sections of a page that contain commands.
  *
- * - ` ```sh `: each line is a command, which must succeed. ` ```sh a3 `: it is run on the machine of a3.
- * - ` ```console `: lines that begin with `$ ` are commands, and the others their output. `…` stands for any lines.
- * - ` ```shell ` is for root, or for what not every machine has: it is not run.
- * - `<!-- lost: a2 a3 -->`: these machines are gone when the next command is run. Readers do not see it.
+ * - ` ```sh `: each line is a command that must succeed. With ` ```sh a3 `, it runs on the machine of a3.
+ * - ` ```console `: lines that start with `$ ` are commands, and the rest is their output. `…` matches any lines.
+ * - ` ```shell `: not run, because it needs root or tools that may be missing.
+ * - `<!-- lost: a2 a3 -->`: these machines are lost before the next command. Readers do not see this marker.
  */
-export function partsOf(page: string): readonly Part[] {
+export function parseSections(page: string): readonly Section[] {
   return page
     .split(/^(?=##+ )/m)
-    .map((text) => ({ heading: /^#+ (.*)/.exec(text)?.[1] ?? '', steps: stepsIn(text) }))
+    .map((text) => ({ heading: /^#+ (.*)/.exec(text)?.[1] ?? '', steps: parseSteps(text) }))
     .filter(({ steps }) => steps.length > 0);
 }
 
-function stepsIn(text: string): readonly Step[] {
-  const found = text.matchAll(/^```(sh|console)(?: (\w+))?\n(.*?)^```$|^<!-- lost: (.*?) -->$/gms);
-  return Array.from(found).flatMap(([, language, on, content = '', lost]): readonly Step[] => {
+function parseSteps(text: string): readonly Step[] {
+  const blocks = text.matchAll(/^```(sh|console)(?: (\w+))?\n(.*?)^```$|^<!-- lost: (.*?) -->$/gms);
+  return Array.from(blocks).flatMap(([, language, on, content = '', lost]): readonly Step[] => {
     if (lost !== undefined) return [{ type: 'lost', members: lost.split(' ') }];
-    const whole = content.replaceAll(/\\\n\s*/g, '');
+    const joined = content.replaceAll(/\\\n\s*/g, '');
     if (language === 'sh')
-      return whole
+      return joined
         .split('\n')
         .map((line) => line.replace(/(?:^|\s+)#.*/, ''))
         .filter((line) => line !== '')
         .map((line) => ({ type: 'command', line, on, shown: undefined }));
-    return Array.from(whole.matchAll(/^\$ (.*)\n((?:(?!\$ ).*\n)*)/gm), ([, line = '', shown = '']) => ({
+    return Array.from(joined.matchAll(/^\$ (.*)\n((?:(?!\$ ).*\n)*)/gm), ([, line = '', shown = '']) => ({
       type: 'command',
       line,
       on,
@@ -61,28 +61,28 @@ function stepsIn(text: string): readonly Step[] {
   });
 }
 
-export interface Done {
+export interface StepResult {
   readonly status: number;
   readonly output: string;
 }
 
-/** The machines of the page, in one folder of this one. */
+/** Emulates the page's machines in a local directory. */
 export interface Machines {
-  /** Does a step. @returns what the command printed, with the addresses of the page */
-  run(step: Step): Promise<Done>;
+  /** Runs a step. @returns its output, translated to the page's addresses */
+  run(step: Step): Promise<StepResult>;
   stop(): Promise<void>;
 }
 
-/** Starts the three members of the page. There is room for a fourth, at the address 10.0.0.4:7501. */
-export async function machines(): Promise<Machines> {
+/** Starts the page's three members, and reserves ports for a fourth at 10.0.0.4:7501. */
+export async function startMachines(): Promise<Machines> {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-operations-'));
-  const ports = await portsFor(4);
+  const ports = await findMemberPorts(4);
   const address = (id: string): string => `127.0.0.1:${ports[Number(id.slice(1)) - 1]}`;
   const members = Object.fromEntries(['a1', 'a2', 'a3'].map((id) => [id, address(id)]));
   const config = join(folder, 'synod.json');
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: 'data/{id}' }));
   const running = new Map<string, SynodProcess>();
-  const end = async (id: string, signal: NodeJS.Signals): Promise<void> => {
+  const stopMember = async (id: string, signal: NodeJS.Signals): Promise<void> => {
     running.get(id)?.child.kill(signal);
     await running.get(id)?.exited;
     running.delete(id);
@@ -90,32 +90,32 @@ export async function machines(): Promise<Machines> {
   const serve = async (id: string, args: readonly string[]): Promise<string> => {
     const member = start(['serve', ...args, '--id', id, '--log-level', 'error'], folder);
     running.set(id, member);
-    const said = await member.firstLine;
-    if (said === '') throw new Error((await member.exited).stderr);
-    return `${said}\n`;
+    const firstLine = await member.firstLine;
+    if (firstLine === '') throw new Error((await member.exited).stderr);
+    return `${firstLine}\n`;
   };
-  const own = ['--config', config];
-  await Promise.all(Object.keys(members).map((id) => serve(id, own)));
-  // They have met, and there is a leader.
+  const configArgs = ['--config', config];
+  await Promise.all(Object.keys(members).map((id) => serve(id, configArgs)));
+  // Wait until the cluster has bootstrapped and elected a leader.
   await shell(`synod kv range --config ${config}`, folder, []);
 
-  /** The page has the addresses and folders of real machines. */
-  const here = (text: string): string =>
+  /** Translates the page's addresses and directories to local ones. */
+  const toLocal = (text: string): string =>
     text
-      .replaceAll(/\b10\.0\.0\.(\d):7501\b/g, (_, at: string) => address(`a${at}`))
+      .replaceAll(/\b10\.0\.0\.(\d):7501\b/g, (_, index: string) => address(`a${index}`))
       .replaceAll(
         /\b127\.0\.0\.1:760(\d)\b/g,
-        (_, at: string) => `127.0.0.1:${(ports[Number(at) - 1] ?? 0) + 100}`,
+        (_, index: string) => `127.0.0.1:${(ports[Number(index) - 1] ?? 0) + 100}`,
       )
       .replaceAll('/var/lib/synod/', `${folder}/data/`)
       .replaceAll('/etc/synod/', `${folder}/`);
-  const there = (text: string): string =>
+  const toPage = (text: string): string =>
     ports
       .reduce(
-        (told, port, at) =>
-          told
-            .replaceAll(`127.0.0.1:${port + 100}`, `127.0.0.1:760${at + 1}`)
-            .replaceAll(`127.0.0.1:${port}`, `10.0.0.${at + 1}:7501`),
+        (result, port, index) =>
+          result
+            .replaceAll(`127.0.0.1:${port + 100}`, `127.0.0.1:760${index + 1}`)
+            .replaceAll(`127.0.0.1:${port}`, `10.0.0.${index + 1}:7501`),
         text,
       )
       .replaceAll(`${folder}/data/`, '/var/lib/synod/')
@@ -125,41 +125,42 @@ export async function machines(): Promise<Machines> {
     async run(step) {
       if (step.type === 'lost') {
         for (const id of step.members) {
-          await end(id, 'SIGKILL');
+          await stopMember(id, 'SIGKILL');
           rmSync(join(folder, 'data', id), { recursive: true, force: true });
         }
         return { status: 0, output: '' };
       }
       const { on = 'a1' } = step;
-      const line = here(step.line).replace(/^sudo /, '');
-      const [, work] = /^systemctl (start|stop|restart) synod$/.exec(line) ?? [];
-      if (work !== undefined) {
-        if (work !== 'start') await end(on, 'SIGTERM');
-        return { status: 0, output: work === 'stop' ? '' : there(await serve(on, own)) };
+      const line = toLocal(step.line).replace(/^sudo /, '');
+      const [, verb] = /^systemctl (start|stop|restart) synod$/.exec(line) ?? [];
+      if (verb !== undefined) {
+        if (verb !== 'start') await stopMember(on, 'SIGTERM');
+        return { status: 0, output: verb === 'stop' ? '' : toPage(await serve(on, configArgs)) };
       }
       const [, args] = /^synod serve (.*)$/.exec(line) ?? [];
       if (args !== undefined) {
-        // It runs on, as it does in a terminal of its own.
+        // The server keeps running, as it would in a separate terminal.
         const [, id = on] = /--id (\w+)/.exec(args) ?? [];
-        return { status: 0, output: there(await serve(id, args.replace(/ ?--id \w+/, '').split(' '))) };
+        return { status: 0, output: toPage(await serve(id, args.replace(/ ?--id \w+/, '').split(' '))) };
       }
       const { status, output } = await shell(line, folder, Object.keys(members).map(address));
-      return { status, output: there(output) };
+      return { status, output: toPage(output) };
     },
     async stop() {
-      await Promise.all(Array.from(running.keys(), (id) => end(id, 'SIGTERM')));
+      await Promise.all(Array.from(running.keys(), (id) => stopMember(id, 'SIGTERM')));
       rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
-/** Runs a command line. Without `--config`, clients go to the members, and not to the usual addresses. */
-function shell(line: string, cwd: string, endpoints: readonly string[]): Promise<Done> {
-  const own = { NO_COLOR: '1', SYNOD_ENDPOINTS: endpoints.join(',') };
+/** Runs a command line. Without `--config`, clients connect to these members instead of the default addresses. */
+function shell(line: string, cwd: string, endpoints: readonly string[]): Promise<StepResult> {
+  const clientEnv = { NO_COLOR: '1', SYNOD_ENDPOINTS: endpoints.join(',') };
   const [, words] = /^synod ([\w\s.:/-]+)$/.exec(line) ?? [];
-  // Nothing there is for a shell, and a process of its own would take longer than the work.
-  if (words !== undefined) return synod(words.trim().split(/\s+/), { cwd, env: own }).then(doneOf);
-  const env = { ...process.env, ...baseEnv, ...own };
+  // The line needs no shell, so run it in this process, which is faster than spawning one.
+  if (words !== undefined)
+    return synod(words.trim().split(/\s+/), { cwd, env: clientEnv }).then(toStepResult);
+  const env = { ...process.env, ...baseEnv, ...clientEnv };
   const script = `exec 2>&1\nsynod() { "${process.execPath}" "${main}" "$@"; }\n${line}`;
   const child = spawn('sh', ['-c', script], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
@@ -171,12 +172,12 @@ function shell(line: string, cwd: string, endpoints: readonly string[]): Promise
   });
 }
 
-function doneOf({ status, stdout, stderr }: Run): Done {
+function toStepResult({ status, stdout, stderr }: Run): StepResult {
   return { status: status ?? -1, output: `${stdout}${stderr}` };
 }
 
-/** Ports for members. Health and metrics are a hundred ports further. */
-async function portsFor(count: number): Promise<readonly number[]> {
+/** Finds free member ports whose health and metrics ports, 100 higher, are also free. */
+async function findMemberPorts(count: number): Promise<readonly number[]> {
   const ports: number[] = [];
   while (ports.length < count) {
     const [port = 0] = await freePorts(1);
@@ -193,8 +194,8 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-/** A text without what differs from run to run: numbers, units, and the width of columns. */
-function shapeOf(text: string): readonly string[] {
+/** Normalizes the parts of the output that vary between runs: numbers, units and column widths. */
+function normalize(text: string): readonly string[] {
   return text
     .replaceAll(/\d[\d.,:]*(?: ?(?:ms|s|min|h|days?|bytes|[kMGT]B)\b)?/g, '0')
     .replaceAll(/ +/g, ' ')
@@ -203,28 +204,30 @@ function shapeOf(text: string): readonly string[] {
     .filter((line) => line !== '');
 }
 
-/** The page's word for a step: what it shows, or that the command succeeds. */
-export function asPromised(step: Step): string {
+/** The expected transcript of a step: the output on the page, or success. */
+export function expectedTranscript(step: Step): string {
   if (step.type === 'lost') return '';
   return `$ ${step.line}\n${step.shown ?? 'exit code 0'}`;
 }
 
-/** The same for what has come of it. Where only numbers differ, it is what the page shows. */
-export function asShown(step: Step, { status, output }: Done): string {
+/** The actual transcript of a step. If only numbers differ, it equals the expected one. */
+export function actualTranscript(step: Step, { status, output }: StepResult): string {
   if (step.type === 'lost') return '';
   if (step.shown === undefined) return `$ ${step.line}\n${status === 0 ? '' : output}exit code ${status}`;
-  return `$ ${step.line}\n${isAlike(step.shown, output) ? step.shown : output}`;
+  return `$ ${step.line}\n${matchesPage(step.shown, output) ? step.shown : output}`;
 }
 
-/** `…` in a line of its own stands for any lines. Without it the order of lines is free: another member may lead each time. */
-function isAlike(shown: string, printed: string): boolean {
+/**
+ * A line with only `…` matches any lines. Without one, line order is ignored, because the leader varies between runs.
+ */
+function matchesPage(shown: string, printed: string): boolean {
   if (!shown.includes('…'))
-    return shapeOf(shown).toSorted().join('\n') === shapeOf(printed).toSorted().join('\n');
-  const parts = shapeOf(shown).map((line) =>
+    return normalize(shown).toSorted().join('\n') === normalize(printed).toSorted().join('\n');
+  const parts = normalize(shown).map((line) =>
     line === '…' ? '(?:.*\n)*' : `${line.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)}\n`,
   );
   return new RegExp(`^${parts.join('')}$`).test(
-    shapeOf(printed)
+    normalize(printed)
       .map((line) => `${line}\n`)
       .join(''),
   );

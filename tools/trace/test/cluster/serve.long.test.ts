@@ -15,37 +15,37 @@ import { run, type SynodProcess, start } from './nodes.js';
 
 const ids = ['a1', 'a2', 'a3'];
 
-/** Three servers with certificates, each a process that is started as the manual says. */
+/** Three TLS servers, each in a process started as the manual describes. */
 interface Servers {
-  readonly made: Authority;
+  readonly ca: Authority;
   readonly config: string;
   readonly addresses: Readonly<Record<string, string>>;
   start(id: string): Promise<string>;
   kill(id: string): Promise<void>;
-  /** The status and the text of an answer over HTTP. */
+  /** Returns the status and the body of an HTTP response. */
   get(id: string, path: string): Promise<readonly [number, string]>;
   stop(): Promise<readonly (number | null)[]>;
 }
 
-async function servers(): Promise<Servers> {
-  const made = authority(mkdtempSync(join(realpathSync(tmpdir()), 'synod-serve-')));
+async function createServers(): Promise<Servers> {
+  const ca = authority(mkdtempSync(join(realpathSync(tmpdir()), 'synod-serve-')));
   const ports = await freePorts(6);
-  const members = Object.fromEntries(ids.map((id, at) => [id, `127.0.0.1:${ports[at]}`]));
-  const http = Object.fromEntries(ids.map((id, at) => [id, `127.0.0.1:${ports[3 + at]}`]));
-  const fileOf = (id: string): string => join(made.folder, `synod-${id}.json`);
+  const members = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[index]}`]));
+  const http = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[3 + index]}`]));
+  const configFile = (id: string): string => join(ca.folder, `synod-${id}.json`);
   const tls = { ca: 'ca.pem', cert: '{id}.pem', key: '{id}.key' };
   for (const id of ids)
     writeFileSync(
-      fileOf(id),
+      configFile(id),
       JSON.stringify({ cluster: 'shop', members, data: '{id}', tls, http: http[id] }),
     );
   const running = new Map<string, SynodProcess>();
   return {
-    made,
-    config: fileOf('a1'),
+    ca,
+    config: configFile('a1'),
     addresses: members,
     async start(id) {
-      const server = start(['serve', '--config', fileOf(id), '--id', id, '--log-level', 'error']);
+      const server = start(['serve', '--config', configFile(id), '--id', id, '--log-level', 'error']);
       running.set(id, server);
       return server.firstLine;
     },
@@ -60,67 +60,67 @@ async function servers(): Promise<Servers> {
     },
     async stop() {
       for (const { child } of running.values()) child.kill('SIGTERM');
-      const ended = await Promise.all(Array.from(running.values(), (server) => server.exited));
+      const results = await Promise.all(Array.from(running.values(), (server) => server.exited));
       running.clear();
-      return ended.map(({ status }) => status);
+      return results.map(({ status }) => status);
     },
   };
 }
 
-/** Resolves when a member shows that its state is current. */
-async function ready(all: Servers, id: string): Promise<void> {
-  while ((await all.get(id, '/ready'))[0] !== 200) await delay(20);
+/** Waits until a member reports that it is ready. */
+async function waitUntilReady(cluster: Servers, id: string): Promise<void> {
+  while ((await cluster.get(id, '/ready'))[0] !== 200) await delay(20);
 }
 
 describe('a store of three servers', async () => {
-  const all = await servers();
+  const cluster = await createServers();
   afterAll(async () => {
-    await all.stop();
-    rmSync(all.made.folder, { recursive: true });
+    await cluster.stop();
+    rmSync(cluster.ca.folder, { recursive: true });
   });
 
-  it('with certificates goes on without any one of them, and has all that it acknowledged', async () => {
-    expect(await Promise.all(ids.map((id) => all.start(id)))).toEqual(
-      ids.map((id) => expect.stringContaining(`${id} of shop is ready at ${all.addresses[id]}; http://`)),
+  it('tolerates the loss of any one server over TLS, and keeps all acknowledged writes', async () => {
+    expect(await Promise.all(ids.map((id) => cluster.start(id)))).toEqual(
+      ids.map((id) => expect.stringContaining(`${id} of shop is ready at ${cluster.addresses[id]}; http://`)),
     );
-    const { addresses, options } = clientConfiguration(readServerConfiguration(all.config));
+    const { addresses, options } = clientConfiguration(readServerConfiguration(cluster.config));
     const store = await connectStore(addresses, options);
     await store.put('greeting', 'hello');
-    const leading = await Promise.all(ids.map((id) => all.get(id, '/metrics')));
-    const leader = ids.find((_, at) => /^synod_leading\{.*\} 1$/m.test(leading[at]?.[1] ?? '')) ?? '';
-    expect(leading[0]?.[1]).toMatch(/^synod_certificate_ends_seconds\{node="a1"\} \d{10}$/m);
-    await all.kill(leader);
+    const metrics = await Promise.all(ids.map((id) => cluster.get(id, '/metrics')));
+    const leader = ids.find((_, index) => /^synod_leading\{.*\} 1$/m.test(metrics[index]?.[1] ?? '')) ?? '';
+    expect(metrics[0]?.[1]).toMatch(/^synod_certificate_ends_seconds\{node="a1"\} \d{10}$/m);
+    await cluster.kill(leader);
     await store.put('greeting', 'still here');
-    await all.start(leader);
-    await ready(all, leader);
-    // Now the one that came back is needed for everything.
+    await cluster.start(leader);
+    await waitUntilReady(cluster, leader);
+    // Now every quorum needs the restarted member.
     const other = ids.find((id) => id !== leader) ?? '';
-    await all.kill(other);
+    await cluster.kill(other);
     expect(String((await store.get('greeting'))?.value)).toBe('still here');
 
-    // New certificates are used by whoever connects from now on. The client that is connected goes on.
-    const address = { host: '127.0.0.1', port: Number(all.addresses[leader]?.split(':')[1]) };
-    const before = await serialOf(address);
-    all.made.run(`issue ${leader} serverAuth,clientAuth DNS:${leader},IP:127.0.0.1`);
-    expect(await serialOf(address)).not.toBe(before);
+    // New connections get the renewed certificate, and the connected client is unaffected.
+    const address = { host: '127.0.0.1', port: Number(cluster.addresses[leader]?.split(':')[1]) };
+    const before = await certificateSerial(address);
+    cluster.ca.run(`issue ${leader} serverAuth,clientAuth DNS:${leader},IP:127.0.0.1`);
+    expect(await certificateSerial(address)).not.toBe(before);
     await store.put('greeting', 'with new papers');
-    const again = await connectStore(addresses, options);
-    expect(String((await again.get('greeting'))?.value)).toBe('with new papers');
-    await Promise.all([store.close(), again.close()]);
-    await expect(connectStore([all.addresses[leader] ?? ''])).rejects.toThrow('talks TLS only');
+    const second = await connectStore(addresses, options);
+    expect(String((await second.get('greeting'))?.value)).toBe('with new papers');
+    await Promise.all([store.close(), second.close()]);
+    await expect(connectStore([cluster.addresses[leader] ?? ''])).rejects.toThrow('talks TLS only');
   });
 
-  it('ends when it is told to', async () => {
-    expect(await all.stop()).toEqual([0, 0]);
+  it('exits with 0 on SIGTERM', async () => {
+    expect(await cluster.stop()).toEqual([0, 0]);
   });
 
-  it('shares its certificates with nodes that choose single values', async () => {
+  it('can share its certificates with single-decree nodes', async () => {
     const [port] = await freePorts(1);
     const nodes = [{ id: 'a1', address: `127.0.0.1:${port}` }];
     const tls = { ca: 'ca.pem', cert: '{id}.pem', key: '{id}.key' };
-    const config = join(all.made.folder, 'cluster.json');
+    const config = join(cluster.ca.folder, 'cluster.json');
     writeFileSync(config, JSON.stringify({ cluster: 'parliament', nodes, tls }));
-    const data = join(all.made.folder, 'node');
+    const data = join(cluster.ca.folder, 'node');
     const node = start(['node', '--config', config, '--id', 'a1', '--data', data, '--log-level', 'error']);
     onTestFinished(() => void node.child.kill('SIGKILL'));
     expect(await node.firstLine).toMatch(/^a1 of parliament is ready/);
@@ -129,7 +129,7 @@ describe('a store of three servers', async () => {
     expect((await run('query', '--config', config)).stderr).toMatch(/a1 talks TLS only: call it with cert/);
   });
 
-  it('says in one line what is missing', async () => {
+  it('reports a missing option in one line', async () => {
     expect(await run('serve')).toEqual({
       status: 2,
       stdout: '',
@@ -138,31 +138,31 @@ describe('a store of three servers', async () => {
   });
 });
 
-it('runs three of them for those who want to try', async () => {
+it('--dev runs three members, and prints how to restart one that was killed', async () => {
   const dev = spawn(process.execPath, [main, 'serve', '--dev'], { stdio: ['ignore', 'pipe', 'inherit'] });
   onTestFinished(() => void dev.kill('SIGKILL'));
   const lines: string[] = [];
   const reader = createInterface(dev.stdout).on('line', (line) => lines.push(line));
-  const said = async (pattern: RegExp): Promise<string> => {
+  const waitForLine = async (pattern: RegExp): Promise<string> => {
     for (;;) {
       const found = lines.map((line) => pattern.exec(line)?.[1]).find((text) => text !== undefined);
       if (found !== undefined) return found;
       await once(reader, 'line');
     }
   };
-  const address = await said(/a1 at (\S+), process/);
+  const address = await waitForLine(/a1 at (\S+), process/);
   const store = await connectStore([address]);
   await store.put('greeting', 'hello');
-  process.kill(Number(await said(/kill -9 (\d+)/)), 'SIGKILL');
-  const command = await said(/synod (serve --config .* --id a2)/);
-  const again = start(command.split(' '));
-  expect(await again.firstLine).toMatch(/^a2 of dev is ready at /);
+  process.kill(Number(await waitForLine(/kill -9 (\d+)/)), 'SIGKILL');
+  const command = await waitForLine(/synod (serve --config .* --id a2)/);
+  const second = start(command.split(' '));
+  expect(await second.firstLine).toMatch(/^a2 of dev is ready at /);
   expect(String((await store.get('greeting'))?.value)).toBe('hello');
   await store.close();
-  again.child.kill('SIGTERM');
-  const { status, stderr } = await again.exited;
+  second.child.kill('SIGTERM');
+  const { status, stderr } = await second.exited;
   expect(status).toBe(0);
-  // Into a pipe the log is for programs.
+  // The log is JSON if standard error is a pipe.
   expect(JSON.parse(stderr.split('\n')[0] ?? '')).toMatchObject({
     level: 30,
     node: 'a2',
@@ -171,12 +171,12 @@ it('runs three of them for those who want to try', async () => {
   });
   dev.kill('SIGINT');
   await once(dev, 'close');
-  // Its files were in a folder of their own.
+  // The temporary data directory was removed.
   expect(existsSync(/--config (\S+)/.exec(command)?.[1] ?? '/')).toBe(false);
 });
 
-/** The number of the certificate that a server shows. */
-function serialOf(address: { readonly host: string; readonly port: number }): Promise<string> {
+/** Returns the serial number of the certificate that a server presents. */
+function certificateSerial(address: { readonly host: string; readonly port: number }): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connectSecurely({ ...address, rejectUnauthorized: false });
     socket.once('error', reject).once('secureConnect', () => {

@@ -8,7 +8,7 @@ import { freePorts } from '../../src/cluster/local/ports.js';
 import { program } from '../../src/program.js';
 import { root } from '../synod.js';
 
-const place = mkdtempSync(join(tmpdir(), 'synod-services-'));
+const dir = mkdtempSync(join(tmpdir(), 'synod-services-'));
 let member: Pick<Replicated<unknown, unknown, unknown, unknown>, 'stop'>;
 let address = '';
 
@@ -20,7 +20,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await member.stop();
-  rmSync(place, { recursive: true });
+  rmSync(dir, { recursive: true });
 });
 
 afterEach(() => {
@@ -28,28 +28,28 @@ afterEach(() => {
 });
 
 /** Runs a command, and returns its exit code and what it printed. */
-async function synod(...words: readonly string[]): Promise<readonly [number | undefined, string]> {
+async function synod(...args: readonly string[]): Promise<readonly [number | undefined, string]> {
   const lines: string[] = [];
   const print = (text: unknown): boolean => lines.push(String(text).trimEnd()) > 0;
   for (const name of ['log', 'error'] as const) vi.spyOn(console, name).mockImplementation(print);
   vi.spyOn(process.stdout, 'write').mockImplementation(print);
   let exitCode: number | undefined;
-  const [first = '', second = '', ...rest] = words;
-  const where = ['--endpoints', address];
+  const [first = '', second = '', ...rest] = args;
+  const endpoints = ['--endpoints', address];
   await program((code) => {
     exitCode = code;
-  }).parseAsync([first, second, ...where, ...rest], { from: 'user' });
+  }).parseAsync([first, second, ...endpoints, ...rest], { from: 'user' });
   vi.restoreAllMocks();
   return [exitCode, lines.filter((line) => line !== '').join('\n')];
 }
 
-it('keys are written, read, changed under conditions and deleted from the command line', async () => {
+it('synod kv puts, gets, conditionally updates and deletes keys', async () => {
   expect(await synod('kv', 'put', 'pears', '3')).toEqual([0, '']);
   expect(await synod('kv', 'put', 'bytes', 'AP8=', '--base64')).toEqual([0, '']);
   expect(await synod('kv', 'get', 'pears')).toEqual([0, '3']);
   expect(await synod('kv', 'get', 'plums')).toEqual([1, 'synod: there is no key plums']);
   expect(await synod('kv', 'range')).toEqual([0, 'bytes\tAP8=\npears\t3']);
-  const file = join(place, 'order.json');
+  const file = join(dir, 'order.json');
   const compare = [{ key: 'pears', target: 'value', result: '=', value: '3' }];
   writeFileSync(
     file,
@@ -58,14 +58,14 @@ it('keys are written, read, changed under conditions and deleted from the comman
   expect(await synod('kv', 'txn', file)).toEqual([0, 'the conditions hold']);
   expect(await synod('kv', 'txn', file)).toEqual([1, 'a condition is false']);
   expect(await synod('kv', 'watch', 'pears', '--revision', '1', '--once')).toEqual([0, '2\tput\tpears\t3']);
-  // A store from a backup has such revisions.
+  // A restored store has revisions this large.
   await expect(synod('kv', 'get', 'pears', '--revision', '1000000004')).rejects.toThrow(
     'there is no 1000000004 yet',
   );
   const inner = { type: 'txn', success: [{ type: 'range', keys: 'pears' }] };
   writeFileSync(file, JSON.stringify({ success: [inner] }));
   expect(await synod('kv', 'txn', file)).toEqual([0, 'the conditions hold\npears\t2']);
-  await expect(synod('kv', 'txn', join(place, 'none.json'))).rejects.toThrow('There is no such file.');
+  await expect(synod('kv', 'txn', join(dir, 'none.json'))).rejects.toThrow('There is no such file.');
   const [, json] = await synod('kv', 'range', '--json', 'b');
   expect(JSON.parse(json)).toMatchObject({
     format: 1,
@@ -76,7 +76,7 @@ it('keys are written, read, changed under conditions and deleted from the comman
   expect(await synod('kv', 'delete', 'pears')).toEqual([1, '0 keys are deleted']);
 });
 
-it('a watch prints the values that keys had before, in one column', async () => {
+it('a watch prints previous values in one column', async () => {
   for (const value of ['1', '2']) await synod('kv', 'put', 'kiwis', value);
   await synod('kv', 'delete', 'kiwis');
   const store = await connectStore([address]);
@@ -84,13 +84,13 @@ it('a watch prints the values that keys had before, in one column', async () => 
   await store.close();
   const changes: string[] = [];
   for (const back of [2, 1, 0]) {
-    const words = ['kiwis', '--revision', `${revision - back}`, '--once', '--prev-kv'];
-    changes.push((await synod('kv', 'watch', ...words))[1].replace(/^\d+\t/, ''));
+    const args = ['kiwis', '--revision', `${revision - back}`, '--once', '--prev-kv'];
+    changes.push((await synod('kv', 'watch', ...args))[1].replace(/^\d+\t/, ''));
   }
   expect(changes).toEqual(['put\tkiwis\t1', 'put\tkiwis\t2\t1', 'delete\tkiwis\t\t2']);
 });
 
-it('a watch says how far it is, if it is asked to', async () => {
+it('a watch prints progress notifications with --progress', async () => {
   const store = await connectStore([address]);
   try {
     const { revision } = await store.put('figs', '1');
@@ -103,14 +103,14 @@ it('a watch says how far it is, if it is asked to', async () => {
   }
 });
 
-it('the size of a store is printed, and its limits are set', async () => {
+it('synod kv quota prints the size of the store and sets its limits', async () => {
   const [, text] = await synod('kv', 'quota');
   expect(text).toMatch(/^keys and values: \d+ of 1073741824 bytes\nolder revisions: \d+ of \d+ bytes$/);
   expect(await synod('kv', 'quota', '5000000000', '--history', '1000000')).toEqual([
     0,
     expect.stringMatching(/ of 5000000000 bytes\n.* of 1000000 bytes$/),
   ]);
-  // A limit that is not given stays.
+  // A limit that is omitted stays unchanged.
   const [, json] = await synod('kv', 'quota', '0', '--json');
   expect(JSON.parse(json)).toMatchObject({ quota: 0, historyQuota: 1_000_000 });
   await expect(synod('kv', 'put', 'plums', '1')).rejects.toThrow('the store is full');
@@ -118,7 +118,7 @@ it('the size of a store is printed, and its limits are set', async () => {
   await expect(synod('kv', 'quota', '1GB')).rejects.toThrow('"1GB" is no number of bytes');
 });
 
-it('a variable is set if it has the expected value, and a value is decided once', async () => {
+it('synod var supports compare-and-set, and decides a value only once', async () => {
   expect(await synod('var', 'get', 'color')).toEqual([1, 'synod: it has no value yet']);
   expect(await synod('var', 'set', 'color', 'blue', '--absent')).toEqual([0, '']);
   expect(await synod('var', 'compare-and-set', 'color', 'red', 'green')).toEqual([1, expect.any(String)]);
@@ -128,12 +128,12 @@ it('a variable is set if it has the expected value, and a value is decided once'
   expect(await synod('var', 'propose', 'captain', 'bob')).toEqual([0, 'ann']);
 });
 
-it('the program of the documentation changes a key, and hears of it', async () => {
+it('the example in the documentation updates a key and receives the watch event', async () => {
   const page = readFileSync(join(root, 'docs/services.md'), 'utf8');
   const code = /```js\n(import \{ connectStore \}.*?)```/su.exec(page)?.[1] ?? '';
-  const file = join(place, 'pears.mjs');
+  const file = join(dir, 'pears.mjs');
   const services = new URL('../../../../packages/cluster/services/dist/index.js', import.meta.url).href;
-  // Somebody may run a store at the addresses of the page.
+  // A real store may be running at the page's addresses.
   writeFileSync(
     file,
     code.replace("'synod/services'", `'${services}'`).replaceAll(/127\.0\.0\.1:750\d/g, address),
@@ -148,8 +148,8 @@ it('the program of the documentation changes a key, and hears of it', async () =
   expect(printed).toBe('3\nput stock/pears 2\n');
 });
 
-it('a command runs under a lock, knows its token, and gives its exit code', async () => {
-  const run = join(place, 'run.mjs');
+it('synod lock runs a command with the fencing token, and returns its exit code', async () => {
+  const run = join(dir, 'run.mjs');
   writeFileSync(run, 'process.exit(process.env.SYNOD_LOCK_TOKEN > 0 ? 7 : 1);');
   expect(await synod('lock', 'job', '--', process.execPath, run)).toEqual([7, '']);
 
@@ -158,11 +158,11 @@ it('a command runs under a lock, knows its token, and gives its exit code', asyn
   await expect(synod('lock', 'job', '--wait', '0.1', '--', process.execPath, run)).rejects.toThrow(
     'somebody else holds the lock job',
   );
-  // Whoever gave up has left the queue.
+  // The waiter that timed out has left the queue.
   expect((await other.range({ prefix: 'lock/' })).kvs.map(({ createRevision }) => createRevision)).toEqual([
     held.token,
   ]);
-  // Others see who holds it, and can take it away.
+  // Other clients can see the holder and break the lock.
   const [code, table] = await synod('locks', 'list');
   expect([code, table]).toEqual([0, expect.stringMatching(/^job +\d+ +holds it +\S+Z +process \d+ on /m)]);
   expect(await synod('locks', 'break', 'job', String(held.token + 1))).toEqual([1, expect.any(String)]);

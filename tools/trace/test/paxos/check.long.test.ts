@@ -9,13 +9,13 @@ const slow = { timeout: 120_000 };
 
 describe('synod check', () => {
   // The others are in commands.test.ts.
-  it('finds that the largest committed models conform, and says what was compared', {
+  it('finds that the largest committed models conform, and reports what was compared', {
     timeout: 600_000,
   }, async () => {
     await expectChecked('large');
   });
 
-  it('gives programs the same as JSON', slow, async () => {
+  it('prints the result as JSON', slow, async () => {
     const { status, stdout } = await synod(['check', 'MCPaxosOne', '--json']);
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -27,11 +27,11 @@ describe('synod check', () => {
   });
 });
 
-describe('what is known from an earlier run', () => {
+describe('a cached result', () => {
   const notice =
     'synod: 1 export and 1 specification not read again, unchanged since an earlier check; --fresh reads everything\n';
 
-  it('is taken over, and nothing else is said of the model than before', slow, async () => {
+  it('is reused, and gives the same output', slow, async () => {
     await withFolder(async (cache) => {
       const env = { SYNOD_CACHE: cache };
       const rows = async (args: readonly string[], stderr: string): Promise<string> => {
@@ -45,7 +45,7 @@ describe('what is known from an earlier run', () => {
     });
   });
 
-  it('is not taken over from an export that has changed since', slow, async () => {
+  it('is not reused after the export has changed', slow, async () => {
     await withFolder(async (cache) => {
       await withProject(async (project) => {
         const check = (): Promise<Run> =>
@@ -71,11 +71,14 @@ describe('a guard that is too strong', () => {
     to: 'm.bal > at(s.maxBal, a)',
   };
 
-  it('is told with the shortest path, the state, both sides and the conjunct in the code', slow, async () => {
-    const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
-    expect(status).toBe(1);
-    expect(stdout.split('\n\n')[0]?.replace(/at \S*?(packages\/\S+)$/, 'at $1')).toBe(
-      `MCPaxosTiny: TLC and the compiled text take the step Phase2b(a1), and the code does not (1,008 such steps of Phase2b)
+  it(
+    'is reported with the shortest path, the state, each side and the conjunct in the code',
+    slow,
+    async () => {
+      const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
+      expect(status).toBe(1);
+      expect(stdout.split('\n\n')[0]?.replace(/at \S*?(packages\/\S+)$/, 'at $1')).toBe(
+        `MCPaxosTiny: TLC and the compiled text take the step Phase2b(a1), and the code does not (1,008 such steps of Phase2b)
   after 4 steps:
     1. Phase1a(0)
     2. Phase1b(a1)
@@ -96,8 +99,9 @@ describe('a guard that is too strong', () => {
   the text: the same as TLC
   the code: Phase2b(a1) is not possible
   decided by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:11`,
-    );
-  });
+      );
+    },
+  );
 
   it('is a failure in the JUnit report and in the JSON', slow, async () => {
     const report = join(mkdtempSync(join(tmpdir(), 'synod-test-')), 'report.xml');
@@ -119,7 +123,7 @@ describe('a guard that is too strong', () => {
   });
 });
 
-describe('other mistakes', () => {
+describe('other bugs', () => {
   it.each([
     {
       what: 'a guard that is too weak, by the conjunct of the specification that is false',
@@ -164,14 +168,14 @@ describe('other mistakes', () => {
         /the code has an initial state that TLC and the compiled text lack/,
       ],
     },
-  ])('are told: $what', slow, async ({ change, model, says }) => {
+  ])('are reported: $what', slow, async ({ change, model, says: patterns }) => {
     const { status, stdout, stderr } = await synodWith(change, ['check', model]);
     expect(status, stderr).toBe(1);
-    for (const text of says) expect(stdout).toMatch(text);
+    for (const text of patterns) expect(stdout).toMatch(text);
   });
 });
 
-describe('two against one', () => {
+describe('when two sides agree and the third differs', () => {
   it.each([
     {
       what: 'a compiler that reads a comparison otherwise',
@@ -202,9 +206,9 @@ describe('two against one', () => {
         /TLC and the code agree, so the compiler/,
       ],
     },
-  ])('$what stands alone, and that is said', slow, async ({ change, says }) => {
+  ])('blames $what', slow, async ({ change, says: patterns }) => {
     const { status, stdout, stderr } = await synodWith(change, ['check', 'MCPaxosOne']);
     expect(status, stderr).toBe(1);
-    for (const text of says) expect(stdout).toMatch(text);
+    for (const text of patterns) expect(stdout).toMatch(text);
   });
 });

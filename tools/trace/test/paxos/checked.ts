@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { synod } from '../synod.js';
 
-/** The table that `synod check` prints, a row for each committed model: its columns apart by ` | `, and without times. */
+/** The expected output of `synod check`, one row per committed model, with ` | ` between columns and `T` for times. */
 export const checkedTable: readonly string[] = [
   'model | states | steps | operators | refinement steps | invariants | time | verdict',
   'MCConsensus | 4 | 3 | 2 in 8 values | none above | 2 | T | conforms',
@@ -19,10 +19,10 @@ export const checkedTable: readonly string[] = [
   'MCReplicatedLog | 6,099 | 41,613 | 22 in 237,861 values | V(1) 41,613, V(2) 41,613, L 41,613, E 41,613, M 41,613 | 2 | T | conforms',
 ];
 
-/** These three take most of the time: `npm test` leaves them to `npm run test:all`. */
+/** These three take most of the time, so only `npm run test:all` checks them. */
 const large: ReadonlySet<string> = new Set(['MCVoting', 'MCVotingAll', 'MCReplicatedLog']);
 
-/** Has `synod check` look at the large models, or at all others: they conform, and it says what was compared. */
+/** Runs `synod check` on the large models or on all others, and asserts that it prints the expected rows. */
 export async function expectChecked(which: 'large' | 'others'): Promise<void> {
   const nameOf = (row: string): string => row.slice(0, row.indexOf(' '));
   const [head, ...all] = checkedTable;
@@ -33,7 +33,7 @@ export async function expectChecked(which: 'large' | 'others'): Promise<void> {
   expect(stdout).toContain(`\n\n${rows.length} models conform: `);
 }
 
-/** The rows of a printed table, in the form of those above. What is said below the table is left out. */
+/** Normalizes a printed table to the form of `checkedTable`, and drops the text below it. */
 export function rowsOf(printed: string): readonly string[] {
   const [table = ''] = printed.split('\n\n');
   return table

@@ -12,40 +12,44 @@ function edit(file: string, from: string, to: string): void {
   writeFileSync(file, text.replace(from, to));
 }
 
-const one = (project: string, file: string): string => join(project, 'traces/tlc/MCPaxosOne', file);
+const exportFile = (project: string, file: string): string => join(project, 'traces/tlc/MCPaxosOne', file);
 
-describe('a damaged export', () => {
+describe('a corrupt export gives a one-line error', () => {
   it.each<[string, (project: string) => void, RegExp]>([
     [
       'a gzip that breaks off',
-      (p) => truncateSync(one(p, 'steps.dot.gz'), 900),
+      (p) => truncateSync(exportFile(p, 'steps.dot.gz'), 900),
       /steps\.dot\.gz.*breaks off/,
     ],
-    ['a file that is empty', (p) => truncateSync(one(p, 'states.txt.gz'), 0), /states\.txt\.gz/],
-    ['a file that is missing', (p) => rmSync(one(p, 'states.txt.gz')), /states\.txt\.gz.*missing/],
-    ['no manifest', (p) => rmSync(one(p, 'manifest.json')), /manifest\.json/],
-    ['a manifest that is cut', (p) => truncateSync(one(p, 'manifest.json'), 300), /manifest\.json/],
+    ['a file that is empty', (p) => truncateSync(exportFile(p, 'states.txt.gz'), 0), /states\.txt\.gz/],
+    ['a file that is missing', (p) => rmSync(exportFile(p, 'states.txt.gz')), /states\.txt\.gz.*missing/],
+    ['no manifest', (p) => rmSync(exportFile(p, 'manifest.json')), /manifest\.json/],
+    ['a manifest that is cut', (p) => truncateSync(exportFile(p, 'manifest.json'), 300), /manifest\.json/],
     [
       'a graph cut in a label',
-      (p) => rewrite(one(p, 'steps.dot.gz'), (text) => text.slice(0, text.indexOf('maxVBal') + 3)),
+      (p) => rewrite(exportFile(p, 'steps.dot.gz'), (text) => text.slice(0, text.indexOf('maxVBal') + 3)),
       /steps\.dot/,
     ],
     [
       'a graph of another content',
       (p) =>
-        rewrite(one(p, 'steps.dot.gz'), (text) => text.replace('maxBal = (a1 :> 0)', 'maxBal = (a1 :> 1)')),
+        rewrite(exportFile(p, 'steps.dot.gz'), (text) =>
+          text.replace('maxBal = (a1 :> 0)', 'maxBal = (a1 :> 1)'),
+        ),
       /steps\.dot/,
     ],
     [
       'operators of another content',
       (p) =>
-        rewrite(one(p, 'states.txt.gz'), (text) => text.replace('FALSE', 'TRUE').replace('TRUE', 'FALSE')),
+        rewrite(exportFile(p, 'states.txt.gz'), (text) =>
+          text.replace('FALSE', 'TRUE').replace('TRUE', 'FALSE'),
+        ),
       /states\.txt/,
     ],
-  ])('%s', slow, async (_, damage, says) => {
+  ])('%s', slow, async (_, corrupt, pattern) => {
     await withProject(async (project) => {
-      damage(project);
-      expectOneLine(await synod(['--project', project, 'check', 'MCPaxosOne']), /MCPaxosOne/, says);
+      corrupt(project);
+      expectOneLine(await synod(['--project', project, 'check', 'MCPaxosOne']), /MCPaxosOne/, pattern);
     });
   });
 
@@ -70,7 +74,7 @@ function rewrite(file: string, change: (text: string) => string): void {
   writeFileSync(file, gzipSync(after));
 }
 
-describe('a specification or model that cannot be used', () => {
+describe('an invalid specification or model gives a one-line error', () => {
   it.each<[string, (project: string) => void, RegExp]>([
     [
       'a module edited after its export',
@@ -118,15 +122,15 @@ describe('a specification or model that cannot be used', () => {
       (p) => edit(join(p, 'specs/models.json'), '"depth": 9', '"depth": "9"'),
       /models\.json.*depth/,
     ],
-  ])('%s', slow, async (_, damage, says) => {
+  ])('%s', slow, async (_, corrupt, pattern) => {
     await withProject(async (project) => {
-      damage(project);
-      expectOneLine(await synod(['--project', project, 'check', 'MCPaxosOne']), says);
+      corrupt(project);
+      expectOneLine(await synod(['--project', project, 'check', 'MCPaxosOne']), pattern);
     });
   });
 });
 
-describe('TLC that cannot be had', () => {
+describe('an unavailable TLC gives a one-line error', () => {
   it('a jar with a wrong hash', slow, async () => {
     await withProject(async (project) => {
       const jar = join(project, 'tla2tools.jar');

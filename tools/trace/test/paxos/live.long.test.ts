@@ -5,7 +5,7 @@ import { findTlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
 import { type Run, root, synod, synodWith, withProject } from '../synod.js';
 
-const patience = { timeout: 120_000 };
+const slow = { timeout: 120_000 };
 
 interface Row {
   readonly dropped: string | null;
@@ -19,10 +19,10 @@ interface Row {
   readonly asClaimed: boolean;
 }
 
-function models(
+function parseModels(
   text: string,
 ): readonly { readonly model: string; readonly states: number; readonly rows: readonly Row[] }[] {
-  return (JSON.parse(text) as { models: ReturnType<typeof models> }).models;
+  return (JSON.parse(text) as { models: ReturnType<typeof parseModels> }).models;
 }
 
 /** The conjuncts of a definition: the items of its outermost list. */
@@ -33,13 +33,13 @@ function conjuncts(file: string, definition: string): readonly string[] {
   return listed.map((item) => item.replace(/\s+/g, ' ').trim()).filter((item) => item !== '');
 }
 
-/** The conjuncts that are dropped are those of the module, and of the model that TLC is given. */
-function sameConjuncts(module: string, rows: readonly Row[] = []): void {
+/** Asserts that the dropped conjuncts match those of the module and of the model that TLC checks. */
+function expectSameConjuncts(module: string, rows: readonly Row[] = []): void {
   const texts = rows.map(({ text }) => text);
   expect(conjuncts(`${module}.tla`, 'LiveSpec\\(b, Q\\)')).toEqual(['Spec', ...texts]);
   const inModel = rows.map(({ dropped, text }) => {
-    const there = text?.replaceAll(/\bb\b/g, 'LiveBallot').replaceAll(/\bQ\b/g, 'LiveQuorum') ?? '';
-    return `"${dropped}" \\notin Dropped => ${there}`;
+    const substituted = text?.replaceAll(/\bb\b/g, 'LiveBallot').replaceAll(/\bQ\b/g, 'LiveQuorum') ?? '';
+    return `"${dropped}" \\notin Dropped => ${substituted}`;
   });
   const higher = inModel.at(-1)?.replace('=> [][', '=> ');
   expect(conjuncts(`MC${module}Live.tla`, 'WeakenedLiveSpec')).toEqual([
@@ -50,7 +50,7 @@ function sameConjuncts(module: string, rows: readonly Row[] = []): void {
 }
 
 describe('synod live', () => {
-  it('confirms what Consensus needs to choose, and shows what it does without', async () => {
+  it('confirms the liveness of Consensus, and shows a lasso without fairness', async () => {
     const { status, stdout, stderr } = await synod(['live', 'MCConsensusLive']);
     expect(stdout.replace(/in \d+\.\d s/, 'in 0.0 s')).toBe(`MCConsensusLive: LiveSpec => Success
 3 states and 2 steps of Spec, explored and searched in 0.0 s
@@ -67,8 +67,8 @@ Without Next, a behaviour that never reaches Success:
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });
 
-  it('confirms what Paxos needs, all of it, in a model with ballots below and above', patience, async () => {
-    // One value: `npm run trials` has two, with which there are three times as many states.
+  it('confirms that Paxos needs every conjunct, in a model with lower and higher ballots', slow, async () => {
+    // Use one value. `npm run trials` uses two, which triples the number of states.
     let run: Run | undefined;
     await withProject(async (project) => {
       const file = join(project, 'specs', 'MCPaxosLive.cfg');
@@ -76,7 +76,7 @@ Without Next, a behaviour that never reaches Success:
       run = await synod(['--project', project, 'live', 'MCPaxosLive', '--json']);
     });
     expect(run?.status).toBe(0);
-    const paxos = models(run?.stdout ?? '').at(0);
+    const paxos = parseModels(run?.stdout ?? '').at(0);
     expect(paxos?.states).toBe(68_921);
     expect(paxos?.rows.map((row) => [row.dropped, row.explorer.holds, row.explorer.states])).toEqual([
       [null, true, 1681],
@@ -93,13 +93,13 @@ Without Next, a behaviour that never reaches Success:
       'Phase1b(a2)',
     ]);
 
-    sameConjuncts('Paxos', paxos?.rows.slice(1));
+    expectSameConjuncts('Paxos', paxos?.rows.slice(1));
   });
 
-  it('confirms what MultiPaxos needs to choose a command in each slot', patience, async () => {
+  it('confirms the conditions under which MultiPaxos chooses a command in each slot', slow, async () => {
     const { status, stdout } = await synod(['live', 'MCMultiPaxosLive', '--json']);
     expect(status).toBe(0);
-    const found = models(stdout).at(0);
+    const found = parseModels(stdout).at(0);
     expect(found?.rows.map((row) => [row.dropped, row.explorer.holds, row.explorer.states])).toEqual([
       [null, true, 841],
       ['Phase1a', false, 841],
@@ -108,10 +108,10 @@ Without Next, a behaviour that never reaches Success:
       ['Phase2b', false, 841],
       ['NoHigherBallot', false, 24_389],
     ]);
-    sameConjuncts('MultiPaxos', found?.rows.slice(1));
+    expectSameConjuncts('MultiPaxos', found?.rows.slice(1));
   });
 
-  it('drops in Consensus what its LiveSpec has', () => {
+  it('drops exactly the conjuncts of LiveSpec in Consensus', () => {
     expect(conjuncts('Consensus.tla', 'LiveSpec')).toEqual(['Spec', 'WF_chosen(Next)']);
     expect(conjuncts('MCConsensusLive.tla', 'WeakenedLiveSpec')).toEqual([
       'Spec',
@@ -119,7 +119,7 @@ Without Next, a behaviour that never reaches Success:
     ]);
   });
 
-  it('says that it does not follow, exit code 1', async () => {
+  it('exits with 1 if Success does not follow', async () => {
     const change = {
       package: 'consensus',
       file: 'definitions.js',
@@ -159,10 +159,10 @@ Without Next, a behaviour that never reaches Success:
       { from: 'LiveQuorum = {a1, a2}', to: 'LiveQuorum = {a1}' },
     ],
     ['an operator', ['live'], 'is given by an operator', { from: 'Ballot = {0, 1}', to: 'Ballot <- Nat' }],
-  ])('refuses %s, exit code 2', patience, async (_, args, message, change) => {
+  ])('exits with 2 for %s', slow, async (_, args, message, change) => {
     await withProject(async (project) => {
       const file = join(project, 'specs', 'MCPaxosLive.cfg');
-      // A small model: some of it is refused only when its states are known.
+      // Use a small model, because some errors are detected only after the exploration.
       const text = readFileSync(file, 'utf8')
         .replace('Value = {v1, v2}', 'Value = {v1}')
         .replace('Ballot = {0, 1, 2}', 'Ballot = {0, 1}')
@@ -177,7 +177,7 @@ Without Next, a behaviour that never reaches Success:
     });
   });
 
-  it('refuses a project without the model, and TLC without Java', async () => {
+  it('rejects a project without the model, and --tlc without Java', async () => {
     await withProject(async (project) => {
       rmSync(join(project, 'specs', 'MCPaxosLive.cfg'));
       const { status, stderr } = await synod(['--project', project, 'live']);
@@ -192,17 +192,17 @@ Without Next, a behaviour that never reaches Success:
   });
 });
 
-// Without a jar at hand these tests are skipped: nothing is fetched for them.
+// These tests are skipped if the jar is not available locally. They never download it.
 const tlc = await findTlc({ offline: true }).catch((error: unknown) => {
   if (error instanceof InputError && (error.code === 'no-tlc' || error.code === 'no-java')) return undefined;
   throw error;
 });
 
-describe.skipIf(tlc === undefined)('synod live --tlc, with the real TLC', patience, () => {
-  // With MCPaxosLive, TLC takes over a minute: npm run trials has it.
+describe.skipIf(tlc === undefined)('synod live --tlc, with the real TLC', slow, () => {
+  // TLC takes over a minute on MCPaxosLive, so `npm run trials` covers that model.
   it('agrees with TLC on every conjunct', async () => {
     const { status, stdout } = await synod(['live', '--tlc', '--json', 'MCConsensusLive']);
-    const rows = models(stdout).flatMap((model) => model.rows);
+    const rows = parseModels(stdout).flatMap((model) => model.rows);
     expect(rows.map((row) => [row.dropped, row.tlc?.exitCode, row.asClaimed])).toEqual([
       [null, 0, true],
       ['Next', 13, true],
@@ -210,7 +210,7 @@ describe.skipIf(tlc === undefined)('synod live --tlc, with the real TLC', patien
     expect(status).toBe(0);
   });
 
-  it('says that the two disagree, exit code 1', async () => {
+  it('exits with 1 if TLC and the explorer disagree', async () => {
     await withProject(async (project) => {
       const file = join(project, 'specs', 'MCConsensusLive.tla');
       writeFileSync(file, readFileSync(file, 'utf8').replace('WF_chosen(Next)', 'TRUE'));
@@ -220,7 +220,7 @@ describe.skipIf(tlc === undefined)('synod live --tlc, with the real TLC', patien
     });
   });
 
-  it('says why TLC could not tell, exit code 2', async () => {
+  it('exits with 2 and the reason if TLC reaches no verdict', async () => {
     await withProject(async (project) => {
       const file = join(project, 'specs', 'MCConsensusLive.tla');
       writeFileSync(file, readFileSync(file, 'utf8').replace('{"Next"}', '{}'));

@@ -8,65 +8,69 @@ import { describe, expect, it } from 'vitest';
 const root = resolve(import.meta.dirname, '../../../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
-interface Mistake {
+interface SeededBug {
   readonly mistake: string;
-  /** The lines of the module's cfg file that are different. */
+  /** The lines that override the module's cfg file. */
   readonly cfg: string;
-  /** How many states the shortest violation of each property has. All others hold in every state. */
+  /** The number of states in the shortest counterexample to each violated property. All other properties hold. */
   readonly fails: { readonly [property: string]: number };
-  /** Of a large model, only these properties are looked at, each until it fails. */
+  /** For a large model: check only these properties, each until its first violation. */
   readonly first?: boolean;
-  /** Invariants that are false in the right module too, and show that a case is there. */
+  /** Invariants that the correct module also violates, which shows that a scenario is reachable. */
   readonly may?: readonly string[];
 }
 
-const mistakes = JSON.parse(read('specs/mistakes.json')) as { readonly [module: string]: readonly Mistake[] };
+const mistakes = JSON.parse(read('specs/mistakes.json')) as {
+  readonly [module: string]: readonly SeededBug[];
+};
 
-const modulesOf = (module: string): Promise<Modules> =>
+const readModules = (module: string): Promise<Modules> =>
   loadModules(module, (name) => {
-    // Modules that come with TLA+ are not there.
+    // The standard TLA+ modules are not in specs/.
     const file = join(root, 'specs', `${name}.tla`);
     return Promise.resolve()
       .then(() => readFileSync(file, 'utf8'))
       .catch(() => undefined);
   });
 
-/** The module's cfg file with some lines of its CONSTANTS in the place of its own. */
-function changed(module: string, lines: string, more: readonly string[] = []): Config {
-  const right = parseConfig(read(`specs/${module}.cfg`), `${module}.cfg`);
+/** The module's cfg file, with some of its CONSTANTS overridden. */
+function overrideConfig(module: string, lines: string, extraInvariants: readonly string[] = []): Config {
+  const original = parseConfig(read(`specs/${module}.cfg`), `${module}.cfg`);
   const { constants, substitutions } = parseConfig(`CONSTANTS ${lines}`, 'mistakes.json');
   return {
-    ...right,
-    constants: { ...right.constants, ...constants },
-    substitutions: [...right.substitutions, ...substitutions],
-    invariants: [...right.invariants, ...more],
+    ...original,
+    constants: { ...original.constants, ...constants },
+    substitutions: [...original.substitutions, ...substitutions],
+    invariants: [...original.invariants, ...extraInvariants],
   };
 }
 
-/** The properties that fail, with the number of states of the shortest way there. */
-async function failing(module: string, config: Config): Promise<Mistake['fails']> {
-  const modules = await modulesOf(module);
+/** Returns the violated properties, each with the number of states in its shortest counterexample. */
+async function findViolations(module: string, config: Config): Promise<SeededBug['fails']> {
+  const modules = await readModules(module);
   const { engine } = compileModel({ modules, root: module, config, labels: true });
   const { ending } = await exploreEngine(engine, { limit: 1 });
   const assumption = ending.type === 'assumption' ? [[ending.name, 0] as const] : [];
   const { broken } = lookAtText(engine, { expected: 50_000, operators: [], domain: () => [] });
-  const found = broken.map((each) => {
-    const states = each.path.steps.length + 1;
-    // Of a broken property, the step that breaks it comes after the path.
-    return each.type === 'property'
-      ? ([each.property, states + 1] as const)
-      : ([each.invariant, states] as const);
+  const found = broken.map((item) => {
+    const states = item.path.steps.length + 1;
+    // For an action property, the violating step comes after the path.
+    return item.type === 'property'
+      ? ([item.property, states + 1] as const)
+      : ([item.invariant, states] as const);
   });
   return Object.fromEntries([...assumption, ...found]);
 }
 
-/** The same of some properties only, each until it first fails. Model values stand for each other. */
-async function firstFailing(
+/**
+ * Like `findViolations`, but checks only the named properties, each until its first violation, with symmetry reduction.
+ */
+async function findFirstViolations(
   module: string,
   config: Config,
   names: readonly string[],
-): Promise<Mistake['fails']> {
-  const modules = await modulesOf(module);
+): Promise<SeededBug['fails']> {
+  const modules = await readModules(module);
   const found: Record<string, number> = {};
   for (const name of names) {
     const only = {
@@ -81,7 +85,7 @@ async function firstFailing(
   return found;
 }
 
-/** The rows of the tables in the documentation. */
+/** The expected rows of the tables in the documentation. */
 const rows = Object.values(mistakes)
   .flat()
   .filter(({ cfg }) => cfg !== '')
@@ -90,27 +94,27 @@ const rows = Object.values(mistakes)
     return `| ${mistake} | \`${cfg}\` | ${shown.map(([name, states]) => `${name} ${states}`).join(', ')} |`;
   });
 
-it('the documentation has each mistake with what notices it', () => {
+it('the documentation lists each seeded bug with the properties that detect it', () => {
   const docs = new Set(['docs/paxos-checks.md', 'docs/raft.md'].flatMap((page) => read(page).split('\n')));
   expect(rows.filter((row) => !docs.has(row))).toEqual([]);
 });
 
-it('three acceptors show two commands in a forgotten slot, which two acceptors hide', {
+it('three acceptors expose two commands in a forgotten slot, which two acceptors do not', {
   timeout: 120_000,
 }, async () => {
   const lines = 'Forgotten <- NeverForgotten Acceptor = {a1, a2, a3} Quorum = {{a1, a2}, {a1, a3}, {a2, a3}}';
-  const config = { ...changed('Mistakes', lines), invariants: ['Agreement'], properties: [] };
-  const modules = await modulesOf('Mistakes');
+  const config = { ...overrideConfig('Mistakes', lines), invariants: ['Agreement'], properties: [] };
+  const modules = await readModules('Mistakes');
   const { engine } = compileModel({ modules, root: 'Mistakes', config, constantsSymmetry: true });
   const { ending } = await exploreEngine(engine);
   expect(ending).toMatchObject({ type: 'invariant', name: 'Agreement', path: { length: 15 } });
 });
 
-it('where both families of quorums are the same, FlexibleVoting has as many states and steps as Voting', async () => {
+it('with identical quorum systems, FlexibleVoting has as many states and transitions as Voting', async () => {
   const Quorum = '{{a1, a2}, {a1, a3}, {a2, a3}}';
   const lines = `Acceptor = {a1, a2, a3} Quorum1 = ${Quorum} Quorum2 = ${Quorum} Ballot = {0, 1, 2}`;
-  const config = changed('MCFlexibleVoting', lines);
-  const modules = await modulesOf('MCFlexibleVoting');
+  const config = overrideConfig('MCFlexibleVoting', lines);
+  const modules = await readModules('MCFlexibleVoting');
   const { engine } = compileModel({ modules, root: 'MCFlexibleVoting', config });
   const { models } = JSON.parse(read('specs/models.json')) as { readonly models: readonly object[] };
   const { ending, distinct, generated, depth } = await exploreEngine(engine);
@@ -118,16 +122,18 @@ it('where both families of quorums are the same, FlexibleVoting has as many stat
   expect(models).toContainEqual(expect.objectContaining({ name: 'MCVoting', distinct, generated, depth }));
 });
 
-describe.each(Object.entries(mistakes))('mistakes in %s', (module, list) => {
-  // That nothing is chosen is no property that should hold, but tells of a mistake that is safe and useless.
-  const more = module === 'PaxosMadeSimple' ? ['NothingChosen'] : [];
+describe.each(Object.entries(mistakes))('seeded bugs in %s', (module, list) => {
+  // NothingChosen is not meant to hold. It detects a bug that keeps safety by never choosing anything.
+  const extraInvariants = module === 'PaxosMadeSimple' ? ['NothingChosen'] : [];
 
-  it.each(list.map((each) => [each.mistake, each] as const))(
+  it.each(list.map((item) => [item.mistake, item] as const))(
     '%s',
     { timeout: 120_000 },
-    async (_, { cfg, fails, first = false, may = more }) => {
-      const config = changed(module, cfg, may);
-      const found = first ? firstFailing(module, config, Object.keys(fails)) : failing(module, config);
+    async (_, { cfg, fails, first = false, may = extraInvariants }) => {
+      const config = overrideConfig(module, cfg, may);
+      const found = first
+        ? findFirstViolations(module, config, Object.keys(fails))
+        : findViolations(module, config);
       expect(await found).toEqual(fails);
     },
   );

@@ -18,8 +18,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** A proposer that takes no notice of the votes that are reported to it. */
-const heedless: Protocol = {
+/** A faulty protocol whose proposers ignore the votes reported in 1b messages. */
+const ignoresVotes: Protocol = {
   ...deployed,
   node: (id, cluster) => {
     const role = deployed.node(id, cluster);
@@ -32,36 +32,39 @@ function withoutVote(input: Input): Input {
   return { ...input, message: { ...input.message, mbal: -1, mval: undefined } };
 }
 
-/** The command in this thread, with a protocol of one's own: the exit code, and what it prints. */
-async function simulated(options: Partial<SimulateOptions>, protocol?: Protocol): Promise<[number, string]> {
+/** Runs the command in this thread, optionally with another protocol, and returns its exit code and output. */
+async function runSimulate(
+  options: Partial<SimulateOptions>,
+  protocol?: Protocol,
+): Promise<[number, string]> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  const given = { seeds: '1..200', faults: 'all', color: false, workers: 1, ...options };
-  const exitCode = await simulateCommand(() => openProject(undefined), given, protocol);
+  const allOptions = { seeds: '1..200', faults: 'all', color: false, workers: 1, ...options };
+  const exitCode = await simulateCommand(() => openProject(undefined), allOptions, protocol);
   const text = log.mock.calls.flat().join('\n');
   log.mockRestore();
   return [exitCode, text];
 }
 
-/** The output without times and numbers of threads. */
-function lasting(text: string): unknown {
+/** Parses the output and removes the duration and the worker count. */
+function stableFields(text: string): unknown {
   const { seconds: _, workers: __, ...rest } = JSON.parse(text) as Record<string, unknown>;
   return rest;
 }
 
 describe('synod simulate', { timeout: 120_000 }, () => {
-  it('says the same with one thread and with two', async () => {
+  it('gives the same result with one thread and with two', async () => {
     const args = ['simulate', '--seeds', '1..50', '--model', 'MCPaxosTiny', '--coverage', '--json'];
     const [one, two] = await Promise.all(['1', '2'].map((workers) => synod([...args, '--workers', workers])));
     expect(one?.stderr).toBe('');
     expect([one?.status, two?.status]).toEqual([0, 0]);
-    const said = lasting(one?.stdout ?? '');
-    expect(lasting(two?.stdout ?? '')).toEqual(said);
-    expect(said).toMatchObject({ verdict: 'conforms', tally: { runs: 50 }, model: 'MCPaxosTiny' });
-    const { coverage } = said as { readonly coverage: { readonly states: { readonly taken: number } } };
+    const result = stableFields(one?.stdout ?? '');
+    expect(stableFields(two?.stdout ?? '')).toEqual(result);
+    expect(result).toMatchObject({ verdict: 'conforms', tally: { runs: 50 }, model: 'MCPaxosTiny' });
+    const { coverage } = result as { readonly coverage: { readonly states: { readonly taken: number } } };
     expect(coverage.states.taken).toBeGreaterThan(200);
   });
 
-  it('fails where the runs visit fewer states than are asked for', async () => {
+  it('fails if state coverage is below --min-states', async () => {
     const args = ['simulate', '--seeds', '1..50', '--model', 'MCPaxosTiny', '--coverage'];
     const { status, stdout, stderr } = await synod([...args, '--min-states', '95']);
     expect(status).toBe(1);
@@ -72,28 +75,28 @@ describe('synod simulate', { timeout: 120_000 }, () => {
     expect((await synod([...args, '--min-states', '2'])).status).toBe(0);
   });
 
-  it('prints figures of the runs, whose whole mapped state conforms too', async () => {
-    const [exitCode, text] = await simulated({ seeds: '5..64', nodes: 5, mapping: true });
+  it('prints statistics, and checks the whole mapped state with --mapping', async () => {
+    const [exitCode, text] = await runSimulate({ seeds: '5..64', nodes: 5, mapping: true });
     expect(exitCode).toBe(0);
     expect(text).toMatch(/^runs {5}60 of 5 nodes; quorums: majority; learning: all; faults: all\n/u);
     expect(text).toMatch(/\nfaults {3}.*\n(?: .*\n)* +\d+ crashes\n/u);
     expect(text).toContain('\nconforms: every run maps to a behaviour of Paxos; nobody learned two values,');
   });
 
-  it('records traces that validate takes, against the model and without one', async () => {
+  it('records traces that validate accepts, with and without a model', async () => {
     const [inModel, free] = [join(folder, 'model'), join(folder, 'free')];
-    await simulated({ seeds: '1..12', model: 'MCPaxosTiny', record: inModel });
-    await simulated({ seeds: '1..4', record: free });
+    await runSimulate({ seeds: '1..12', model: 'MCPaxosTiny', record: inModel });
+    await runSimulate({ seeds: '1..4', record: free });
     expect(readdirSync(free)).toHaveLength(4);
-    const held = await synod(['validate', inModel]);
-    expect(held.stderr).toBe('');
-    expect(held.status).toBe(0);
+    const validated = await synod(['validate', inModel]);
+    expect(validated.stderr).toBe('');
+    expect(validated.status).toBe(0);
     expect((await synod(['validate', free, '--engine', 'model'])).status).toBe(0);
   });
 
-  it('shows a failing run at its shortest, saves it, and runs it again', async () => {
+  it('shrinks a failing run, saves it and replays it', async () => {
     const save = join(folder, 'found.ndjson');
-    const [exitCode, text] = await simulated({ save, faults: 'none' }, heedless);
+    const [exitCode, text] = await runSimulate({ save, faults: 'none' }, ignoresVotes);
     expect(exitCode).toBe(1);
     expect(text).toMatch(
       /\nseed \d+ fails\. A shortest schedule that fails in the same way \(\d+ of \d+ moves, /u,
@@ -105,20 +108,20 @@ describe('synod simulate', { timeout: 120_000 }, () => {
     const lines = readFileSync(save, 'utf8').trimEnd().split('\n');
     expect(lines.length).toBeLessThan(40);
 
-    const [again, told] = await simulated({ replay: save }, heedless);
-    expect(again).toBe(1);
-    expect(told).toContain('at specs/Paxos.tla:');
-    const well = await synod(['simulate', '--replay', save]);
-    expect(well.stderr).toBe('');
-    expect(well.stdout).toContain('conforms: the run is a behaviour of Paxos.');
-    expect(well.status).toBe(0);
+    const [replayExitCode, replayOutput] = await runSimulate({ replay: save }, ignoresVotes);
+    expect(replayExitCode).toBe(1);
+    expect(replayOutput).toContain('at specs/Paxos.tla:');
+    const withCorrectProtocol = await synod(['simulate', '--replay', save]);
+    expect(withCorrectProtocol.stderr).toBe('');
+    expect(withCorrectProtocol.stdout).toContain('conforms: the run is a behaviour of Paxos.');
+    expect(withCorrectProtocol.status).toBe(0);
   });
 
-  it('finds a mistake within a model, too', async () => {
+  it('also finds a bug within a model', async () => {
     const save = join(folder, 'found.ndjson');
-    const [exitCode, text] = await simulated(
+    const [exitCode, text] = await runSimulate(
       { seeds: '1..2000', save, model: 'MCPaxosTiny', json: true },
-      heedless,
+      ignoresVotes,
     );
     expect(exitCode).toBe(1);
     expect(JSON.parse(text)).toMatchObject({
@@ -127,7 +130,7 @@ describe('synod simulate', { timeout: 120_000 }, () => {
     });
   });
 
-  it('refuses bad input with one line', async () => {
+  it('rejects bad input with a one-line error', async () => {
     const file = join(folder, 'bad.ndjson');
     writeFileSync(file, '{"schedule":1}\n');
     for (const [args, message] of [
@@ -136,11 +139,11 @@ describe('synod simulate', { timeout: 120_000 }, () => {
         ['--replay', join(folder, 'none')],
         `synod: ${join(folder, 'none')}: the schedule cannot be read: there is no such file`,
       ],
-      // It never ends.
+      // An endless file.
       [['--replay', '/dev/zero'], 'synod: /dev/zero: this is not a file'],
       [['--seeds', '9..1'], 'synod: --seeds 9..1 has no seeds'],
       [['--model', 'MCPaxosTini'], 'synod: '],
-      // There, what is there and can be written to is not a folder.
+      // The parent exists and is writable, but is not a directory.
       [['--record', join(file, 'runs')], `synod: ${join(file, 'runs')}: the folder cannot be made: `],
     ] as const) {
       const { status, stdout, stderr } = await synod(['simulate', ...args]);

@@ -2,45 +2,47 @@ import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { commanded, studyProject } from './study.js';
+import { runInProject, studyProject } from './study.js';
 
 const project = studyProject();
 afterAll(() => rmSync(project, { recursive: true }));
 
 const line = (pattern: RegExp): unknown => expect.stringMatching(pattern);
 
-it('lists and explores a model without TypeScript in a subfolder', async () => {
-  expect(await commanded(project, 'models')).toContainEqual(line(/^MCLight +Light +4 .* Room = \{r1, r2\}/));
-  const explored = await commanded(project, 'explore', 'MCLight');
+it('lists and explores a model without TypeScript in a subdirectory', async () => {
+  expect(await runInProject(project, 'models')).toContainEqual(
+    line(/^MCLight +Light +4 .* Room = \{r1, r2\}/),
+  );
+  const explored = await runInProject(project, 'explore', 'MCLight');
   expect(explored.slice(0, 2)).toEqual([0, 'MCLight: all states explored, nothing wrong']);
 });
 
-it('checks the text of its module alone, and says so', async () => {
-  const [exitCode, note, , row, ...more] = await commanded(project, 'check');
+it('checks only the compiled specification, and says so', async () => {
+  const [exitCode, note, , row, ...more] = await runInProject(project, 'check');
   expect(exitCode).toBe(0);
   expect(note).toBe(
     'synod: MCLight: there is no TypeScript for Light: only its text, compiled, was compared with what TLC found',
   );
   expect(row).toMatch(/^MCLight +4 +8 .* conforms$/);
-  // Nothing is said of code that there is not.
+  // There is no summary about the code, because there is no code.
   expect(more).toEqual([]);
 });
 
-it('finds where the text differs from the export', async () => {
+it('finds where the specification differs from the export', async () => {
   const module = join(project, 'specs/study/Light.tla');
   const manifest = join(project, 'traces/tlc/MCLight/manifest.json');
   const before = readFileSync(module, 'utf8');
   const after = before.replace('Press(r) ==', 'Press(r) == on[r] = 0 /\\');
   writeFileSync(module, after);
-  expect(await commanded(project, 'check')).toEqual(
+  expect(await runInProject(project, 'check')).toEqual(
     expect.arrayContaining([2, line(/Light\.tla: has changed since MCLight was exported/)]),
   );
-  // As if that export were of the module as it is now.
+  // Make the export appear to match the edited module.
   const sum = (text: string): string => createHash('sha256').update(text).digest('hex');
   writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(sum(before), sum(after)));
-  const [exitCode, ...said] = await commanded(project, 'check');
+  const [exitCode, ...output] = await runInProject(project, 'check');
   expect(exitCode).toBe(1);
-  expect(said).toContainEqual(
+  expect(output).toContainEqual(
     line(/TLC takes the step Press\(r1\), and the compiled text does not \(4 such steps of Press\)/),
   );
 });

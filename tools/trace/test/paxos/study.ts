@@ -4,20 +4,20 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 import { program } from '../../dist/program.js';
 
-/** A project of its own. Its one model has no TypeScript, and lies in a subfolder; TLC has exported it. */
+/** Creates a temporary project with one exported model, which has no TypeScript and is in a subdirectory. */
 export function studyProject(): string {
   const project = mkdtempSync(join(realpathSync(tmpdir()), 'synod-study-'));
   cpSync(new URL('../../fixtures/study', import.meta.url), project, { recursive: true });
   return project;
 }
 
-/** Runs a command in this process. @returns the exit code, and the lines of both outputs */
-export async function commanded(project: string, ...args: readonly string[]): Promise<readonly unknown[]> {
-  const said: unknown[] = [];
+/** Runs a command in this process. @returns the exit code, followed by the lines of stdout and stderr */
+export async function runInProject(project: string, ...args: readonly string[]): Promise<readonly unknown[]> {
+  const lines: unknown[] = [];
   let exitCode = -1;
-  const hear = (text: unknown): void => void said.push(...String(text).split('\n'));
-  vi.spyOn(console, 'log').mockImplementation(hear);
-  vi.spyOn(console, 'error').mockImplementation(hear);
+  const capture = (text: unknown): void => void lines.push(...String(text).split('\n'));
+  vi.spyOn(console, 'log').mockImplementation(capture);
+  vi.spyOn(console, 'error').mockImplementation(capture);
   try {
     await program((code) => {
       exitCode = code;
@@ -25,5 +25,5 @@ export async function commanded(project: string, ...args: readonly string[]): Pr
   } finally {
     vi.restoreAllMocks();
   }
-  return [exitCode, ...said];
+  return [exitCode, ...lines];
 }

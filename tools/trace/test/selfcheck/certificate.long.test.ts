@@ -3,25 +3,28 @@ import { join } from 'node:path';
 import { certifyGraph, openGraph } from '@synod/conformance/internal';
 import { openProject } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
-import { committed, writeCertificate } from '../../src/selfcheck/certificate/handler.js';
+import { withMetadata, writeCertificate } from '../../src/selfcheck/certificate/handler.js';
 import { synod, synodWith, withProject } from '../synod.js';
 
 const slow = { timeout: 120_000 };
 
-/** A project in which a small model has a certificate, made of what TLC exported. The large ones are held to theirs by `.ci/run`. */
-function withCertificate(work: (folder: string, file: string) => Promise<void>): Promise<void> {
+/**
+ * Runs a callback on a project in which a small model has a certificate of its TLC export. `.ci/run` checks the large
+ * models.
+ */
+function withCertificate(action: (folder: string, file: string) => Promise<void>): Promise<void> {
   return withProject(async (folder) => {
     const project = await openProject(folder);
     const entry = project.models.find(({ name }) => name === 'MCPaxosTiny');
     if (entry === undefined) throw new Error('there is no MCPaxosTiny');
     const { graph } = await openGraph(join(project.traces, entry.name));
-    await writeCertificate(project, await committed(project, entry, certifyGraph(graph)));
-    await work(folder, join(project.traces, entry.name, 'certificate.json'));
+    await writeCertificate(project, await withMetadata(project, entry, certifyGraph(graph)));
+    await action(folder, join(project.traces, entry.name, 'certificate.json'));
   });
 }
 
 describe('synod certificate', () => {
-  it('finds the code as certified, and tells a code that has other states', slow, async () => {
+  it('accepts the certified code, and detects code with different states', slow, async () => {
     await withCertificate(async (project) => {
       const { status, stdout, stderr } = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(status, stderr).toBe(0);
@@ -31,27 +34,27 @@ describe('synod certificate', () => {
       const other = await synodWith(change, ['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(other.status).toBe(1);
       expect(other.stdout).toMatch(/^MCPaxosTiny: the code has \d+ states, where the certificate has 3921/);
-      // The text is compiled by itself: it has nothing of the code's mistakes.
+      // The specification is compiled independently, so the bug in the code does not affect it.
       expect(other.stdout).not.toMatch(/the compiled text has/);
     });
   });
 
-  it('tells a certificate of another content, and one of an older specification', slow, async () => {
+  it('detects a wrong digest, a truncated certificate and a stale one', slow, async () => {
     await withCertificate(async (project, file) => {
       const text = readFileSync(file, 'utf8');
       const certificate = JSON.parse(text) as { steps: { digest: string } };
       const other = certificate.steps.digest.replace(/^./, (digit) => (digit === '0' ? '1' : '0'));
       writeFileSync(file, text.replace(certificate.steps.digest, other));
-      const damaged = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
-      expect(damaged.status).toBe(1);
-      expect(damaged.stdout).toMatch(
+      const mismatch = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
+      expect(mismatch.status).toBe(1);
+      expect(mismatch.stdout).toMatch(
         /the code has other steps than the certificate.*; the compiled text has other steps/,
       );
 
       writeFileSync(file, text.slice(0, 200));
-      const cut = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
-      expect(cut.status).toBe(2);
-      expect(cut.stderr).toMatch(/certificate\.json: is not JSON/);
+      const truncated = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
+      expect(truncated.status).toBe(2);
+      expect(truncated.stderr).toMatch(/certificate\.json: is not JSON/);
 
       writeFileSync(file, text);
       const cfg = join(project, 'specs/MCPaxosTiny.cfg');

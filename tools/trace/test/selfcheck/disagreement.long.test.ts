@@ -7,8 +7,8 @@ const hasTlc = await findTlc({ offline: true }).then(
   () => false,
 );
 
-describe('quorums that do not intersect', () => {
-  it('let the explorer find two chosen values after eight steps, and no fewer', {
+describe('with disjoint quorums', () => {
+  it('the explorer finds two chosen values after exactly eight steps', {
     timeout: 60_000,
   }, async () => {
     const { status, stdout } = await synod(['disagreement', '--no-tlc']);
@@ -19,7 +19,7 @@ describe('quorums that do not intersect', () => {
     expect(stdout).toMatch(/type \|-> "2b", val \|-> v2\]/);
   });
 
-  it.skipIf(!hasTlc)('let TLC find them after as many', { timeout: 60_000 }, async () => {
+  it.skipIf(!hasTlc)('TLC finds a counterexample of the same length', { timeout: 60_000 }, async () => {
     const { status, stdout } = await synod(['disagreement']);
     expect(status).toBe(0);
     expect(stdout).toMatch(/TLC finds two chosen values after 8 steps:/);

@@ -12,38 +12,38 @@ function edit(project: string, file: string, from: string, to: string): void {
   writeFileSync(path, text.replace(from, to));
 }
 
-/** A path as it is shown to somebody in the folder of this repository, with the project's own left out. */
-const plain = (text: string, project: string): string => text.replaceAll(`${project}/`, '').trimEnd();
+/** Strips the project directory from the paths in the output. */
+const relativize = (text: string, project: string): string => text.replaceAll(`${project}/`, '').trimEnd();
 
 const weaker = ['Paxos.tla', '/\\ m.bal >= maxBal[a]', '/\\ m.bal > maxBal[a]'] as const;
 
 describe('synod specrefs', () => {
-  it('says in one line that specifications and code agree', slow, async () => {
+  it('prints one line if the specifications and the code agree', slow, async () => {
     const { status, stdout } = await synod(['specrefs']);
     expect(status).toBe(0);
     expect(stdout).toBe('203 definitions: 140 transcribed, 63 exceptions\n');
   });
 
-  it('says in a line each what does not agree', slow, async () => {
+  it('prints one line per mismatch', slow, async () => {
     await withProject(async (project) => {
       edit(project, ...weaker);
       edit(project, 'Voting.tla', '/\\ b > maxBal[a]', '/\\ b >= maxBal[a]');
       const { status, stdout } = await synod(['--project', project, 'specrefs', '--table']);
       expect(status).toBe(1);
-      expect(plain(stdout, project).split('\n')).toEqual([
+      expect(relativize(stdout, project).split('\n')).toEqual([
         'packages/voting/src/actions.ts:18: has "b > maxBal[a]" where specs/Voting.tla:149 has "b >= maxBal[a]"',
         'packages/paxos/src/Phase2b.ts:11: has "m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "m.bal > maxBal[a]"',
       ]);
     });
   });
 
-  it('prints the table that is committed', slow, async () => {
+  it('prints the committed table', slow, async () => {
     const { status, stdout } = await synod(['specrefs', '--table']);
     expect(status).toBe(0);
     expect(stdout).toBe(readFileSync(join(root, 'docs/specrefs.md'), 'utf8'));
   });
 
-  it('writes the table, and nothing where something does not agree', slow, async () => {
+  it('writes the table only if there is no mismatch', slow, async () => {
     await withProject(async (project) => {
       const page = join(project, 'docs/specrefs.md');
       expect((await synod(['--project', project, 'specrefs', '--write'])).status).toBe(0);
@@ -55,7 +55,7 @@ describe('synod specrefs', () => {
     });
   });
 
-  it('gives programs the same as JSON', slow, async () => {
+  it('prints the result as JSON', slow, async () => {
     expect(JSON.parse((await synod(['specrefs', '--json'])).stdout)).toMatchObject({
       exitCode: 0,
       counts: { definitions: 203, transcribed: 140, exceptions: 63 },
@@ -72,19 +72,19 @@ describe('synod specrefs', () => {
     });
   });
 
-  it('cannot tell of a module that is not TLA+', slow, async () => {
+  it('exits with 2 for a module that does not parse', slow, async () => {
     await withProject(async (project) => {
       edit(project, 'Paxos.tla', 'Send(m) ==', 'Send(m ==');
       const { status, stderr } = await synod(['--project', project, 'specrefs']);
       expect(status).toBe(2);
-      expect(plain(stderr, project)).toMatch(/^synod: specs\/Paxos\.tla:\d+:\d+: [^\n]+$/);
+      expect(relativize(stderr, project)).toMatch(/^synod: specs\/Paxos\.tla:\d+:\d+: [^\n]+$/);
     });
   });
 });
 
-describe('an export whose specification has changed since', () => {
-  const end = 'run "synod export MCPaxosOne", or undo the change';
-  const since = 'synod: MCPaxosOne: specs/Paxos.tla: has changed since MCPaxosOne was exported';
+describe('a specification that has changed since its export', () => {
+  const advice = 'run "synod export MCPaxosOne", or undo the change';
+  const prefix = 'synod: MCPaxosOne: specs/Paxos.tla: has changed since MCPaxosOne was exported';
 
   it.each<[string, string, string, string]>([
     [
@@ -118,32 +118,32 @@ describe('an export whose specification has changed since', () => {
       ': not in anything that the code transcribes',
     ],
     ['at least by its name, where it is not TLA+ any more', 'Send(m) ==', 'Send(m ==', ''],
-  ])('is told of %s', slow, async (_, from, to, says) => {
+  ])('is reported %s', slow, async (_, from, to, detail) => {
     await withProject(async (project) => {
       edit(project, 'Paxos.tla', from, to);
       const { status, stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
       expect(status).toBe(2);
-      expect(plain(stderr, project)).toBe(`${since}${says}: ${end}`);
+      expect(relativize(stderr, project)).toBe(`${prefix}${detail}: ${advice}`);
     });
   });
 
-  it('says that there is more', slow, async () => {
+  it('mentions that there are further changes', slow, async () => {
     await withProject(async (project) => {
       edit(project, ...weaker);
       edit(project, 'Paxos.tla', '/\\ m.bal > maxBal[a]\n', '/\\ m.bal # maxBal[a]\n');
       const { stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
-      expect(plain(stderr, project)).toBe(
-        `${since}: Phase1b has "m.bal # maxBal[a]" (line 83) where the code transcribes "m.bal > maxBal[a]" (packages/paxos/src/Phase1b.ts:12), and there is more: ${end}`,
+      expect(relativize(stderr, project)).toBe(
+        `${prefix}: Phase1b has "m.bal # maxBal[a]" (line 83) where the code transcribes "m.bal > maxBal[a]" (packages/paxos/src/Phase1b.ts:12), and there is more: ${advice}`,
       );
     });
   });
 
-  it('is told of by its name where it is not a module that is transcribed', slow, async () => {
+  it('is reported by file name if the file is not a transcribed module', slow, async () => {
     await withProject(async (project) => {
       edit(project, 'MCPaxosOne.cfg', 'INVARIANTS TypeOK Inv', 'INVARIANTS TypeOK');
       const { stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
-      expect(plain(stderr, project)).toBe(
-        `synod: MCPaxosOne: specs/MCPaxosOne.cfg: has changed since MCPaxosOne was exported: ${end}`,
+      expect(relativize(stderr, project)).toBe(
+        `synod: MCPaxosOne: specs/MCPaxosOne.cfg: has changed since MCPaxosOne was exported: ${advice}`,
       );
     });
   });

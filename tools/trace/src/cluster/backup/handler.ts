@@ -4,10 +4,10 @@ import { printResult } from '../../terminal/json-frame.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 
 /**
- * `synod backup`.
+ * Runs `synod backup`.
  *
  * @returns the exit code
- * @throws InputError if there is no backup: one line says why
+ * @throws InputError if no backup was written
  */
 export function backupCommand(file: string, options: StoreOptions): Promise<0> {
   if (file === '-') {
@@ -18,10 +18,10 @@ export function backupCommand(file: string, options: StoreOptions): Promise<0> {
   return withMembers(options, (addresses, channel) =>
     untilInterrupted<0>(async (signal) => {
       const { backUp } = await import('@synod/services');
-      const done = await backUp(addresses, file, { ...channel, signal });
-      const { cluster, member, index, bytes } = done;
+      const backup = await backUp(addresses, file, { ...channel, signal });
+      const { cluster, member, index, bytes } = backup;
       const text = `${file} has ${cluster} as it was after command ${thousands(index)}: ${thousands(bytes)} bytes, from ${member}`;
-      return printResult(options.json, 0, done, text);
+      return printResult(options.json, 0, backup, text);
     }),
   );
 }

@@ -1,9 +1,9 @@
 import type { TlsFiles } from '@synod/runtime';
 import type { StoreClient } from '@synod/services';
 import { InputError } from '@synod/tla';
-import { configured, isServiceError, isUserError, withUserErrors } from '../user-errors.js';
+import { isServiceError, isUserError, readConfigFile, withUserErrors } from '../user-errors.js';
 
-/** The options of every command that talks to a store. */
+/** The options shared by all commands that connect to a store. */
 export interface StoreOptions {
   readonly endpoints?: string;
   readonly config?: string;
@@ -15,35 +15,36 @@ export interface StoreOptions {
   readonly json?: boolean;
 }
 
-/** The addresses of `synod serve --dev`. */
-const standard = ['127.0.0.1:7501', '127.0.0.1:7502', '127.0.0.1:7503'];
+/** The addresses that `synod serve --dev` uses. */
+const defaultAddresses = ['127.0.0.1:7501', '127.0.0.1:7502', '127.0.0.1:7503'];
 
-/** Where the members are, and how they are reached: the arguments of `connectStore`. */
-interface Place {
+/** The members' addresses and how to connect to them: the arguments of `connectStore`. */
+interface Target {
   readonly addresses: readonly string[];
   readonly cluster?: string;
   readonly tls?: TlsFiles;
 }
 
 /**
- * Does something with the members of a store.
+ * Resolves the members' addresses and runs a callback with them.
  *
- * @param work is given their addresses, and the options of a client
- * @throws InputError if it could not be done: one line says why
+ * @param action called with the addresses and the client options
+ * @throws InputError if the operation fails
  */
 export function withMembers<T>(
   options: StoreOptions,
-  work: (
+  action: (
     addresses: readonly string[],
-    client: Omit<Place, 'addresses'> & { readonly timeout: number },
+    client: Omit<Target, 'addresses'> & { readonly timeout: number },
   ) => Promise<T>,
 ): Promise<T> {
   return withUserErrors(async () => {
-    const { addresses, ...found } = await whereIs(options);
+    const { addresses, ...target } = await resolveTarget(options);
     try {
-      return await work(addresses, { ...found, timeout: options.timeout * 1000 });
+      return await action(addresses, { ...target, timeout: options.timeout * 1000 });
     } catch (error) {
-      if (addresses !== standard || !isUserError(error) || error.code !== 'cannot-connect') throw error;
+      if (addresses !== defaultAddresses || !isUserError(error) || error.code !== 'cannot-connect')
+        throw error;
       const message =
         'no store runs on this machine: start one with "synod serve --dev", or say with --endpoints where it is.';
       throw new InputError(error.code, message, undefined, { cause: error });
@@ -52,16 +53,16 @@ export function withMembers<T>(
 }
 
 /**
- * Connects to a store, does something with it, and closes the connection.
+ * Connects to a store, runs a callback, and closes the connection.
  *
- * @throws InputError if it could not be done: one line says why
+ * @throws InputError if the operation fails
  */
-export function withStore<T>(options: StoreOptions, work: (store: StoreClient) => Promise<T>): Promise<T> {
+export function withStore<T>(options: StoreOptions, action: (store: StoreClient) => Promise<T>): Promise<T> {
   return withMembers(options, async (addresses, client) => {
     const { connectStore } = await import('@synod/services');
     const store = await connectStore(addresses, { ...client, wait: (options.waitForStore ?? 0) * 1000 });
     try {
-      return await work(store);
+      return await action(store);
     } catch (error) {
       if (!isServiceError(error)) throw error;
       throw new InputError(error.code, error.message, undefined, { cause: error });
@@ -71,21 +72,21 @@ export function withStore<T>(options: StoreOptions, work: (store: StoreClient) =
   });
 }
 
-/** An option counts more than a file, and a file more than a variable. */
-async function whereIs({ endpoints, config, ...files }: StoreOptions): Promise<Place> {
-  const tls = certificatesIn(files);
-  const given = endpoints ?? (config === undefined ? process.env['SYNOD_ENDPOINTS'] : undefined);
-  const own = {
-    ...(given && { addresses: given.split(',').map((each) => each.trim()) }),
+/** Flags take precedence over the configuration file, and the file over the environment variable. */
+async function resolveTarget({ endpoints, config, ...files }: StoreOptions): Promise<Target> {
+  const tls = tlsFilesFrom(files);
+  const list = endpoints ?? (config === undefined ? process.env['SYNOD_ENDPOINTS'] : undefined);
+  const overrides = {
+    ...(list && { addresses: list.split(',').map((address) => address.trim()) }),
     ...(tls && { tls }),
   };
-  if (config === undefined) return { addresses: standard, ...own };
+  if (config === undefined) return { addresses: defaultAddresses, ...overrides };
   const { clientConfiguration, readServerConfiguration } = await import('@synod/services');
-  const { addresses, options } = clientConfiguration(await configured(readServerConfiguration, config));
-  return { addresses, ...options, ...own };
+  const { addresses, options } = clientConfiguration(await readConfigFile(readServerConfiguration, config));
+  return { addresses, ...options, ...overrides };
 }
 
-function certificatesIn({
+function tlsFilesFrom({
   tlsCa: ca,
   tlsCert: cert,
   tlsKey: key,

@@ -10,48 +10,48 @@ const storeHelp = `
 --timeout <seconds>      give up after this time`;
 
 /**
- * Adds the options with which a client finds a store, and proves who it is.
+ * Adds the options with which a client locates a store and authenticates.
  *
- * @param seconds the time after which it gives up, where nobody gives another one
+ * @param defaultTimeoutSeconds the default of `--timeout`
  */
-export function addStoreOptions(command: Command, seconds = 10): Command {
-  const timeout = { timeout: (option: Option) => option.default(seconds) };
+export function addStoreOptions(command: Command, defaultTimeoutSeconds = 10): Command {
+  const timeout = { timeout: (option: Option) => option.default(defaultTimeoutSeconds) };
   return applyHelpText(command.optionsGroup('The store:'), storeHelp, timeout).optionsGroup('Options:');
 }
 
-/** The functions that do the work of commands, by their names. */
-type Works = Readonly<Record<string, (options: never, ...words: never[]) => Promise<number>>>;
+/** Subcommand handlers, by name. */
+type Handlers = Readonly<Record<string, (options: never, ...args: never[]) => Promise<number>>>;
 
 /**
- * Adds commands for clients of a store below another one.
+ * Adds subcommands that connect to a store.
  *
- * @param load loads their work: a function for each, of its name
- * @param help a paragraph for each: its name, arguments and summary, and then what {@link applyHelpText} takes
- * @param more adds the options that all of them have
+ * @param load loads a module that exports one handler per subcommand, under the subcommand's name
+ * @param help one paragraph per subcommand: its name, arguments and summary, followed by text for {@link applyHelpText}
+ * @param addCommonOptions adds the options that all the subcommands share
  */
 export function addStoreCommands(
   parent: Command,
   run: CommandRunner,
-  load: () => Promise<Works>,
+  load: () => Promise<Handlers>,
   help: string,
-  more: (command: Command) => Command = (command) => command,
-  special?: Parameters<typeof applyHelpText>[2],
+  addCommonOptions: (command: Command) => Command = (command) => command,
+  customize?: Parameters<typeof applyHelpText>[2],
 ): void {
   for (const paragraph of help.trim().split('\n\n')) {
     const [head = '', ...lines] = paragraph.split('\n');
-    const [call = '', summary = ''] = head.split(/ {2,}/);
+    const [usage = '', summary = ''] = head.split(/ {2,}/);
     const command = parent
-      .command(call)
+      .command(usage)
       .summary(summary)
       .description(`${summary[0]?.toUpperCase()}${summary.slice(1)}.`);
     const name = command.name().replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
     const withJson = addStoreOptions(command).option('--json', 'print the result as JSON');
-    applyHelpText(more(withJson), lines.join('\n'), special).action((...given: unknown[]) =>
+    applyHelpText(addCommonOptions(withJson), lines.join('\n'), customize).action((...args: unknown[]) =>
       run(async () => {
-        const work = (await load())[name];
-        if (work === undefined) throw new Error(`nothing does the work of ${call}`);
-        // Commander adds the options and the command to the arguments.
-        return work(command.opts<never>(), ...(given.slice(0, -2) as never[]));
+        const handler = (await load())[name];
+        if (handler === undefined) throw new Error(`nothing does the work of ${usage}`);
+        // Commander appends the options and the command to the arguments.
+        return handler(command.opts<never>(), ...(args.slice(0, -2) as never[]));
       }),
     );
   }

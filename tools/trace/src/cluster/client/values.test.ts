@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readTransaction } from './values.js';
 
-it('takes bytes that are no text, and refuses what is neither', () => {
+it('accepts binary values as base64, and rejects invalid base64 and comments', () => {
   const read = (value: string): unknown =>
     readTransaction(`{ "success": [{ "type": "put", "key": "a", "value": ${value} }] }`, 'txn.json');
   const success = [{ type: 'put', key: 'a', value: Buffer.of(0, 255) }];

@@ -49,23 +49,23 @@ quota [bytes]  print the size of the store and its limit, or set the limit
 --history <bytes>  set a fixed limit for older revisions, or "auto" to return to automatic retention
 synod kv quota 4000000000`;
 
-/** The commands that neither take nor print a value: they accept `--base64`, as all others do, and it changes nothing. */
-const withoutValues: ReadonlySet<string> = new Set(['delete', 'compact', 'quota']);
+/** The subcommands that neither take nor print a value. They accept `--base64` like the others, but ignore it. */
+const valuelessCommands: ReadonlySet<string> = new Set(['delete', 'compact', 'quota']);
 
-const withValues = (command: Command): Command =>
+const addCommonOptions = (command: Command): Command =>
   applyHelpText(command, '--wait-for-store <seconds>  wait so long for a store that is not up yet').addOption(
-    new Option('--base64', 'read and print values as base64').hideHelp(withoutValues.has(command.name())),
+    new Option('--base64', 'read and print values as base64').hideHelp(valuelessCommands.has(command.name())),
   );
 
 export function addKv(kv: Command, run: CommandRunner): void {
   applyHelpText(kv.helpCommand(false), help);
-  addStoreCommands(kv, run, () => import('./handler.js'), commands, withValues, {
-    revision: (option) => option.argParser(revisionIn),
+  addStoreCommands(kv, run, () => import('./handler.js'), commands, addCommonOptions, {
+    revision: (option) => option.argParser(parseRevision),
   });
 }
 
-/** Reads a revision. It may be longer than other counts: a store from a backup goes on a billion higher. */
-function revisionIn(text: string): number {
+/** Parses a revision. It may have more digits than other counts, because a restore adds a billion to it. */
+function parseRevision(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('it must be a whole number.');
 }

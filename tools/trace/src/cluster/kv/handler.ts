@@ -5,10 +5,17 @@ import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
 import { doneJson, printResult, resultJson } from '../../terminal/json-frame.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
-import { dataOf, numberOf, plainly, readTransaction, shown, textOf } from '../client/values.js';
+import {
+  bytesToJson,
+  decodeUtf8,
+  formatBytes,
+  parseInteger,
+  parseValue,
+  readTransaction,
+} from '../client/values.js';
 import { isServiceError } from '../user-errors.js';
 
-/** The options of all commands for keys. Each command has some of them. */
+/** The union of the options of all `synod kv` subcommands. */
 export interface KvOptions extends StoreOptions {
   readonly base64?: boolean;
   readonly revision?: number;
@@ -25,13 +32,13 @@ export interface KvOptions extends StoreOptions {
   readonly history?: string;
 }
 
-/** Each command returns its exit code. */
+/** Each handler returns its exit code. */
 export function put(options: KvOptions, key: string, value?: string): Promise<0> {
   const { base64 } = options;
   return withStore<0>(options, async (store) => {
     const { revision } = await store.put(
       key,
-      value === undefined ? await buffer(process.stdin) : dataOf(value, base64),
+      value === undefined ? await buffer(process.stdin) : parseValue(value, base64),
     );
     return printResult(options.json, 0, { revision });
   });
@@ -40,37 +47,37 @@ export function put(options: KvOptions, key: string, value?: string): Promise<0>
 export function get(options: KvOptions, key: string): Promise<0 | 1> {
   const { base64, revision, stale, json, raw } = options;
   return withStore(options, async (store) => {
-    const found = await store.get(key, { revision, stale });
+    const entry = await store.get(key, { revision, stale });
     if (json === true) {
       console.log(
-        found === undefined ? resultJson(1, { verdict: 'no such key' }) : doneJson(plain(found) as object),
+        entry === undefined ? resultJson(1, { verdict: 'no such key' }) : doneJson(toJson(entry) as object),
       );
-    } else if (found === undefined) console.error(`synod: there is no key ${key}`);
-    else if (base64 === true) console.log(found.value.toString('base64'));
+    } else if (entry === undefined) console.error(`synod: there is no key ${key}`);
+    else if (base64 === true) console.log(entry.value.toString('base64'));
     else {
-      process.stdout.write(found.value);
-      // Other bytes than text are meant for a program.
-      if (raw !== true && textOf(found.value) !== undefined) process.stdout.write('\n');
+      process.stdout.write(entry.value);
+      // Binary output is meant for a program, so it gets no trailing newline.
+      if (raw !== true && decodeUtf8(entry.value) !== undefined) process.stdout.write('\n');
     }
-    return found === undefined ? 1 : 0;
+    return entry === undefined ? 1 : 0;
   });
 }
 
 export function range(options: KvOptions, prefix?: string): Promise<0> {
   const { base64, json, revision, limit, keysOnly, stale } = options;
-  const keys = keysIn(options, prefix);
+  const keys = rangeKeys(options, prefix);
   return withStore<0>(options, async (store) => {
-    const found: Stored[] = [];
-    for await (const one of store.list(keys, { revision, limit, keysOnly, stale })) {
-      if (json === true) found.push(one);
-      else console.log(keysOnly === true ? shown(one.key) : lineOf(one, base64));
+    const kvs: Stored[] = [];
+    for await (const kv of store.list(keys, { revision, limit, keysOnly, stale })) {
+      if (json === true) kvs.push(kv);
+      else console.log(keysOnly === true ? formatBytes(kv.key) : formatEntry(kv, base64));
     }
-    if (json === true) console.log(doneJson({ kvs: plain(found) }));
+    if (json === true) console.log(doneJson({ kvs: toJson(kvs) }));
     return 0;
   });
 }
 
-function keysIn({ from, to }: KvOptions, prefix: string | undefined): Keys {
+function rangeKeys({ from, to }: KvOptions, prefix: string | undefined): Keys {
   if (to !== undefined && from === undefined) throw new InputError('options', '--to needs --from.');
   if (from === undefined) return { prefix: prefix ?? '' };
   if (prefix !== undefined) throw new InputError('options', 'give a prefix or --from, not both.');
@@ -79,7 +86,7 @@ function keysIn({ from, to }: KvOptions, prefix: string | undefined): Keys {
 
 function remove(options: KvOptions, key: string): Promise<0 | 1> {
   return withStore(options, async (store) => {
-    const { deleted, revision } = await store.delete(oneOrAll(options, key));
+    const { deleted, revision } = await store.delete(keyOrPrefix(options, key));
     if (options.json === true)
       console.log(
         deleted > 0 ? doneJson({ revision, deleted }) : resultJson(1, { verdict: 'no such key', deleted }),
@@ -93,9 +100,9 @@ export function watch(options: KvOptions, key: string): Promise<0> {
   const { base64, json, revision, once, progress, prevKv } = options;
   return untilInterrupted((signal) =>
     withStore<0>(options, async (store) => {
-      const wanted = { revision, progress, prevKv, signal };
-      for await (const changes of store.watch(oneOrAll(options, key), wanted)) {
-        console.log(json === true ? doneJson(plain(changes) as object, 0) : changesText(changes, base64));
+      const watchOptions = { revision, progress, prevKv, signal };
+      for await (const changes of store.watch(keyOrPrefix(options, key), watchOptions)) {
+        console.log(json === true ? doneJson(toJson(changes) as object, 0) : formatChanges(changes, base64));
         if (once === true && changes.events.length > 0) break;
       }
       return 0;
@@ -103,7 +110,7 @@ export function watch(options: KvOptions, key: string): Promise<0> {
   );
 }
 
-function oneOrAll({ prefix }: KvOptions, key: string): Keys {
+function keyOrPrefix({ prefix }: KvOptions, key: string): Keys {
   return prefix === true ? { prefix: key } : key;
 }
 
@@ -118,40 +125,44 @@ export async function txn(options: KvOptions, file = '-'): Promise<0 | 1> {
     const exitCode = succeeded ? 0 : 1;
     if (options.json === true) {
       const verdict = succeeded ? 'done' : 'condition false';
-      console.log(resultJson(exitCode, { verdict, revision, succeeded, responses: plain(responses) }));
+      console.log(resultJson(exitCode, { verdict, revision, succeeded, responses: toJson(responses) }));
       return exitCode;
     }
     console.log(succeeded ? 'the conditions hold' : 'a condition is false');
-    for (const one of foundIn(responses)) console.log(lineOf(one, options.base64));
+    for (const kv of rangeResults(responses)) console.log(formatEntry(kv, options.base64));
     return exitCode;
   });
 }
 
-/** The keys that the ranges of a transaction have found, also those of the transactions within it. */
-function foundIn(responses: NestedAnswer['responses']): readonly Stored[] {
-  return responses.flatMap((one) =>
-    one.type === 'range' ? one.kvs : one.type === 'txn' ? foundIn(one.responses) : [],
+/** Collects the keys returned by a transaction's ranges, including those of nested transactions. */
+function rangeResults(responses: NestedAnswer['responses']): readonly Stored[] {
+  return responses.flatMap((response) =>
+    response.type === 'range'
+      ? response.kvs
+      : response.type === 'txn'
+        ? rangeResults(response.responses)
+        : [],
   );
 }
 
 export function compact(options: KvOptions, revision: string): Promise<0> {
-  const oldest = numberOf(revision, 'revision');
+  const oldest = parseInteger(revision, 'revision');
   return withStore<0>(options, async (store) => {
     await store.compact(oldest);
     return printResult(options.json, 0, { oldest });
   });
 }
 
-/** Sets the most bytes that the store may have, if some are given, and prints its size. */
+/** Sets the store's size limits, if any are given, and prints its size. */
 export function quota(options: KvOptions, bytes?: string): Promise<0> {
   const resetHistory = options.history === 'auto';
   const limits = {
     resetHistory,
-    bytes: bytes === undefined ? undefined : numberOf(bytes, 'number of bytes'),
+    bytes: bytes === undefined ? undefined : parseInteger(bytes, 'number of bytes'),
     history:
       options.history === undefined || resetHistory
         ? undefined
-        : numberOf(options.history, 'number of bytes'),
+        : parseInteger(options.history, 'number of bytes'),
   };
   return withStore<0>(options, async (store) => {
     const size = await store.quota(limits);
@@ -164,28 +175,28 @@ export function quota(options: KvOptions, bytes?: string): Promise<0> {
   });
 }
 
-function lineOf({ key, value }: Stored, isBase64: boolean | undefined): string {
-  return `${shown(key)}\t${shown(value, isBase64)}`;
+function formatEntry({ key, value }: Stored, isBase64: boolean | undefined): string {
+  return `${formatBytes(key)}\t${formatBytes(value, isBase64)}`;
 }
 
-function changesText({ revision, events }: Changes, isBase64: boolean | undefined): string {
-  // Nothing has changed: the store says how far it is.
+function formatChanges({ revision, events }: Changes, isBase64: boolean | undefined): string {
+  // A progress notification, which has only a revision.
   if (events.length === 0) return `${revision}\tprogress`;
   const lines = events.map(({ type, kv, prevKv }) => {
-    const line = `${revision}\t${type}\t${type === 'put' ? lineOf(kv, isBase64) : shown(kv.key)}`;
+    const line = `${revision}\t${type}\t${type === 'put' ? formatEntry(kv, isBase64) : formatBytes(kv.key)}`;
     if (prevKv === undefined) return line;
-    // It stands in one column, whatever has happened: a deletion has no value before it.
-    return `${line}${type === 'put' ? '' : '\t'}\t${shown(prevKv.value, isBase64)}`;
+    // Keep the previous value in the same column for all events: a delete leaves the value column empty.
+    return `${line}${type === 'put' ? '' : '\t'}\t${formatBytes(prevKv.value, isBase64)}`;
   });
   return lines.join('\n');
 }
 
-/** Data for JSON: bytes become a text, or `{ "base64": … }`. */
-function plain(data: unknown): unknown {
-  if (Buffer.isBuffer(data)) return plainly(data);
-  if (Array.isArray(data)) return data.map(plain);
+/** Converts data for JSON output: each buffer becomes a string or `{ "base64": … }`. */
+function toJson(data: unknown): unknown {
+  if (Buffer.isBuffer(data)) return bytesToJson(data);
+  if (Array.isArray(data)) return data.map(toJson);
   if (typeof data !== 'object' || data === null) return data;
-  return Object.fromEntries(Object.entries(data).map(([name, value]) => [name, plain(value)]));
+  return Object.fromEntries(Object.entries(data).map(([name, value]) => [name, toJson(value)]));
 }
 
 export { remove as delete };

@@ -13,7 +13,7 @@ synod ledger shop.backup`,
   async ({ color }, folder: string | undefined, options: Omit<LedgerOptions, 'color'>) =>
     (await import('./handler.js')).ledgerCommand(folder, { ...options, color }),
   {},
-  // Commander knows no argument that an option stands for.
+  // Commander cannot express an option that replaces an argument.
   (command) => command.usage('[options] <folder>\n       synod ledger --trial [options]'),
 );
 

@@ -7,49 +7,56 @@ import { plainTable } from '../../terminal/table.js';
 import { withUserErrors } from '../user-errors.js';
 import type { LedgerOptions } from './command.js';
 import { ledgerText, logJson, logText } from './text.js';
-import { check, isFile } from './verify.js';
+import { isFile, verify } from './verify.js';
 
 /**
- * `synod ledger`.
+ * Runs `synod ledger`.
  *
- * @returns the exit code: 1 if a trial or a check found something wrong, 2 if a ledger that is printed is damaged
+ * @returns the exit code: 1 if `--trial` or `--verify` finds a problem, 2 if the printed ledger is corrupt
  * @throws InputError if there is no ledger
  */
 export async function ledgerCommand(folder: string | undefined, options: LedgerOptions): Promise<number> {
-  const { trial = false, everyValue = false, check: isCheck = false, json = false } = options;
+  const { trial = false, everyValue = false, check: shouldVerify = false, json = false } = options;
   if ((folder === undefined) !== trial) {
     throw new InputError('options', "give the folder of a node's data, or --trial, and not both");
   }
   if (everyValue && !trial) throw new InputError('options', '--every-value is for --trial');
   if (folder === undefined) {
-    if (isCheck) throw new InputError('options', '--verify is for a folder or a backup, and not for --trial');
-    return tryOut(options);
+    if (shouldVerify)
+      throw new InputError('options', '--verify is for a folder or a backup, and not for --trial');
+    return runStorageTrial(options);
   }
   return withUserErrors(async () =>
-    isCheck || (await isFile(folder)) ? check(folder, json) : show(folder, options),
+    shouldVerify || (await isFile(folder)) ? verify(folder, json) : printRecords(folder, options),
   );
 }
 
-async function show(folder: string, { json = false }: LedgerOptions): Promise<number> {
+async function printRecords(folder: string, { json = false }: LedgerOptions): Promise<number> {
   const { logs, damage } = await readLogsIn(folder);
   if (damage[0] !== undefined) throw damage[0];
   const [log, ...earlier] = logs.toReversed();
   if (log !== undefined) {
-    const more = earlier.length === 0 ? {} : { earlier: earlier.map(logJson) };
+    const earlierField = earlier.length === 0 ? {} : { earlier: earlier.map(logJson) };
     console.log(
-      json ? doneJson({ ...logJson(log), ...more }) : logs.map((each) => logText(folder, each)).join('\n\n'),
+      json
+        ? doneJson({ ...logJson(log), ...earlierField })
+        : logs.map((each) => logText(folder, each)).join('\n\n'),
     );
     return 0;
   }
   const ledger = await readLedgerIn(folder);
   const { file, length, reading } = ledger;
-  // A ledger gets its name when its head is durable: no crash leaves one without.
-  const isWhole = reading.rest !== 'damaged' && reading.head !== undefined;
-  const own = { file, length, ...reading };
+  // A ledger is renamed into place only after its header is durable, so a crash cannot explain a missing header.
+  const isIntact = reading.rest !== 'damaged' && reading.head !== undefined;
+  const fields = { file, length, ...reading };
   console.log(
-    json ? (isWhole ? doneJson(own) : resultJson(2, { verdict: 'damaged', ...own })) : ledgerText(ledger),
+    json
+      ? isIntact
+        ? doneJson(fields)
+        : resultJson(2, { verdict: 'damaged', ...fields })
+      : ledgerText(ledger),
   );
-  if (isWhole) return 0;
+  if (isIntact) return 0;
   const reason = reading.reason ?? 'it ends before the name of its node';
   console.error(
     `synod: ${file} is damaged at byte ${reading.at}: ${reason}. Its node will not start with it.`,
@@ -57,15 +64,14 @@ async function show(folder: string, { json = false }: LedgerOptions): Promise<nu
   return 2;
 }
 
-async function tryOut({ json = false, everyValue = false, color }: LedgerOptions): Promise<number> {
+async function runStorageTrial({ json = false, everyValue = false, color }: LedgerOptions): Promise<number> {
   const { storageText, tryStorage } = await import('@synod/trials');
   const progress = terminalProgress();
   const trials = await tryStorage({ everyValue, progress });
   progress.done();
   const exitCode = trials.some(({ wrong }) => wrong > 0) ? 1 : 0;
-  const shades = colours(color);
-  const text = (): string =>
-    storageText(trials, (heads, rows) => plainTable(heads, rows, shades), shades.red);
+  const paint = colours(color);
+  const text = (): string => storageText(trials, (heads, rows) => plainTable(heads, rows, paint), paint.red);
   console.log(json ? resultJson(exitCode, { trials }) : text());
   return exitCode;
 }

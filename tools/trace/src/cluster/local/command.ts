@@ -23,12 +23,12 @@ synod cluster --log --commands 100000
 synod cluster --services --rounds 200`,
   async (_, options: ClusterCommandOptions) => (await import('./handler.js')).clusterCommand(options),
   {
-    nodes: (option) => option.argParser(atMostNine).default(3),
+    nodes: (option) => option.argParser(parseNodeCount).default(3),
     bound: (option) => option.default(10),
   },
 );
 
-function atMostNine(text: string): number {
+function parseNodeCount(text: string): number {
   if (/^[1-9]$/.test(text)) return Number(text);
   throw new InvalidArgumentError('it must be a whole number from 1 to 9.');
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { clusterCommand } from './handler.js';
 
-const usual = { nodes: 3, bound: 10 };
+const defaults = { nodes: 3, bound: 10 };
 
 it.each([
   [{ services: true, log: true }, /--services without --log and --propose/],
@@ -10,6 +10,6 @@ it.each([
   [{ services: true, rounds: 0 }, /--rounds must be at least 1/],
   [{ life: 1, earlier: '/nowhere' }, /nowhere has no built clone of synod/],
   [{ seed: 1 }, /--seed is for --rounds, --log, --services, --life and --soak/],
-])('synod cluster refuses %j, and says what to do', async (options, message) => {
-  await expect(clusterCommand({ ...usual, ...options })).rejects.toThrow(message);
+])('synod cluster rejects %j and says what to do', async (options, message) => {
+  await expect(clusterCommand({ ...defaults, ...options })).rejects.toThrow(message);
 });

@@ -6,29 +6,29 @@ import { InputError } from '@synod/tla';
 import { askNodes } from '../propose/ask-nodes.js';
 import { defaultInstance } from '../propose/commands.js';
 import { withUserErrors } from '../user-errors.js';
-import { type LocalCluster, localCluster, withChildren } from './nodes.js';
+import { createLocalCluster, type LocalCluster, withChildren } from './nodes.js';
 import type { LogLine } from './processes.js';
 
 /**
- * `synod cluster`: nodes on this machine, with one command.
+ * Runs `synod cluster`, which starts a cluster on this machine.
  *
- * @returns the exit code: with `--rounds` and `--propose`, 1 if something is not as it must be
+ * @returns the exit code: 1 if a check of `--rounds` or `--propose` fails
  */
 export async function clusterCommand(options: ClusterCommandOptions): Promise<0 | 1 | 2> {
-  refuseCombinations(options);
-  checkSoak(options);
-  return withUserErrors(() => untilInterrupted((signal) => withFolder(options, signal)));
+  validateOptions(options);
+  validateSoakOptions(options);
+  return withUserErrors(() => untilInterrupted((signal) => runInDataDir(options, signal)));
 }
 
-/** The folder goes before a signal ends the process. After a round that failed it stays. */
-async function withFolder(options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
+/** Removes the temporary directory before a signal terminates the process, but keeps it after a failed round. */
+async function runInDataDir(options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
   const { data } = options;
   const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-cluster-'));
   let keep = data !== undefined;
   try {
-    const outcome = await run(folder, options, signal);
-    keep ||= outcome !== 0;
-    return outcome;
+    const exitCode = await run(folder, options, signal);
+    keep ||= exitCode !== 0;
+    return exitCode;
   } finally {
     if (!keep) rmSync(folder, { recursive: true, force: true });
   }
@@ -40,24 +40,24 @@ async function run(folder: string, options: ClusterCommandOptions, signal: Abort
     const { runTrial } = await import('./trial.js');
     return runTrial(folder, options, signal);
   }
-  const cluster = await localCluster(folder, { nodes });
-  if (propose === undefined) return runLive(cluster, signal);
-  return (await runOnce(cluster, valuesOf(propose))) ? 0 : 1;
+  const cluster = await createLocalCluster(folder, { nodes });
+  if (propose === undefined) return runUntilInterrupted(cluster, signal);
+  return (await runOnce(cluster, parseProposals(propose))) ? 0 : 1;
 }
 
-/** Whether the options ask for a test of what runs, and not for a cluster. */
+/** Whether the options select a fault-injection test rather than a plain cluster. */
 function isTrial({ rounds, log, services, life, soak }: ClusterCommandOptions): boolean {
   return (rounds ?? life ?? soak) !== undefined || log === true || services === true;
 }
 
-function valuesOf(text: string): readonly string[] {
+function parseProposals(text: string): readonly string[] {
   const values = text.split(',');
   if (values.includes(''))
     throw new InputError('options', 'a value of --propose is empty: give --propose A,B');
   return values;
 }
 
-function refuseCombinations(options: ClusterCommandOptions): void {
+function validateOptions(options: ClusterCommandOptions): void {
   const { nodes, propose, rounds, seed, log, commands, services, life, earlier } = options;
   if (life !== undefined && (services ?? log ?? propose ?? rounds) !== undefined)
     throw new InputError('options', 'give --life alone, or with --earlier: it is a trial of its own');
@@ -85,7 +85,15 @@ function refuseCombinations(options: ClusterCommandOptions): void {
   if (rounds === 0) throw new InputError('options', '--rounds must be at least 1');
 }
 
-function checkSoak({ soak, nodes, life, services, log, propose, rounds }: ClusterCommandOptions): void {
+function validateSoakOptions({
+  soak,
+  nodes,
+  life,
+  services,
+  log,
+  propose,
+  rounds,
+}: ClusterCommandOptions): void {
   if (soak === undefined) return;
   if ((life ?? services ?? log ?? propose ?? rounds) !== undefined || nodes !== 3)
     throw new InputError('options', '--soak can only be combined with --data and --seed');
@@ -108,25 +116,25 @@ export interface ClusterCommandOptions {
 }
 
 /**
- * Runs a cluster until somebody interrupts it, and shows what its nodes do.
+ * Runs a cluster until it is interrupted, and prints the nodes' steps.
  *
- * @returns the exit code: 2 if a node ended by itself
+ * @returns the exit code: 2 if a node exits unexpectedly
  */
-function runLive(cluster: LocalCluster, signal: AbortSignal): Promise<0 | 2> {
+function runUntilInterrupted(cluster: LocalCluster, signal: AbortSignal): Promise<0 | 2> {
   return withChildren(
     cluster,
-    (line) => narrate(line),
+    (line) => printStep(line),
     async (children) => {
       const { ids, config } = cluster;
-      say(`${ids.join(', ')}: up. From another terminal:`);
-      say(`  synod propose VALUE --instance ${defaultInstance} --config ${config}`);
-      say(`  synod query --instance ${defaultInstance} --config ${config}`);
-      say('Ctrl-C stops them.');
+      print(`${ids.join(', ')}: up. From another terminal:`);
+      print(`  synod propose VALUE --instance ${defaultInstance} --config ${config}`);
+      print(`  synod query --instance ${defaultInstance} --config ${config}`);
+      print('Ctrl-C stops them.');
       const interrupted = new Promise<0>((resolve) => {
         if (signal.aborted) resolve(0);
         signal.addEventListener('abort', () => resolve(0), { once: true });
       });
-      const ended = Promise.race(
+      const firstExit = Promise.race(
         children.map(async (child) => {
           await child.exited;
           if (signal.aborted) return 0;
@@ -134,18 +142,19 @@ function runLive(cluster: LocalCluster, signal: AbortSignal): Promise<0 | 2> {
           return 2;
         }),
       );
-      return Promise.race([interrupted, ended]);
+      return Promise.race([interrupted, firstExit]);
     },
   );
 }
 
-/** How long a value may take to be chosen, in milliseconds. */
-const timeout = 20_000;
+/** The time allowed for choosing a value. */
+const requestTimeoutMs = 20_000;
 
 /**
- * Runs one instance: each value is proposed at a node of its own, all at once, and every node is asked what was chosen.
+ * Runs one Paxos instance: proposes the values concurrently, each at a different node, then queries every node for the
+ * chosen value.
  *
- * @returns whether all of them say the same
+ * @returns whether all nodes report the same value
  */
 async function runOnce(cluster: LocalCluster, values: readonly string[]): Promise<boolean> {
   const { name, ids, addresses } = cluster;
@@ -153,47 +162,49 @@ async function runOnce(cluster: LocalCluster, values: readonly string[]): Promis
     const address = addresses[id];
     return address === undefined ? [] : [{ id, address }];
   });
-  const from = (first: number) => [...nodes.slice(first), ...nodes.slice(0, first)];
+  const rotatedFrom = (first: number) => [...nodes.slice(first), ...nodes.slice(0, first)];
   return withChildren(
     cluster,
-    (line) => narrate(line, defaultInstance),
+    (line) => printStep(line, defaultInstance),
     async () => {
       await Promise.all(
         values.map((value, i) => {
-          const asked = from(i % nodes.length);
-          say(`a client proposes ${JSON.stringify(value)} at ${asked[0]?.id}`);
-          return askNodes({ cluster: name, nodes: asked, timeout }, (client) =>
+          const queried = rotatedFrom(i % nodes.length);
+          print(`a client proposes ${JSON.stringify(value)} at ${queried[0]?.id}`);
+          return askNodes({ cluster: name, nodes: queried, timeout: requestTimeoutMs }, (client) =>
             client.propose(defaultInstance, value),
           );
         }),
       );
       const answers = await Promise.all(
         nodes.map((node) =>
-          askNodes({ cluster: name, nodes: [node], timeout }, (client) => client.query(defaultInstance)),
+          askNodes({ cluster: name, nodes: [node], timeout: requestTimeoutMs }, (client) =>
+            client.query(defaultInstance),
+          ),
         ),
       );
-      const said = answers.map((asked) =>
-        asked.type === 'answer' && asked.answer.type === 'chosen' ? asked.answer.val : undefined,
+      const chosenValues = answers.map((queried) =>
+        queried.type === 'answer' && queried.answer.type === 'chosen' ? queried.answer.val : undefined,
       );
-      const [val] = said;
-      const agree = val !== undefined && said.every((other) => other === val);
-      say(
+      const [val] = chosenValues;
+      const agree = val !== undefined && chosenValues.every((other) => other === val);
+      print(
         agree
           ? `all ${nodes.length} nodes say that ${JSON.stringify(val)} is chosen`
-          : `the nodes do not agree: ${JSON.stringify(said)}`,
+          : `the nodes do not agree: ${JSON.stringify(chosenValues)}`,
       );
       return agree;
     },
   );
 }
 
-/** Says a step in the plain words that a line of a node's log has for it. @param only names the one instance that there is */
-function narrate({ instance, msg }: LogLine, only?: string): void {
+/** Prints the message of a step from a node's log. @param soleInstance an instance whose name is omitted */
+function printStep({ instance, msg }: LogLine, soleInstance?: string): void {
   // Only steps have an instance.
   if (typeof instance !== 'string' || typeof msg !== 'string') return;
-  say(instance === only ? msg : `${instance}: ${msg}`);
+  print(instance === soleInstance ? msg : `${instance}: ${msg}`);
 }
 
-function say(line: string): void {
+function print(line: string): void {
   console.log(line);
 }

@@ -2,8 +2,8 @@ import { describe, InputError } from '@synod/tla';
 import type { NodeCommandOptions } from '../node/command.js';
 import { runNode } from '../node/handler.js';
 
-// `synod node` without the rest of the command line, which takes longer to load than a node to start. Its only argument is the
-// options as JSON.
+// Runs `synod node` without the rest of the CLI, which takes longer to load than a node takes to start. The only
+// argument is the options as JSON.
 try {
   process.exitCode = await runNode(JSON.parse(process.argv[2] ?? '') as NodeCommandOptions);
 } catch (error) {

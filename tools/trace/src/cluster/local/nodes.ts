@@ -6,7 +6,7 @@ import type { NodeCommandOptions } from '../node/command.js';
 import { freePorts } from './ports.js';
 import { type Child, type LogLine, startProcess, stopChildren } from './processes.js';
 
-/** A cluster on this machine: its files, and how its nodes are started. */
+/** A cluster on this machine: its files, and a way to start its nodes. */
 export interface LocalCluster {
   readonly name: string;
   readonly folder: string;
@@ -14,54 +14,54 @@ export interface LocalCluster {
   readonly ids: readonly string[];
   readonly addresses: Readonly<Record<string, Address>>;
   /**
-   * Starts a node. It ends when this process does, however that comes about.
+   * Starts a node, which exits when this process does, for whatever reason.
    *
-   * @param onLine is given what it logs, a line at a time
+   * @param onLine called with each line that the node logs
    */
   readonly start: (
     id: string,
-    change?: Partial<NodeCommandOptions>,
+    overrides?: Partial<NodeCommandOptions>,
     onLine?: (line: LogLine) => void,
   ) => Child;
 }
 
 export interface LocalClusterOptions {
   readonly nodes: number;
-  /** Milliseconds, as in a configuration file. */
+  /** Timing options in milliseconds, as in a configuration file. */
   readonly timing?: object;
 }
 
-const localName = 'local';
+const localClusterName = 'local';
 
 /**
- * Writes the configuration of a cluster whose nodes are all at 127.0.0.1, at ports that are free now.
+ * Writes the configuration of a cluster whose nodes use currently free ports on 127.0.0.1.
  *
- * @throws InputError if the folder cannot be written
+ * @throws InputError if the directory is not writable
  */
-export async function localCluster(
+export async function createLocalCluster(
   folder: string,
   { nodes, timing }: LocalClusterOptions,
 ): Promise<LocalCluster> {
-  const name = localName;
+  const name = localClusterName;
   const ids = Array.from({ length: nodes }, (_, i) => `a${i + 1}`);
   const ports = await freePorts(nodes);
-  const listed = ids.map((id, i) => ({ id, address: `127.0.0.1:${ports[i]}` }));
+  const entries = ids.map((id, i) => ({ id, address: `127.0.0.1:${ports[i]}` }));
   const config = join(folder, 'cluster.json');
-  await writeCluster(folder, config, 'synod cluster', { cluster: name, nodes: listed, timing });
+  await writeClusterConfig(folder, config, 'synod cluster', { cluster: name, nodes: entries, timing });
   return {
     name,
     folder,
     config,
     ids,
     addresses: Object.fromEntries(ids.map((id, i) => [id, { host: '127.0.0.1', port: ports[i] ?? 0 }])),
-    start(id, change, onLine) {
+    start(id, overrides, onLine) {
       const options: NodeCommandOptions = {
         config,
         id,
         data: join(folder, id),
         trace: join(folder, 'traces'),
         logLevel: 'debug',
-        ...change,
+        ...overrides,
       };
       return startProcess(new URL('./node-process.js', import.meta.url), options, onLine);
     },
@@ -69,12 +69,13 @@ export async function localCluster(
 }
 
 /**
- * Writes the configuration of a cluster on this machine into its folder, over an earlier one, but over nothing of somebody else.
+ * Writes a local cluster's configuration to its directory. It overwrites an earlier configuration of the same cluster,
+ * but no other file.
  *
- * @param command whose cluster it is
- * @throws InputError if that cannot be done
+ * @param command the command to name in the error message
+ * @throws InputError if the file cannot be written
  */
-export async function writeCluster(
+export async function writeClusterConfig(
   folder: string,
   config: string,
   command: string,
@@ -83,7 +84,7 @@ export async function writeCluster(
   try {
     const { makeFolder } = await import('@synod/runtime');
     makeFolder(folder);
-    if (existsSync(config) && clusterIn(readFileSync(config, 'utf8')) !== content.cluster) {
+    if (existsSync(config) && parseClusterName(readFileSync(config, 'utf8')) !== content.cluster) {
       const message = `${config} is there already, and ${command} did not write it: give another folder with --data.`;
       throw new InputError('folder', message);
     }
@@ -95,7 +96,7 @@ export async function writeCluster(
   }
 }
 
-function clusterIn(text: string): unknown {
+function parseClusterName(text: string): unknown {
   try {
     return (JSON.parse(text) as { readonly cluster?: unknown } | null)?.cluster;
   } catch {
@@ -103,16 +104,16 @@ function clusterIn(text: string): unknown {
   }
 }
 
-/** Starts all nodes of a cluster, does something with them, and stops them. */
+/** Starts all nodes of a cluster, runs a callback, and stops them. */
 export async function withChildren<T>(
   cluster: LocalCluster,
   onLine: (line: LogLine) => void,
-  work: (children: readonly Child[]) => Promise<T>,
+  action: (children: readonly Child[]) => Promise<T>,
 ): Promise<T> {
   const children = cluster.ids.map((id) => cluster.start(id, {}, onLine));
   try {
     await Promise.all(children.map(({ ready }) => ready));
-    return await work(children);
+    return await action(children);
   } finally {
     await stopChildren(children);
   }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 
-/** Ports of 127.0.0.1 that nobody listens at. Somebody may take one before it is used: then a node says so. */
+/** Finds free ports on 127.0.0.1. Another process may take one before it is used, in which case the node reports it. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const servers = await Promise.all(Array.from({ length: count }, () => listen()));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
@@ -9,7 +9,7 @@ export async function freePorts(count: number): Promise<readonly number[]> {
   return ports;
 }
 
-/** A server at a port of 127.0.0.1, at any unless one is given. */
+/** Listens on 127.0.0.1, by default on an ephemeral port. */
 export async function listen(port = 0): Promise<Server> {
   const server = createServer().listen(port, '127.0.0.1');
   await once(server, 'listening');

@@ -5,33 +5,33 @@ import { InputError } from '@synod/tla';
 /** A line of a node's log. */
 export type LogLine = Readonly<Record<string, unknown>>;
 
-/** How a process ended. */
+/** How a process exited. */
 export interface Exit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
 
-/** A node or a member of a log in a process of its own. */
+/** A child process that runs a node or a log member. */
 export interface Child {
   readonly id: string;
-  /** Its number among the processes; undefined if it could not be started. */
+  /** Undefined if the process could not be spawned. */
   readonly pid: number | undefined;
-  /** Resolves when it can be reached. @throws InputError with what it said, if it ended instead */
+  /** Resolves when the process accepts connections. @throws InputError with its error message, if it exits first */
   readonly ready: Promise<void>;
   readonly exited: Promise<Exit>;
-  /** The last it said on standard error that is not a line of its log. */
+  /** The last line on standard error that is not a log line. */
   readonly lastWords: () => string;
   readonly signal: (signal: NodeJS.Signals) => void;
-  /** Writes a line of JSON to its standard input. */
+  /** Writes a JSON line to the process's standard input. */
   readonly tell: (message: unknown) => void;
-  /** Is given what it says on standard output, a line at a time. */
+  /** Called with each line of standard output. */
   onSaid: (line: string) => void;
 }
 
 /**
- * Starts a process that runs a node, and ends when this process does.
+ * Spawns a process that runs a node and exits when this process does.
  *
- * @param entry the program. It gets the options as JSON
+ * @param entry the script, which receives the options as JSON
  */
 export function startProcess(
   entry: URL,
@@ -40,59 +40,59 @@ export function startProcess(
 ): Child {
   const argument = JSON.stringify({ ...options, withParent: true });
   const child = spawn(process.execPath, [entry.pathname, argument], { stdio: ['pipe', 'pipe', 'pipe'] });
-  let lastWords = '';
+  let lastError = '';
   createInterface(child.stderr).on('line', (line) => {
-    const logged = jsonOf(line);
-    if (logged === undefined) lastWords = line;
+    const logged = parseLogLine(line);
+    if (logged === undefined) lastError = line;
     else onLine(logged);
   });
-  // It may be gone when it is told that this process is.
+  // The child may already have exited when its standard input is written to or closed.
   child.stdin.on('error', () => {});
-  const exited = exitOf(child);
-  const said = createInterface(child.stdout).on('line', (line) => started.onSaid(line));
-  const ready = readyOf(options.id, said, exited, () => lastWords);
-  const started: Child = {
+  const exited = waitForExit(child);
+  const output = createInterface(child.stdout).on('line', (line) => handle.onSaid(line));
+  const ready = waitUntilReady(options.id, output, exited, () => lastError);
+  const handle: Child = {
     id: options.id,
     pid: child.pid,
     ready,
     exited,
-    lastWords: () => lastWords,
+    lastWords: () => lastError,
     signal: (signal) => void child.kill(signal),
     tell: (message) => void child.stdin.write(`${JSON.stringify(message)}\n`),
     onSaid: () => {},
   };
-  return started;
+  return handle;
 }
 
-function readyOf(
+function waitUntilReady(
   id: string,
   output: Interface,
   exited: Promise<Exit>,
-  lastWords: () => string,
+  lastError: () => string,
 ): Promise<void> {
-  const said = new Promise<void>((resolve) => {
+  const firstLine = new Promise<void>((resolve) => {
     output.once('line', () => resolve());
   });
   const failed = async (): Promise<never> => {
     const { code, signal } = await exited;
-    const how = lastWords() === '' ? `it ended with ${signal ?? `exit code ${code}`}` : lastWords();
-    throw new InputError('node-ended', `${id} did not start: ${how.replace(/^synod: /, '')}`);
+    const reason = lastError() === '' ? `it ended with ${signal ?? `exit code ${code}`}` : lastError();
+    throw new InputError('node-ended', `${id} did not start: ${reason.replace(/^synod: /, '')}`);
   };
-  const ready = Promise.race([said, failed()]);
-  // Not everybody waits for it.
+  const ready = Promise.race([firstLine, failed()]);
+  // Not every caller awaits it.
   ready.catch(() => {});
   return ready;
 }
 
-function exitOf(child: ChildProcess): Promise<Exit> {
+function waitForExit(child: ChildProcess): Promise<Exit> {
   return new Promise((resolve) => {
-    // When its output has been read, too.
+    // Unlike 'exit', 'close' fires after all output has been read.
     child.once('close', (code, signal) => resolve({ code, signal }));
     child.once('error', () => resolve({ code: null, signal: null }));
   });
 }
 
-function jsonOf(line: string): Readonly<Record<string, unknown>> | undefined {
+function parseLogLine(line: string): Readonly<Record<string, unknown>> | undefined {
   try {
     return line.startsWith('{') ? (JSON.parse(line) as Readonly<Record<string, unknown>>) : undefined;
   } catch {
@@ -100,15 +100,15 @@ function jsonOf(line: string): Readonly<Record<string, unknown>> | undefined {
   }
 }
 
-/** How long nodes may take to stop before they are killed, in milliseconds. */
-const patience = 5000;
+/** How long nodes get to shut down before they are killed. */
+const shutdownTimeoutMs = 5000;
 
-/** Tells nodes to stop, and kills those that do not. */
+/** Sends SIGTERM to the nodes, and kills those that do not exit in time. */
 export async function stopChildren(children: readonly Child[]): Promise<void> {
   for (const child of children) child.signal('SIGTERM');
-  const late = setTimeout(() => {
+  const killTimer = setTimeout(() => {
     for (const child of children) child.signal('SIGKILL');
-  }, patience);
+  }, shutdownTimeoutMs);
   await Promise.all(children.map(({ exited }) => exited));
-  clearTimeout(late);
+  clearTimeout(killTimer);
 }

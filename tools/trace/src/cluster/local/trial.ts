@@ -17,13 +17,13 @@ import {
 import { typeScriptTarget } from '../../checker/open/typescript-target.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
-import { changeMembers, joined } from '../member/change.js';
+import { changeMembers, waitUntilJoined } from '../member/change.js';
 import type { ClusterCommandOptions } from './handler.js';
-import { localCluster } from './nodes.js';
+import { createLocalCluster } from './nodes.js';
 import { freePorts } from './ports.js';
 import { startProcess, stopChildren } from './processes.js';
 
-/** Runs the trial that the options of `synod cluster` ask for. @returns its exit code */
+/** Runs the fault-injection test that the options of `synod cluster` select. @returns its exit code */
 export async function runTrial(
   folder: string,
   options: ClusterCommandOptions,
@@ -50,38 +50,38 @@ export async function runTrial(
   }
 }
 
-/** The parts of the command line that trials use. */
+/** Provides the CLI functions that the fault-injection tests need. */
 export function trialHost(progress: Progress): TrialHost {
   return {
     freePorts,
     startProcess,
     stopChildren,
     async valueNodes(folder, nodes, timing) {
-      const { start, ...cluster } = await localCluster(folder, { nodes, timing });
+      const { start, ...cluster } = await createLocalCluster(folder, { nodes, timing });
       const quiet = { logLevel: 'silent' } as const;
       return { ...cluster, start: (id, dieAfter) => start(id, { ...quiet, ...(dieAfter && { dieAfter }) }) };
     },
     async replaceMember(addresses, id, timeout) {
-      const changed = await changeMembers({ addresses }, { type: 'replace', id }, timeout);
-      if ('refused' in changed) throw new Error(changed.refused);
-      await joined({}, id, changed.configuration, timeout, () => {});
+      const result = await changeMembers({ addresses }, { type: 'replace', id }, timeout);
+      if ('refused' in result) throw new Error(result.refused);
+      await waitUntilJoined({}, id, result.configuration, timeout, () => {});
     },
     async valuesJudge() {
       const target = await typeScriptTarget(await openProject(undefined), 'Paxos', undefined, undefined);
       return async (file) => {
         const trace = await readTrace({ chunks: [readFileSync(file, 'utf8')], file });
-        return judged(reportTrace(trace, target, [file], { engine: 'model' }));
+        return toJudgedTrace(reportTrace(trace, target, [file], { engine: 'model' }));
       };
     },
     async judgeLog(files) {
       const context = { expired: () => false, progress };
-      return judged(await validateLog(() => openProject(undefined), files, {}, context));
+      return toJudgedTrace(await validateLog(() => openProject(undefined), files, {}, context));
     },
     table: (heads, rows) => plainTable(heads, rows, colours(false)),
   };
 }
 
-function judged(report: TraceReport): JudgedTrace {
+function toJudgedTrace(report: TraceReport): JudgedTrace {
   const { events, ballots, seconds, verdict, reason } = report;
   const failure = verdict === 'conforms' ? undefined : (headline(report) ?? reason ?? verdict);
   return { events, ballots, seconds, failure };

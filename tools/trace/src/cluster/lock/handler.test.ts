@@ -7,25 +7,25 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runUnder } from './handler.js';
 
 let folder = '';
-let told: string[] = [];
+let stderr: string[] = [];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'synod-run-'));
-  told = [];
-  vi.spyOn(console, 'error').mockImplementation((line: string) => void told.push(line));
+  stderr = [];
+  vi.spyOn(console, 'error').mockImplementation((line: string) => void stderr.push(line));
 });
 afterEach(() => {
   vi.restoreAllMocks();
   rmSync(folder, { recursive: true });
 });
 
-/** Waits until a command has written a file. */
-async function written(name: string): Promise<string> {
+/** Waits until the command has written a file, and returns its content. */
+async function waitForFile(name: string): Promise<string> {
   const file = join(folder, name);
   await vi.waitFor(() => expect(existsSync(file) && readFileSync(file, 'utf8')).toMatch(/\n$/), 60_000);
   return readFileSync(file, 'utf8').trim();
 }
 
-function isThere(pid: string): boolean {
+function isRunning(pid: string): boolean {
   try {
     return process.kill(Number(pid), 0);
   } catch {
@@ -35,8 +35,8 @@ function isThere(pid: string): boolean {
 
 const lock = { token: 7, lost: new AbortController().signal };
 
-describe('a command under a lock', () => {
-  it('is named if there is none, or it may not be run', async () => {
+describe('a command run under a lock', () => {
+  it('is named in the error if it does not exist or is not executable', async () => {
     const script = join(folder, 'backup.sh');
     writeFileSync(script, 'true');
     const run = (program: string): Promise<unknown> => runUnder(lock, 'job', [program]);
@@ -46,43 +46,43 @@ describe('a command under a lock', () => {
     await expect(run(script)).rejects.toThrow(`${script} cannot be run: it is no program, or may not be run`);
   });
 
-  it('is told to end if the lock was lost before it began', async () => {
+  it('is terminated if the lock was lost before it started', async () => {
     const forever = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
     expect(await runUnder({ token: 7, lost: AbortSignal.abort() }, 'job', forever)).toBe(2);
-    expect(told).toEqual(['synod: the lock job is lost: the command is told to end']);
+    expect(stderr).toEqual(['synod: the lock job is lost: the command is told to end']);
   });
 
-  it('has ended when all has ended that it has begun, and keeps its exit code', async () => {
-    const left = 'until [ -e go ]; do sleep 0.02; done; echo > late';
-    const script = `cd ${folder}; (sh -c '${left}' &); echo $$ > first; exit 5`;
+  it('finishes only when all its descendants have exited, and keeps its exit code', async () => {
+    const background = 'until [ -e go ]; do sleep 0.02; done; echo > late';
+    const script = `cd ${folder}; (sh -c '${background}' &); echo $$ > first; exit 5`;
     const run = runUnder(lock, 'job', ['sh', '-c', script]);
-    const first = await written('first');
-    await vi.waitFor(() => expect(isThere(first)).toBe(false), 60_000);
+    const first = await waitForFile('first');
+    await vi.waitFor(() => expect(isRunning(first)).toBe(false), 60_000);
     writeFileSync(join(folder, 'go'), '');
     expect(await run).toBe(5);
     expect(existsSync(join(folder, 'late'))).toBe(true);
   });
 
-  it.runIf(process.platform === 'linux')('does not wait for a daemon, which has left it', async () => {
+  it.runIf(process.platform === 'linux')('does not wait for a daemon in another session', async () => {
     const daemon = `cd ${folder}; setsid sh -c 'echo $$ > daemon; exec sleep 60' & until [ -s daemon ]; do sleep 0.02; done`;
     expect(await runUnder(lock, 'job', ['sh', '-c', daemon])).toBe(0);
-    const pid = await written('daemon');
-    expect(isThere(pid)).toBe(true);
+    const pid = await waitForFile('daemon');
+    expect(isRunning(pid)).toBe(true);
     process.kill(Number(pid), 'SIGKILL');
   });
 
   it.runIf(process.platform === 'linux')(
-    'ends with all that it has begun when the lock is lost',
+    'is terminated with all its descendants when the lock is lost',
     async () => {
       const loss = new AbortController();
-      // timeout begins a process group of its own.
+      // timeout starts a new process group.
       const script = `cd ${folder}; timeout 60 sh -c 'echo $$ > inner; sleep 60'; echo > next`;
       const run = runUnder({ token: 7, lost: loss.signal }, 'job', ['sh', '-c', script]);
-      const inner = await written('inner');
+      const inner = await waitForFile('inner');
       loss.abort();
       expect(await run).toBe(2);
-      expect(isThere(inner)).toBe(false);
-      // The script has not gone on after what was ended.
+      expect(isRunning(inner)).toBe(false);
+      // The script did not continue after its child was terminated.
       expect(existsSync(join(folder, 'next'))).toBe(false);
     },
   );
@@ -90,13 +90,13 @@ describe('a command under a lock', () => {
   it.runIf(process.platform !== 'win32').each([
     ['alone', 'SIGTERM', 1],
     ['with its group', 'SIGINT', -1],
-    // timeout begins another group, and passes on what it gets.
+    // timeout starts a new process group and forwards the signals that it receives.
     ['with its group, below timeout', 'SIGINT', -1, 'timeout', '60'],
-  ] as const)('gets what was sent to this program %s: %s', async (_, signal, whom, ...before) => {
-    // It ends when a second signal has had the time to come.
+  ] as const)('receives a signal sent to synod %s: %s', async (_, signal, pidSign, ...wrapper) => {
+    // The command waits long enough for a duplicate signal to arrive, then exits with the count.
     const count = `let n = 0; process.on('${signal}', () => ++n > 1 || setTimeout(() => process.exit(n), 300));`;
     const command = [
-      ...before,
+      ...wrapper,
       process.execPath,
       '-e',
       `${count} setInterval(() => {}, 1000); console.log('ready');`,
@@ -105,15 +105,15 @@ describe('a command under a lock', () => {
     const held = '{ token: 7, lost: new AbortController().signal }';
     const program = `import { runUnder } from '${file}';
       process.exitCode = await runUnder(${held}, 'job', ${JSON.stringify(command)});`;
-    const own = spawn(process.execPath, ['--input-type=module', '-e', program], {
+    const child = spawn(process.execPath, ['--input-type=module', '-e', program], {
       detached: true,
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    const ended = once(own, 'exit');
-    await once(own.stdout, 'data');
-    process.kill(whom * (own.pid ?? 0), signal);
-    const [signals] = await ended;
-    // How often timeout passes it on depends on which of its own it has seen by then: here it is enough that it arrives.
-    expect(before.length === 0 ? signals : Math.min(signals, 1)).toBe(1);
+    const exited = once(child, 'exit');
+    await once(child.stdout, 'data');
+    process.kill(pidSign * (child.pid ?? 0), signal);
+    const [signals] = await exited;
+    // How often timeout forwards a signal depends on timing, so in that case check only that it arrives.
+    expect(wrapper.length === 0 ? signals : Math.min(signals, 1)).toBe(1);
   });
 });

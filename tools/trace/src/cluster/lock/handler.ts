@@ -5,8 +5,8 @@ import type { Lock } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
 import { type StoreOptions, withStore } from '../client/connect.js';
-import { signalProbe } from '../lock/signal-probe.js';
-import { allProcesses, mark, type Process, processesOf } from './processes.js';
+import { startSignalProbe } from '../lock/signal-probe.js';
+import { commandProcesses, listPids, markerVariable, type Process } from './processes.js';
 
 export interface LockCommandOptions extends StoreOptions {
   readonly ttl: number;
@@ -14,10 +14,10 @@ export interface LockCommandOptions extends StoreOptions {
   readonly holder?: string;
 }
 
-/** The exit code of a command that Ctrl-C has ended. */
-const interrupted = 128 + constants.signals.SIGINT;
+/** The exit code of a command terminated by Ctrl-C. */
+const sigintExitCode = 128 + constants.signals.SIGINT;
 
-/** `synod lock NAME -- COMMAND`: runs a command while it holds a lock. @returns the exit code of the command */
+/** Runs `synod lock NAME -- COMMAND`, which holds a lock while a command runs. @returns the command's exit code */
 export async function lockCommand(
   name: string,
   command: readonly string[],
@@ -25,156 +25,159 @@ export async function lockCommand(
 ): Promise<number> {
   const { ttl, wait, holder } = options;
   const exitCode = await withStore(options, async (store) => {
-    const wanted = { ttl: ttl * 1000, wait: wait && wait * 1000, holder };
-    // Who is interrupted gives up its place: the next in the queue need not wait for it.
-    const lock: Lock = await untilInterrupted((signal) => store.lock(name, { ...wanted, signal }));
+    const lockOptions = { ttl: ttl * 1000, wait: wait && wait * 1000, holder };
+    // On an interrupt, leave the queue, so that the next waiter is not blocked.
+    const lock: Lock = await untilInterrupted((signal) => store.lock(name, { ...lockOptions, signal }));
     try {
       return await runUnder(lock, name, command);
     } finally {
       await lock.release();
     }
   });
-  // A shell ends its loop or script only if Ctrl-C has ended this program, too.
-  if (exitCode === interrupted) process.kill(process.pid, 'SIGINT');
+  // A shell aborts its loop or script only if this process also dies from SIGINT.
+  if (exitCode === sigintExitCode) process.kill(process.pid, 'SIGINT');
   return exitCode;
 }
 
-/** The signals that ask a program to end, or that end it if it does not expect them. */
-const passed: readonly NodeJS.Signals[] = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR2'];
+/** The signals that request termination, or that terminate a process by default. */
+const forwardedSignals: readonly NodeJS.Signals[] = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR2'];
 
-/** The time that a command has to end when the lock is lost, in milliseconds. */
-const patience = 5000;
+/** How long a command gets to exit after the lock is lost. */
+const killTimeoutMs = 5000;
 
-/** The time between two looks at what is left of a command, in milliseconds. */
-const between = 100;
+/** The interval between polls for a command's remaining processes. */
+const pollIntervalMs = 100;
 
-/** A command with everything that it has begun. */
-interface Running {
-  /** Resolves to the exit code of its first process when all have ended. */
-  readonly ended: Promise<number>;
-  /** Sends a signal to each process once, or only to those in other process groups than this program. */
-  tell(signal: NodeJS.Signals, isForOthers?: boolean): void;
+/** A running command and its descendants. */
+interface RunningCommand {
+  /** Resolves to the exit code of the first process, once all processes have exited. */
+  readonly exited: Promise<number>;
+  /** Sends a signal once to each process, or only to those outside this process's group. */
+  kill(signal: NodeJS.Signals, otherGroupsOnly?: boolean): void;
 }
 
 /**
- * Runs a command while a lock is held. It stays in the process group of this program: so it can read from the terminal, and
- * Ctrl-C, Ctrl-Z and pipes do what they always do.
+ * Runs a command while a lock is held. The command stays in this process's group, so that it can read from the
+ * terminal, and Ctrl-C, Ctrl-Z and pipes work as usual.
  *
- * @returns its exit code, or 2 if the lock was lost; but not before all processes have ended that it has begun
+ * @returns the command's exit code, or 2 if the lock was lost, once all its descendants have exited
  */
 export async function runUnder(
   lock: Pick<Lock, 'token' | 'lost'>,
   name: string,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<number> {
-  const probes = [signalProbe(false), signalProbe(true)] as const;
-  const command = start(words, lock.token, (left) => {
+  const probes = [startSignalProbe(false), startSignalProbe(true)] as const;
+  const command = start(args, lock.token, (pids) => {
     if (lock.lost.aborted) return;
-    const still = `${left.length === 1 ? 'process' : 'processes'} ${left.join(', ')}`;
+    const stragglers = `${pids.length === 1 ? 'process' : 'processes'} ${pids.join(', ')}`;
     console.error(
-      `synod: the command has ended, but not all that it has begun: the lock ${name} is kept for ${still}`,
+      `synod: the command has ended, but not all that it has begun: the lock ${name} is kept for ${stragglers}`,
     );
   });
-  const pass = async (signal: NodeJS.Signals): Promise<void> => {
-    const [isForGroup, isForAll] = await Promise.all(probes.map((probe) => probe.hasSeen()));
-    if (isForAll !== true) command.tell(signal, isForGroup);
+  const forward = async (signal: NodeJS.Signals): Promise<void> => {
+    const [groupReceived, allReceived] = await Promise.all(probes.map((probe) => probe.wasSignalled()));
+    if (allReceived !== true) command.kill(signal, groupReceived);
   };
   let timer: NodeJS.Timeout | undefined;
-  const kill = (): void => {
-    command.tell('SIGKILL');
-    timer = setTimeout(kill, between);
+  const forceKill = (): void => {
+    command.kill('SIGKILL');
+    timer = setTimeout(forceKill, pollIntervalMs);
   };
-  const lose = (): void => {
+  const onLockLost = (): void => {
     console.error(`synod: the lock ${name} is lost: the command is told to end`);
-    command.tell('SIGTERM');
-    timer = setTimeout(kill, patience);
+    command.kill('SIGTERM');
+    timer = setTimeout(forceKill, killTimeoutMs);
   };
-  const onSignal = (signal: NodeJS.Signals): void => void pass(signal);
-  for (const signal of passed) process.on(signal, onSignal);
-  // This process may have been paused since it got the lock: then the signal says nothing any more.
+  const onSignal = (signal: NodeJS.Signals): void => void forward(signal);
+  for (const signal of forwardedSignals) process.on(signal, onSignal);
+  // This process may have been paused since it acquired the lock, in which case the abort event has already fired.
   const { lost } = lock;
-  if (lost.aborted) lose();
-  else lost.addEventListener('abort', lose);
+  if (lost.aborted) onLockLost();
+  else lost.addEventListener('abort', onLockLost);
   try {
-    const exitCode = await command.ended;
-    lost.removeEventListener('abort', lose);
+    const exitCode = await command.exited;
+    lost.removeEventListener('abort', onLockLost);
     return lock.lost.aborted ? 2 : exitCode;
   } finally {
     clearTimeout(timer);
-    lost.removeEventListener('abort', lose);
-    for (const signal of passed) process.off(signal, onSignal);
-    for (const probe of probes) probe.end();
+    lost.removeEventListener('abort', onLockLost);
+    for (const signal of forwardedSignals) process.off(signal, onSignal);
+    for (const probe of probes) probe.close();
   }
 }
 
-/** @param onLeft is told once which processes are left when the first one has ended */
+/** @param onStragglers called once with the processes that outlive the first one */
 function start(
-  [program = '', ...words]: readonly string[],
+  [program = '', ...args]: readonly string[],
   token: number,
-  onLeft: (left: readonly number[]) => void,
-): Running {
-  const before = allProcesses();
-  const env = { ...process.env, SYNOD_LOCK_TOKEN: String(token), [mark]: String(process.pid) };
-  const child = spawn(program, words, { stdio: 'inherit', env });
-  const left = (): readonly Process[] =>
-    processesOf(child.exitCode === null && child.signalCode === null ? child.pid : undefined, before);
+  onStragglers: (remaining: readonly number[]) => void,
+): RunningCommand {
+  const preexisting = listPids();
+  const env = { ...process.env, SYNOD_LOCK_TOKEN: String(token), [markerVariable]: String(process.pid) };
+  const child = spawn(program, args, { stdio: 'inherit', env });
+  const remaining = (): readonly Process[] =>
+    commandProcesses(
+      child.exitCode === null && child.signalCode === null ? child.pid : undefined,
+      preexisting,
+    );
   return {
-    ended: endOfAll(endOf(child, program), left, onLeft),
-    tell(signal, isForOthers = false) {
-      const told = new Set<number>();
-      // While it is told, a process may begin another one.
+    exited: waitForAll(waitForExit(child, program), remaining, onStragglers),
+    kill(signal, otherGroupsOnly = false) {
+      const signalled = new Set<number>();
+      // Make a second pass, because a process may spawn another during the first.
       for (const _ of ['all', 'new']) {
-        for (const { pid, isApart } of left()) {
-          if (told.has(pid) || (isForOthers && !isApart)) continue;
-          told.add(pid);
-          send(pid, signal);
+        for (const { pid, isInOtherGroup } of remaining()) {
+          if (signalled.has(pid) || (otherGroupsOnly && !isInOtherGroup)) continue;
+          signalled.add(pid);
+          tryKill(pid, signal);
         }
       }
-      // There is no list of processes on Windows.
+      // Processes cannot be listed on Windows.
       if (process.platform === 'win32') child.kill(signal);
     },
   };
 }
 
-async function endOfAll(
+async function waitForAll(
   first: Promise<number>,
-  left: () => readonly Process[],
-  onLeft: (left: readonly number[]) => void,
+  remaining: () => readonly Process[],
+  onStragglers: (remaining: readonly number[]) => void,
 ): Promise<number> {
   const exitCode = await first;
-  for (let looks = 0; ; looks += 1) {
-    let others = left();
-    if (others.length === 0) {
-      // While a process begins another program, Linux shows no environment of it: nobody would know whose it is.
+  for (let polls = 0; ; polls += 1) {
+    let stragglers = remaining();
+    if (stragglers.length === 0) {
+      // Linux shows an empty environment during an exec, which hides the marker variable, so check again.
       await sleep(20);
-      others = left();
+      stragglers = remaining();
     }
-    if (others.length === 0) return exitCode;
-    if (looks === 10) onLeft(others.map(({ pid }) => pid));
-    // It may take hours, and each look goes through all processes of the machine.
-    await sleep(looks < 10 ? between : 10 * between);
+    if (stragglers.length === 0) return exitCode;
+    if (polls === 10) onStragglers(stragglers.map(({ pid }) => pid));
+    // Back off, because the wait may take hours and each poll scans all processes on the machine.
+    await sleep(polls < 10 ? pollIntervalMs : 10 * pollIntervalMs);
   }
 }
 
-const reasons: Readonly<Record<string, string>> = {
+const spawnErrors: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such program',
   EACCES: 'it is no program, or may not be run: try it behind "sh"',
 };
 
-function endOf(child: ChildProcess, program: string): Promise<number> {
+function waitForExit(child: ChildProcess, program: string): Promise<number> {
   return new Promise((resolve, reject) => {
     child.once('exit', (code, signal) => resolve(code ?? 128 + constants.signals[signal as NodeJS.Signals]));
     child.once('error', (cause: NodeJS.ErrnoException) => {
-      const why = reasons[cause.code ?? ''] ?? cause.message;
-      reject(new InputError('command', `${program} cannot be run: ${why}.`, undefined, { cause }));
+      const reason = spawnErrors[cause.code ?? ''] ?? cause.message;
+      reject(new InputError('command', `${program} cannot be run: ${reason}.`, undefined, { cause }));
     });
   });
 }
 
-function send(pid: number, signal: NodeJS.Signals): void {
+function tryKill(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // It has ended, or belongs to somebody else, as what sudo runs.
+    // The process has exited, or belongs to another user, as under sudo.
   }
 }

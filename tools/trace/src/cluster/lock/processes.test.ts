@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { fromPs } from './processes.js';
 
-it.runIf(process.platform !== 'win32')('ps tells the parents of processes, too', () => {
+it.runIf(process.platform !== 'win32')('finds the parent of a process with ps', () => {
   const child = spawn('cat', { stdio: ['pipe', 'ignore', 'ignore'] });
   const found = fromPs(new Set()).find(({ pid }) => pid === child.pid);
   child.stdin.end();
-  expect(found).toEqual({ pid: child.pid, parent: process.pid, isApart: false, isMarked: false });
+  expect(found).toEqual({ pid: child.pid, parent: process.pid, isInOtherGroup: false, isMarked: false });
 });

@@ -1,32 +1,35 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-/** A variable in the environment of a command: all that it begins inherit it. It has the id of the process that looks after the command. */
-export const mark = 'SYNOD_LOCK_PROCESS';
+/** An environment variable that all descendants of the command inherit. Its value is the supervising process's pid. */
+export const markerVariable = 'SYNOD_LOCK_PROCESS';
 
 export interface Process {
   readonly pid: number;
   readonly parent: number;
-  /** Whether it is in another process group than this program. */
-  readonly isApart: boolean;
-  /** Whether it belongs to the command, although its parent may have ended. */
+  /** Whether its process group differs from this process's. */
+  readonly isInOtherGroup: boolean;
+  /** Whether it is known to belong to the command, even if its parent has exited. */
   readonly isMarked: boolean;
 }
 
 /**
- * Finds the processes that a command has begun, and that still run, each after its parent. A process that has left the command, as
- * a daemon does (`setsid`), is none of them.
+ * Finds the command's running processes, parents first. Processes that have detached as daemons (`setsid`) are
+ * excluded.
  *
- * @param child the first process of the command, while it runs
- * @param before all processes that there were before
+ * @param child the pid of the command's first process, while it is running
+ * @param preexisting the pids that existed before the command started
  */
-export function processesOf(child: number | undefined, before: ReadonlySet<number>): readonly Process[] {
-  const all = new Map(processes(before).map((one) => [one.pid, one]));
-  /** The number of those above it that belong to the command, with itself. */
+export function commandProcesses(
+  child: number | undefined,
+  preexisting: ReadonlySet<number>,
+): readonly Process[] {
+  const all = new Map(listProcesses(preexisting).map((one) => [one.pid, one]));
+  /** The depth of a process in the command's process tree, starting at 1, or 0 if it is not in the tree. */
   const depthOf = (pid: number): number => {
     const found = all.get(pid);
-    const above = found === undefined || pid === process.pid ? 0 : depthOf(found.parent);
-    return above > 0 || pid === child || found?.isMarked === true ? above + 1 : 0;
+    const parentDepth = found === undefined || pid === process.pid ? 0 : depthOf(found.parent);
+    return parentDepth > 0 || pid === child || found?.isMarked === true ? parentDepth + 1 : 0;
   };
   return [...all.values()]
     .map((found) => ({ found, depth: depthOf(found.pid) }))
@@ -35,38 +38,39 @@ export function processesOf(child: number | undefined, before: ReadonlySet<numbe
     .map(({ found }) => found);
 }
 
-export function allProcesses(): ReadonlySet<number> {
-  return new Set(processes(new Set()).map(({ pid }) => pid));
+export function listPids(): ReadonlySet<number> {
+  return new Set(listProcesses(new Set()).map(({ pid }) => pid));
 }
 
-function processes(before: ReadonlySet<number>): readonly Process[] {
+function listProcesses(preexisting: ReadonlySet<number>): readonly Process[] {
   if (process.platform === 'win32') return [];
-  return existsSync('/proc/self/environ') ? inProc() : fromPs(before);
+  return existsSync('/proc/self/environ') ? fromProc() : fromPs(preexisting);
 }
 
-/** Linux shows the environment of each process. */
-function inProc(): readonly Process[] {
-  const [, , ownGroup, ownSession] = fieldsOf('self');
-  const wanted = `${mark}=${process.pid}`;
+/** Lists processes on Linux, where /proc exposes their environments. */
+function fromProc(): readonly Process[] {
+  const [, , ownGroup, ownSession] = readStat('self');
+  const marker = `${markerVariable}=${process.pid}`;
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .flatMap((name) => {
-      const [state, parent, group, session] = fieldsOf(name);
-      // One that has ended stays in the list until its parent has asked how.
+      const [state, parent, group, session] = readStat(name);
+      // A zombie stays listed until its parent reaps it.
       if (state === undefined || state === '' || state === 'Z') return [];
-      const isMarked = session === ownSession && textOf(`/proc/${name}/environ`).split('\0').includes(wanted);
-      return [{ pid: Number(name), parent: Number(parent), isApart: group !== ownGroup, isMarked }];
+      const isMarked =
+        session === ownSession && readProcFile(`/proc/${name}/environ`).split('\0').includes(marker);
+      return [{ pid: Number(name), parent: Number(parent), isInOtherGroup: group !== ownGroup, isMarked }];
     });
 }
 
-/** The state of a process, its parent, group and session; nothing if it has ended. */
-function fieldsOf(name: string): readonly string[] {
-  // The name of its program stands before them, in brackets, and may have anything in it.
-  return textOf(`/proc/${name}/stat`).split(') ').at(-1)?.split(' ').slice(0, 4) ?? [];
+/** Reads a process's state, parent, group and session. They are missing if it has exited. */
+function readStat(name: string): readonly string[] {
+  // The fields follow the program name, which is in parentheses and may contain any character.
+  return readProcFile(`/proc/${name}/stat`).split(') ').at(-1)?.split(' ').slice(0, 4) ?? [];
 }
 
-/** The content of a file; empty for a process that has ended, or is somebody else's. */
-function textOf(file: string): string {
+/** Reads a file in /proc. Returns an empty string if the process has exited or belongs to another user. */
+function readProcFile(file: string): string {
   try {
     return readFileSync(file, 'latin1');
   } catch {
@@ -74,19 +78,19 @@ function textOf(file: string): string {
   }
 }
 
-/** Elsewhere, those without a parent belong to the command that are in the same process group, and were not there before. */
-export function fromPs(before: ReadonlySet<number>): readonly Process[] {
+/** Lists processes without /proc. An orphan counts as the command's if it is new and in this process's group. */
+export function fromPs(preexisting: ReadonlySet<number>): readonly Process[] {
   const lines = execFileSync('ps', ['-A', '-o', 'pid=', '-o', 'ppid=', '-o', 'pgid=', '-o', 'stat='], {
     encoding: 'utf8',
   }).split('\n');
   const all = lines
     .map((line) => line.trim().split(/\s+/))
     .filter(([, , , state]) => state?.startsWith('Z') === false);
-  const own = all.find(([pid]) => Number(pid) === process.pid)?.[2];
+  const ownGroup = all.find(([pid]) => Number(pid) === process.pid)?.[2];
   return all.map(([pid, parent, group]) => ({
     pid: Number(pid),
     parent: Number(parent),
-    isApart: group !== own,
-    isMarked: parent === '1' && group === own && !before.has(Number(pid)),
+    isInOtherGroup: group !== ownGroup,
+    isMarked: parent === '1' && group === ownGroup && !preexisting.has(Number(pid)),
   }));
 }

@@ -2,57 +2,57 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Knows whether a signal that has come to this program has come to others, too. */
+/** Detects whether a signal that this process received was also sent to other processes. */
 export interface SignalProbe {
-  hasSeen(): Promise<boolean>;
-  end(): void;
+  wasSignalled(): Promise<boolean>;
+  close(): void;
 }
 
-interface Other {
+interface ProbeProcess {
   readonly process: ChildProcessByStdio<Writable, Readable, null>;
-  /** Resolves when it has ended: to true if a signal has ended it. */
+  /** Resolves when the process exits: to true if it was killed by a signal. */
   readonly killed: Promise<boolean>;
 }
 
-/** Whoever sends a signal to many processes, one after the other, has done it after so many milliseconds. */
-const oneByOne = 50;
+/** The time allowed for a sender that signals many processes one by one. */
+const deliveryDelayMs = 50;
 
-/** The time after which it is asked no longer, in milliseconds: somebody may have stopped it. */
-const longEnough = 1000;
+/** How long to wait for the probe's echo. The probe may have been suspended. */
+const echoTimeoutMs = 1000;
 
 /**
- * Begins a process that ends by any signal. The terminal sends Ctrl-C to a whole process group, and so do `kill %1` and `timeout`;
- * systemd sends a signal to all groups. What such a signal has reached must not get it again from here, for a second one often
- * means "end at once".
+ * Starts a probe process that any signal kills. The terminal sends Ctrl-C to a whole process group, as do `kill %1` and
+ * `timeout`, and systemd signals all groups. Such a signal must not be forwarded to the processes that already received
+ * it, because a second signal often means "exit immediately".
  *
- * @param isApart it is in another group than this program
+ * @param inOtherGroup whether the probe runs in a separate process group
  */
-export function signalProbe(isApart: boolean): SignalProbe {
-  let other = begin(isApart);
-  let isOver = false;
+export function startSignalProbe(inOtherGroup: boolean): SignalProbe {
+  let current = spawnProbe(inOtherGroup);
+  let isClosed = false;
   return {
-    async hasSeen() {
-      // All programs of a console get its Ctrl-C, and there are no other signals.
+    async wasSignalled() {
+      // On Windows, Ctrl-C reaches every process of the console, and there are no other signals.
       if (process.platform === 'win32') return true;
-      await sleep(oneByOne);
-      const asked = other;
-      const answer = new Promise<boolean>((resolve) => {
-        asked.process.stdout.once('data', () => resolve(false));
+      await sleep(deliveryDelayMs);
+      const probe = current;
+      const echo = new Promise<boolean>((resolve) => {
+        probe.process.stdout.once('data', () => resolve(false));
       });
-      asked.process.stdin.write('\n');
-      const isKilled = await Promise.race([asked.killed, answer, sleep(longEnough, false, { ref: false })]);
-      if (isKilled && other === asked && !isOver) other = begin(isApart);
+      probe.process.stdin.write('\n');
+      const isKilled = await Promise.race([probe.killed, echo, sleep(echoTimeoutMs, false, { ref: false })]);
+      if (isKilled && current === probe && !isClosed) current = spawnProbe(inOtherGroup);
       return isKilled;
     },
-    end() {
-      isOver = true;
-      other.process.stdin.end();
+    close() {
+      isClosed = true;
+      current.process.stdin.end();
     },
   };
 }
 
-function begin(detached: boolean): Other {
-  // It repeats what it is told, and ends with this process.
+function spawnProbe(detached: boolean): ProbeProcess {
+  // cat echoes its input, and exits when this process does.
   const cat = spawn('cat', { stdio: ['pipe', 'pipe', 'ignore'], detached });
   cat.stdin.on('error', () => undefined);
   const killed = new Promise<boolean>((resolve) => {

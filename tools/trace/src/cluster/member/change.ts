@@ -11,203 +11,209 @@ import type { TlsFiles } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { isUserError } from '../user-errors.js';
 
-/** The members after a change; or the reason for which they stay as they are. */
-export type Changed = { readonly configuration: Configuration } | { readonly refused: string };
+/** The configuration after a membership change, or the reason why the change was rejected. */
+export type ChangeResult = { readonly configuration: Configuration } | { readonly refused: string };
 
-/** The time between two tries, in milliseconds. */
-const pause = 100;
+const retryDelayMs = 100;
 
-/** The time that a leader has for a change, in milliseconds. */
-const changing = 10_000;
+/** The timeout of a membership change request to the leader. */
+const changeTimeoutMs = 10_000;
 
 /**
- * Has the leader change the members, whoever that is. Where an answer is lost, the members themselves tell whether they have
- * changed.
+ * Asks the current leader to change the membership. If a response is lost, the members' statuses show whether the
+ * change took effect.
  *
- * @param timeout in milliseconds
- * @throws InputError if nobody leads, or nobody can tell
+ * @throws InputError if there is no leader, or the outcome is unknown
  */
-export async function changeMembers(where: Where, change: MemberChange, timeout: number): Promise<Changed> {
-  const until = performance.now() + timeout;
-  let before: Present | undefined;
-  let isUnknown = false;
+export async function changeMembers(
+  target: Target,
+  change: MemberChange,
+  timeoutMs: number,
+): Promise<ChangeResult> {
+  const deadline = performance.now() + timeoutMs;
+  let before: Membership | undefined;
+  let isOutcomeUnknown = false;
   for (;;) {
-    const present = await presentMembers(where).catch((error: unknown) => {
-      if (performance.now() > until || before === undefined) throw error;
+    const membership = await fetchMembership(target).catch((error: unknown) => {
+      if (performance.now() > deadline || before === undefined) throw error;
       return undefined;
     });
-    before ??= present;
-    if (present !== undefined && before !== undefined) {
-      if (isUnknown && hasHappened(change, before, present)) return { configuration: present };
-      const answer = await askLeader(where, present, change);
-      if (typeof answer === 'object') {
-        const isDone = 'refused' in answer && isUnknown;
-        // The first try may have done it in the moment before.
-        const now = isDone ? await presentMembers(where) : present;
-        return isDone && hasHappened(change, before, now) ? { configuration: now } : answer;
+    before ??= membership;
+    if (membership !== undefined && before !== undefined) {
+      if (isOutcomeUnknown && isApplied(change, before, membership)) return { configuration: membership };
+      const result = await requestChange(target, membership, change);
+      if (typeof result === 'object') {
+        const mayHaveSucceeded = 'refused' in result && isOutcomeUnknown;
+        // The rejection may mean that an earlier attempt has just succeeded.
+        const latest = mayHaveSucceeded ? await fetchMembership(target) : membership;
+        return mayHaveSucceeded && isApplied(change, before, latest) ? { configuration: latest } : result;
       }
-      isUnknown ||= answer === 'unknown';
+      isOutcomeUnknown ||= result === 'unknown';
     }
-    if (performance.now() > until) throw nobodyLeads(present, isUnknown);
-    await sleep(pause);
+    if (performance.now() > deadline) throw timeoutError(membership, isOutcomeUnknown);
+    await sleep(retryDelayMs);
   }
 }
 
-/** @returns `again` if nothing has happened, `unknown` if nobody can tell */
-async function askLeader(
-  where: Where,
-  { leader = '', members }: Present,
+/** @returns `again` if the request had no effect, `unknown` if its outcome is unknown */
+async function requestChange(
+  target: Target,
+  { leader = '', members }: Membership,
   change: MemberChange,
-): Promise<Changed | 'again' | 'unknown'> {
+): Promise<ChangeResult | 'again' | 'unknown'> {
   const address = members[leader]?.address;
   if (address === undefined) return 'again';
   try {
-    const ask = (client: LogClient): Promise<Configuration> => client.changeMembers(change);
-    return { configuration: await withMember(address, where, ask, changing) };
+    const request = (client: LogClient): Promise<Configuration> => client.changeMembers(change);
+    return { configuration: await withMember(address, target, request, changeTimeoutMs) };
   } catch (error) {
     if (isUserError(error) && error.code === 'members') return { refused: error.message };
     if (isLogError(error)) return error.code === 'outcome-unknown' ? 'unknown' : 'again';
-    // It could not be reached any more, and was asked for nothing.
+    // The connection failed, so no request was sent.
     if (isUserError(error)) return 'again';
     throw error;
   }
 }
 
-/** Told by name, as in `isUserError`. */
+/** Checks the name instead of the class, like `isUserError`. */
 function isLogError(error: unknown): error is LogError {
   return error instanceof Error && error.name === 'LogError';
 }
 
-/** Whether a change has taken place since then. */
-function hasHappened(change: MemberChange, before: Present, now: Configuration): boolean {
+/** Whether the change took effect between the two configurations. */
+function isApplied(change: MemberChange, before: Membership, latest: Configuration): boolean {
   const { id } = change;
-  const [old, present] = [before.members[id], now.members[id]];
-  if (now.number === before.number) return false;
-  if (change.type === 'remove') return present === undefined;
-  return present !== undefined && (present.disk !== old?.disk || present.address !== old.address);
+  const [old, current] = [before.members[id], latest.members[id]];
+  if (latest.number === before.number) return false;
+  if (change.type === 'remove') return current === undefined;
+  return current !== undefined && (current.disk !== old?.disk || current.address !== old.address);
 }
 
-function nobodyLeads(present: Present | undefined, isUnknown: boolean): InputError {
-  const all = Object.keys(present?.members ?? {});
-  const there = present?.statuses.size ?? 0;
-  if (isUnknown)
+function timeoutError(membership: Membership | undefined, isOutcomeUnknown: boolean): InputError {
+  const all = Object.keys(membership?.members ?? {});
+  const responding = membership?.statuses.size ?? 0;
+  if (isOutcomeUnknown)
     return new InputError(
       'outcome-unknown',
       'nobody can tell yet whether the members have changed: look with "synod member list".',
     );
   return new InputError(
     'no-leader',
-    `nobody leads, and ${there} of ${all.length} members answer: start the others. If a majority is lost for good, "synod member force --config FILE" goes on with one that is left, on its machine.`,
+    `nobody leads, and ${responding} of ${all.length} members answer: start the others. If a majority is lost for good, "synod member force --config FILE" goes on with one that is left, on its machine.`,
   );
 }
 
 /**
- * Waits until a new member has the state.
+ * Waits until a new member has received the state.
  *
- * @param show called with how far it is
- * @throws InputError if it gives no sign of life for so many milliseconds
+ * @param onProgress called with the member's status
+ * @throws InputError if it makes no progress for `timeoutMs`
  */
-export async function joined(
-  where: Omit<Where, 'addresses'>,
+export async function waitUntilJoined(
+  target: Omit<Target, 'addresses'>,
   id: string,
   { number, members }: Configuration,
-  timeout: number,
-  show: (status: LogStatus) => void,
+  timeoutMs: number,
+  onProgress: (status: LogStatus) => void,
 ): Promise<void> {
   const address = members[id]?.address ?? '';
-  let seen = performance.now();
+  let lastProgressAt = performance.now();
   let last = '';
   for (;;) {
-    const status = await withMember(address, where, (client) => client.status()).catch(() => undefined);
-    const isIt = status?.member === id && status.configuration >= number;
-    if (isIt && status.joining === undefined) return;
-    const now = JSON.stringify([status?.configuration, status?.joining]);
-    if (now !== last) seen = performance.now();
-    last = now;
-    if (status !== undefined) show(status);
-    if (performance.now() - seen > timeout)
+    const status = await withMember(address, target, (client) => client.status()).catch(() => undefined);
+    const isExpectedMember = status?.member === id && status.configuration >= number;
+    if (isExpectedMember && status.joining === undefined) return;
+    const latest = JSON.stringify([status?.configuration, status?.joining]);
+    if (latest !== last) lastProgressAt = performance.now();
+    last = latest;
+    if (status !== undefined) onProgress(status);
+    if (performance.now() - lastProgressAt > timeoutMs)
       throw new InputError(
         'no-progress',
         `${id} is a member, but it gets no state: see its log, and then "synod member list".`,
       );
-    await sleep(pause);
+    await sleep(retryDelayMs);
   }
 }
 
-/** The way to a cluster, as `connectStore` takes it. */
-export interface Where {
+/** How to connect to a cluster: the arguments of `connectStore`. */
+export interface Target {
   readonly addresses: readonly string[];
   readonly cluster?: string;
   readonly tls?: TlsFiles;
 }
 
-/** The members of a log at one moment. */
-export interface Present extends Configuration {
+/** The current membership of a log. */
+export interface Membership extends Configuration {
   readonly leader: string | undefined;
-  /** How each member is that answers. */
+  /** The status of each member that responded. */
   readonly statuses: ReadonlyMap<string, LogStatus>;
 }
 
-/** The time that a member has to answer, in milliseconds. */
-const patience = 1000;
+/** The default timeout for connecting to a member and for its response. */
+const statusTimeoutMs = 1000;
 
-/** Connects to a member of any log, does something with it, and closes the connection. */
+/** Connects to a member of any replicated log, runs a callback, and closes the connection. */
 async function withMember<T>(
   address: string,
-  { cluster, tls }: Omit<Where, 'addresses'>,
-  work: (client: LogClient) => Promise<T>,
-  requestTimeout: number = patience,
+  { cluster, tls }: Omit<Target, 'addresses'>,
+  action: (client: LogClient) => Promise<T>,
+  requestTimeout: number = statusTimeoutMs,
 ): Promise<T> {
-  const own = { admin: true, ...(cluster && { cluster }), ...(tls && { tls }) };
-  const client = await connectLog(address, { connectTimeout: patience, requestTimeout, ...own });
+  const clientOptions = { admin: true, ...(cluster && { cluster }), ...(tls && { tls }) };
+  const client = await connectLog(address, {
+    connectTimeout: statusTimeoutMs,
+    requestTimeout,
+    ...clientOptions,
+  });
   try {
-    return await work(client);
+    return await action(client);
   } finally {
     await client.close();
   }
 }
 
 /**
- * Asks all members how they are. Who they are stands in their answers, so one address is enough.
+ * Fetches the status of all members. Each status lists the membership, so one address is enough.
  *
- * @throws the reason for which nobody answers
+ * @throws the connection error, if no member responds
  */
-export async function presentMembers({ addresses, ...where }: Where): Promise<Present> {
-  const asked = new Map<string, LogStatus | undefined>();
-  let problem: unknown;
-  const ask = async (address: string): Promise<void> => {
-    if (asked.has(address)) return;
-    asked.set(address, undefined);
+export async function fetchMembership({ addresses, ...target }: Target): Promise<Membership> {
+  const responses = new Map<string, LogStatus | undefined>();
+  let firstError: unknown;
+  const request = async (address: string): Promise<void> => {
+    if (responses.has(address)) return;
+    responses.set(address, undefined);
     try {
-      asked.set(address, await withMember(address, where, (client) => client.status()));
+      responses.set(address, await withMember(address, target, (client) => client.status()));
     } catch (error) {
-      problem ??= error;
+      firstError ??= error;
     }
   };
-  await Promise.all(addresses.map(ask));
-  const latest = latestOf([...asked.values()]);
-  if (latest?.members === undefined) throw noMember([...asked.values()]) ?? problem;
+  await Promise.all(addresses.map(request));
+  const latest = newestStatus([...responses.values()]);
+  if (latest?.members === undefined) throw noMemberError([...responses.values()]) ?? firstError;
   const { configuration: number, identity = '', members } = latest;
-  await Promise.all(Object.values(members).map(({ address }) => ask(address)));
+  await Promise.all(Object.values(members).map(({ address }) => request(address)));
   const statuses = new Map(
     Object.entries(members).flatMap(([id, { address }]) => {
-      const status = asked.get(address);
-      const isIt = status?.member === id && (status.identity ?? identity) === identity;
-      return isIt ? [[id, status] as const] : [];
+      const status = responses.get(address);
+      const isExpectedMember = status?.member === id && (status.identity ?? identity) === identity;
+      return isExpectedMember ? [[id, status] as const] : [];
     }),
   );
   const leader = [...statuses].find(([, { role }]) => role === 'leading')?.[0];
   return { number, identity, members, leader, statuses };
 }
 
-/** The answer that knows the latest members. A node that waits to be added knows none. */
-function latestOf(all: readonly (LogStatus | undefined)[]): LogStatus | undefined {
+/** Picks the status with the newest configuration. A node that is waiting to be added has none. */
+function newestStatus(all: readonly (LogStatus | undefined)[]): LogStatus | undefined {
   const known = all.filter((status) => status?.members !== undefined && status.configuration > 0);
-  return known.toSorted((one, other) => (other?.configuration ?? 0) - (one?.configuration ?? 0))[0];
+  return known.toSorted((a, b) => (b?.configuration ?? 0) - (a?.configuration ?? 0))[0];
 }
 
-/** Why those who answer know no members; undefined if nobody answers. */
-function noMember(all: readonly (LogStatus | undefined)[]): InputError | undefined {
+/** Explains why no response listed any members. Returns undefined if there was no response. */
+function noMemberError(all: readonly (LogStatus | undefined)[]): InputError | undefined {
   const found = all.find((status) => status !== undefined);
   if (found === undefined) return undefined;
   const message =

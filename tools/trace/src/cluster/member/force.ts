@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import type { Survivor } from '@synod/log';
 import { counted, thousands } from '@synod/tla';
 import { printResult } from '../../terminal/json-frame.js';
-import { ownMember, withUserErrors } from '../user-errors.js';
+import { readMemberConfig, withUserErrors } from '../user-errors.js';
 
 export interface ForceOptions {
   readonly config: string;
@@ -12,39 +12,39 @@ export interface ForceOptions {
 }
 
 /**
- * `synod member force`: lets a member go on alone, as a new cluster, after a majority was lost for good. It says first what may
- * be lost, and does nothing without consent.
+ * Runs `synod member force`, which turns one member into a new cluster after a majority is permanently lost. It first
+ * explains what may be lost, and changes nothing without confirmation.
  *
- * @returns the exit code: 1 if nobody consents
+ * @returns the exit code: 1 if the user does not confirm
  */
 export function force({ config, id, yes, json }: ForceOptions): Promise<0 | 1> {
   return withUserErrors(async () => {
     const { forceLog } = await import('@synod/log');
-    const { id: node, data: folder, cluster, members } = await ownMember(config, id);
+    const { id: node, data: folder, cluster, members } = await readMemberConfig(config, id);
     const survivor = { folder, node, cluster, address: members[node] ?? '' };
-    const found = await forceLog(survivor, true);
-    const { known, voted } = found;
-    if (json !== true) console.log(warning(node, found));
-    if (yes !== true && !(json !== true && (await consents()))) {
+    const dryRun = await forceLog(survivor, true);
+    const { known, voted } = dryRun;
+    if (json !== true) console.log(dataLossWarning(node, dryRun));
+    if (yes !== true && !(json !== true && (await confirm()))) {
       const reason = 'nothing is changed: --yes does it.';
       return printResult(json, 1, { verdict: 'not done', known, voted, reason }, reason);
     }
-    const { number, identity, members: left } = (await forceLog(survivor)).configuration;
+    const { number, identity, members: remaining } = (await forceLog(survivor)).configuration;
     const next = [
       `${node} is the only member of a new cluster. Start it:`,
-      ...howToStart(config, node, members),
+      ...startInstructions(config, node, members),
     ];
     return printResult(
       json,
       0,
-      { known, voted, configuration: number, identity, members: left },
+      { known, voted, configuration: number, identity, members: remaining },
       next.join('\n'),
     );
   });
 }
 
-/** The commands that start the only member of a new cluster, and add the others. */
-export function howToStart(
+/** The commands that start the first member of a new cluster and add the others. */
+export function startInstructions(
   config: string,
   id: string,
   members: Readonly<Record<string, string>>,
@@ -59,21 +59,21 @@ export function howToStart(
   ];
 }
 
-function warning(node: string, { known, voted }: Survivor): string {
-  const more =
+function dataLossWarning(node: string, { known, voted }: Survivor): string {
+  const uncertain =
     voted === 0
       ? ''
       : `, and ${thousands(voted)} more of which it cannot tell whether a majority had them: they count from now on`;
   return [
-    `${node} knows ${counted(known, 'command')}${more}.`,
+    `${node} knows ${counted(known, 'command')}${uncertain}.`,
     `Whatever only the other members had is lost, although clients were told that it is done.`,
     `If the disk of another member is left, run this there, too, and go on with the one that knows most.`,
     `The new cluster has an identity of its own: no member and no client of the old one comes in.`,
   ].join('\n');
 }
 
-/** Asks whoever sits at the terminal. */
-async function consents(): Promise<boolean> {
+/** Prompts for confirmation on the terminal. */
+async function confirm(): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stdout.isTTY) return false;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   try {

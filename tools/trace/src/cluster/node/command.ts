@@ -31,9 +31,9 @@ export interface NodeCommandOptions {
   readonly trace?: string;
   readonly metrics?: number;
   readonly logLevel?: LogLevel;
-  /** For trials: it kills itself when it comes to a moment for the n-th time. */
+  /** For fault injection: the node kills itself the nth time that it reaches a crash point. */
   readonly dieAfter?: DieAfter;
-  /** Stops when standard input ends: so it never outlives whoever started it. */
+  /** Stop when standard input closes, so that the node never outlives its parent. */
   readonly withParent?: boolean;
 }
 
@@ -42,7 +42,7 @@ export interface DieAfter {
   readonly times: number;
 }
 
-/** Reads `ledger:3`. */
+/** Parses a value such as `ledger:3`. */
 export function parseDieAfter(text: string): DieAfter {
   const [, moment, times] = /^(ledger|trace|send):([1-9]\d{0,8})$/.exec(text) ?? [];
   if (moment === undefined) throw new InvalidArgumentError('it must be ledger:N, trace:N or send:N.');

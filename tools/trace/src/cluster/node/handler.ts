@@ -2,17 +2,17 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { Moment, Prometheus } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { untilStopped } from '../until-stopped.js';
-import { configured, withUserErrors } from '../user-errors.js';
+import { readConfigFile, withUserErrors } from '../user-errors.js';
 import type { DieAfter, NodeCommandOptions } from './command.js';
 
-/** How often the ledger is looked at, whether it has grown large, in milliseconds. */
-const compactEvery = 60_000;
+/** The interval between checks of whether the ledger is large enough to compact. */
+const compactionIntervalMs = 60_000;
 
 /**
- * `synod node`: one node of a cluster, until it is told to stop.
+ * Runs `synod node`: one node of a cluster, until it is stopped.
  *
- * @returns the exit code: 0 when it was told to stop
- * @throws InputError if it cannot be started, or cannot go on
+ * @returns the exit code: 0 after a requested shutdown
+ * @throws InputError if the node cannot start, or fails
  */
 export function runNode(options: NodeCommandOptions): Promise<0> {
   return withUserErrors(async () => {
@@ -25,27 +25,27 @@ export function runNode(options: NodeCommandOptions): Promise<0> {
   });
 }
 
-async function run(options: NodeCommandOptions, atEnd: (close: () => void) => void): Promise<0> {
+async function run(options: NodeCommandOptions, defer: (close: () => void) => void): Promise<0> {
   const runtime = await import('@synod/runtime');
   const { filesFor } = await import('@synod/runtime/internal');
   const { config, id, data, trace, dieAfter } = options;
   if (data === '') throw new InputError('options', '--data is empty: give the folder of its ledger.');
   if (trace === '') throw new InputError('options', '--trace is empty: give a folder.');
-  const { cluster, addresses, listen, tls } = await configured(runtime.readConfiguration, config);
+  const { cluster, addresses, listen, tls } = await readConfigFile(runtime.readConfiguration, config);
   const address = addresses[id];
   if (address === undefined) {
     const message = `the configuration ${config} has no node ${id}: it has ${Object.keys(addresses).join(', ')}.`;
     throw new InputError('unknown-node', message);
   }
-  const listening = options.listen === undefined ? listen?.[id] : runtime.parseAddress(options.listen);
-  if (options.listen !== undefined && listening === undefined) {
+  const listenAddress = options.listen === undefined ? listen?.[id] : runtime.parseAddress(options.listen);
+  if (options.listen !== undefined && listenAddress === undefined) {
     throw new InputError('options', `--listen ${options.listen} is not HOST:PORT, such as 0.0.0.0:7001.`);
   }
   const log = await runtime.pinoLog(id, options.logLevel ?? 'info');
   const traces = trace === undefined ? undefined : runtime.fileTraces(trace, id, cluster);
   const prometheus = options.metrics === undefined ? undefined : await runtime.prometheus(id);
   if (options.metrics !== undefined && prometheus !== undefined) {
-    atEnd(await serveMetrics(options.metrics, prometheus));
+    defer(await serveMetrics(options.metrics, prometheus));
   }
   const ledger = await runtime.openLedger(data, {
     cluster: cluster.name,
@@ -57,7 +57,7 @@ async function run(options: NodeCommandOptions, atEnd: (close: () => void) => vo
     cluster,
     addresses,
     log,
-    ...(listening && { listen: listening }),
+    ...(listenAddress && { listen: listenAddress }),
     ...(tls && { tls: filesFor(id, tls) }),
   });
   prometheus?.watch(transport.statistics);
@@ -69,21 +69,25 @@ async function run(options: NodeCommandOptions, atEnd: (close: () => void) => vo
     log,
     ...(traces && { traces }),
     ...(prometheus && { metrics: prometheus.metrics }),
-    ...(dieAfter && { reached: deathAfter(dieAfter) }),
+    ...(dieAfter && { reached: crashHook(dieAfter) }),
   });
-  // If it fails, the next sync does, too, and the node stops.
-  const compacting = setInterval(() => void ledger.compactIfLarge().catch(() => {}), compactEvery);
-  atEnd(() => clearInterval(compacting));
-  const where = listening === undefined ? '' : `, and listens at ${runtime.addressText(transport.address)}`;
-  console.log(`${id} of ${cluster.name} is ready at ${runtime.addressText(address)}${where}`);
+  // If compaction fails, so does the next sync, which stops the node.
+  const compactionTimer = setInterval(
+    () => void ledger.compactIfLarge().catch(() => {}),
+    compactionIntervalMs,
+  );
+  defer(() => clearInterval(compactionTimer));
+  const listenNote =
+    listenAddress === undefined ? '' : `, and listens at ${runtime.addressText(transport.address)}`;
+  console.log(`${id} of ${cluster.name} is ready at ${runtime.addressText(address)}${listenNote}`);
   await untilStopped(node, options.withParent === true);
   return 0;
 }
 
 /**
- * Serves a node's metrics at `http://127.0.0.1:PORT/metrics`, to this machine only.
+ * Serves a node's metrics at `http://127.0.0.1:PORT/metrics`, on the loopback interface only.
  *
- * @returns what ends it
+ * @returns a function that closes the server
  * @throws InputError if the port is in use
  */
 async function serveMetrics(port: number, prometheus: Prometheus): Promise<() => void> {
@@ -92,7 +96,7 @@ async function serveMetrics(port: number, prometheus: Prometheus): Promise<() =>
       response.writeHead(404).end('The metrics are at /metrics.\n');
       return;
     }
-    void answer(prometheus, response);
+    void respondWithMetrics(prometheus, response);
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', (cause) => {
@@ -107,17 +111,17 @@ async function serveMetrics(port: number, prometheus: Prometheus): Promise<() =>
   };
 }
 
-async function answer(prometheus: Prometheus, response: ServerResponse): Promise<void> {
+async function respondWithMetrics(prometheus: Prometheus, response: ServerResponse): Promise<void> {
   const text = await prometheus.text();
   response.writeHead(200, { 'content-type': prometheus.contentType }).end(text);
 }
 
-/** Kills the process when it comes to a moment for the n-th time, as `kill -9` would: nothing is written or closed any more. */
-function deathAfter({ moment: last, times }: DieAfter): (moment: Moment) => void {
-  let left = times;
+/** Returns a hook that sends SIGKILL to this process at the nth crash point, so nothing more is written or closed. */
+function crashHook({ moment: crashPoint, times }: DieAfter): (moment: Moment) => void {
+  let remaining = times;
   return (moment) => {
-    if (moment !== last) return;
-    left -= 1;
-    if (left === 0) process.kill(process.pid, 'SIGKILL');
+    if (moment !== crashPoint) return;
+    remaining -= 1;
+    if (remaining === 0) process.kill(process.pid, 'SIGKILL');
   };
 }

@@ -3,7 +3,7 @@ import { memoryDisk, openLedger, startNode, tcpTransport } from '@synod/runtime'
 import { expect, it, onTestFinished } from 'vitest';
 import { askNodes } from './ask-nodes.js';
 
-it('says for whom a node of a new cluster waits, where the time runs out', async () => {
+it('reports on a timeout which peers a node of a new cluster is waiting for', async () => {
   const cluster = clusterOf(['a1', 'a2', 'a3']);
   const nowhere = { host: '127.0.0.1', port: 0 };
   const transport = tcpTransport({ id: 'a1', cluster, addresses: { a1: nowhere, a2: nowhere, a3: nowhere } });
@@ -11,8 +11,8 @@ it('says for whom a node of a new cluster waits, where the time runs out', async
   const node = await startNode({ id: 'a1', cluster, ledger, transport });
   onTestFinished(() => node.stop());
   const nodes = [{ id: 'a1', address: transport.address }];
-  const asked = await askNodes({ cluster: cluster.name, nodes, timeout: 2000 }, (client) =>
+  const result = await askNodes({ cluster: cluster.name, nodes, timeout: 2000 }, (client) =>
     client.propose('law', 'A'),
   );
-  expect(asked).toEqual({ type: 'time-out', waits: 'a1 waits for a2, a3' });
+  expect(result).toEqual({ type: 'time-out', waits: 'a1 waits for a2, a3' });
 });

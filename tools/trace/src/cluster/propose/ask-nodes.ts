@@ -3,8 +3,8 @@ import type { Client, TlsFiles } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { isUserError } from '../user-errors.js';
 
-/** Which nodes are asked, and how long all of it may take. */
-export interface Asking {
+/** The nodes to try, and the overall timeout. */
+export interface RequestTarget {
   readonly cluster: string;
   readonly nodes: readonly {
     readonly id: string;
@@ -12,24 +12,27 @@ export interface Asking {
   }[];
   /** In milliseconds. */
   readonly timeout: number;
-  /** The certificates of the client, if nodes have some. */
+  /** The client's certificates, if the nodes use TLS. */
   readonly tls?: TlsFiles;
 }
 
-/** The outcome of asking: an answer and whose it is, or that those who were reached knew nothing in time; one of them because it `failed`. */
-export type Asked<T> =
+/**
+ * A response and the node that sent it, or a timeout if no reachable node responded. `failed` means that the instance
+ * failed on one of them.
+ */
+export type RequestResult<T> =
   | { readonly type: 'answer'; readonly node: string; readonly answer: T }
   /**
-   * `why`: what each of those who were asked said instead, where the time did not run out. `waits`: which nodes take no part yet, and for
-   * whom they wait.
+   * `why` lists each node's error, if the requests failed before the deadline. `waits` lists the nodes that are not
+   * participating yet, and the peers that they are waiting for.
    */
   | { readonly type: 'time-out'; readonly why?: string; readonly failed?: true; readonly waits?: string };
 
-/** A node that cannot go on in an instance does not know what is chosen there. */
-const failing = ['exhausted', 'instance-failed'];
+/** Error codes of a node that cannot continue an instance, and so does not know the chosen value. */
+const instanceFailureCodes = ['exhausted', 'instance-failed'];
 
-/** After these, another node may still answer. */
-const passing = new Set([
+/** Error codes after which another node may still respond. */
+const retryableCodes = new Set([
   'cannot-connect',
   'connection-lost',
   'time-out',
@@ -40,52 +43,55 @@ const passing = new Set([
   'no-learner',
   'certificate',
   'tls',
-  ...failing,
+  ...instanceFailureCodes,
 ]);
 
-/** How long a node that did not answer in time may take to say how it is, in milliseconds. */
-const patience = 500;
+/** The timeout of the status request that follows a timed-out request. */
+const statusTimeoutMs = 500;
 
-/** More no timer takes, in milliseconds: 24 days. */
-const longest = 2 ** 31 - 1;
+/** The longest delay that `setTimeout` supports: about 24 days. */
+const maxTimeoutMs = 2 ** 31 - 1;
 
 /**
- * Asks nodes, one after the other, until one answers.
+ * Sends a request to each node in turn until one responds.
  *
- * @throws InputError if none could be reached, or what is asked is refused
+ * @throws InputError if no node is reachable, or the request is rejected
  */
-export async function askNodes<T>(asking: Asking, ask: (client: Client) => Promise<T>): Promise<Asked<T>> {
-  const { nodes, timeout } = asking;
-  const end = performance.now() + Math.min(timeout, longest);
+export async function askNodes<T>(
+  target: RequestTarget,
+  request: (client: Client) => Promise<T>,
+): Promise<RequestResult<T>> {
+  const { nodes, timeout } = target;
+  const deadline = performance.now() + Math.min(timeout, maxTimeoutMs);
   const failures: string[] = [];
   const waits: string[] = [];
   let reached = false;
-  let late = false;
+  let timedOut = false;
   let failed = false;
-  for (const [at, node] of nodes.entries()) {
-    const left = Math.max(1, Math.ceil((end - performance.now()) / (nodes.length - at)));
+  for (const [index, node] of nodes.entries()) {
+    const nodeTimeoutMs = Math.max(1, Math.ceil((deadline - performance.now()) / (nodes.length - index)));
     try {
-      const client = await connectTo(asking, node, left);
+      const client = await connectTo(target, node, nodeTimeoutMs);
       reached = true;
-      const waiting = (who: string): void => void waits.push(`${node.id} waits for ${who}`);
-      return { type: 'answer', node: node.id, answer: await answerOf(client, ask, waiting) };
+      const onWaiting = (peers: string): void => void waits.push(`${node.id} waits for ${peers}`);
+      return { type: 'answer', node: node.id, answer: await requestAndClose(client, request, onWaiting) };
     } catch (error) {
-      if (!isUserError(error) || !passing.has(error.code)) throw error;
-      if (error.code === 'time-out') late = true;
-      if (failing.includes(error.code)) failed = true;
+      if (!isUserError(error) || !retryableCodes.has(error.code)) throw error;
+      if (error.code === 'time-out') timedOut = true;
+      if (instanceFailureCodes.includes(error.code)) failed = true;
       failures.push(`${node.id}: ${error.message.replace(/\.$/, '')}`);
     }
   }
   const why = failures.join('; ');
   if (failed) return { type: 'time-out', why, failed };
   if (waits.length > 0) return { type: 'time-out', waits: waits.join('; ') };
-  if (reached) return late ? { type: 'time-out' } : { type: 'time-out', why };
+  if (reached) return timedOut ? { type: 'time-out' } : { type: 'time-out', why };
   throw new InputError('no-node', `no node could be asked: ${why}.`);
 }
 
 async function connectTo(
-  { cluster, tls }: Asking,
-  { address }: Asking['nodes'][number],
+  { cluster, tls }: RequestTarget,
+  { address }: RequestTarget['nodes'][number],
   requestTimeout: number,
 ): Promise<Client> {
   const { connect } = await import('@synod/runtime');
@@ -93,19 +99,22 @@ async function connectTo(
   return connect(address, { cluster, connectTimeout, requestTimeout, ...(tls && { tls }) });
 }
 
-/** @param waiting told for whom the node waits, if that is why it did not answer in time */
-async function answerOf<T>(
+/** @param onWaiting called with the peers that the node is waiting for, if that caused the timeout */
+async function requestAndClose<T>(
   client: Client,
-  ask: (client: Client) => Promise<T>,
-  waiting: (who: string) => void,
+  request: (client: Client) => Promise<T>,
+  onWaiting: (peers: string) => void,
 ): Promise<T> {
   try {
-    return await ask(client);
+    return await request(client);
   } catch (error) {
     if (isUserError(error) && error.code === 'time-out') {
-      const status = await Promise.race([client.status().catch(() => undefined), delay(patience, undefined)]);
-      const who = status?.['waitsFor'];
-      if (typeof who === 'string') waiting(who);
+      const status = await Promise.race([
+        client.status().catch(() => undefined),
+        delay(statusTimeoutMs, undefined),
+      ]);
+      const peers = status?.['waitsFor'];
+      if (typeof peers === 'string') onWaiting(peers);
     }
     throw error;
   } finally {

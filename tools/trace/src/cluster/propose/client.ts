@@ -1,19 +1,19 @@
 import { InputError } from '@synod/tla';
 import type { ClientCommandOptions } from '../propose/commands.js';
-import { configured } from '../user-errors.js';
-import type { Asking } from './ask-nodes.js';
+import { readConfigFile } from '../user-errors.js';
+import type { RequestTarget } from './ask-nodes.js';
 
-export function notMet(waits: string): string {
+export function bootstrapPendingMessage(waits: string): string {
   return `${waits}, and a new cluster chooses nothing until all its acceptors have met once`;
 }
 
-export async function askingFor(
+export async function resolveTarget(
   role: 'proposers' | 'learners',
   { config, node, timeout }: ClientCommandOptions,
-): Promise<Asking> {
+): Promise<RequestTarget> {
   const { readConfiguration } = await import('@synod/runtime');
   const { filesFor } = await import('@synod/runtime/internal');
-  const { cluster, addresses, tls } = await configured(readConfiguration, config);
+  const { cluster, addresses, tls } = await readConfigFile(readConfiguration, config);
   if (node !== undefined && addresses[node] === undefined) {
     const message = `the configuration ${config} has no node ${node}: it has ${Object.keys(addresses).join(', ')}.`;
     throw new InputError('unknown-node', message);
@@ -23,8 +23,8 @@ export async function askingFor(
     const address = addresses[id];
     return address === undefined ? [] : [{ id, address }];
   });
-  const own = tls && { tls: filesFor('client', tls) };
-  return { cluster: cluster.name, nodes, timeout: timeout * 1000, ...own };
+  const tlsOption = tls && { tls: filesFor('client', tls) };
+  return { cluster: cluster.name, nodes, timeout: timeout * 1000, ...tlsOption };
 }
 
 export function print(wantsJson: boolean | undefined, json: string, text: string): void {

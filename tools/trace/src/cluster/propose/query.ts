@@ -1,31 +1,36 @@
 import { InputError } from '@synod/tla';
 import { doneJson, resultJson } from '../../terminal/json-frame.js';
 import { withUserErrors } from '../user-errors.js';
-import { type Asked, askNodes } from './ask-nodes.js';
-import { askingFor, notMet, print } from './client.js';
+import { askNodes, type RequestResult } from './ask-nodes.js';
+import { bootstrapPendingMessage, print, resolveTarget } from './client.js';
 import type { ClientCommandOptions } from './commands.js';
 
 /**
- * `synod query`: says what was chosen.
+ * Runs `synod query`, which prints the chosen value.
  *
  * @returns the exit code: 0 if a value was chosen, 1 if none is known yet
- * @throws InputError if nobody could be asked
+ * @throws InputError if no node is reachable
  */
 export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
   return withUserErrors(async () => {
     const { instance, json } = options;
-    const asked = await askNodes(await askingFor('learners', options), (client) => client.query(instance));
-    if (asked.type === 'time-out' && asked.failed === true) {
-      const message = `could not find out what was chosen in ${instance}: ${asked.why}.`;
+    const result = await askNodes(await resolveTarget('learners', options), (client) =>
+      client.query(instance),
+    );
+    if (result.type === 'time-out' && result.failed === true) {
+      const message = `could not find out what was chosen in ${instance}: ${result.why}.`;
       throw new InputError('instance-failed', message);
     }
-    const chosen = chosenIn(asked);
+    const chosen = chosenValue(result);
     if (chosen === undefined) {
-      const why = asked.type === 'time-out' && asked.waits !== undefined ? `; ${notMet(asked.waits)}` : '';
+      const note =
+        result.type === 'time-out' && result.waits !== undefined
+          ? `; ${bootstrapPendingMessage(result.waits)}`
+          : '';
       print(
         json,
         resultJson(1, { verdict: 'not chosen', instance, chosen: null }, 0),
-        `${instance}: no value is known to be chosen yet${why}`,
+        `${instance}: no value is known to be chosen yet${note}`,
       );
       return 1;
     }
@@ -38,9 +43,9 @@ export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
   });
 }
 
-function chosenIn(
-  asked: Asked<{ readonly type: 'chosen'; readonly val: string } | { readonly type: 'unknown' }>,
+function chosenValue(
+  result: RequestResult<{ readonly type: 'chosen'; readonly val: string } | { readonly type: 'unknown' }>,
 ): { readonly chosen: string; readonly node: string } | undefined {
-  if (asked.type === 'time-out' || asked.answer.type === 'unknown') return undefined;
-  return { chosen: asked.answer.val, node: asked.node };
+  if (result.type === 'time-out' || result.answer.type === 'unknown') return undefined;
+  return { chosen: result.answer.val, node: result.node };
 }

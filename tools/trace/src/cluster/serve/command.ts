@@ -42,12 +42,12 @@ export function addServe(serve: Command, run: CommandRunner): void {
   );
 }
 
-/** For people, or for programs. */
+/** The format of the server log. */
 export type LogFormat = 'text' | 'json';
 
 export const logFormats: readonly LogFormat[] = ['text', 'json'];
 
-/** They stand in the place of what the configuration says. */
+/** These flags override the configuration file. */
 export interface EtcdOptions {
   readonly etcd?: string;
   readonly etcdProgress?: number;
@@ -63,13 +63,13 @@ export interface ServeCommandOptions extends EtcdOptions, SettingsFlags {
   readonly data?: string;
 }
 
-/** The options of one member in a process of its own. */
+/** The options of one member process. */
 export interface ServerOptions extends EtcdOptions, StoreSettings, ElectionSettings {
   readonly config: string;
   readonly id?: string;
   readonly logLevel: LogLevel;
   readonly logFormat: LogFormat;
   readonly program?: string;
-  /** Stops when standard input ends: so it never outlives whoever started it. */
+  /** Stop when standard input closes, so that the member never outlives its parent. */
   readonly withParent?: boolean;
 }

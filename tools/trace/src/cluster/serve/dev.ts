@@ -6,7 +6,7 @@ import type { logText, NodeLogLine } from '@synod/runtime';
 import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
-import { writeCluster } from '../local/nodes.js';
+import { writeClusterConfig } from '../local/nodes.js';
 import { listen } from '../local/ports.js';
 import { type Child, startProcess, stopChildren } from '../local/processes.js';
 import { withUserErrors } from '../user-errors.js';
@@ -15,12 +15,12 @@ import type { ServeCommandOptions, ServerOptions } from './command.js';
 type DevOptions = Pick<ServeCommandOptions, 'data' | 'logLevel' | 'program' | 'etcd' | 'etcdProgress'> &
   Pick<ServerOptions, 'logFormat'> & { readonly settings: StoreSettings & ElectionSettings };
 
-/** A line of a member's log, as JSON has it. */
-type Line = Readonly<Record<string, string | number>>;
+/** A parsed JSON line of a member's server log. */
+type JsonLogLine = Readonly<Record<string, string | number>>;
 
 /**
- * `synod serve --dev`: three members of a store on this machine, each a process of its own, until somebody interrupts it.
- * It starts none of them again, so that one can try what happens.
+ * Runs `synod serve --dev`: three member processes on this machine, until interrupted. Members that exit are not
+ * restarted, so that users can experiment with failures.
  */
 export function runDev(options: DevOptions): Promise<0> {
   const { data } = options;
@@ -28,7 +28,7 @@ export function runDev(options: DevOptions): Promise<0> {
     untilInterrupted(async (signal) => {
       const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-dev-'));
       try {
-        return await run(await devCluster(folder), options, signal);
+        return await run(await createDevCluster(folder), options, signal);
       } finally {
         if (data === undefined) rmSync(folder, { recursive: true, force: true });
       }
@@ -43,33 +43,35 @@ async function run(
 ): Promise<0> {
   const { config, members } = cluster;
   const runtime = await import('@synod/runtime');
-  const shown = (line: Line): string =>
-    logFormat === 'json' ? JSON.stringify(line) : runtime.logText(...asLogged(line));
-  const told = teller(logLevel === undefined ? undefined : (line) => console.error(shown(line)));
-  const etcdAt = etcdAddresses(etcd, runtime);
-  const children = Object.keys(members).map((id, at) => {
+  const format = (line: JsonLogLine): string =>
+    logFormat === 'json' ? JSON.stringify(line) : runtime.logText(...toLogTextArgs(line));
+  const onLogLine = leaderAnnouncer(
+    logLevel === undefined ? undefined : (line) => console.error(format(line)),
+  );
+  const etcdEndpoints = etcdAddresses(etcd, runtime);
+  const children = Object.keys(members).map((id, index) => {
     const options: ServerOptions & { readonly id: string } = {
       ...settings,
       config,
       id,
       logLevel: logLevel ?? 'info',
-      // They are read here.
+      // This process parses the members' logs.
       logFormat: 'json',
       ...(program !== undefined && { program }),
-      ...(etcdAt[at] !== undefined && { etcd: etcdAt[at] }),
+      ...(etcdEndpoints[index] !== undefined && { etcd: etcdEndpoints[index] }),
       ...(etcdProgress !== undefined && { etcdProgress }),
     };
     return startProcess(new URL('./server-process.js', import.meta.url), options, (line) =>
-      told(line as Line),
+      onLogLine(line as JsonLogLine),
     );
   });
   try {
     await Promise.all(children.map(({ ready }) => ready));
-    for (const line of introduction(cluster, children, etcdAt)) console.log(line);
-    for (const [at, child] of children.entries())
-      void tellEnd(
+    for (const line of introduction(cluster, children, etcdEndpoints)) console.log(line);
+    for (const [index, child] of children.entries())
+      void reportExit(
         child,
-        `--config ${config} --id ${child.id}${etcdAt[at] ? ` --etcd ${etcdAt[at]}` : ''}${electionFlags(settings)}`,
+        `--config ${config} --id ${child.id}${etcdEndpoints[index] ? ` --etcd ${etcdEndpoints[index]}` : ''}${electionFlags(settings)}`,
         signal,
       );
     await new Promise<void>((resolve) => {
@@ -82,7 +84,7 @@ async function run(
   }
 }
 
-/** The addresses of etcd's protocol for all members: the given one, and the next ports. @throws InputError */
+/** The etcd address of each member: the given one, then consecutive ports. @throws InputError */
 function etcdAddresses(
   first: string | undefined,
   { parseAddress, addressText }: typeof import('@synod/runtime'),
@@ -94,26 +96,26 @@ function etcdAddresses(
       'options',
       `--etcd ${first} is not HOST:PORT with two more ports after it, such as 127.0.0.1:2379.`,
     );
-  return ids.map((_, at) => addressText({ ...address, port: address.port + at }));
+  return ids.map((_, index) => addressText({ ...address, port: address.port + index }));
 }
 
-/** Where npx found the program, the shell does not. */
-const synod = process.env['npm_lifecycle_event'] === 'npx' ? 'npx synod' : 'synod';
+/** Under npx, the program is not on the shell's PATH. */
+const synodCommand = process.env['npm_lifecycle_event'] === 'npx' ? 'npx synod' : 'synod';
 
 function introduction(
   { config, members, isDefault }: DevCluster,
   children: readonly Child[],
-  etcdAt: readonly string[],
+  etcdEndpoints: readonly string[],
 ): readonly string[] {
-  const where = isDefault ? '' : ` --config ${config}`;
+  const configFlag = isDefault ? '' : ` --config ${config}`;
   const [, second] = children;
   return [
     'Three members of a store run on this machine:',
     ...children.map(({ id, pid }) => `  ${id} at ${members[id]}, process ${pid}`),
     'From another terminal:',
-    `  ${synod} kv put greeting hello${where}`,
-    `  ${synod} kv get greeting${where}`,
-    ...(etcdAt.length === 0 ? [] : [`  etcdctl --endpoints ${etcdAt.join(',')} get greeting`]),
+    `  ${synodCommand} kv put greeting hello${configFlag}`,
+    `  ${synodCommand} kv get greeting${configFlag}`,
+    ...(etcdEndpoints.length === 0 ? [] : [`  etcdctl --endpoints ${etcdEndpoints.join(',')} get greeting`]),
     `  kill -9 ${second?.pid}`,
     'Ctrl-C stops them.',
   ];
@@ -123,34 +125,43 @@ function introduction(
 function electionFlags({ heartbeatIntervalMs, electionTimeoutMs }: ElectionSettings): string {
   const flags = { 'heartbeat-interval': heartbeatIntervalMs, 'election-timeout': electionTimeoutMs };
   return Object.entries(flags)
-    .flatMap(([name, value]) => (value === undefined ? [] : [` --${name} ${value}`]))
+    .flatMap(([clusterName, value]) => (value === undefined ? [] : [` --${clusterName} ${value}`]))
     .join('');
 }
 
-/** Says when a member has ended, and how it can be started again. */
-async function tellEnd(child: Child, options: string, signal: AbortSignal): Promise<void> {
-  const { code, signal: by } = await child.exited;
+/** Reports when a member exits, and prints the command that restarts it. */
+async function reportExit(child: Child, options: string, signal: AbortSignal): Promise<void> {
+  const { code, signal: exitSignal } = await child.exited;
   if (signal.aborted) return;
-  const words = child.lastWords().replace(/^synod: /, '');
-  const how = by === null ? `exit code ${code}` : by;
-  console.log(`${child.id} has ended (${words === '' ? how : words}). To start it again:`);
-  console.log(`  ${synod} serve ${options}`);
+  const message = child.lastWords().replace(/^synod: /, '');
+  const cause = exitSignal === null ? `exit code ${code}` : exitSignal;
+  console.log(`${child.id} has ended (${message === '' ? cause : message}). To start it again:`);
+  console.log(`  ${synodCommand} serve ${options}`);
 }
 
-/** Says who leads, once for all members; and shows their logs, if somebody asked for them. */
-function teller(show: ((line: Line) => void) | undefined): (line: Line) => void {
-  let last = -1;
+/** Returns a log handler that announces each new leader once, and passes every line to `show`, if given. */
+function leaderAnnouncer(show: ((line: JsonLogLine) => void) | undefined): (line: JsonLogLine) => void {
+  let lastBallot = -1;
   return (line) => {
     const { event, ballot, leader } = line;
     show?.(line);
-    if (event !== 'leader' || typeof ballot !== 'number' || ballot <= last || leader === 'nobody') return;
-    last = ballot;
+    if (event !== 'leader' || typeof ballot !== 'number' || ballot <= lastBallot || leader === 'nobody')
+      return;
+    lastBallot = ballot;
     console.log(`${String(leader)} leads.`);
   };
 }
 
-/** The line as it was logged: the arguments of `logText`. */
-function asLogged({ node, level, event, msg, time, peer, ...fields }: Line): Parameters<typeof logText> {
+/** Converts a JSON log line back to the arguments of `logText`. */
+function toLogTextArgs({
+  node,
+  level,
+  event,
+  msg,
+  time,
+  peer,
+  ...fields
+}: JsonLogLine): Parameters<typeof logText> {
   const logged = {
     level: levels[Number(level)] ?? 'info',
     event: String(event),
@@ -160,7 +171,7 @@ function asLogged({ node, level, event, msg, time, peer, ...fields }: Line): Par
   return [String(node), logged, new Date(time ?? 0)];
 }
 
-/** The numbers that pino gives to levels. */
+/** pino's numeric log levels. */
 const levels: Readonly<Record<number, NodeLogLine['level']>> = {
   20: 'debug',
   30: 'info',
@@ -168,53 +179,57 @@ const levels: Readonly<Record<number, NodeLogLine['level']>> = {
   50: 'error',
 };
 
-/** The members of a store on this machine, and the file that says so. */
+/** The members of the development cluster, and its configuration file. */
 export interface DevCluster {
   readonly config: string;
   readonly members: Readonly<Record<string, string>>;
-  /** Whether clients look for the members at these addresses by themselves. */
+  /** Whether the members use the clients' default addresses. */
   readonly isDefault: boolean;
 }
 
-const name = 'dev';
+const clusterName = 'dev';
 const ids = ['a1', 'a2', 'a3'];
 
-/** The port of the first member. Clients look there if they are told nothing else. */
+/** The first member's preferred port, which is the clients' default. */
 const firstPort = 7501;
-/** How far health and metrics are from the port of a member: see `memberConfiguration`. */
-const httpDistance = 100;
-const attempts = 9;
+/** The offset of the health and metrics port from a member's port. See `memberConfiguration`. */
+const httpPortOffset = 100;
+const maxAttempts = 9;
 
 /**
- * Writes the configuration of three members at 127.0.0.1. What a folder has of earlier runs stays.
+ * Writes the configuration of three members on 127.0.0.1. Data from earlier runs in the directory is kept.
  *
- * @throws InputError if the folder or no port can be used
+ * @throws InputError if the directory is unusable, or no ports are free
  */
-async function devCluster(folder: string): Promise<DevCluster> {
-  // Somebody may start a member again from another folder.
+async function createDevCluster(folder: string): Promise<DevCluster> {
+  // The path is absolute because the user may restart a member from another directory.
   const config = absolute(folder, 'synod.json');
-  const first = await freePort();
-  const members = Object.fromEntries(ids.map((id, at) => [id, `127.0.0.1:${first + at}`]));
-  await writeCluster(folder, config, 'synod serve --dev', { cluster: name, members, data: '{id}' });
+  const first = await findFreePorts();
+  const members = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${first + index}`]));
+  await writeClusterConfig(folder, config, 'synod serve --dev', {
+    cluster: clusterName,
+    members,
+    data: '{id}',
+  });
   return { config, members, isDefault: first === firstPort };
 }
 
-/** The first of three ports that are free, and those of their metrics, too. */
-async function freePort(): Promise<number> {
-  for (let at = 0; at < attempts; at += 1) {
-    const first = firstPort + 10 * at;
-    const ports = ids.flatMap((_, member) => [first + member, first + member + httpDistance]);
+/** Finds three consecutive free ports whose metrics ports are also free, and returns the first. */
+async function findFreePorts(): Promise<number> {
+  for (let index = 0; index < maxAttempts; index += 1) {
+    const first = firstPort + 10 * index;
+    const ports = ids.flatMap((_, member) => [first + member, first + member + httpPortOffset]);
     const free = await Promise.all(ports.map(isFree));
     if (free.every(Boolean)) return first;
   }
-  const last = firstPort + 10 * (attempts - 1);
+  const last = firstPort + 10 * (maxAttempts - 1);
   throw new InputError(
     'address-in-use',
     `other programs listen at the ports from ${firstPort} to ${last}: end some of them.`,
   );
 }
 
-/** Whether nobody listens at a port. Somebody may take it before it is used: then a member says so. */
+/** Whether a port is free. Another process may take it before it is used, in which case the member reports it. */
 async function isFree(port: number): Promise<boolean> {
   const server = await listen(port).catch(() => undefined);
   if (server !== undefined) await once(server.close(), 'close');

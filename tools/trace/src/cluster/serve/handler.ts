@@ -2,7 +2,7 @@ import { InputError } from '@synod/tla';
 import type { ServeCommandOptions } from './command.js';
 import { settingsFrom } from './settings.js';
 
-/** `synod serve`: a member of a key-value store, or with `--dev` three of them. @returns the exit code */
+/** Runs `synod serve`: one member of a key-value store, or three with `--dev`. @returns the exit code */
 export async function serveCommand(options: ServeCommandOptions): Promise<0> {
   const { dev, config, id, data, logLevel, program, etcd, etcdProgress } = options;
   const logFormat = options.logFormat ?? (process.stderr.isTTY ? 'text' : 'json');

@@ -6,7 +6,7 @@ import { root } from '../../../test/synod.js';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** The events that a member of a store can log, each with the text around it. */
+/** The events that a store member can log, each with the source text that follows it. */
 const events = ['runtime', 'log', 'services'].flatMap((name) => {
   const folder = join(root, 'packages/cluster', name, 'src');
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
@@ -21,18 +21,18 @@ const events = ['runtime', 'log', 'services'].flatMap((name) => {
     });
 });
 
-it('every event has a sentence', () => {
+it('every log event has a readable message', () => {
   expect(events.length).toBeGreaterThan(20);
   const detail = 'the reason';
   const fields = { node: 'a2', detail, reason: 'reason', leader: 'a2', ballot: 3 };
-  const wordless = events
-    .filter(({ around }) => !/\bmessage\b/.test(around))
+  const withoutMessage = events
+    .filter(({ around: source }) => !/\bmessage\b/.test(source))
     .map(({ event }) => event)
     .filter((event) => logText('a1', { level: 'info', event, fields }).includes(`: ${event}`));
-  expect(wordless).toEqual([]);
+  expect(withoutMessage).toEqual([]);
 });
 
-it('people read when something happened, how bad it is, and what it was', () => {
+it('a text log line has the time, the level and the message', () => {
   const lines: unknown[] = [];
   vi.spyOn(console, 'error').mockImplementation((line) => void lines.push(line));
   const log = textLog('a1', 'warn');

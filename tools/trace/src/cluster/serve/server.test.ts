@@ -8,7 +8,7 @@ vi.mock('node:v8', async (original) => ({
   setFlagsFromString: vi.fn<(flags: string) => void>(),
 }));
 
-it('lets the heap of the process that serves grow, by a flag that this Node knows', async () => {
+it('sets the heap growth factor with a V8 flag that this Node version supports', async () => {
   const options = { config: 'none.json', logLevel: 'error', logFormat: 'json' } as const;
   await expect(runServer(options)).rejects.toThrow('none.json');
   expect(vi.mocked(setFlagsFromString).mock.calls).toEqual([['--heap-growing-percent=300']]);

@@ -42,8 +42,8 @@ export function parseMilliseconds(text: string): number {
 
 /** Parses a duration into seconds. As in etcd, a number without a unit means hours. */
 export function parseRetention(text: string): number {
-  const found = /^(?=.)(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(/^\d+$/.test(text) ? `${text}h` : text);
-  if (found === null) throw new InvalidArgumentError('it must be a duration such as 30m or 1h30m, or 0.');
-  const [, hours = 0, minutes = 0, seconds = 0] = found;
+  const match = /^(?=.)(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(/^\d+$/.test(text) ? `${text}h` : text);
+  if (match === null) throw new InvalidArgumentError('it must be a duration such as 30m or 1h30m, or 0.');
+  const [, hours = 0, minutes = 0, seconds = 0] = match;
   return 3600 * Number(hours) + 60 * Number(minutes) + Number(seconds);
 }

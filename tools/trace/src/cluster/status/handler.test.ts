@@ -1,16 +1,16 @@
 import type { MemberReport, ServiceStatus } from '@synod/services';
 import pc from 'picocolors';
 import { expect, it } from 'vitest';
-import { changesIn, drawnOn } from './handler.js';
-import { judge, sizeText } from './problems.js';
+import { createRedrawer, describeChanges } from './handler.js';
+import { assessHealth, sizeText } from './problems.js';
 import { stateText, statusJson, statusText, timeText } from './text.js';
 
 const now = new Date(2026, 3, 5, 10, 30);
 const since = new Date(2026, 3, 5, 10, 23, 5).getTime();
 const gib = 1_073_741_824;
 
-/** A member as it answers; `other` changes what it says. */
-function member(id: string, other: Partial<ServiceStatus> = {}, problem?: string): MemberReport {
+/** A healthy member's report, with `overrides` applied to its status. */
+function member(id: string, overrides: Partial<ServiceStatus> = {}, problem?: string): MemberReport {
   const status: ServiceStatus = {
     member: id,
     cluster: 'shop',
@@ -27,20 +27,20 @@ function member(id: string, other: Partial<ServiceStatus> = {}, problem?: string
     program: '1.2.0',
     addresses: {},
     sessions: 3,
-    ...other,
+    ...overrides,
   };
   return { id, address: `${id}:7501`, status, ...(problem !== undefined && { problem }) };
 }
 
-const gone: MemberReport = { id: 'a3', address: 'a3:7501', problem: 'nobody listens at a3:7501' };
+const unreachable: MemberReport = { id: 'a3', address: 'a3:7501', problem: 'nobody listens at a3:7501' };
 const plain = pc.createColors(false);
-const texts = (reports: readonly MemberReport[]): readonly string[] =>
-  judge(reports).problems.map(({ text }) => text);
+const problemTexts = (reports: readonly MemberReport[]): readonly string[] =>
+  assessHealth(reports).problems.map(({ text }) => text);
 
-it('shows who leads since when, how far each member is, and what is wrong, in 80 columns', () => {
-  const judged = judge([member('a1', { applied: 12_000 }), member('a2'), gone]);
-  expect(judged.exitCode).toBe(1);
-  expect(statusText(judged, plain, now)).toBe(`shop: a2 leads since 10:23:05.
+it('shows the leader, the progress of each member and the problems in 80 columns', () => {
+  const health = assessHealth([member('a1', { applied: 12_000 }), member('a2'), unreachable]);
+  expect(health.exitCode).toBe(1);
+  expect(statusText(health, plain, now)).toBe(`shop: a2 leads since 10:23:05.
 
 member  state      commands  behind  data    free     program
 a1      follows      12,000     345  3.4 MB  12.9 GB    1.2.0
@@ -48,17 +48,17 @@ a2      leads        12,345       –  3.4 MB  12.9 GB    1.2.0
 a3      no answer         –       –  –       –              –
 
 a3 does not answer: nobody listens at a3:7501.`);
-  expect(JSON.parse(statusJson(judged))).toMatchObject({
+  expect(JSON.parse(statusJson(health))).toMatchObject({
     format: 1,
     exitCode: 1,
     verdict: 'not well',
     leader: 'a2',
-    members: [{ id: 'a1', status: { applied: 12_000, sessions: 3 } }, {}, { problem: gone.problem }],
+    members: [{ id: 'a1', status: { applied: 12_000, sessions: 3 } }, {}, { problem: unreachable.problem }],
   });
 });
 
 it('reports each alarm once, with its remedy, until the healthy members have cleared it', () => {
-  const full = judge(
+  const full = assessHealth(
     ['a1', 'a2'].map((id) => member(id, { alarms: ['NOSPACE'] })),
     ' --config synod.json',
   );
@@ -67,24 +67,26 @@ it('reports each alarm once, with its remedy, until the healthy members have cle
     alarms: ['NOSPACE'],
     problems: [expect.stringMatching(/^alarm NOSPACE .*kv quota BYTES --config synod.json.*alarm disarm/)],
   });
-  const cutOff = member('a1', { alarms: ['CORRUPT'] }, 'it knows no leader');
-  expect(texts([cutOff, member('a2')]).at(-1)).toMatch(/^alarm CORRUPT .*synod member replace/);
-  expect(judge([cutOff, member('a2', { alarms: [] })]).alarms).toEqual([]);
-  expect(changesIn(full, judge([member('a1'), member('a2')]))).toContain('alarm NOSPACE is cleared');
+  const partitioned = member('a1', { alarms: ['CORRUPT'] }, 'it knows no leader');
+  expect(problemTexts([partitioned, member('a2')]).at(-1)).toMatch(/^alarm CORRUPT .*synod member replace/);
+  expect(assessHealth([partitioned, member('a2', { alarms: [] })]).alarms).toEqual([]);
+  expect(describeChanges(full, assessHealth([member('a1'), member('a2')]))).toContain(
+    'alarm NOSPACE is cleared',
+  );
 });
 
-it('has one word for each state', () => {
-  const word = (other: Partial<ServiceStatus>, problem?: string): string =>
-    stateText(member('a1', other).status, problem);
+it('has a short label for each state', () => {
+  const label = (overrides: Partial<ServiceStatus>, problem?: string): string =>
+    stateText(member('a1', overrides).status, problem);
   expect([
-    word({}),
-    word({ role: 'leading' }),
-    word({ role: 'preparing' }),
-    word({ leader: undefined }),
-    word({ joining: { size: 200, here: 50 } }),
-    word({ configuration: 0, joining: {} }),
-    word({ waitsFor: 'a2' }),
-    word({}, 'no majority of the members answers'),
+    label({}),
+    label({ role: 'leading' }),
+    label({ role: 'preparing' }),
+    label({ leader: undefined }),
+    label({ joining: { size: 200, here: 50 } }),
+    label({ configuration: 0, joining: {} }),
+    label({ waitsFor: 'a2' }),
+    label({}, 'no majority of the members answers'),
     stateText(undefined),
   ]).toEqual([
     'follows',
@@ -99,96 +101,105 @@ it('has one word for each state', () => {
   ]);
 });
 
-it('names the programs only if that tells them apart from a clone, and always in JSON', () => {
-  const shown = (...programs: readonly string[]): boolean => {
-    const judged = judge(programs.map((program, i) => member(`a${i + 1}`, { program })));
-    expect(JSON.parse(statusJson(judged)).members[0].status.program).toBe(programs[0]);
-    return statusText(judged, plain, now).includes('program');
+it('shows versions only if they differ from that of a clone, but always in JSON', () => {
+  const showsVersions = (...programs: readonly string[]): boolean => {
+    const health = assessHealth(programs.map((program, i) => member(`a${i + 1}`, { program })));
+    expect(JSON.parse(statusJson(health)).members[0].status.program).toBe(programs[0]);
+    return statusText(health, plain, now).includes('program');
   };
-  expect([shown('0.0.0', '0.0.0'), shown('0.0.0', '1.2.0'), shown('1.2.0', '1.2.0')]).toEqual([
-    false,
-    true,
-    true,
-  ]);
+  expect([
+    showsVersions('0.0.0', '0.0.0'),
+    showsVersions('0.0.0', '1.2.0'),
+    showsVersions('1.2.0', '1.2.0'),
+  ]).toEqual([false, true, true]);
 });
 
-it('is well only if each member came to a current state, and nothing else is wrong', () => {
-  expect(judge([member('a1'), member('a2')])).toMatchObject({ exitCode: 0, problems: [], leader: 'a2' });
-  expect(judge([gone])).toMatchObject({ exitCode: 2 });
-  const cutOff = member('a1', {}, 'no majority of the members answers');
-  expect(texts([cutOff, member('a2')])).toEqual([
+it('is healthy only if every member can serve linearizable reads and there is no other problem', () => {
+  expect(assessHealth([member('a1'), member('a2')])).toMatchObject({
+    exitCode: 0,
+    problems: [],
+    leader: 'a2',
+  });
+  expect(assessHealth([unreachable])).toMatchObject({ exitCode: 2 });
+  const partitioned = member('a1', {}, 'no majority of the members answers');
+  expect(problemTexts([partitioned, member('a2')])).toEqual([
     'a1 can answer no clients: no majority of the members answers',
   ]);
   const lost = { role: 'follower', leader: undefined } as const;
-  expect(texts([member('a1', lost)])).toEqual(['nobody leads']);
-  expect(texts([member('a1', { troubles: ['disk-slow', 'far-behind'] }), member('a2')])).toEqual([
+  expect(problemTexts([member('a1', lost)])).toEqual(['nobody leads']);
+  expect(problemTexts([member('a1', { troubles: ['disk-slow', 'far-behind'] }), member('a2')])).toEqual([
     'a1 has a slow disk: commands wait for it',
     'a1 is far behind the leader',
   ]);
   const different = { in: 'answers', index: 7000, members: ['a3'] } as const;
-  expect(texts([member('a1', { different }), member('a2')])).toEqual([
+  expect(problemTexts([member('a1', { different }), member('a2')])).toEqual([
     'members have come to different states: a3, since command 7,000',
   ]);
-  expect(texts([member('a1', { different: { ...different, isFirst: false } })])).toEqual([
+  expect(problemTexts([member('a1', { different: { ...different, isFirst: false } })])).toEqual([
     'members have come to different states: a3, at or before command 7,000',
   ]);
-  expect(texts([member('a1'), member('b1', { cluster: 'bank' })])).toEqual([
+  expect(problemTexts([member('a1'), member('b1', { cluster: 'bank' })])).toEqual([
     'these are members of several clusters: shop and bank',
   ]);
-  const aside = member('a1', { full: true, paused: true }, 'its disk is nearly full');
-  expect(texts([aside, member('a2')])).toEqual(['a1 can answer no clients: its disk is nearly full']);
-  expect(texts([member('a1', { full: true, short: true }), member('a2')])).toEqual([
+  const paused = member('a1', { full: true, paused: true }, 'its disk is nearly full');
+  expect(problemTexts([paused, member('a2')])).toEqual(['a1 can answer no clients: its disk is nearly full']);
+  expect(problemTexts([member('a1', { full: true, short: true }), member('a2')])).toEqual([
     'a1 has a disk that is nearly full',
     'too few members have room on their disks: the store takes only what makes it no larger',
   ]);
   const waiting = { configuration: 0, leader: undefined, ballot: -1 };
   const some = member('a2', { addresses: { a2: 'a2:7501', a3: 'a3:7501', a5: 'old:7501' } });
-  // Those who wait name the members that their configuration has, and these may be gone.
+  // A waiting node lists the members in its configuration file, which may be out of date.
   const all = { ...waiting, addresses: { a2: 'a2:7501', a3: 'a3:7501', a4: 'a4:7501' } };
-  expect(texts([some, member('a3', all), member('a4', all), member('a5', waiting)])).toEqual([
+  expect(problemTexts([some, member('a3', all), member('a4', all), member('a5', waiting)])).toEqual([
     'a3 waits to be added to the store: "synod member replace a3"',
     'a4 waits to be added to the store: "synod member add a4 a4:7501"',
     'a5 waits to be added to the store: "synod member replace a5 a5:7501"',
   ]);
-  const [waits] = judge([some, member('a3', all)], ' --config synod.json').problems;
+  const [waits] = assessHealth([some, member('a3', all)], ' --config synod.json').problems;
   expect(waits?.text).toMatch(/"synod member replace a3 --config synod.json"$/);
   const size = { revision: 1, compacted: 0, keys: 1, history: 0, historyQuota: 1 };
   const full = { ...member('a2'), store: { ...size, bytes: 0.95 * gib, quota: gib } };
-  expect(texts([full])).toEqual(['the store is nearly full: it has 1.0 GB of 1.1 GB']);
+  expect(problemTexts([full])).toEqual(['the store is nearly full: it has 1.0 GB of 1.1 GB']);
 });
 
-it('believes the member with the later ballot where two say that they lead', () => {
-  const before = member(
+it('trusts the higher ballot if two members claim to be the leader', () => {
+  const formerLeader = member(
     'a1',
     { role: 'leading', leader: 'a1', ballot: 3 },
     'no majority of the members answers',
   );
-  expect(judge([before, member('a2')]).leader).toBe('a2');
+  expect(assessHealth([formerLeader, member('a2')]).leader).toBe('a2');
 });
 
-it('names each change once while it watches', () => {
-  const well = judge([member('a1'), member('a2'), member('a3')]);
-  const without = judge([member('a1'), member('a2'), gone]);
-  expect(changesIn(undefined, well)).toEqual([
+it('reports each change once in watch mode', () => {
+  const healthy = assessHealth([member('a1'), member('a2'), member('a3')]);
+  const degraded = assessHealth([member('a1'), member('a2'), unreachable]);
+  expect(describeChanges(undefined, healthy)).toEqual([
     expect.stringContaining('a2 leads since'),
     'all members are well',
   ]);
-  expect(changesIn(well, without)).toEqual(['a3 does not answer: nobody listens at a3:7501']);
-  expect(changesIn(without, judge([member('a1'), member('a2'), { ...gone, problem: 'late' }]))).toEqual([]);
-  expect(changesIn(without, well)).toEqual(['a3 answers again', 'all members are well']);
-  const more = judge([member('a1'), member('a2'), member('a4')]);
-  expect(changesIn(well, more)).toEqual(['a4 is a member now', 'a3 is no member any more']);
+  expect(describeChanges(healthy, degraded)).toEqual(['a3 does not answer: nobody listens at a3:7501']);
+  expect(
+    describeChanges(
+      degraded,
+      assessHealth([member('a1'), member('a2'), { ...unreachable, problem: 'late' }]),
+    ),
+  ).toEqual([]);
+  expect(describeChanges(degraded, healthy)).toEqual(['a3 answers again', 'all members are well']);
+  const replaced = assessHealth([member('a1'), member('a2'), member('a4')]);
+  expect(describeChanges(healthy, replaced)).toEqual(['a4 is a member now', 'a3 is no member any more']);
 });
 
-it('draws over as many rows of the terminal as the text before has taken', () => {
+it('redraws over all terminal rows of the previous text', () => {
   const written: string[] = [];
-  const draw = drawnOn({ columns: 10, write: (text: string) => written.push(text) > 0 });
+  const draw = createRedrawer({ columns: 10, write: (text: string) => written.push(text) > 0 });
   draw('one\ntwelve letters');
   draw('two');
   expect(written).toEqual(['\x1b[Jone\ntwelve letters\n', '\x1b[3A\x1b[Jtwo\n']);
 });
 
-it('writes sizes and times short', () => {
+it('formats sizes and times compactly', () => {
   expect([0, 999, 1000, 99_940, 99_960, 3_400_000, 2e12].map(sizeText)).toEqual([
     '0 bytes',
     '999 bytes',

@@ -4,54 +4,59 @@ import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
-import { type Judged, sizeText } from './problems.js';
+import { type ClusterHealth, sizeText } from './problems.js';
 
-const heads = ['member', 'state', 'commands', 'behind', 'data', 'free', 'program'];
+const headers = ['member', 'state', 'commands', 'behind', 'data', 'free', 'program'];
 
-/** The state of a store for people: who leads, the members in a table, and what is wrong. */
-export function statusText(judged: Judged, paint: Colours, now: Date = new Date()): string {
-  const { members, problems, cluster } = judged;
-  const columns = tellsVersions(members) ? heads.length : heads.length - 1;
-  const rows = members.map((member) => rowOf(member, judged).slice(0, columns));
-  const well = members.length === 1 ? 'the member is well.' : `all ${members.length} members are well.`;
-  const last =
-    problems.length === 0 ? paint.green(well) : problems.map(({ text }) => paint.red(`${text}.`)).join('\n');
-  if (cluster === undefined) return last;
+/** Formats a store's health: the leader, a table of the members, and the problems. */
+export function statusText(health: ClusterHealth, paint: Colours, now: Date = new Date()): string {
+  const { members, problems, cluster } = health;
+  const columns = shouldShowVersions(members) ? headers.length : headers.length - 1;
+  const rows = members.map((member) => tableRow(member, health).slice(0, columns));
+  const healthyText =
+    members.length === 1 ? 'the member is well.' : `all ${members.length} members are well.`;
+  const summary =
+    problems.length === 0
+      ? paint.green(healthyText)
+      : problems.map(({ text }) => paint.red(`${text}.`)).join('\n');
+  if (cluster === undefined) return summary;
   return [
-    `${paint.bold(cluster)}: ${leaderText(judged, now)}.`,
-    plainTable(heads.slice(0, columns), rows, paint, process.stdout.columns || 100),
-    last,
+    `${paint.bold(cluster)}: ${leaderText(health, now)}.`,
+    plainTable(headers.slice(0, columns), rows, paint, process.stdout.columns || 100),
+    summary,
   ].join('\n\n');
 }
 
-/** Whether the last column, the program, says anything: in a clone every version is 0.0.0. */
-function tellsVersions(members: readonly MemberReport[]): boolean {
+/** Whether to show the version column. In a clone, every version is 0.0.0. */
+function shouldShowVersions(members: readonly MemberReport[]): boolean {
   const versions = new Set(
     members.flatMap(({ status }) => (status === undefined ? [] : [status.program ?? '0.0.0'])),
   );
   return versions.size > 1 || !versions.has('0.0.0');
 }
 
-/** `a2 leads since 10:23:05`. */
+/** Formats the leader, such as `a2 leads since 10:23:05`. */
 export function leaderText(
-  { leader, since }: Pick<Judged, 'leader' | 'since'>,
+  { leader, since }: Pick<ClusterHealth, 'leader' | 'since'>,
   now: Date = new Date(),
 ): string {
   if (leader === undefined) return 'nobody leads';
   return since === undefined ? `${leader} leads` : `${leader} leads since ${timeText(new Date(since), now)}`;
 }
 
-function rowOf(
+function tableRow(
   { id, address, status, problem }: MemberReport,
-  { leader, members }: Judged,
+  { leader, members }: ClusterHealth,
 ): readonly string[] {
   const name = id ?? address;
   const state = stateText(status, problem);
   if (status === undefined) return [name, state, '–', '–', '–', '–', '–'];
   const { applied, space, program = '–' } = status;
-  const first = members.find((member) => member.id === leader)?.status;
+  const leaderStatus = members.find((member) => member.id === leader)?.status;
   const behind =
-    first === undefined || first === status ? '–' : thousands(Math.max(0, first.index - applied));
+    leaderStatus === undefined || leaderStatus === status
+      ? '–'
+      : thousands(Math.max(0, leaderStatus.index - applied));
   return [
     name,
     state,
@@ -63,16 +68,16 @@ function rowOf(
   ];
 }
 
-/** The same for programs, with everything that the members say. */
-export function statusJson({ exitCode, problems, ...judged }: Judged, indent?: number): string {
+/** Formats a store's health as JSON, with the members' complete reports. */
+export function statusJson({ exitCode, problems, ...health }: ClusterHealth, indent?: number): string {
   const verdict = { 0: 'well', 1: 'not well', 2: 'could not tell' }[exitCode];
-  return resultJson(exitCode, { verdict, problems: problems.map(({ text }) => text), ...judged }, indent);
+  return resultJson(exitCode, { verdict, problems: problems.map(({ text }) => text), ...health }, indent);
 }
 
 /**
- * How a member is, in a word or two: the same in all tables.
+ * A short label for a member's state, shared by all tables.
  *
- * @param problem the reason for which it can answer nobody, if somebody has asked
+ * @param problem the reason why it cannot serve clients, if that was checked
  */
 export function stateText(status: LogStatus | undefined, problem?: string): string {
   if (status === undefined) return 'no answer';
@@ -89,9 +94,9 @@ function joiningText({ size = 0, here = 0 }: NonNullable<LogStatus['joining']>):
   return size === 0 ? 'joins' : `joins: ${Math.floor((100 * here) / size)} %`;
 }
 
-/** A time of today, or a day and a time, as the clock on the wall shows it. */
+/** Formats a local time, with the date unless it is today. */
 export function timeText(time: Date, now: Date = new Date()): string {
-  // Swedes write 2026-04-05 10:23:05.
+  // The Swedish locale gives 2026-04-05 10:23:05.
   const text = time.toLocaleString('sv');
   return time.toDateString() === now.toDateString() ? text.slice(11) : text;
 }

@@ -10,12 +10,12 @@ import { resultJson } from '../../terminal/json-frame.js';
 import { junitXml } from '../../terminal/junit-xml.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
+  type CheckEvent,
   type CheckJob,
   type CheckModelOptions,
-  type CheckWord,
   checkModel,
-  fewStates,
   type Result,
+  smallModelStates,
 } from './model.js';
 import { resultTable } from './table.js';
 
@@ -29,8 +29,8 @@ export interface CheckOptions {
 }
 
 /**
- * `synod check [MODEL…]`: whether the TypeScript conforms to what TLC found. Prints a row a model, and every
- * divergence.
+ * Runs `synod check [MODEL…]`, which checks that the TypeScript conforms to TLC's results. Prints one row per model,
+ * and every divergence.
  *
  * @returns the exit code
  */
@@ -46,55 +46,54 @@ export async function checkCommand(
   );
   if (models.length === 0) throw new InputError('no-models', 'there is no model to check');
   const progress = terminalProgress();
-  const known: Side[] = [];
+  const cachedSides: Side[] = [];
   let results: readonly Result[];
   try {
     const { live = false, fresh = false, color } = options;
-    results = await checkModels(project, models, { live, fresh, color }, (model, word) => {
-      if ('known' in word) known.push(word.known);
-      else progress(`${model}: ${word.doing}`);
+    results = await checkModels(project, models, { live, fresh, color }, (model, event) => {
+      if ('cached' in event) cachedSides.push(event.cached);
+      else progress(`${model}: ${event.activity}`);
     });
   } finally {
     progress.done();
   }
-  // Of what is wrong, that line alone is said.
-  if (known.length > 0 && results.every(({ reason }) => reason === undefined))
-    console.error(knownText(known));
+  // Omit the cache notice after an error, so that the error is the only line printed.
+  if (cachedSides.length > 0 && results.every(({ reason }) => reason === undefined))
+    console.error(cacheNotice(cachedSides));
   print(results, options);
   if (options.junit !== undefined) await writeToFile(options.junit, [junit(results)]);
   return exitCode(results);
 }
 
 /**
- * Checks models, on as many cores as there are and the longest first. TLC uses the cores itself: with it, one model after the
- * other.
+ * Checks the models in parallel, largest first. With TLC they run sequentially, because TLC uses all cores itself.
  *
- * @returns the results in the order of the models
+ * @returns the results, in the order of the models
  */
 async function checkModels(
   project: Project,
   models: readonly ModelEntry[],
   options: CheckModelOptions,
-  say: (model: string, word: CheckWord) => void,
+  onEvent: (model: string, event: CheckEvent) => void,
 ): Promise<readonly Result[]> {
   const results = new Map<ModelEntry, Result>();
   const check = async (entry: ModelEntry, run: typeof checkModel): Promise<void> => {
-    results.set(entry, await run({ ...options, project, entry }, (word) => say(entry.name, word)));
+    results.set(entry, await run({ ...options, project, entry }, (event) => onEvent(entry.name, event)));
   };
   optimiseLate();
-  if (options.live || models.every(({ distinct }) => distinct < fewStates)) {
+  if (options.live || models.every(({ distinct }) => distinct < smallModelStates)) {
     for (const entry of models) await check(entry, checkModel);
   } else {
-    const pool = jobPool<CheckJob, Result, CheckWord>({
+    const pool = jobPool<CheckJob, Result, CheckEvent>({
       worker: new URL('./worker.js', import.meta.url),
-      // More would gain nothing: there is one large model among those committed.
+      // More workers would not help, because one large committed model dominates.
       most: Math.min(availableParallelism(), 4),
-      // It saves a third of the time.
+      // A larger young generation saves a third of the time.
       nursery: 128,
     });
     try {
-      const longestFirst = models.toSorted((one, other) => other.distinct - one.distinct);
-      await Promise.all(longestFirst.map((entry) => check(entry, pool.run)));
+      const largestFirst = models.toSorted((a, b) => b.distinct - a.distinct);
+      await Promise.all(largestFirst.map((entry) => check(entry, pool.run)));
     } finally {
       await pool.end();
     }
@@ -102,13 +101,13 @@ async function checkModels(
   return models.map((entry) => results.get(entry) as Result);
 }
 
-/** The exit code of a check: 1 if a model diverges, else 2 if one could not be judged, else 0. */
+/** Returns 1 if a model diverges, otherwise 2 if a check was inconclusive, otherwise 0. */
 function exitCode(results: readonly Result[]): 0 | 1 | 2 {
   if (results.some(({ verdict }) => verdict === 'diverges')) return 1;
   return results.some(({ verdict }) => verdict === 'could not tell') ? 2 : 0;
 }
 
-/** The results for a program. Values of TLA+ are canonical text. */
+/** Formats the results as JSON. TLA+ values are in canonical text form. */
 function resultsJson(results: readonly Result[]): string {
   const models = results.map(({ compared, divergences, ...result }) => ({
     ...result,
@@ -118,13 +117,16 @@ function resultsJson(results: readonly Result[]): string {
   return resultJson(exitCode(results), { models });
 }
 
-const count = (number: number, what: string): readonly string[] =>
-  number === 0 ? [] : [`${number} ${what}${number === 1 ? '' : 's'}`];
+const countPhrase = (number: number, subject: string): readonly string[] =>
+  number === 0 ? [] : [`${number} ${subject}${number === 1 ? '' : 's'}`];
 
-function knownText(known: readonly Side[]): string {
-  const exports = known.filter((side) => side === 'expected').length;
-  const what = [...count(exports, 'export'), ...count(known.length - exports, 'specification')].join(' and ');
-  return `synod: ${what} not read again, unchanged since an earlier check; --fresh reads everything`;
+function cacheNotice(cachedSides: readonly Side[]): string {
+  const exports = cachedSides.filter((side) => side === 'expected').length;
+  const subject = [
+    ...countPhrase(exports, 'export'),
+    ...countPhrase(cachedSides.length - exports, 'specification'),
+  ].join(' and ');
+  return `synod: ${subject} not read again, unchanged since an earlier check; --fresh reads everything`;
 }
 
 function print(results: readonly Result[], options: CheckOptions): void {
@@ -138,18 +140,19 @@ function print(results: readonly Result[], options: CheckOptions): void {
     for (const { coloured } of divergences) console.log(`${coloured}\n`);
   }
   console.log(resultTable(results, colours(options.color)));
-  // Where there is no TypeScript, a note says what was compared.
-  const ofCode = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
-  if (exitCode(results) === 0 && ofCode > 0) console.log(`\n${wrapToTerminal(conformsText(ofCode))}`);
+  // For a model without TypeScript, the note says what was compared.
+  const transcribedCount = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
+  if (exitCode(results) === 0 && transcribedCount > 0)
+    console.log(`\n${wrapToTerminal(conformsText(transcribedCount))}`);
 }
 
-/** The result in words, for those to whom the columns say nothing. */
+/** A plain-language summary, for readers who do not know what the columns mean. */
 function conformsText(models: number): string {
   const which = models === 1 ? '1 model conforms' : `${models} models conform`;
   return `${which}: the code takes exactly the steps that its specification allows, and TLC found the same.`;
 }
 
-/** A report that CI servers read: a test case for each model. */
+/** A JUnit XML report with one test case per model. */
 function junit(results: readonly Result[]): string {
   const cases = results.map(({ model, seconds, verdict, reason, divergences }) => ({
     name: model,

@@ -33,19 +33,18 @@ import { assertStateCounts, committedSource, liveExport } from '../../checker/op
 import { colours } from '../../terminal/display.js';
 import { divergenceJson } from '../../terminal/divergence-json.js';
 
-/** The result of checking one model. It is plain data, which can be sent between threads. */
+/** The result of checking one model. It is plain data, so it can be sent between threads. */
 export interface Result {
   readonly model: string;
-  /** How long it took, in seconds. */
   readonly seconds: number;
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
-  /** Why it could not be told. */
+  /** Why the check was inconclusive. */
   readonly reason?: string;
-  /** A part that was not compared although the verdict might seem to cover it. */
+  /** Names a part that was not compared, although the verdict might seem to cover it. */
   readonly note?: string;
-  /** The extent of the comparison; undefined if the check could not tell. */
+  /** What was compared. Undefined if the check was inconclusive. */
   readonly compared?: Omit<Verdict, 'conforms' | 'divergences'>;
-  /** Each as it is told: plain, with colours, and for programs. */
+  /** Each divergence as plain text, coloured text and JSON. */
   readonly divergences: readonly {
     readonly text: string;
     readonly coloured: string;
@@ -53,33 +52,32 @@ export interface Result {
   }[];
 }
 
-/** How one model is checked. */
 export interface CheckModelOptions {
-  /** Whether TLC is run now, instead of reading what it has found before. */
+  /** Run TLC instead of reading its committed export. */
   readonly live: boolean;
-  /** Whether nothing is taken over from earlier runs. */
+  /** Ignore cached results. */
   readonly fresh: boolean;
-  /** Whether divergences may be told with colours. */
+  /** Allow colours in the divergence reports. */
   readonly color: boolean;
 }
 
-/** A model to be checked. */
+/** A model to check. */
 export interface CheckJob extends CheckModelOptions {
   readonly project: Project;
   readonly entry: ModelEntry;
 }
 
-/** A word said while a model is checked: what is done, or the side that is known from an earlier run. */
-export type CheckWord = { readonly doing: string } | { readonly known: Side };
+/** A progress event: the current activity, or a side whose result came from the cache. */
+export type CheckEvent = { readonly activity: string } | { readonly cached: Side };
 
-/** Fewer states than this are looked at sooner than a thread is started, or what is known of them is read. */
-export const fewStates = 500;
+/** Models with fewer states are explored faster than a thread starts or the cache is read. */
+export const smallModelStates = 500;
 
 /**
- * Checks one model against its committed export or, `live`, against what TLC finds now. What is wrong with the input is a
- * result too, so that the other models are still checked.
+ * Checks one model against its committed export or, with `live`, against a new TLC run. Invalid input is returned as a
+ * result rather than thrown, so that the other models are still checked.
  */
-export async function checkModel(job: CheckJob, say: (word: CheckWord) => void): Promise<Result> {
+export async function checkModel(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Result> {
   const { entry, color } = job;
   const start = performance.now();
   const common = (): Pick<Result, 'model' | 'seconds'> => ({
@@ -87,21 +85,19 @@ export async function checkModel(job: CheckJob, say: (word: CheckWord) => void):
     seconds: (performance.now() - start) / 1000,
   });
   try {
-    // What is wrong with a cfg file is said before that it has changed since the export.
+    // Report an invalid cfg file before reporting that it has changed since the export.
     if (isTranscribed(entry)) await openModel(job.project, entry);
-    const tlc = await tlcOf(job, say);
-    const { differences, names, ...found } = await (isTranscribed(entry) ? checkCode : checkText)(
-      job,
-      tlc,
-      say,
-    );
-    if (job.live && found.verdict === 'conforms') assertStateCounts(entry, tlc.counts);
+    const tlc = await loadTlcResult(job, onEvent);
+    const { differences, names, ...comparison } = await (isTranscribed(entry)
+      ? checkWithTypeScript
+      : checkCompiledOnly)(job, tlc, onEvent);
+    if (job.live && comparison.verdict === 'conforms') assertStateCounts(entry, tlc.counts);
     const divergences = differences.map((explained) => {
-      const text = (wanted: boolean): string =>
-        `${entry.name}: ${differenceText(explained, colours(wanted), names)}`;
+      const text = (useColor: boolean): string =>
+        `${entry.name}: ${differenceText(explained, colours(useColor), names)}`;
       return { text: text(false), coloured: text(color), json: divergenceJson(explained) };
     });
-    return { ...common(), ...found, divergences };
+    return { ...common(), ...comparison, divergences };
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
     const reason = error instanceof InputError ? describe(error) : error.message;
@@ -111,87 +107,100 @@ export async function checkModel(job: CheckJob, say: (word: CheckWord) => void):
 
 type Tlc = TlcExport & Pick<TlcExportSource, 'counts'>;
 
-/** Reads what TLC found, or has it find it now. */
-async function tlcOf(job: CheckJob, say: (word: CheckWord) => void): Promise<Tlc> {
+/** Reads TLC's committed export, or runs TLC. */
+async function loadTlcResult(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Tlc> {
   const { project, entry, live } = job;
-  say({ doing: live ? 'running TLC' : 'reading the export' });
-  if (live) return liveExport(project, entry, (doing) => say({ doing }));
+  onEvent({ activity: live ? 'running TLC' : 'reading the export' });
+  if (live) return liveExport(project, entry, (activity) => onEvent({ activity }));
   const source = await committedSource(project, entry);
   const read = (): Promise<Found> => readTlcExport(source);
   return {
-    ...(await known(job, 'expected', undefined, read, [packFound, unpackFound], say)),
+    ...(await known(job, 'expected', undefined, read, [packFound, unpackFound], onEvent)),
     counts: source.counts,
   };
 }
 
-/** The findings of a look at a side: read from a file, if nothing that it depends on has changed since an earlier run. */
+/** Computes the exploration result of one side, or reads it from the cache if none of its inputs has changed. */
 async function known<F, P extends PackedFound>(
   { project, entry, live, fresh }: CheckJob,
   side: CacheableSide,
-  asked: unknown,
-  look: () => F | Promise<F>,
+  cacheKey: unknown,
+  compute: () => F | Promise<F>,
   [pack, unpack]: readonly [pack: (found: F) => P, unpack: (packed: P) => F],
-  say: (word: CheckWord) => void,
+  onEvent: (event: CheckEvent) => void,
 ): Promise<F> {
-  const place = live || entry.distinct < fewStates ? undefined : cachePath(project, entry, side, asked);
-  const kept = place === undefined || fresh ? undefined : readCache(place);
-  if (kept !== undefined) {
-    say({ known: side });
-    return unpack(kept as P);
+  const cacheEntry =
+    live || entry.distinct < smallModelStates ? undefined : cachePath(project, entry, side, cacheKey);
+  const cached = cacheEntry === undefined || fresh ? undefined : readCache(cacheEntry);
+  if (cached !== undefined) {
+    onEvent({ cached: side });
+    return unpack(cached as P);
   }
-  const found = await look();
-  if (place !== undefined) writeCache(place, pack(found));
+  const found = await compute();
+  if (cacheEntry !== undefined) writeCache(cacheEntry, pack(found));
   return found;
 }
 
 /** The result of comparing the sides of a model. */
-interface Compared extends Omit<Result, 'model' | 'seconds' | 'divergences'> {
+interface Comparison extends Omit<Result, 'model' | 'seconds' | 'divergences'> {
   readonly differences: readonly ExplainedDivergence[];
-  /** The names of the sides, if not the usual ones. */
+  /** The names of the sides, if they differ from the defaults. */
   readonly names?: SideNames;
 }
 
-const fileOf = ({ project, entry }: CheckJob, ending: string): string =>
-  join(folderOf(project, entry), `${entry.name}.${ending}`);
+const modelFile = ({ project, entry }: CheckJob, extension: string): string =>
+  join(folderOf(project, entry), `${entry.name}.${extension}`);
 
-async function checkCode(job: CheckJob, tlc: Tlc, say: (word: CheckWord) => void): Promise<Compared> {
+async function checkWithTypeScript(
+  job: CheckJob,
+  tlc: Tlc,
+  onEvent: (event: CheckEvent) => void,
+): Promise<Comparison> {
   const { specification, url } = transcriptionOf(job.entry.module);
-  const report = await checkTranscription(specification, fileOf(job, 'tla'), {
+  const report = await checkTranscription(specification, modelFile(job, 'tla'), {
     source: url,
     tlc,
-    keep: (system, look) => known(job, 'compiled', signatures(system), look, [packText, unpackText], say),
-    onProgress: (doing) => say({ doing }),
+    keep: (system, compute) =>
+      known(job, 'compiled', signatures(system), compute, [packText, unpackText], onEvent),
+    onProgress: (activity) => onEvent({ activity }),
   });
   const { verdict, figures, differences, notCompared } = report;
   if (figures === undefined) return { verdict, reason: notCompared.join(), differences };
   return { verdict, compared: figures, differences };
 }
 
-/** Two sides are compared, and the text has the place of the code. */
-const textNames: SideNames = {
+/** Only two sides are compared, so the compiled specification takes the place of the TypeScript. */
+const compiledOnlyNames: SideNames = {
   expected: ['TLC', 'TLC:     '],
   compiled: ['the compiled text', 'the text:'],
   actual: ['the compiled text', 'the text:'],
 };
 
 /**
- * Checks a model of a module that there is no TypeScript for: what the compiled text of the module does is compared with TLC's export
- * alone. The result says so.
+ * Checks a model whose module has no TypeScript transcription, by comparing only the compiled specification with TLC's
+ * export. The result has a note that says so.
  */
-async function checkText(job: CheckJob, { graph }: Tlc, say: (word: CheckWord) => void): Promise<Compared> {
+async function checkCompiledOnly(
+  job: CheckJob,
+  { graph }: Tlc,
+  onEvent: (event: CheckEvent) => void,
+): Promise<Comparison> {
   const { entry } = job;
-  const onProgress = (doing: string): void => say({ doing });
+  const onProgress = (activity: string): void => onEvent({ activity });
   onProgress('compiling the text');
-  const { engine } = await openEngine({ spec: fileOf(job, 'tla'), cfg: fileOf(job, 'cfg') });
-  const text: FoundInText = lookAtText(engine, {
+  const { engine } = await openEngine({ spec: modelFile(job, 'tla'), cfg: modelFile(job, 'cfg') });
+  const compiled: FoundInText = lookAtText(engine, {
     expected: entry.distinct,
     operators: [],
     domain: () => [],
     onProgress,
   });
   onProgress('comparing');
-  const { divergences, depth } = compareWithTlc(graph, text);
-  const differences = [...divergences, ...text.broken].map((divergence) => ({ divergence, conjuncts: [] }));
+  const { divergences, depth } = compareWithTlc(graph, compiled);
+  const differences = [...divergences, ...compiled.broken].map((divergence) => ({
+    divergence,
+    conjuncts: [],
+  }));
   return {
     verdict: differences.length === 0 ? 'conforms' : 'diverges',
     note: `there is no TypeScript for ${entry.module}: only its text, compiled, was compared with what TLC found`,
@@ -206,6 +215,6 @@ async function checkText(job: CheckJob, { graph }: Tlc, say: (word: CheckWord) =
       refinements: [],
     },
     differences,
-    names: textNames,
+    names: compiledOnlyNames,
   };
 }

@@ -3,19 +3,28 @@ import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 import type { Result } from './model.js';
 
-const heads = ['model', 'states', 'steps', 'operators', 'refinement steps', 'invariants', 'time', 'verdict'];
+const headers = [
+  'model',
+  'states',
+  'steps',
+  'operators',
+  'refinement steps',
+  'invariants',
+  'time',
+  'verdict',
+];
 
-/** One row a model: what was compared, how long it took, and what came of it. */
+/** Formats one row per model: what was compared, the duration and the verdict. */
 export function resultTable(results: readonly Result[], colours: Colours): string {
   const rows = results.map((result) => [
-    ...counts(result),
+    ...countCells(result),
     `${result.seconds.toFixed(1)} s`,
     verdictText(result, colours),
   ]);
-  return plainTable(heads, rows, colours);
+  return plainTable(headers, rows, colours);
 }
 
-function counts({ model, compared }: Result): readonly string[] {
+function countCells({ model, compared }: Result): readonly string[] {
   if (compared === undefined) return [model, '–', '–', '–', '–', '–'];
   const { states, steps, operators, refinements, invariants } = compared;
   const refined = refinements.map((refinement) => `${refinement.name} ${thousands(refinement.steps)}`);
@@ -30,6 +39,6 @@ function counts({ model, compared }: Result): readonly string[] {
 }
 
 function verdictText({ verdict }: Result, colours: Colours): string {
-  const shade = { conforms: colours.green, diverges: colours.red, 'could not tell': colours.yellow }[verdict];
-  return shade(verdict);
+  const paint = { conforms: colours.green, diverges: colours.red, 'could not tell': colours.yellow }[verdict];
+  return paint(verdict);
 }

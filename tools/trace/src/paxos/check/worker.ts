@@ -1,4 +1,4 @@
 import { serveJobs } from '@synod/tla/node';
-import { type CheckJob, type CheckWord, checkModel, type Result } from './model.js';
+import { type CheckEvent, type CheckJob, checkModel, type Result } from './model.js';
 
-serveJobs<CheckJob, Result, CheckWord>(checkModel);
+serveJobs<CheckJob, Result, CheckEvent>(checkModel);

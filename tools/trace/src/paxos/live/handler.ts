@@ -4,8 +4,8 @@ import { thousands } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import {
+  buildClaim,
   chooseLiveModels,
-  claimOf,
   type LiveModel,
   type LiveResult,
   type LiveRow,
@@ -22,8 +22,8 @@ export interface LiveOptions {
 }
 
 /**
- * `synod live [MODEL…]`: whether `LiveSpec` implies `Success`, and whether it still does with any one of its
- * conjuncts dropped. Prints a table a model, and a lasso for each conjunct.
+ * Runs `synod live [MODEL…]`, which checks that `LiveSpec` implies `Success`, and whether it still does when each
+ * conjunct is dropped. Prints one table per model and one lasso per conjunct.
  */
 export async function liveCommand(
   project: Project,
@@ -41,16 +41,16 @@ export async function liveCommand(
 
 async function check(project: Project, model: LiveModel, tlc: Tlc | undefined): Promise<LiveResult> {
   const progress = terminalProgress();
-  const say = (doing: string): void => progress(`${model.entry.name}: ${doing}`);
+  const report = (activity: string): void => progress(`${model.entry.name}: ${activity}`);
   try {
-    say('exploring');
+    report('exploring');
     const start = performance.now();
-    const claim = claimOf(model, (states) => say(`${thousands(states)} states`));
-    const found = checkLiveness(claim);
+    const claim = buildClaim(model, (states) => report(`${thousands(states)} states`));
+    const checked = checkLiveness(claim);
     const seconds = (performance.now() - start) / 1000;
     const rows: LiveRow[] = [];
-    for (const row of found) {
-      say(`running TLC, ${row.dropped === undefined ? 'nothing dropped' : `${row.dropped.name} dropped`}`);
+    for (const row of checked) {
+      report(`running TLC, ${row.dropped === undefined ? 'nothing dropped' : `${row.dropped.name} dropped`}`);
       const verdict =
         tlc === undefined ? undefined : await tlcVerdict(tlc, project, model, row.dropped?.name);
       rows.push({ ...row, tlc: verdict });

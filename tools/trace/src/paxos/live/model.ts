@@ -21,14 +21,14 @@ import { type Config, InputError, isComplete, key, parseConfig, SynodError, TlaS
 import { exitMeaning, type Tlc } from '@synod/tlc';
 import { checkWithTlc, withScratch } from '@synod/tlc/internal';
 
-/** A model whose `LiveSpec` is checked: `specs/<name>.tla` with its cfg file. */
+/** A model whose `LiveSpec` is checked: `specs/<name>.tla` and its cfg file. */
 interface LiveEntry {
   readonly name: string;
-  /** The module that it is a model of. */
+  /** The module that it instantiates. */
   readonly module: string;
 }
 
-/** The claims about each module, once its model is explored. */
+/** For each module, builds the liveness claim from the explored model. */
 const claims: {
   readonly [module: string]: (model: LiveModel, exploration: Exploration<unknown>) => LivenessClaim;
 } = {
@@ -41,29 +41,29 @@ const claims: {
   },
 };
 
-/** A module with a claim has one such model. */
+/** Each module with a claim has one liveness model. */
 const liveModels: readonly LiveEntry[] = Object.keys(claims).map((module) => ({
   name: `MC${module}Live`,
   module,
 }));
 
-/** A model, as its cfg file describes it. */
+/** A model instantiated from its cfg file. */
 export interface LiveModel {
   readonly entry: LiveEntry;
-  /** The cfg file, and what it says. */
+  /** The path and the text of the cfg file. */
   readonly file: string;
   readonly text: string;
   readonly system: TransitionSystem;
   /** The constants of the module. */
   readonly constants: Constants;
-  /** Those that only the model has: `LiveBallot` and `LiveQuorum`, if its `LiveSpec` has parameters. */
+  /** The model's own constants: `LiveBallot` and `LiveQuorum`, if its `LiveSpec` has parameters. */
   readonly parameters: Constants;
 }
 
 /**
- * The models of these names, or all.
+ * Selects the named models, or all models if there are no names.
  *
- * @throws InputError for a name that no model has, with the nearest one that there is
+ * @throws InputError for an unknown name, suggesting the closest one
  */
 export function chooseLiveModels(names: readonly string[]): readonly LiveEntry[] {
   if (names.length === 0) return liveModels;
@@ -80,25 +80,25 @@ export function chooseLiveModels(names: readonly string[]): readonly LiveEntry[]
 /**
  * Reads a model's cfg file.
  *
- * @throws InputError if it cannot be read, or its constants do not fit the specification
+ * @throws InputError if the file is unreadable, or its constants do not match the specification
  */
 export async function openLiveModel(project: Project, entry: LiveEntry): Promise<LiveModel> {
   const { file, text } = await readCfg(project, entry);
   return inFile(file, () => {
     const config = parseConfig(text, file);
-    const { constants, parameters } = separate(config);
+    const { constants, parameters } = splitConstants(config);
     const system = instantiate(transcriptionOf(entry.module).specification, constants);
     return { entry, file, text, system, constants, parameters };
   });
 }
 
 /**
- * Explores a model to its end: what is claimed of it.
+ * Explores a model exhaustively and builds its liveness claim.
  *
- * @param onProgress is called now and then with the number of states found
- * @throws InputError if the ballot or the quorum that it names is of no use
+ * @param onProgress called periodically with the number of states found
+ * @throws InputError if `LiveBallot` or `LiveQuorum` is invalid
  */
-export function claimOf(model: LiveModel, onProgress: (states: number) => void): LivenessClaim {
+export function buildClaim(model: LiveModel, onProgress: (states: number) => void): LivenessClaim {
   const { entry, file, system } = model;
   const claim = claims[entry.module];
   if (claim === undefined) throw new Error(`nothing is claimed of ${entry.module}`);
@@ -107,36 +107,37 @@ export function claimOf(model: LiveModel, onProgress: (states: number) => void):
 }
 
 /**
- * The cfg file of a model, with the name of a conjunct in its constant `Dropped`.
+ * Returns the model's cfg text with the constant `Dropped` set to one conjunct.
  *
- * @param name none leaves the file as it is
+ * @param name the conjunct, or undefined to leave the text unchanged
  */
-function dropping({ text, file }: Pick<LiveModel, 'text' | 'file'>, name: string | undefined): string {
+function cfgWithDropped({ text, file }: Pick<LiveModel, 'text' | 'file'>, name: string | undefined): string {
   if (name === undefined) return text;
   const changed = text.replace(
     /\bDropped(\s*)=(\s*)\{\s*\}/,
     (_, before: string, after: string) => `Dropped${before}=${after}{"${name}"}`,
   );
   const { Dropped } = parseConfig(changed, file).constants;
-  if (Dropped === undefined || key(Dropped) !== `{"${name}"}`) throw badDropped(parseConfig(text, file));
+  if (Dropped === undefined || key(Dropped) !== `{"${name}"}`)
+    throw invalidDroppedError(parseConfig(text, file));
   return changed;
 }
 
-function separate(config: Config): Pick<LiveModel, 'constants' | 'parameters'> {
+function splitConstants(config: Config): Pick<LiveModel, 'constants' | 'parameters'> {
   const { Dropped, ...others } = constantsOf(config);
-  if (!(Dropped instanceof TlaSet) || Dropped.size > 0) throw badDropped(config);
-  const [parameters, constants] = [true, false].map((own) =>
-    Object.fromEntries(Object.entries(others).filter(([name]) => name.startsWith('Live') === own)),
+  if (!(Dropped instanceof TlaSet) || Dropped.size > 0) throw invalidDroppedError(config);
+  const [parameters, constants] = [true, false].map((isParameter) =>
+    Object.fromEntries(Object.entries(others).filter(([name]) => name.startsWith('Live') === isParameter)),
   ) as [Constants, Constants];
   return { parameters, constants };
 }
 
-function badDropped({ places }: Config): InputError {
+function invalidDroppedError({ places }: Config): InputError {
   const message = 'must have the line Dropped = {}; what is dropped in each run is filled in there';
   return new InputError('dropped', message, places.get('Dropped'));
 }
 
-/** A row of a model's table: what the explorer says, and what TLC says if it was asked. */
+/** A row of a model's table: the explorer's verdict, and TLC's if it was run. */
 export interface LiveRow extends LivenessRow {
   readonly tlc: TlcVerdict | undefined;
 }
@@ -146,18 +147,18 @@ export interface LiveResult {
   readonly model: LiveModel;
   readonly graph: StateGraph;
   readonly rows: readonly LiveRow[];
-  /** Of the explorer: exploration and search. */
+  /** The explorer's time for the exploration and the lasso search. */
   readonly seconds: number;
 }
 
-/** Whether a row is as claimed, and TLC, if it was asked, says the same. */
+/** Whether the row has the expected verdict, and TLC agrees if it was run. */
 export function asClaimed({ expected, verdict, tlc }: LiveRow): boolean {
   if (tlc === undefined) return expected;
-  // A lasso ends TLC's search: only where there is none has it counted all states.
+  // TLC stops at the first lasso, so its state count is complete only if the property holds.
   return expected && tlc.holds === verdict.holds && (!tlc.holds || tlc.states === verdict.states);
 }
 
-/** The exit code: 0 if every row of every model is as claimed, else 1. */
+/** Returns 0 if every row of every model is as claimed, otherwise 1. */
 export function liveExitCode(results: readonly LiveResult[]): 0 | 1 {
   return results.every(({ rows }) => rows.every(asClaimed)) ? 0 : 1;
 }
@@ -168,14 +169,14 @@ export type TlcVerdict = {
   readonly seconds: number;
 } & (
   | { readonly holds: true; readonly states: number }
-  /** The number of states that its lasso has. */
+  /** `length` is the number of states in the lasso. */
   | { readonly holds: false; readonly length: number }
 );
 
 /**
- * Has TLC check a model with one conjunct dropped, or with none.
+ * Runs TLC on a model with at most one conjunct dropped.
  *
- * @throws SynodError if TLC came to no verdict
+ * @throws SynodError if TLC reaches no verdict
  */
 export async function tlcVerdict(
   tlc: Tlc,
@@ -186,7 +187,7 @@ export async function tlcVerdict(
   const start = performance.now();
   return withScratch(async (folder, signal) => {
     const cfg = join(folder, `${model.entry.name}.cfg`);
-    await writeFile(cfg, dropping(model, dropped));
+    await writeFile(cfg, cfgWithDropped(model, dropped));
     const outcome = await checkWithTlc(tlc, model.entry.name, { cwd: project.specs, signal, cfg });
     const { exitCode } = outcome;
     const common = { exitCode, seconds: (performance.now() - start) / 1000 };
@@ -195,10 +196,10 @@ export async function tlcVerdict(
     }
     if (exitCode !== 13) {
       const reason = outcome.errors[0]?.replaceAll(/\s+/g, ' ') ?? '';
-      const what = `TLC could not check ${model.entry.name} (${exitMeaning(exitCode)})`;
-      throw new SynodError('tlc-failed', reason === '' ? what : `${what}: ${reason}`);
+      const summary = `TLC could not check ${model.entry.name} (${exitMeaning(exitCode)})`;
+      throw new SynodError('tlc-failed', reason === '' ? summary : `${summary}: ${reason}`);
     }
-    // Only that it goes on for ever in its last state is said as if it were one more.
+    // TLC prints the lasso's stuttering step or back edge as if it were another state.
     const length = outcome.trace.filter((state) => !/^\d+: (Stuttering|Back to state)/.test(state)).length;
     return { ...common, holds: false, length };
   });

@@ -8,7 +8,7 @@ import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { asClaimed, type LiveResult, type LiveRow, liveExitCode, type TlcVerdict } from './model.js';
 
-/** The models one after another: the table of each, then the lassos. */
+/** Formats each model's table, followed by its lassos. */
 export function liveText(results: readonly LiveResult[], paint: Colours): string {
   return results
     .map((result) => [heading(result, paint), table(result, paint), ...lassos(result, paint)].join('\n\n'))
@@ -27,19 +27,26 @@ function heading({ model, graph, seconds }: LiveResult, paint: Colours): string 
 
 function table({ rows }: LiveResult, paint: Colours): string {
   const withTlc = rows.some(({ tlc }) => tlc !== undefined);
-  const heads = ['dropped', 'its text', 'states', 'explorer', ...(withTlc ? ['TLC', "TLC's time"] : []), ''];
+  const headers = [
+    'dropped',
+    'its text',
+    'states',
+    'explorer',
+    ...(withTlc ? ['TLC', "TLC's time"] : []),
+    '',
+  ];
   const cells = rows.map((row) => [
     row.dropped?.name ?? 'nothing',
     row.dropped?.text ?? '',
     thousands(row.verdict.states),
-    row.verdict.holds ? 'confirmed' : `refuted, lasso of ${counted(lengthOf(row.verdict.lasso), 'state')}`,
+    row.verdict.holds ? 'confirmed' : `refuted, lasso of ${counted(lassoLength(row.verdict.lasso), 'state')}`,
     ...(row.tlc === undefined ? [] : [tlcText(row.tlc), `${row.tlc.seconds.toFixed(1)} s`]),
-    asClaimed(row) ? paint.green('as claimed') : paint.red(complaint(row)),
+    asClaimed(row) ? paint.green('as claimed') : paint.red(mismatchText(row)),
   ]);
-  return plainTable(heads, cells, paint);
+  return plainTable(headers, cells, paint);
 }
 
-function complaint({ dropped, expected, verdict, tlc }: LiveRow): string {
+function mismatchText({ dropped, expected, verdict, tlc }: LiveRow): string {
   if (tlc !== undefined && tlc.holds !== verdict.holds) return 'the two disagree';
   if (!expected) return dropped === undefined ? 'Success does not follow' : 'this conjunct is not needed';
   return 'the two count different states';
@@ -51,7 +58,7 @@ function tlcText(verdict: TlcVerdict): string {
     : `refuted, lasso of ${counted(verdict.length, 'state')}`;
 }
 
-const lengthOf = (lasso: Lasso): number => 1 + lasso.prefix.length + Math.max(0, lasso.cycle.length - 1);
+const lassoLength = (lasso: Lasso): number => 1 + lasso.prefix.length + Math.max(0, lasso.cycle.length - 1);
 
 function lassos({ graph, rows }: LiveResult, paint: Colours): readonly string[] {
   return rows.flatMap(({ dropped, verdict }) => {
@@ -64,23 +71,23 @@ function lassos({ graph, rows }: LiveResult, paint: Colours): readonly string[] 
   });
 }
 
-const line = (label: { readonly key: string }, index: number): string => `    ${index + 1}. ${label.key}`;
+const stepLine = (label: { readonly key: string }, index: number): string => `    ${index + 1}. ${label.key}`;
 
-/** The steps of a lasso, the state where its cycle begins, and the cycle. */
+/** Formats a lasso: the prefix, the state where the cycle starts, and the cycle. */
 function lassoText(graph: StateGraph, lasso: Lasso): readonly string[] {
   const { states, labels, backTo, stutters } = unroll(graph, lasso);
   const values = stateJson(stateValues(graph, states[backTo] as number));
   return [
-    ...labels.slice(0, backTo).map(line),
+    ...labels.slice(0, backTo).map(stepLine),
     backTo === 0 ? '  in the initial state' : '  in the state',
     ...Object.entries(values).map(([variable, value]) => `    /\\ ${variable} = ${value}`),
     ...(stutters
       ? ['  it stays for ever']
-      : ['  again and again', ...labels.slice(backTo).map((label, i) => line(label, backTo + i))]),
+      : ['  again and again', ...labels.slice(backTo).map((label, i) => stepLine(label, backTo + i))]),
   ];
 }
 
-/** The results for a program. Values of TLA+ are canonical text. */
+/** Formats the results as JSON. TLA+ values are in canonical text form. */
 export function liveJson(results: readonly LiveResult[]): string {
   const models = results.map(({ model, graph, rows, seconds }) => ({
     model: model.entry.name,

@@ -6,7 +6,7 @@ import { colours } from '../../terminal/display.js';
 import { printResult } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 
-/** `synod models`: what models there are, and what TLC must find for each. */
+/** Runs `synod models`, which lists the bundled models and the counts that TLC must find for each. */
 export async function modelsCommand(
   project: Project,
   options: { readonly json?: boolean; readonly color: boolean },
@@ -18,7 +18,7 @@ export async function modelsCommand(
       return { ...entry, transcribed: isTranscribed(entry), exported, constants };
     }),
   );
-  const heads = ['model', 'of', 'states', 'generated', 'depth', 'export', 'constants'];
+  const headers = ['model', 'of', 'states', 'generated', 'depth', 'export', 'constants'];
   const cells = rows.map((row) => [
     row.name,
     row.module,
@@ -30,5 +30,5 @@ export async function modelsCommand(
       .map(([name, value]) => `${name} = ${value}`)
       .join('; '),
   ]);
-  return printResult(options.json, 0, { models: rows }, plainTable(heads, cells, colours(options.color)));
+  return printResult(options.json, 0, { models: rows }, plainTable(headers, cells, colours(options.color)));
 }

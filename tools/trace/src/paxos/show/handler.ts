@@ -10,30 +10,30 @@ import { stateJson } from '../../terminal/divergence-json.js';
 import { doneJson } from '../../terminal/json-frame.js';
 
 /**
- * `synod show MODEL STATE`: a state that TLC found, its steps in and out, and its derived operators. A state is
- * named by its number, the same as in `synod graph`, or by values: `maxBal = (a1 :> 0 @@ …)`, conjuncts as TLC
- * prints them, of which the first state that has them all is shown.
+ * Runs `synod show MODEL STATE`, which prints a state from TLC's export, its incoming and outgoing transitions, and its
+ * derived operators. The state is selected by its number, as in `synod graph`, or by conjuncts in TLC's notation, such
+ * as `maxBal = (a1 :> 0 @@ …)`. The first state that satisfies all conjuncts is shown.
  */
 export async function showCommand(
   project: Project,
   name: string,
-  wanted: string,
+  selector: string,
   options: { readonly json?: boolean },
 ): Promise<number> {
   const [entry] = chooseModels(project, [name], () => false);
   if (entry === undefined) return 2;
   const model = await openModel(project, entry);
-  const found = await committedExport(project, model);
-  const { order, numbers } = numberStates(found.graph);
-  const state = order[findState(found.graph, order, wanted)] as number;
-  const view: View = { found, numbers, state };
+  const exported = await committedExport(project, model);
+  const { order, numbers } = numberStates(exported.graph);
+  const state = order[findState(exported.graph, order, selector)] as number;
+  const view: StateView = { exported, numbers, state };
   console.log(options.json === true ? doneJson(viewJson(view)) : viewText(view));
   return 0;
 }
 
-interface View {
-  readonly found: TlcExport;
-  /** The place of each state in the order of the search. */
+interface StateView {
+  readonly exported: TlcExport;
+  /** Each state's index in search order. */
   readonly numbers: Int32Array;
   readonly state: number;
 }
@@ -43,7 +43,7 @@ interface Edge {
   readonly state: number;
 }
 
-function stepsOut({ found: { graph }, numbers, state }: View): readonly Edge[] {
+function outgoingEdges({ exported: { graph }, numbers, state }: StateView): readonly Edge[] {
   const edges: Edge[] = [];
   for (let i = graph.offsets[state] as number; i < (graph.offsets[state + 1] as number); i++) {
     edges.push({ step: labelOf(graph, i), state: numbers[graph.targets[i] as number] as number });
@@ -51,7 +51,7 @@ function stepsOut({ found: { graph }, numbers, state }: View): readonly Edge[] {
   return edges;
 }
 
-function stepsIn({ found: { graph }, numbers, state }: View): readonly Edge[] {
+function incomingEdges({ exported: { graph }, numbers, state }: StateView): readonly Edge[] {
   const edges: Edge[] = [];
   for (let from = 0; from < graph.size; from++) {
     for (let i = graph.offsets[from] as number; i < (graph.offsets[from + 1] as number); i++) {
@@ -65,10 +65,10 @@ function labelOf(graph: StateGraph, step: number): string {
   return (graph.labels[graph.stepLabels[step] as number] as Label).key;
 }
 
-function operatorsOf({ found, state }: View): readonly (readonly [string, string])[] {
-  return found.operators.signatures.map(({ name, formals }, index) => [
+function operatorValues({ exported, state }: StateView): readonly (readonly [string, string])[] {
+  return exported.operators.signatures.map(({ name, formals }, index) => [
     formals.length === 0 ? name : `${name}(${formals.map((formal) => formal.name).join(', ')})`,
-    found.operators.value(state, index),
+    exported.operators.value(state, index),
   ]);
 }
 
@@ -76,9 +76,9 @@ function edgeLines(edges: readonly Edge[], preposition: string): readonly string
   return edges.map(({ step, state }) => `    ${step} ${preposition} ${state}`);
 }
 
-function viewText(view: View): string {
-  const { graph } = view.found;
-  const [out, into] = [stepsOut(view), stepsIn(view)];
+function viewText(view: StateView): string {
+  const { graph } = view.exported;
+  const [out, into] = [outgoingEdges(view), incomingEdges(view)];
   return [
     `state ${view.numbers[view.state]} of ${thousands(graph.size)}${graph.initial.includes(view.state) ? ', initial' : ''}`,
     ...stateText(stateValues(graph, view.state)),
@@ -87,17 +87,17 @@ function viewText(view: View): string {
     `  ${counted(into.length, 'step')} in`,
     ...edgeLines(into, 'from'),
     '  definitions; for one with parameters, the arguments that make it TRUE',
-    ...operatorsOf(view).map(([name, value]) => `    ${name}: ${value}`),
+    ...operatorValues(view).map(([name, value]) => `    ${name}: ${value}`),
   ].join('\n');
 }
 
-function viewJson(view: View): object {
+function viewJson(view: StateView): object {
   return {
     state: view.numbers[view.state],
-    initial: view.found.graph.initial.includes(view.state),
-    variables: stateJson(stateValues(view.found.graph, view.state)),
-    out: stepsOut(view),
-    in: stepsIn(view),
-    derived: Object.fromEntries(operatorsOf(view)),
+    initial: view.exported.graph.initial.includes(view.state),
+    variables: stateJson(stateValues(view.exported.graph, view.state)),
+    out: outgoingEdges(view),
+    in: incomingEdges(view),
+    derived: Object.fromEntries(operatorValues(view)),
   };
 }

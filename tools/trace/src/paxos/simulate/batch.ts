@@ -12,48 +12,56 @@ import {
 import { InputError } from '@synod/tla';
 import { openBundled } from '../../checker/open/specification.js';
 import { typeScriptTarget } from '../../checker/open/typescript-target.js';
-import { type Judge, judgedTrace, openJudge, recordedText } from './conformance.js';
+import { openRunChecker, type RunChecker, recordedText, traceForValidation } from './conformance.js';
 import type { Plan, Seeds } from './options.js';
 
-/** The data for making and judging runs. */
+/** Everything needed to simulate and check runs. */
 export interface RunContext {
   readonly plan: Plan;
-  readonly judge: Judge;
-  /** Counts what the runs exercise, if that is asked for. */
+  readonly check: RunChecker;
+  /** Collects coverage, if it was requested. */
   readonly suite: CoverageSuite | undefined;
-  /** Tests give another protocol, to see that its mistakes are found. */
+  /** Tests inject a faulty protocol to verify that its bugs are detected. */
   readonly protocol?: Protocol | undefined;
 }
 
-/** Makes and judges the runs of some seeds, until one fails. */
+/** Simulates and checks a range of seeds, and stops at the first failure. */
 export function runBatch(context: RunContext, seeds: Seeds): BatchResult {
-  let tally = noRuns;
+  let tally = emptyTally;
   for (let seed = seeds.from; seed <= seeds.to; seed += 1) {
     const faults: Partial<Record<FaultName, number>> = {};
-    const run = simulatedRun(context, seed, (fault) => {
+    const run = simulateSeed(context, seed, (fault) => {
       faults[fault] = (faults[fault] ?? 0) + 1;
     });
-    tally = addTallies(tally, tallyOf(run, faults));
+    tally = addTallies(tally, tallyRun(run, faults));
     if (context.plan.record !== undefined && run.events.length > 0)
       writeTrace(context.plan.record, seed, recordedText(run, context.plan));
-    const { failure, validation } = context.judge(run);
+    const { failure, validation } = context.check(run);
     if (failure !== undefined) return { seeds, tally, failed: seed };
     if (validation !== undefined) context.suite?.add([`seed ${seed}`], { type: 'judged', validation });
   }
   return { seeds, tally, failed: undefined };
 }
 
-/** @param count is told of all that goes wrong */
-function simulatedRun(
+/** @param count called for each injected fault */
+function simulateSeed(
   { plan, protocol }: Pick<RunContext, 'plan' | 'protocol'>,
   seed: number,
   count?: (fault: FaultName) => void,
 ): Run {
   const { cluster, values, faults, observe, moves } = plan;
-  return simulate(seed, { cluster, values, faults: new Set(faults), observe, moves, protocol, count });
+  return simulate(seed, {
+    cluster,
+    values,
+    faults: new Set(faults),
+    observe,
+    moves,
+    protocol,
+    count,
+  });
 }
 
-/** Writes the trace of a run into a folder. A trace without events is refused by whoever reads it. */
+/** Writes a run's trace to a directory. Callers skip runs without events, because readers reject an empty trace. */
 export function writeTrace(folder: string, seed: number, text: string): void {
   const file = join(folder, `seed-${seed}.ndjson`);
   try {
@@ -64,42 +72,42 @@ export function writeTrace(folder: string, seed: number, text: string): void {
   }
 }
 
-/** Opens what a plan's runs are made and judged with. */
+/** Opens the checker and the coverage suite for a plan. */
 export async function openRunContext(plan: Plan, protocol?: Protocol): Promise<RunContext> {
-  return { plan, judge: await openJudge(plan), suite: await openSuite(plan), protocol };
+  return { plan, check: await openRunChecker(plan), suite: await openSuite(plan), protocol };
 }
 
-/** Opens a suite that counts the steps and states of the plan's model, if coverage is asked for. */
+/** Opens a suite that counts the covered states and transitions of the plan's model, if coverage was requested. */
 export async function openSuite(plan: Plan): Promise<RunContext['suite']> {
   if (!plan.coverage || plan.model === undefined) return undefined;
   const { graph, spec, name } = await openBundled(plan.project, plan.model);
   return coverageSuite({ graph: graph(), spec, against: name });
 }
 
-/** The events in some runs, counted. */
+/** Statistics of a set of runs. */
 export interface Tally {
   readonly runs: number;
   readonly moves: number;
   readonly events: number;
-  /** Runs in which a learner came to know a value. */
+  /** The number of runs in which a learner learned a value. */
   readonly learned: number;
-  /** How many ballots were begun, and the highest of all; -1 if there is none. */
+  /** The number of ballots started. `highest` is the highest ballot, or -1 if there was none. */
   readonly ballots: number;
   readonly highest: number;
-  /** How often something went wrong. */
+  /** The number of injected faults of each kind. */
   readonly faults: Readonly<Partial<Record<FaultName, number>>>;
 }
 
-/** The result of some seeds. */
+/** The result of a range of seeds. */
 export interface BatchResult<T = Tally> {
   readonly seeds: Seeds;
-  /** Of the runs up to the first that failed, which is among them. */
+  /** Covers the runs up to and including the first failure. */
   readonly tally: T;
-  /** The seed of the first run that failed. */
+  /** The seed of the first failed run. */
   readonly failed: number | undefined;
 }
 
-export const noRuns: Tally = {
+export const emptyTally: Tally = {
   runs: 0,
   moves: 0,
   events: 0,
@@ -109,8 +117,8 @@ export const noRuns: Tally = {
   faults: {},
 };
 
-/** @param faults what went wrong in it */
-function tallyOf(run: Run, faults: Tally['faults']): Tally {
+/** @param faults the faults injected in the run */
+function tallyRun(run: Run, faults: Tally['faults']): Tally {
   const ballots = run.events
     .filter(({ action }) => action === 'Phase1a')
     .map(({ params }) => Number(params?.['b']));
@@ -125,10 +133,10 @@ function tallyOf(run: Run, faults: Tally['faults']): Tally {
   };
 }
 
-/** Adds counts up, also those within counts; of the highest ballots it takes the higher one. */
-export function addTallies<T extends object>(one: T, other: T): T {
-  const sums = { ...one } as Record<string, unknown>;
-  for (const [name, count] of Object.entries(other) as [string, number | object][]) {
+/** Sums two tallies recursively, except for `highest`, which takes the maximum. */
+export function addTallies<T extends object>(a: T, b: T): T {
+  const sums = { ...a } as Record<string, unknown>;
+  for (const [name, count] of Object.entries(b) as [string, number | object][]) {
     const before = sums[name] as typeof count | undefined;
     if (typeof count === 'object') sums[name] = addTallies((before ?? {}) as object, count);
     else if (name === 'highest') sums[name] = Math.max((before ?? -1) as number, count);
@@ -137,12 +145,12 @@ export function addTallies<T extends object>(one: T, other: T): T {
   return sums as T;
 }
 
-/** A run that failed, made as short as it can be. */
+/** A failed run after shrinking. */
 export interface ShrunkRun<R> {
   readonly seed: number;
-  /** In what it failed. */
+  /** The kind of failure. */
   readonly failure: string;
-  /** How many moves it had at first, and the number of replays that it took to make it short. */
+  /** The number of moves before shrinking. `replays` is the number of replays that shrinking took. */
   readonly moves: number;
   readonly replays: number;
   readonly run: R;
@@ -150,20 +158,20 @@ export interface ShrunkRun<R> {
 
 export interface Failure extends ShrunkRun<Run> {
   readonly schedule: Schedule;
-  /** In what the trace that is left diverges; nothing if it has no events. */
+  /** The validation report of the shrunk trace, or undefined if it has no events. */
   readonly report: TraceReport | undefined;
 }
 
-/** Makes a failing run short, and says in what it fails. */
-export async function shrunkFailure(context: RunContext, seed: number): Promise<Failure> {
-  const { plan, protocol, judge } = context;
-  const run = simulatedRun(context, seed);
-  const { failure } = judge(run);
+/** Shrinks a failing run and explains the failure. */
+export async function shrinkFailure(context: RunContext, seed: number): Promise<Failure> {
+  const { plan, protocol, check } = context;
+  const run = simulateSeed(context, seed);
+  const { failure } = check(run);
   if (failure === undefined) throw new Error(`seed ${seed} failed, and does not fail again`);
-  // A run that cannot be judged does not fail in the same way.
+  // A candidate that cannot be checked does not count as the same failure.
   const fails = (candidate: Run): boolean => {
     try {
-      return judge(candidate).failure === failure;
+      return check(candidate).failure === failure;
     } catch (error) {
       if (error instanceof InputError) return false;
       throw error;
@@ -181,9 +189,9 @@ export async function shrunkFailure(context: RunContext, seed: number): Promise<
   };
 }
 
-/** A run's trace held against the specification, as `synod validate` would report it. */
+/** Validates a run's trace against the specification, and reports it as `synod validate` would. */
 export async function explainRun(run: Run, plan: Plan, file: string): Promise<TraceReport | undefined> {
-  const trace = judgedTrace(run, plan, file);
+  const trace = traceForValidation(run, plan, file);
   if (trace === undefined) return undefined;
   const { project, model } = plan;
   const target =
@@ -194,7 +202,7 @@ export async function explainRun(run: Run, plan: Plan, file: string): Promise<Tr
   return reportTrace(trace, target, [file], { engine });
 }
 
-/** Saves the text of a schedule. @throws InputError if it cannot be written */
+/** Writes a schedule file. @throws InputError if it cannot be written */
 export function saveSchedule(text: string, file: string): void {
   try {
     writeFileSync(file, text);

@@ -32,9 +32,9 @@ export function addSimulate(simulate: Command, run: CommandRunner): void {
     run(async ({ project, color }) => {
       if (options.savings !== true)
         return (await import('./handler.js')).simulateCommand(project, { ...options, color });
-      const isGiven = (name: string): boolean => simulate.getOptionValueSource(name) === 'cli';
-      const given = simulate.options.filter((option) => isGiven(option.attributeName()));
-      const flags = given.map(({ long }) => long ?? '');
+      const isOnCommandLine = (name: string): boolean => simulate.getOptionValueSource(name) === 'cli';
+      const specified = simulate.options.filter((option) => isOnCommandLine(option.attributeName()));
+      const flags = specified.map(({ long }) => long ?? '');
       return (await import('./savings.js')).savingsCommand(flags, color);
     }),
   );

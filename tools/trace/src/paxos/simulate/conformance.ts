@@ -15,40 +15,40 @@ import { interval } from '@synod/tla';
 import { openBundled } from '../../checker/open/specification.js';
 import type { Plan } from './options.js';
 
-/** The verdict on a run. */
-interface Judged {
-  /** In what it failed: the type of its first violation, or the action of the event that the specification does not take. */
+/** The result of checking a run. */
+interface RunVerdict {
+  /** The kind of failure: the type of the first violation, or the action that the specification does not allow. */
   readonly failure: string | undefined;
-  /** Its trace held against the specification; nothing if it has no events. */
+  /** The result of validating the trace, or undefined if it has no events. */
   readonly validation: Validation | undefined;
 }
 
-/** Judges runs. @throws InputError if a trace allows too much */
-export type Judge = (run: Run) => Judged;
+/** Checks a run. @throws InputError if the trace matches too many states */
+export type RunChecker = (run: Run) => RunVerdict;
 
 /**
- * Who judges the runs of a plan: the graph that TLC exported for its model, or the TypeScript specification with the ballots
- * that each run has.
+ * Opens the checker for a plan's runs. It uses TLC's exported graph if the plan has a model, and otherwise the
+ * TypeScript specification, instantiated with each run's ballots.
  */
-export async function openJudge(plan: Plan): Promise<Judge> {
+export async function openRunChecker(plan: Plan): Promise<RunChecker> {
   const model = plan.model === undefined ? undefined : await openBundled(plan.project, plan.model);
   const validate =
-    model === undefined ? againstSpecification : (trace: Trace) => judgementOf(trace, model).validation;
+    model === undefined ? validateAgainstTypeScript : (trace: Trace) => judgementOf(trace, model).validation;
   return (run) => {
-    const trace = judgedTrace(run, plan, `seed ${run.schedule.seed ?? '–'}`);
+    const trace = traceForValidation(run, plan, `seed ${run.schedule.seed ?? '–'}`);
     const validation = trace === undefined ? undefined : validate(trace);
-    return { failure: failureOf(run, validation), validation };
+    return { failure: failureKind(run, validation), validation };
   };
 }
 
-/** Each run with states of its own: hardly any are the same in two of them. */
-function againstSpecification(trace: Trace): Validation {
+/** Uses a new state space for each run, because runs share hardly any states. */
+function validateAgainstTypeScript(trace: Trace): Validation {
   const Ballot = interval(0, highestBallot(trace));
   const constants = { ...headerConstants(trace, Paxos.constantNames), Ballot };
   return validateTrace(trace, modelSpace(instantiate(Paxos, constants)));
 }
 
-/** Of those that are begun: a step in any other one diverges for want of its 1a message. */
+/** The highest ballot that was started. A step in any other ballot diverges anyway, because it has no 1a message. */
 function highestBallot({ events }: Trace): number {
   let highest = 0;
   for (const { action, parameters } of events) {
@@ -58,7 +58,7 @@ function highestBallot({ events }: Trace): number {
   return highest;
 }
 
-function failureOf({ violations }: Run, validation: Validation | undefined): string | undefined {
+function failureKind({ violations }: Run, validation: Validation | undefined): string | undefined {
   const [violation] = violations;
   if (violation !== undefined) return violation.type;
   if (validation === undefined || validation.outcome.conforms) return undefined;
@@ -67,10 +67,10 @@ function failureOf({ violations }: Run, validation: Validation | undefined): str
 
 type Header = Run['header'] & { readonly model?: string };
 
-/** The first line of a run's trace, with all constants: that of the model, where there is one. */
-function headerOf(run: Run, { model, values }: Pick<Plan, 'model' | 'values'>): Header {
+/** The header of a run's trace, with all constants. If there is a model, they are the model's. */
+function traceHeader(run: Run, { model, values }: Pick<Plan, 'model' | 'values'>): Header {
   const { constants } = run.header;
-  // A model has its values, proposed or not.
+  // A model has all its values, whether or not they were proposed.
   const Value = model === undefined ? run.proposed : values;
   return {
     ...run.header,
@@ -79,44 +79,52 @@ function headerOf(run: Run, { model, values }: Pick<Plan, 'model' | 'values'>): 
   };
 }
 
-/** A run as its trace is written, in the order in which things happened. */
+/** Serializes a run's trace, with the events in the order in which they occurred. */
 export function recordedText(run: Run, plan: Pick<Plan, 'model' | 'values'>): string {
-  const lines = traceOf({ header: headerOf(run, plan), events: run.events });
+  const lines = traceOf({ header: traceHeader(run, plan), events: run.events });
   return `${lines.join('\n')}\n`;
 }
 
 /**
- * A run as it is judged: what a learner knows is said of the state after the step before. For a trace in general it might be that of
- * one more step, which nobody logged; here it is known that there was none, and so more is compared, in less time.
+ * Builds the trace to validate, with each learner observation attached to the preceding step. In a general trace, an
+ * observation could follow an unlogged step. The simulator logs every step, so this check is both stricter and faster.
  *
- * @returns nothing if no step was taken
+ * @returns undefined if the run has no events
  */
-export function judgedTrace(run: Run, plan: Pick<Plan, 'model' | 'values'>, file: string): Trace | undefined {
-  const events: JudgedEvent[] = [];
+export function traceForValidation(
+  run: Run,
+  plan: Pick<Plan, 'model' | 'values'>,
+  file: string,
+): Trace | undefined {
+  const events: TraceEvent[] = [];
   for (const { process: _, seq: __, clock: ___, ...event } of run.events) {
-    const before = events.at(-1);
-    if (event.action !== undefined || before === undefined) events.push(event);
-    else events[events.length - 1] = { ...before, derived: both(before.derived, event.derived) };
+    const previous = events.at(-1);
+    if (event.action !== undefined || previous === undefined) events.push(event);
+    else
+      events[events.length - 1] = {
+        ...previous,
+        derived: mergeObservations(previous.derived, event.derived),
+      };
   }
   if (events.length === 0) return undefined;
   const lines = traceOf({
-    header: headerOf(run, plan),
+    header: traceHeader(run, plan),
     events: events as unknown as readonly SimulatedEvent[],
   });
   return readExecutionSync(`${lines.join('\n')}\n`, file);
 }
 
-type JudgedEvent = Omit<SimulatedEvent, 'process' | 'seq' | 'clock'>;
+type TraceEvent = Omit<SimulatedEvent, 'process' | 'seq' | 'clock'>;
 
-/** Joins the values that two learners know. Both must be chosen. */
-function both(
-  one: JudgedEvent['derived'] = {},
-  other: JudgedEvent['derived'] = {},
-): NonNullable<JudgedEvent['derived']> {
+/** Merges the values that two learners have learned. All of them must be chosen. */
+function mergeObservations(
+  a: TraceEvent['derived'] = {},
+  b: TraceEvent['derived'] = {},
+): NonNullable<TraceEvent['derived']> {
   return Object.fromEntries(
-    [...new Set([...Object.keys(one), ...Object.keys(other)])].map((name) => [
+    [...new Set([...Object.keys(a), ...Object.keys(b)])].map((name) => [
       name,
-      { '#contains': [...elements(one[name]), ...elements(other[name])] },
+      { '#contains': [...elements(a[name]), ...elements(b[name])] },
     ]),
   );
 }

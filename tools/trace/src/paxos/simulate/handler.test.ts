@@ -9,22 +9,22 @@ import type { SimulateOptions } from './options.js';
 const folder = mkdtempSync(join(tmpdir(), 'simulate-log-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** The exit code, and what the command prints. */
-async function simulated(
+/** Runs the command and returns its exit code and output. */
+async function runSimulate(
   options: Partial<SimulateOptions>,
   protocol: LogProtocol = deployedLog,
 ): Promise<readonly [number, string]> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   try {
-    const given = { log: true, seeds: '1..5', faults: 'all', color: false, ...options };
-    return [await simulateLogCommand(given, protocol), log.mock.calls.flat().join('\n')];
+    const allOptions = { log: true, seeds: '1..5', faults: 'all', color: false, ...options };
+    return [await simulateLogCommand(allOptions, protocol), log.mock.calls.flat().join('\n')];
   } finally {
     log.mockRestore();
   }
 }
 
-/** Members that forget what they have promised. */
-const heedless: LogProtocol = {
+/** A faulty protocol whose members lose their promises on restart. */
+const losesPromises: LogProtocol = {
   ...deployedLog,
   readRecords(bytes) {
     const { records, rest } = deployedLog.readRecords(bytes);
@@ -33,8 +33,8 @@ const heedless: LogProtocol = {
 };
 
 describe('synod simulate --log', () => {
-  it('tells what happened, and writes traces', async () => {
-    const [exitCode, text] = await simulated({ record: folder, nodes: 5 });
+  it('prints statistics and writes traces', async () => {
+    const [exitCode, text] = await runSimulate({ record: folder, nodes: 5 });
     expect(exitCode).toBe(0);
     expect(text).toMatch(/^runs {5}5 of 5 nodes that keep a log; faults: all\n/u);
     expect(text).toMatch(/\nconforms: every run is a behaviour of ReplicatedLog; [^\n]+$/u);
@@ -43,17 +43,20 @@ describe('synod simulate --log', () => {
     expect(JSON.parse(header ?? '')).toMatchObject({ trace: 1, spec: 'ReplicatedLog' });
   });
 
-  it('shows how a run fails, and with which commands it can be made again', async () => {
+  it('shows a failing run and the commands that reproduce it', async () => {
     const save = join(folder, 'failing.ndjson');
-    const [exitCode, text] = await simulated({ seeds: '1..100', faults: 'crash,loss', save }, heedless);
+    const [exitCode, text] = await runSimulate(
+      { seeds: '1..100', faults: 'crash,loss', save },
+      losesPromises,
+    );
     expect(exitCode).toBe(1);
     expect(text).toContain('durability, after move ');
     expect(text).toContain(`To run it again: synod simulate --log --replay ${save}`);
     expect(text).toMatch(
       /\nTo make the whole run again: synod simulate --log --seeds \d+ --faults crash,loss$/u,
     );
-    const [again, report] = await simulated({ replay: save, json: true }, heedless);
-    expect(again).toBe(1);
+    const [replayExitCode, report] = await runSimulate({ replay: save, json: true }, losesPromises);
+    expect(replayExitCode).toBe(1);
     expect(JSON.parse(report)).toMatchObject({ exitCode: 1, verdict: 'fails', failure: 'durability' });
   });
 
@@ -64,7 +67,7 @@ describe('synod simulate --log', () => {
     [{ mapping: true }, '--mapping is not for --log'],
     [{ nodes: 10 }, '--nodes must be from 1 to 9.'],
     [{ seeds: '' }, '--seeds takes whole numbers'],
-  ] as const)('refuses %j in one line', async (options, message) => {
-    await expect(simulated(options)).rejects.toThrow(message);
+  ] as const)('rejects %j with a one-line error', async (options, message) => {
+    await expect(runSimulate(options)).rejects.toThrow(message);
   });
 });

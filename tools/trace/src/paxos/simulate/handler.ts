@@ -3,19 +3,19 @@ import type { Project } from '@synod/models/internal';
 import { type Protocol, replay } from '@synod/simulator';
 import { colours } from '../../terminal/display.js';
 import { readScheduleFile } from '../schedule-file.js';
-import { explainRun, noRuns, openRunContext, openSuite, shrunkFailure } from './batch.js';
-import { openJudge } from './conformance.js';
+import { emptyTally, explainRun, openRunContext, openSuite, shrinkFailure } from './batch.js';
+import { openRunChecker } from './conformance.js';
 import { simulateLogCommand } from './log/handler.js';
-import { type Plan, readPlan, readSeeds, type SimulateOptions } from './options.js';
+import { type Plan, parseSeeds, readPlan, type SimulateOptions } from './options.js';
 import { printReplay } from './replay-report.js';
 import { outcomeLines, printOutcome } from './report.js';
-import { contextPool, type Outcome, type RunPool, simulateSeeds, threadPool, workersFor } from './seeds.js';
+import { contextPool, type Outcome, type RunPool, simulateSeeds, threadPool, workerCount } from './seeds.js';
 
 /**
- * `synod simulate`: makes runs, each from its seed, and holds every one against the specification.
+ * Runs `synod simulate`, which simulates one run per seed and checks each against the specification.
  *
- * @param protocol for tests: another one, in this thread only
- * @returns the exit code: 1 if a run fails, 2 if it was stopped before all were made, else 0
+ * @param protocol replaces the production protocol in tests, and forces a single thread
+ * @returns the exit code: 1 if a run fails, 2 if interrupted before all runs finished, otherwise 0
  */
 export async function simulateCommand(
   openProject: () => Promise<Project>,
@@ -24,42 +24,42 @@ export async function simulateCommand(
 ): Promise<number> {
   if (options.log === true) return simulateLogCommand(options);
   if (options.replay !== undefined) return replayCommand(openProject, options, options.replay, protocol);
-  const seeds = readSeeds(options.seeds);
+  const seeds = parseSeeds(options.seeds);
   const plan = await readPlan(await openProject(), options);
-  const workers = protocol === undefined ? workersFor(options, seeds.to - seeds.from + 1) : 1;
+  const workers = protocol === undefined ? workerCount(options, seeds.to - seeds.from + 1) : 1;
   const openPool = async (): Promise<RunPool> =>
     workers === 1 ? contextPool(await openRunContext(plan, protocol)) : threadPool(plan, workers);
-  const simulated = await simulateSeeds(seeds, workers, openPool, noRuns);
+  const simulated = await simulateSeeds(seeds, workers, openPool, emptyTally);
   const { outcome } = simulated;
   const failure =
     outcome.failed === undefined
       ? undefined
-      : await shrunkFailure(
+      : await shrinkFailure(
           await openRunContext({ ...plan, coverage: false, record: undefined }, protocol),
           outcome.failed,
         );
-  const coverage = failure === undefined ? await coverageOf(plan, outcome) : undefined;
+  const coverage = failure === undefined ? await mergeCoverage(plan, outcome) : undefined;
   const missed =
     coverage === undefined || outcome.stopped
       ? []
       : missedThresholds(coverage, { states: options.minStates });
   const result = { ...simulated, plan, failure, coverage, missed };
   const exitCode = printOutcome(result, options, colours(options.color));
-  for (const sentence of missed) console.error(`synod: ${sentence}`);
+  for (const message of missed) console.error(`synod: ${message}`);
   return exitCode;
 }
 
 /** Merges the coverage of all threads. */
-async function coverageOf(plan: Plan, { exercised }: Outcome): Promise<CoverageReport | undefined> {
+async function mergeCoverage(plan: Plan, { coverageReports }: Outcome): Promise<CoverageReport | undefined> {
   const suite = await openSuite(plan);
-  for (const report of exercised) suite?.merge(report);
+  for (const report of coverageReports) suite?.merge(report);
   return suite?.report();
 }
 
 /**
- * `synod simulate --replay FILE`: what comes of a saved schedule.
+ * Runs `synod simulate --replay FILE`, which replays and checks a saved schedule.
  *
- * @returns the exit code: 1 if it fails
+ * @returns the exit code: 1 if the run fails
  */
 async function replayCommand(
   openProject: () => Promise<Project>,
@@ -72,11 +72,15 @@ async function replayCommand(
   const values = [
     ...new Set(schedule.moves.flatMap((move) => (move.move === 'propose' ? [move.value] : []))),
   ];
-  const planned = await readPlan(await openProject(), { ...options, coverage: false });
-  // Within a model, values are those of the model.
-  const plan: Plan = { ...planned, cluster, ...(options.model === undefined ? { values } : {}) };
+  const basePlan = await readPlan(await openProject(), { ...options, coverage: false });
+  // With a model, use the model's values.
+  const plan: Plan = {
+    ...basePlan,
+    cluster,
+    ...(options.model === undefined ? { values } : {}),
+  };
   const run = replay(schedule, { observe: plan.observe, protocol });
-  const { failure } = (await openJudge(plan))(run);
+  const { failure } = (await openRunChecker(plan))(run);
   const report = await explainRun(run, plan, file);
   const { violations, learned } = run;
   return printReplay(schedule, run, options, {

@@ -1,29 +1,29 @@
 import { openProject, type Project } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
-import { readPlan, readSeeds, type SimulateOptions } from './options.js';
+import { parseSeeds, readPlan, type SimulateOptions } from './options.js';
 import { savingsCommand } from './savings.js';
 
-const given: SimulateOptions = { seeds: '1', faults: 'all', color: false };
+const defaults: SimulateOptions = { seeds: '1', faults: 'all', color: false };
 const project: Project = await openProject(undefined);
 
-describe('what is to be simulated', () => {
+describe('the simulation plan', () => {
   it('is read from the options', async () => {
-    expect(readSeeds('7')).toEqual({ from: 7, to: 7 });
-    expect(readSeeds('0..9007199254740991')).toEqual({ from: 0, to: 9007199254740991 });
-    const plan = await readPlan(project, { ...given, faults: 'loss, crash', nodes: 5, learning: 'set' });
+    expect(parseSeeds('7')).toEqual({ from: 7, to: 7 });
+    expect(parseSeeds('0..9007199254740991')).toEqual({ from: 0, to: 9007199254740991 });
+    const plan = await readPlan(project, { ...defaults, faults: 'loss, crash', nodes: 5, learning: 'set' });
     expect(plan).toMatchObject({
       faults: ['loss', 'crash'],
       observe: 'own',
       cluster: { acceptors: ['n1', 'n2', 'n3', 'n4', 'n5'], learning: { learners: ['n1', 'n2'] } },
     });
-    expect(await readPlan(project, { ...given, faults: 'none', mapping: true })).toMatchObject({
+    expect(await readPlan(project, { ...defaults, faults: 'none', mapping: true })).toMatchObject({
       faults: [],
       observe: 'all',
     });
   });
 
-  it('is confined to a model: a proposer for each ballot', async () => {
-    const { cluster, values } = await readPlan(project, { ...given, model: 'MCPaxosTiny' });
+  it('is bounded by a model, with one proposer per ballot', async () => {
+    const { cluster, values } = await readPlan(project, { ...defaults, model: 'MCPaxosTiny' });
     expect(values).toEqual(['v1', 'v2']);
     expect(cluster).toMatchObject({
       acceptors: ['a1', 'a2', 'a3'],
@@ -40,13 +40,13 @@ describe('what is to be simulated', () => {
   });
 
   it.each(['', 'x', '5..1', '1..', '-1', '1.5', '1..99999999999999999', '9007199254740992'])(
-    'is refused: the seeds %j',
+    'rejects the seeds %j',
     (seeds) => {
-      expect(() => readSeeds(seeds)).toThrow(/^--seeds [^\n]+\.$/u);
+      expect(() => parseSeeds(seeds)).toThrow(/^--seeds [^\n]+\.$/u);
     },
   );
 
-  it('is refused: other options than --json with --savings', () => {
+  it('rejects options other than --json with --savings', () => {
     expect(() => savingsCommand(['--savings', '--json', '--nodes'], false)).toThrow(
       '--nodes is not for --savings, which always makes the same runs.',
     );
@@ -70,7 +70,7 @@ describe('what is to be simulated', () => {
       '--model: MCVoting is a model of Voting; a run is checked against a model of Paxos.',
     ],
     [{ record: '/dev/null/folder' }, 'the folder cannot be made: '],
-  ])('is refused: %j', async (options, message) => {
-    await expect(readPlan(project, { ...given, ...options })).rejects.toThrow(message);
+  ])('rejects %j', async (options, message) => {
+    await expect(readPlan(project, { ...defaults, ...options })).rejects.toThrow(message);
   });
 });

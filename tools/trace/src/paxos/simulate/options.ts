@@ -25,94 +25,100 @@ export interface SimulateOptions {
   readonly color: boolean;
 }
 
-/** The cluster to simulate, and the model to compare runs with: everything that a worker must know. */
+/** Everything that a worker needs: the cluster to simulate, and the model to check runs against. */
 export interface Plan {
   readonly cluster: Cluster;
   /** The values that clients propose. */
   readonly values: readonly string[];
   readonly faults: readonly FaultName[];
   readonly observe: 'own' | 'all';
-  /** After how many moves a run ends at the latest. */
+  /** The maximum number of moves in a run. */
   readonly moves: number | undefined;
   readonly project: Project;
-  /** The bounded model that the runs are confined to, and whose exported graph they are held against. */
+  /** The bounded model that the runs stay within. They are validated against its exported graph. */
   readonly model: string | undefined;
-  /** Whether it is counted what they exercise of that graph. */
+  /** Whether to measure the runs' coverage of that graph. */
   readonly coverage: boolean;
-  /** The folder that each run's trace is written to. */
+  /** The directory to which each run's trace is written. */
   readonly record: string | undefined;
 }
 
-/** Seeds, both ends included. */
+/** An inclusive range of seeds. */
 export interface Seeds {
   readonly from: number;
   readonly to: number;
 }
 
-/** With more acceptors than this, there are so many majorities that looking at all of them takes longer than simulating. */
-const mostNodes = 9;
+/** With more acceptors, enumerating all majorities takes longer than the simulation. */
+const maxNodes = 9;
 
-/** The proposed values if no model gives any. */
-const values = ['v1', 'v2', 'v3'];
+/** The values to propose if there is no model. */
+const defaultValues = ['v1', 'v2', 'v3'];
 
-/** Reads the plan for simulating from the options. @throws InputError if it is impossible */
+/** Builds the simulation plan from the options. @throws InputError if they are invalid */
 export async function readPlan(project: Project, options: SimulateOptions): Promise<Plan> {
   const { model, coverage = false, minStates, nodes, learning, mapping } = options;
-  if (minStates !== undefined && !coverage) refuse('--min-states is about what --coverage counts: give both');
+  if (minStates !== undefined && !coverage)
+    rejectOptions('--min-states is about what --coverage counts: give both');
   if (coverage && model === undefined)
-    refuse('--coverage counts in the graph of a model: name it with --model');
+    rejectOptions('--coverage counts in the graph of a model: name it with --model');
   if (model !== undefined && (nodes ?? learning) !== undefined) {
-    refuse('--nodes and --learning are not for --model: a model has its acceptors');
+    rejectOptions('--nodes and --learning are not for --model: a model has its acceptors');
   }
   const common = {
     project,
-    faults: readFaults(options.faults),
+    faults: parseFaults(options.faults),
     observe: mapping === true ? 'all' : 'own',
     model,
     coverage,
-    record: recordFolder(options.record),
+    record: createRecordDir(options.record),
   } as const;
   if (model !== undefined) return { ...common, ...(await modelBounds(project, model)) };
-  return { ...common, cluster: clusterFrom(nodes ?? 3, learning ?? 'all'), values, moves: undefined };
+  return {
+    ...common,
+    cluster: clusterFrom(nodes ?? 3, learning ?? 'all'),
+    values: defaultValues,
+    moves: undefined,
+  };
 }
 
-/** `1..1000`, or one number. */
-export function readSeeds(text: string): Seeds {
+/** Parses a range such as `1..1000`, or a single seed. */
+export function parseSeeds(text: string): Seeds {
   const [, first, last = first] = /^(\d{1,16})(?:\.\.(\d{1,16}))?$/.exec(text) ?? [];
   const [from, to] = [Number(first), Number(last)];
   if (first === undefined || !Number.isSafeInteger(to) || !Number.isSafeInteger(from)) {
-    refuse(`--seeds takes whole numbers, such as 1..1000, and not "${text}"`);
+    rejectOptions(`--seeds takes whole numbers, such as 1..1000, and not "${text}"`);
   }
-  if (from > to) refuse(`--seeds ${text} has no seeds: the first one must not be above the last`);
+  if (from > to) rejectOptions(`--seeds ${text} has no seeds: the first one must not be above the last`);
   return { from, to };
 }
 
-export function readFaults(text: string): readonly FaultName[] {
+export function parseFaults(text: string): readonly FaultName[] {
   if (text === 'all') return faultNames;
   if (text === 'none') return [];
   return text.split(',').map((part) => {
     const name = part.trim();
     const found = faultNames.find((fault) => fault === name);
     if (found !== undefined) return found;
-    const guess = didYouMean(name, faultNames);
-    return refuse(
-      `--faults: there is no fault "${name}"${guess}; there are ${faultNames.join(', ')}, all and none`,
+    const suggestion = didYouMean(name, faultNames);
+    return rejectOptions(
+      `--faults: there is no fault "${name}"${suggestion}; there are ${faultNames.join(', ')}, all and none`,
     );
   });
 }
 
 export function clusterFrom(count: number, learning: NonNullable<SimulateOptions['learning']>): Cluster {
-  if (count < 1 || count > mostNodes) refuse(`--nodes must be from 1 to ${mostNodes}`);
-  const nodes = Array.from({ length: count }, (_, at) => `n${at + 1}`);
-  const ways: Readonly<Record<typeof learning, Learning>> = {
+  if (count < 1 || count > maxNodes) rejectOptions(`--nodes must be from 1 to ${maxNodes}`);
+  const nodes = Array.from({ length: count }, (_, index) => `n${index + 1}`);
+  const strategies: Readonly<Record<typeof learning, Learning>> = {
     all: { type: 'all' },
     distinguished: { type: 'distinguished', learner: 'n1' },
     set: { type: 'set', learners: nodes.slice(0, 2) },
   };
-  return clusterOf(nodes, { learning: ways[learning] });
+  return clusterOf(nodes, { learning: strategies[learning] });
 }
 
-export function recordFolder(folder: string | undefined): string | undefined {
+export function createRecordDir(folder: string | undefined): string | undefined {
   if (folder === undefined) return undefined;
   try {
     makeFolder(folder);
@@ -123,19 +129,22 @@ export function recordFolder(folder: string | undefined): string | undefined {
   return folder;
 }
 
-export function refuse(message: string): never {
+export function rejectOptions(message: string): never {
   throw new InputError('options', `${message}.`);
 }
 
-/** Whoever gives a ballot up has no other one; and what is asked again soon leaves no holes, in which most of the states are. */
-const patient: Timing = { retry: 2000, tries: 1000, backoff: { least: 50, most: 2000 } };
+/**
+ * Each proposer has only one ballot, so it should rarely give up. Retries are slow because fast ones would fill the
+ * gaps left by lost messages, and most of the model's states have such gaps.
+ */
+const singleBallotTiming: Timing = { retry: 2000, tries: 1000, backoff: { least: 50, most: 2000 } };
 
 /**
- * A cluster that goes nowhere but where a bounded model of Paxos goes: its acceptors, its quorums, its values, and for each ballot
- * a proposer that has it and no other.
+ * Builds a cluster that stays within a bounded Paxos model: it has the model's acceptors, quorums and values, and one
+ * proposer per ballot.
  *
- * Proposers are not acceptors, and a learner that is neither is told of the votes: so a proposer does not stop as soon as its value is
- * chosen, and more of the model is reached.
+ * The proposers are not acceptors, and votes go to a separate learner. A proposer therefore does not stop as soon as
+ * its value is chosen, and the runs cover more of the model.
  */
 async function modelBounds(
   project: Project,
@@ -151,12 +160,12 @@ async function modelBounds(
   const { constants } = await openModel(project, entry);
   const acceptors = names(constants['Acceptor']);
   const ballots = elements(constants['Ballot']);
-  if (ballots.some((ballot, at) => ballot !== at)) {
+  if (ballots.some((ballot, index) => ballot !== index)) {
     throw new InputError('options', `--model: the ballots of ${name} are not 0 to a last one.`);
   }
-  const others = newNames(acceptors);
-  const proposers = ballots.map((ballot) => others(`p${key(ballot)}`));
-  const learner = others('l');
+  const uniqueName = nameAvoiding(acceptors);
+  const proposers = ballots.map((ballot) => uniqueName(`p${key(ballot)}`));
+  const learner = uniqueName('l');
   const quorums = elements(constants['Quorum']).map(names);
   const cluster: Cluster = clusterOf(acceptors, {
     name,
@@ -165,7 +174,7 @@ async function modelBounds(
     learning: { type: 'distinguished', learner },
     quorums: { type: 'explicit', quorums },
     lastBallot: ballots.length - 1,
-    timing: patient,
+    timing: singleBallotTiming,
   });
   return { cluster, values: names(constants['Value']), moves: 300 };
 }
@@ -178,7 +187,7 @@ function names(value: TlaValue | undefined): readonly string[] {
   return elements(value).map((element) => (typeof element === 'string' ? element : key(element)));
 }
 
-/** Gives names that nobody has. */
-function newNames(taken: readonly string[]): (wanted: string) => string {
-  return (wanted) => (taken.includes(wanted) ? `${wanted}'` : wanted);
+/** Returns a function that appends a prime to a name that is already taken. */
+function nameAvoiding(taken: readonly string[]): (name: string) => string {
+  return (name) => (taken.includes(name) ? `${name}'` : name);
 }

@@ -7,54 +7,54 @@ import type { SimulateOptions } from './options.js';
 
 export const verdicts = { 0: 'conforms', 1: 'fails', 2: 'stopped' } as const;
 
-/** A run of either kind of cluster. */
+/** A run of single-decree Paxos or of a replicated log. */
 interface SimulatedRun {
   readonly schedule: { readonly moves: readonly AnyMove[] };
 }
 
-/** How a failing run fails: the moves that are left of it, and what came of them. */
+/** Formats a shrunk run: its remaining moves and their outcome. */
 export function shrunkText(
   { seed, moves, replays, run: { schedule } }: ShrunkRun<SimulatedRun>,
   outcome: readonly string[],
   paint: Colours,
 ): string {
-  const left = `${schedule.moves.length} of ${moves} moves, found with ${counted(replays, 'replay')}`;
-  const title = `seed ${seed} fails. A shortest schedule that fails in the same way (${left}):`;
+  const summary = `${schedule.moves.length} of ${moves} moves, found with ${counted(replays, 'replay')}`;
+  const title = `seed ${seed} fails. A shortest schedule that fails in the same way (${summary}):`;
   return [paint.bold(title), scheduleLines(schedule), ...outcome].join('\n');
 }
 
 function scheduleLines({ moves }: SimulatedRun['schedule']): string {
-  return moves.map((move, at) => `${String(at + 1).padStart(4)}  ${moveText(move)}`).join('\n');
+  return moves.map((move, index) => `${String(index + 1).padStart(4)}  ${moveText(move)}`).join('\n');
 }
 
-/** Prints what comes of a saved schedule. */
+/** Prints the result of replaying a saved schedule. */
 export function printReplay(
   { moves }: SimulatedRun['schedule'],
   { schedule }: SimulatedRun,
   { json, color }: Pick<SimulateOptions, 'json' | 'color'>,
-  judged: {
+  result: {
     readonly failure: string | undefined;
-    /** The fields that only this kind of run has. */
+    /** The JSON fields specific to this kind of run. */
     readonly json: object;
     readonly lines: (paint: Colours) => readonly string[];
     readonly specification: string;
   },
 ): 0 | 1 {
-  const { failure } = judged;
+  const { failure } = result;
   const exitCode = failure === undefined ? 0 : 1;
-  const made = schedule.moves.length;
+  const applied = schedule.moves.length;
   if (json === true) {
     const verdict = verdicts[exitCode];
-    console.log(resultJson(exitCode, { verdict, failure, moves: made, of: moves.length, ...judged.json }));
+    console.log(resultJson(exitCode, { verdict, failure, moves: applied, of: moves.length, ...result.json }));
     return exitCode;
   }
   const paint = colours(color);
   console.log(scheduleLines(schedule));
-  if (made < moves.length)
-    console.log(`${moves.length - made} of ${moves.length} moves were not possible, and passed over.`);
-  for (const line of judged.lines(paint)) console.log(line);
+  if (applied < moves.length)
+    console.log(`${moves.length - applied} of ${moves.length} moves were not possible, and passed over.`);
+  for (const line of result.lines(paint)) console.log(line);
   if (exitCode === 0)
-    console.log(`${paint.green('conforms')}: the run is a behaviour of ${judged.specification}.`);
+    console.log(`${paint.green('conforms')}: the run is a behaviour of ${result.specification}.`);
   return exitCode;
 }
 
@@ -67,32 +67,33 @@ export function violationLines(
 
 type AnyMove = Move | LogMove;
 
-/** Moves, for people. */
-const moveTexts: { readonly [M in AnyMove['move']]: (move: AnyMove & { readonly move: M }) => string } = {
-  propose: (move) =>
-    'commands' in move
-      ? `clients propose ${move.commands.join(', ')} to ${move.node}`
-      : `a client proposes ${move.value} to ${move.node}`,
-  read: ({ node }) => `a client of ${node} wants to read`,
-  tick: ({ node }) => `a tick of ${node}`,
-  snapshot({ node, behind = 0 }) {
-    const late = behind === 0 ? '' : `, as it was ${counted(behind, 'slot')} before`;
-    return `${node} writes down its state${late}`;
-  },
-  query: ({ node }) => `a client asks ${node}`,
-  deliver: (move) => `${messageText(move)} arrives`,
-  lose: (move) => `${messageText(move)} is lost`,
-  duplicate: (move) => `${messageText(move)} is there twice`,
-  timeout: ({ node, of }) => `the time of ${node}'s ${of} is up`,
-  sync: ({ node }) => `${node}'s disk has it all`,
-  crash: (move) => `${move.node} crashes${crashText(move)}`,
-  restart: ({ node }) => `${node} starts again`,
-  empty: ({ node }) => `${node} loses its ledger`,
-  greet: ({ from, to }) => `${to} hears of ledgers from ${from}`,
-};
+/** A formatter for each kind of move. */
+const moveFormatters: { readonly [M in AnyMove['move']]: (move: AnyMove & { readonly move: M }) => string } =
+  {
+    propose: (move) =>
+      'commands' in move
+        ? `clients propose ${move.commands.join(', ')} to ${move.node}`
+        : `a client proposes ${move.value} to ${move.node}`,
+    read: ({ node }) => `a client of ${node} wants to read`,
+    tick: ({ node }) => `a tick of ${node}`,
+    snapshot({ node, behind = 0 }) {
+      const lagNote = behind === 0 ? '' : `, as it was ${counted(behind, 'slot')} before`;
+      return `${node} writes down its state${lagNote}`;
+    },
+    query: ({ node }) => `a client asks ${node}`,
+    deliver: (move) => `${messageText(move)} arrives`,
+    lose: (move) => `${messageText(move)} is lost`,
+    duplicate: (move) => `${messageText(move)} is there twice`,
+    timeout: ({ node, of }) => `the time of ${node}'s ${of} is up`,
+    sync: ({ node }) => `${node}'s disk has it all`,
+    crash: (move) => `${move.node} crashes${crashText(move)}`,
+    restart: ({ node }) => `${node} starts again`,
+    empty: ({ node }) => `${node} loses its ledger`,
+    greet: ({ from, to }) => `${to} hears of ledgers from ${from}`,
+  };
 
 function moveText(move: AnyMove): string {
-  return (moveTexts[move.move] as (move: AnyMove) => string)(move);
+  return (moveFormatters[move.move] as (move: AnyMove) => string)(move);
 }
 
 function messageText({ from, to, type, bal, slot }: MessageName & { readonly slot?: number }): string {

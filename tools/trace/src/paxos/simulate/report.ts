@@ -9,19 +9,22 @@ import { resultJson } from '../../terminal/json-frame.js';
 import { type Failure, saveSchedule, type Tally } from './batch.js';
 import type { Plan, Seeds, SimulateOptions } from './options.js';
 import { shrunkText, verdicts, violationLines } from './replay-report.js';
-import type { Simulated } from './seeds.js';
+import type { TimedOutcome } from './seeds.js';
 
-/** The result of simulating. */
-interface Result extends Simulated {
+interface SimulationResult extends TimedOutcome {
   readonly plan: Plan;
   readonly failure: Failure | undefined;
   readonly coverage: CoverageReport | undefined;
-  /** A sentence for each threshold that was not reached. */
+  /** One message per coverage threshold that was missed. */
   readonly missed: readonly string[];
 }
 
-/** Prints what simulating came to, and saves the schedule of a run that failed. */
-export function printOutcome(result: Result, options: SimulateOptions, colours: Colours): 0 | 1 | 2 {
+/** Prints the simulation result, and saves the schedule if a run failed. */
+export function printOutcome(
+  result: SimulationResult,
+  options: SimulateOptions,
+  colours: Colours,
+): 0 | 1 | 2 {
   const { failure } = result;
   const file =
     failure === undefined ? undefined : (options.save ?? `simulate-${failure.seed}.schedule.ndjson`);
@@ -31,12 +34,12 @@ export function printOutcome(result: Result, options: SimulateOptions, colours: 
   return exitCodeOf(result);
 }
 
-function exitCodeOf({ failure, outcome, missed }: Result): 0 | 1 | 2 {
+function exitCodeOf({ failure, outcome, missed }: SimulationResult): 0 | 1 | 2 {
   if (failure !== undefined || missed.length > 0) return 1;
   return outcome.stopped ? 2 : 0;
 }
 
-function plainText(result: Result, file: string | undefined, colours: Colours): string {
+function plainText(result: SimulationResult, file: string | undefined, colours: Colours): string {
   const { plan, outcome, coverage, failure } = result;
   return [
     tallyText(plan, outcome.tally),
@@ -48,7 +51,7 @@ function plainText(result: Result, file: string | undefined, colours: Colours): 
           '',
           shrunkText(failure, outcomeLines(failure.run, failure.report, colours), colours),
           '',
-          againText(plan, file),
+          replayHint(plan, file),
         ]),
   ].join('\n');
 }
@@ -57,17 +60,17 @@ export function timeText({
   seconds,
   workers,
   outcome: { tally },
-}: Simulated<{ readonly runs: number }>): string {
+}: TimedOutcome<{ readonly runs: number }>): string {
   const rate = thousands(Math.round(tally.runs / Math.max(seconds, 0.001)));
   const threads = `${workers} ${workers === 1 ? 'thread' : 'threads'}`;
   return `${'time'.padEnd(9)}${seconds.toFixed(1)} s with ${threads}, ${rate} runs a second`;
 }
 
-function verdictText({ plan, outcome, seeds }: Result, colours: Colours): string {
+function verdictText({ plan, outcome, seeds }: SimulationResult, colours: Colours): string {
   if (outcome.stopped) return stoppedText(outcome.tally, seeds, colours);
-  const what = plan.observe === 'all' ? 'every run maps to a behaviour' : 'every run is a behaviour';
+  const claim = plan.observe === 'all' ? 'every run maps to a behaviour' : 'every run is a behaviour';
   return wrapToTerminal(
-    `${colours.green('conforms')}: ${what} of ${plan.model ?? 'Paxos'}; nobody learned two values, or one that nobody proposed.`,
+    `${colours.green('conforms')}: ${claim} of ${plan.model ?? 'Paxos'}; nobody learned two values, or one that nobody proposed.`,
   );
 }
 
@@ -76,12 +79,12 @@ export function stoppedText({ runs }: { readonly runs: number }, seeds: Seeds, c
   return `${colours.yellow('stopped')}: ${thousands(runs)} of ${all} runs were made, and none failed.`;
 }
 
-function againText({ model, observe }: Plan, file: string): string {
-  const more = `${model === undefined ? '' : ` --model ${model}`}${observe === 'all' ? ' --mapping' : ''}`;
-  return `The schedule is in ${file}. To run it again: synod simulate --replay ${file}${more}`;
+function replayHint({ model, observe }: Plan, file: string): string {
+  const flags = `${model === undefined ? '' : ` --model ${model}`}${observe === 'all' ? ' --mapping' : ''}`;
+  return `The schedule is in ${file}. To run it again: synod simulate --replay ${file}${flags}`;
 }
 
-function jsonText(result: Result, file: string | undefined): string {
+function jsonText(result: SimulationResult, file: string | undefined): string {
   const { seeds, plan, outcome, seconds, workers, failure, coverage } = result;
   const { cluster, faults, observe, model = null } = plan;
   return resultJson(exitCodeOf(result), {
@@ -99,8 +102,8 @@ function jsonText(result: Result, file: string | undefined): string {
   });
 }
 
-/** The names of faults, for one and for several. */
-const faultTexts: Readonly<Record<FaultName, readonly [one: string, several: string]>> = {
+/** The singular and plural label of each fault. */
+const faultLabels: Readonly<Record<FaultName, readonly [one: string, several: string]>> = {
   loss: ['message lost', 'messages lost'],
   duplication: ['message doubled', 'messages doubled'],
   delay: ['message late', 'messages late'],
@@ -115,7 +118,7 @@ const faultTexts: Readonly<Record<FaultName, readonly [one: string, several: str
   'lost-ledger': ['ledger lost', 'ledgers lost'],
 };
 
-/** The runs in figures: a line each for what they were made of, and what happened in them. */
+/** Formats the statistics of the runs as a table. */
 function tallyText(plan: Plan, tally: Tally): string {
   const { runs, moves, events, learned, ballots, highest, faults } = tally;
   return tableText([
@@ -124,7 +127,7 @@ function tallyText(plan: Plan, tally: Tally): string {
     ['events', `${thousands(events)}, each run checked against ${plan.model ?? 'Paxos in TypeScript'}`],
     ['learned', `in ${thousands(learned)} runs somebody knows what was chosen`],
     ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} begun, the highest ${thousands(highest)}`],
-    ['faults', countedFaults(faults)],
+    ['faults', faultCountsText(faults)],
   ]);
 }
 
@@ -136,38 +139,38 @@ export function faultNamesText({ faults }: Pick<Plan, 'faults'>): string {
   return faults.length === allFaults.size ? 'all' : faults.join(', ') || 'none';
 }
 
-/** A line for each, those that were most often first. */
-export function countedFaults(faults: Tally['faults']): string {
-  const counts = (Object.entries(faults) as [FaultName, number][]).toSorted(
-    ([, one], [, other]) => other - one,
-  );
+/** Formats one line per kind of fault, most frequent first. */
+export function faultCountsText(faults: Tally['faults']): string {
+  const counts = (Object.entries(faults) as [FaultName, number][]).toSorted(([, a], [, b]) => b - a);
   const width = thousands(counts[0]?.[1] ?? 0).length;
   return (
     counts
-      .map(([name, count]) => `${thousands(count).padStart(width)} ${faultTexts[name][count === 1 ? 0 : 1]}`)
+      .map(([name, count]) => `${thousands(count).padStart(width)} ${faultLabels[name][count === 1 ? 0 : 1]}`)
       .join(`\n${' '.repeat(9)}`) || 'none'
   );
 }
 
 function clusterText({ acceptors, proposers, learners, quorums, learning }: Cluster): string {
-  const own = proposers.every((node) => acceptors.includes(node));
-  const nodes = own
+  const rolesColocated = proposers.every((node) => acceptors.includes(node));
+  const nodes = rolesColocated
     ? `${acceptors.length} nodes`
     : `${acceptors.length} acceptors, ${proposers.length} proposers, ${learners.length} learners`;
   const kind = quorums.type === 'explicit' ? `${quorums.quorums.length} quorums` : quorums.type;
   return `${nodes}; quorums: ${kind}; learning: ${learning.type}`;
 }
 
-function share(count: CoverageReport['states']): string {
+function coveredText(count: CoverageReport['states']): string {
   return `${thousands(count.taken)} of ${thousands(count.total)} (${percentText(count)} %)`;
 }
 
-/** Describes the part of the model's graph that the runs exercise. */
+/** Formats the runs' coverage of the model's graph. */
 function coverageText({ against, states, steps }: CoverageReport): string {
-  return tableText([['coverage', `of ${against}: ${share(states)} states, ${share(steps)} steps`]]);
+  return tableText([
+    ['coverage', `of ${against}: ${coveredText(states)} states, ${coveredText(steps)} steps`],
+  ]);
 }
 
-/** Describes the rules that a run has broken, and the divergence of its trace. */
+/** Formats a run's violations and the divergence of its trace. */
 export function outcomeLines(
   { violations }: Pick<Run, 'violations'>,
   report: TraceReport | undefined,

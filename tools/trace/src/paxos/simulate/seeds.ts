@@ -7,45 +7,45 @@ import type { LogPlan } from './log/batch.js';
 import type { Plan, Seeds, SimulateOptions } from './options.js';
 import type { SimulateJob } from './worker.js';
 
-/** How many seeds are given to a thread at a time. */
+/** The number of seeds sent to a worker at a time. */
 const batchSize = 50;
 
-/** The result of all seeds. */
+/** The combined result of all seeds. */
 export interface Outcome<T = Tally> {
-  /** Of the runs up to the first that failed, which is among them. */
+  /** Covers the runs up to and including the first failure. */
   readonly tally: T;
-  /** The least seed of a run that failed. */
+  /** The lowest seed that failed. */
   readonly failed: number | undefined;
-  /** Whether it was stopped before all runs were made. */
+  /** Whether the simulation was interrupted before all runs finished. */
   readonly stopped: boolean;
   /** The coverage of each worker's runs. */
-  readonly exercised: readonly unknown[];
+  readonly coverageReports: readonly unknown[];
 }
 
 interface RunSeedsOptions {
-  /** Whether somebody has asked to stop. */
+  /** Whether a stop was requested. */
   readonly stopped: () => boolean;
-  /** Told of the runs that were made so far. */
+  /** Called with the number of runs finished so far. */
   readonly onRuns: (runs: number) => void;
 }
 
 /**
- * Has a pool make and judge the runs of some seeds. What it says does not depend on its size: if runs fail, it is
- * the one with the least seed that counts, and none after it.
+ * Runs a range of seeds on a pool. The result does not depend on the pool size: if several runs fail, the lowest seed
+ * is reported and later runs are not counted.
  */
 export async function runSeeds<T extends { readonly runs: number }>(
   { from, to }: Seeds,
   pool: RunPool<T>,
   { stopped, onRuns }: RunSeedsOptions,
-  none: T,
+  emptyTally: T,
 ): Promise<Outcome<T>> {
   const results: BatchResult<T>[] = [];
   let next = from;
   let failed: number | undefined;
   let runs = 0;
-  const goesOn = (): boolean => next <= to && (failed === undefined || next < failed) && !stopped();
+  const hasWork = (): boolean => next <= to && (failed === undefined || next < failed) && !stopped();
   const work = async (): Promise<void> => {
-    while (goesOn()) {
+    while (hasWork()) {
       const seeds = { from: next, to: Math.min(to, next + batchSize - 1) };
       next = seeds.to + 1;
       const result = await pool.run(seeds);
@@ -58,24 +58,24 @@ export async function runSeeds<T extends { readonly runs: number }>(
   await Promise.all(Array.from({ length: pool.size }, work));
   const counted = results.filter(({ seeds }) => failed === undefined || seeds.from <= failed);
   return {
-    tally: counted.reduce((sum, { tally }) => addTallies(sum, tally), none),
+    tally: counted.reduce((sum, { tally }) => addTallies(sum, tally), emptyTally),
     failed,
     stopped: failed === undefined && next <= to,
-    exercised: await pool.exercised(),
+    coverageReports: await pool.coverageReports(),
   };
 }
 
-/** Makes and judges runs, in threads of its own or here. */
+/** Simulates and checks runs, in worker threads or in this thread. */
 export interface RunPool<T = Tally> {
-  /** How many batches of seeds it works on at once. */
+  /** The number of batches that it runs concurrently. */
   readonly size: number;
   run(seeds: Seeds): Promise<BatchResult<T>>;
-  /** Has each worker say what its runs exercise; nothing, if that was not asked for. */
-  exercised(): Promise<readonly unknown[]>;
+  /** Collects each worker's coverage report, which is undefined if coverage was not requested. */
+  coverageReports(): Promise<readonly unknown[]>;
   readonly end: () => Promise<void>;
 }
 
-/** Works in this thread, and lets others have it between two batches. */
+/** A pool that runs in this thread and yields to the event loop between batches. */
 export function contextPool(context: RunContext): RunPool {
   return localPool(
     (seeds) => runBatch(context, seeds),
@@ -85,21 +85,21 @@ export function contextPool(context: RunContext): RunPool {
 
 export function localPool<T>(
   run: (seeds: Seeds) => BatchResult<T>,
-  exercised: () => unknown = () => undefined,
+  coverageReport: () => unknown = () => undefined,
 ): RunPool<T> {
   return {
     size: 1,
     run: (seeds) =>
-      new Promise((done, failed) => {
+      new Promise((resolve, reject) => {
         setImmediate(() => {
           try {
-            done(run(seeds));
+            resolve(run(seeds));
           } catch (error) {
-            failed(error);
+            reject(error);
           }
         });
       }),
-    exercised: async () => [exercised()],
+    coverageReports: async () => [coverageReport()],
     end: async () => {},
   };
 }
@@ -114,32 +114,32 @@ export function threadPool<T = Tally>(plan: Plan | LogPlan, size: number): RunPo
   return {
     size,
     run: async (seeds) => (await threads.run({ type: 'seeds', seeds })) as BatchResult<T>,
-    exercised: () => threads.each({ type: 'exercised' }),
+    coverageReports: () => threads.each({ type: 'coverage' }),
     end: threads.end,
   };
 }
 
-/** More threads than batches have nothing to do. */
-export function workersFor({ workers }: Pick<SimulateOptions, 'workers'>, runs: number): number {
+/** The number of workers, which is at most the number of batches. */
+export function workerCount({ workers }: Pick<SimulateOptions, 'workers'>, runs: number): number {
   if (workers === 0) throw new InputError('options', '--workers must be at least 1.');
   return Math.min(workers ?? availableParallelism(), 64, Math.ceil(runs / 50));
 }
 
-/** The result of all seeds, with what it took. */
-export interface Simulated<T = Tally> {
+/** The combined result of all seeds, with the time and the number of workers used. */
+export interface TimedOutcome<T = Tally> {
   readonly seeds: Seeds;
   readonly outcome: Outcome<T>;
   readonly seconds: number;
   readonly workers: number;
 }
 
-/** Makes the runs of all seeds, and shows how far they are. Ctrl-C stops it with what it has. */
+/** Runs all seeds and shows progress. Ctrl-C stops early with partial results. */
 export async function simulateSeeds<T extends { readonly runs: number }>(
   seeds: Seeds,
   workers: number,
   openPool: () => Promise<RunPool<T>>,
-  none: T,
-): Promise<Simulated<T>> {
+  emptyTally: T,
+): Promise<TimedOutcome<T>> {
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
   const total = seeds.to - seeds.from + 1;
@@ -148,20 +148,20 @@ export async function simulateSeeds<T extends { readonly runs: number }>(
     progress(`${runs} of ${total} runs, ${Math.round(runs / seconds())} a second`);
   const outcome = await withInterrupt(async (stopped) => {
     const pool = await openPool();
-    return runSeeds(seeds, pool, { stopped, onRuns }, none).finally(pool.end);
+    return runSeeds(seeds, pool, { stopped, onRuns }, emptyTally).finally(pool.end);
   }).finally(() => progress.done());
   return { seeds, outcome, seconds: seconds(), workers };
 }
 
-/** While it works, Ctrl-C asks it to stop; a second one ends the program. */
-async function withInterrupt<T>(work: (stopped: () => boolean) => Promise<T>): Promise<T> {
+/** Runs a callback that can poll for Ctrl-C. A second Ctrl-C terminates the process. */
+async function withInterrupt<T>(action: (stopped: () => boolean) => Promise<T>): Promise<T> {
   let interrupted = false;
   const interrupt = (): void => {
     interrupted = true;
   };
   process.once('SIGINT', interrupt);
   try {
-    return await work(() => interrupted);
+    return await action(() => interrupted);
   } finally {
     process.off('SIGINT', interrupt);
   }

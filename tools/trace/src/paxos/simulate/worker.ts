@@ -4,8 +4,8 @@ import { openRunContext, type RunContext, runBatch } from './batch.js';
 import { type LogPlan, runLogBatch } from './log/batch.js';
 import type { Plan, Seeds } from './options.js';
 
-/** A thread makes the runs of some seeds, or says what all its runs exercise: a report of @synod/conformance. */
-export type SimulateJob = { readonly type: 'seeds'; readonly seeds: Seeds } | { readonly type: 'exercised' };
+/** Asks a worker to run a range of seeds, or for the coverage report of all its runs. */
+export type SimulateJob = { readonly type: 'seeds'; readonly seeds: Seeds } | { readonly type: 'coverage' };
 
 let context: Promise<RunContext> | undefined;
 

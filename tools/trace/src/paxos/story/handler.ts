@@ -21,7 +21,7 @@ import { readScheduleFile } from '../schedule-file.js';
 import { readAlgorithms, readStoryModels } from '../study/algorithms.js';
 
 export interface StoryOptions {
-  /** A branch, or `true` where none is named. */
+  /** A branch name, or `true` if the flag has no value. */
   readonly schedule?: string | true;
   readonly tell?: string;
   readonly words?: 'paxos' | 'parliament';
@@ -29,64 +29,64 @@ export interface StoryOptions {
 }
 
 /**
- * `synod story`: lists the stories, tells one, prints its schedule, or tells a schedule that was saved.
+ * Runs `synod story`, which lists the stories, narrates one, prints its schedule, or narrates a saved schedule.
  *
  * @returns the exit code
- * @throws InputError if there is no such story or branch, or the file is not a schedule
+ * @throws InputError if the story or branch does not exist, or the file is not a schedule
  */
 export async function storyCommand(
   project: () => Promise<Project>,
   name: string | undefined,
   options: StoryOptions,
 ): Promise<0> {
-  refuseCombinations(name, options);
+  validateOptions(name, options);
   const { tell, words } = options;
   const text =
     tell === undefined
-      ? await storyOf(project, name, options)
+      ? await renderStory(project, name, options)
       : narrateSchedule(readScheduleFile(tell), { words });
-  // A schedule is for programs.
+  // A schedule is machine-readable, so it is not wrapped.
   await writeToStandardOutput([options.schedule === undefined ? wrapToTerminal(text) : text]);
   return 0;
 }
 
-async function storyOf(
+async function renderStory(
   project: () => Promise<Project>,
   name: string | undefined,
   options: StoryOptions,
 ): Promise<string> {
-  const searched = await searchedStories(await project());
-  if (name === undefined) return listText(searched, colours(options.color));
-  const story = searched.find((one) => one.name === name);
-  if (story === undefined) return simulatedStory(name, options, searched);
-  if (options.schedule === undefined) return story.tell(colours(options.color));
+  const generated = await counterexampleStories(await project());
+  if (name === undefined) return listText(generated, colours(options.color));
+  const story = generated.find((candidate) => candidate.name === name);
+  if (story === undefined) return renderScriptedStory(name, options, generated);
+  if (options.schedule === undefined) return story.narrate(colours(options.color));
   const message = `the story ${name} is found by a search in a specification, and has no schedule`;
   throw new InputError('options', message);
 }
 
-function simulatedStory(
+function renderScriptedStory(
   name: string,
   { schedule, color }: StoryOptions,
-  searched: readonly SearchedStory[],
+  generated: readonly CounterexampleStory[],
 ): string {
   const branch = schedule === true ? undefined : schedule;
-  const ofLog = logStories.find((one) => one.name === name);
+  const logStory = logStories.find((candidate) => candidate.name === name);
   if (schedule !== undefined) {
-    return ofLog === undefined
-      ? scheduleOf(storyCalled(name, searched), branch)
-      : logScheduleOf(ofLog, branch);
+    return logStory === undefined
+      ? storyScheduleText(findStory(name, generated), branch)
+      : logStoryScheduleText(logStory, branch);
   }
   const { bold } = colours(color);
-  const text = ofLog === undefined ? tellStory(storyCalled(name, searched)) : tellLogStory(ofLog);
+  const text = logStory === undefined ? tellStory(findStory(name, generated)) : tellLogStory(logStory);
   return text.replaceAll(/^(.+)(?=\n([=-])\2*$)/gmu, (title) => bold(title));
 }
 
-function refuseCombinations(name: string | undefined, options: StoryOptions): void {
-  const message = wrongCombination(name, options);
+function validateOptions(name: string | undefined, options: StoryOptions): void {
+  const message = optionConflict(name, options);
   if (message !== undefined) throw new InputError('options', message);
 }
 
-function wrongCombination(
+function optionConflict(
   name: string | undefined,
   { schedule, tell, words }: StoryOptions,
 ): string | undefined {
@@ -102,89 +102,101 @@ function wrongCombination(
 }
 
 /**
- * @param others the names that are stories, too
- * @throws InputError if there is none of that name
+ * Finds a story by name.
+ *
+ * @param others further stories to consider for the suggestion
+ * @throws InputError if there is no such story
  */
-export function storyCalled(name: string, others: readonly { readonly name: string }[] = []): Story {
-  const story = stories.find((one) => one.name === name);
+export function findStory(name: string, others: readonly { readonly name: string }[] = []): Story {
+  const story = stories.find((candidate) => candidate.name === name);
   if (story !== undefined) return story;
-  const meant = didYouMean(
+  const suggestion = didYouMean(
     name,
-    [...stories, ...logStories, ...others].map((one) => one.name),
+    [...stories, ...logStories, ...others].map((candidate) => candidate.name),
   );
   throw new InputError(
     'story',
-    `there is no story ${JSON.stringify(name)}${meant}: "synod story" lists them`,
+    `there is no story ${JSON.stringify(name)}${suggestion}: "synod story" lists them`,
   );
 }
 
-/** The schedule of a story of the log, as a file. @throws InputError if a branch is named: it has none */
-function logScheduleOf(story: LogStory, branch: string | undefined): string {
+/** Serializes a log story's schedule. @throws InputError if a branch is named, because log stories have none */
+function logStoryScheduleText(story: LogStory, branch: string | undefined): string {
   if (branch === undefined) return logScheduleText(logStorySchedule(story));
   throw new InputError('branch', `the story ${story.name} has no branches: give --schedule alone`);
 }
 
 /**
- * A story's schedule, as a file.
+ * Serializes a story's schedule.
  *
- * @param branch which of its schedules, where it has several
- * @throws InputError if it has none of that name, or several and none is named
+ * @param branch selects the schedule if the story has several
+ * @throws InputError if the branch does not exist, or is required and missing
  */
-export function scheduleOf(story: Story, branch: string | undefined): string {
+export function storyScheduleText(story: Story, branch: string | undefined): string {
   const all = storySchedules(story);
   const names = all.map(({ name }) => name);
   const [only] = all;
   if (only !== undefined && all.length === 1 && branch === undefined) return scheduleText(only.schedule);
   const found = all.find(({ name }) => name === branch);
   if (found !== undefined) return scheduleText(found.schedule);
-  const wrong =
+  const problem =
     branch === undefined
       ? `the story ${story.name} goes in several ways`
       : `the story ${story.name} has no branch ${JSON.stringify(branch)}${didYouMean(branch, names)}`;
-  throw new InputError('branch', `${wrong}: give --schedule one of ${names.join(', ')}`);
+  throw new InputError('branch', `${problem}: give --schedule one of ${names.join(', ')}`);
 }
 
-/** The stories, a line each. */
-function listText(searched: readonly SearchedStory[], paint: Colours): string {
-  const simulated = [...stories, ...logStories];
-  const width = Math.max(...[...simulated, ...searched].map(({ name }) => name.length));
-  const lines = (all: readonly Pick<SearchedStory, 'name' | 'summary'>[]): string =>
+/** Lists the stories, one per line. */
+function listText(generated: readonly CounterexampleStory[], paint: Colours): string {
+  const scripted = [...stories, ...logStories];
+  const width = Math.max(...[...scripted, ...generated].map(({ name }) => name.length));
+  const lines = (all: readonly Pick<CounterexampleStory, 'name' | 'summary'>[]): string =>
     plainList(
       all.map(({ name, summary }) => [name.padEnd(width), summary]),
       paint,
     );
   return `${[
-    lines(simulated),
+    lines(scripted),
     '',
     'How other algorithms fail, found by a search each time:',
-    lines(searched),
+    lines(generated),
     '',
     '"synod story NAME" tells one.',
   ].join('\n')}\n`;
 }
 
-/** A story that nobody has written down: a search in a specification finds it each time that it is told. */
-export interface SearchedStory {
+/** A story that is not scripted, but generated from a counterexample each time that it is requested. */
+export interface CounterexampleStory {
   readonly name: string;
   readonly summary: string;
-  readonly tell: (paint: Colours) => Promise<string>;
+  readonly narrate: (paint: Colours) => Promise<string>;
 }
 
 /** The stories of how algorithms fail, in the order of the study. */
-async function searchedStories(project: Project): Promise<readonly SearchedStory[]> {
+async function counterexampleStories(project: Project): Promise<readonly CounterexampleStory[]> {
   const [algorithms, models] = await Promise.all([readAlgorithms(project), readStoryModels(project)]);
   return [
-    ...algorithms.flatMap((algorithm): readonly SearchedStory[] => {
+    ...algorithms.flatMap((algorithm): readonly CounterexampleStory[] => {
       const { story: name, title, alone: summary = title } = algorithm;
       if (name === undefined) return [];
-      return [{ name, summary, tell: async (paint) => (await telling()).tellAlgorithm(algorithm, paint) }];
+      return [
+        {
+          name,
+          summary,
+          narrate: async (paint) => (await loadNarrator()).narrateAlgorithm(algorithm, paint),
+        },
+      ];
     }),
-    ...models.map((model): SearchedStory => {
+    ...models.map((model): CounterexampleStory => {
       const { story: name, title: summary } = model;
-      return { name, summary, tell: async (paint) => (await telling()).tellModel(project, model, paint) };
+      return {
+        name,
+        summary,
+        narrate: async (paint) => (await loadNarrator()).narrateModel(project, model, paint),
+      };
     }),
   ];
 }
 
-/** Only who is told one waits for the compiler. */
-const telling = (): Promise<typeof import('./narrate.js')> => import('./narrate.js');
+/** Loaded lazily, because it imports the compiler. */
+const loadNarrator = (): Promise<typeof import('./narrate.js')> => import('./narrate.js');

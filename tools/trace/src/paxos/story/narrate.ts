@@ -9,35 +9,36 @@ import type { Label, StateGraph } from '@synod/spec';
 import { difference, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import type { Algorithm, StoryModel } from '../study/algorithms.js';
-import { type Failure, judgeAlgorithm, type Question, questions } from '../study/check-algorithm.js';
+import { checkAlgorithm, type Failure, type Property, properties } from '../study/check-algorithm.js';
 
-/** The ends of runs that do not end in a false property. */
+/** The closing sentence for each kind of liveness failure. */
 const endings: { readonly [type in 'stuck' | 'endless']: string } = {
   stuck: 'From here on, no steps lead to an answer: all who ask wait for ever.',
   endless: 'Now all is as it was before these steps. So this may go on for ever, and nobody gets an answer.',
 };
 
-/** The question whose failure tells most of an algorithm. */
-const telling: readonly Question[] = ['Agreement', 'Validity', 'AlwaysPossible', ...questions];
+/** The properties, ordered by how much a violation reveals about an algorithm. */
+const propertiesByPriority: readonly Property[] = ['Agreement', 'Validity', 'AlwaysPossible', ...properties];
 
-/** Tells how an algorithm of the study fails, in the shortest run that a search has found. */
-export async function tellAlgorithm(algorithm: Algorithm, colours: Colours): Promise<string> {
-  const { opened, graph, failures } = await judgeAlgorithm(algorithm);
-  const question = telling.find((one) => failures[one] !== undefined);
+/** Narrates the shortest counterexample for an algorithm of the study. */
+export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): Promise<string> {
+  const { opened, graph, failures } = await checkAlgorithm(algorithm);
+  const property = propertiesByPriority.find((item) => failures[item] !== undefined);
   const heading = title(algorithm.alone ?? algorithm.title, colours);
-  const about = wrapped(documentationOf(opened.spec));
-  if (question === undefined)
-    return [...heading, ...about, '', 'No run was found in which it fails.', ''].join('\n');
-  const { type, start, steps, cycle } = failures[question] as Failure;
-  const told = toldSteps(graph, { start, steps: [...steps, ...cycle] });
-  const end = type === 'false' ? falseText(opened, question, lastOf(told), colours) : wrapped(endings[type]);
+  const introduction = wrap(moduleComment(opened.spec));
+  if (property === undefined)
+    return [...heading, ...introduction, '', 'No run was found in which it fails.', ''].join('\n');
+  const { type, start, steps, cycle } = failures[property] as Failure;
+  const run = resolveSteps(graph, { start, steps: [...steps, ...cycle] });
+  const end =
+    type === 'false' ? violationLines(opened, property, finalState(run), colours) : wrap(endings[type]);
   return [
     ...heading,
-    ...about,
+    ...introduction,
     '',
     `Clients propose ${key(named(graph.variables, graph.values(start))['proposed'] ?? '')}.`,
     '',
-    ...withLoop(tellRun({ modules: opened.spec.modules, ...told }, colours), steps.length, cycle.length),
+    ...markCycle(narrateRun({ modules: opened.spec.modules, ...run }, colours), steps.length, cycle.length),
     '',
     ...end,
     '',
@@ -45,12 +46,12 @@ export async function tellAlgorithm(algorithm: Algorithm, colours: Colours): Pro
   ].join('\n');
 }
 
-/** Tells the shortest run to a state in which an invariant of a model's cfg file is false. */
-export async function tellModel({ specs }: Project, model: StoryModel, colours: Colours): Promise<string> {
+/** Narrates the shortest counterexample to an invariant in a model's cfg file. */
+export async function narrateModel({ specs }: Project, model: StoryModel, colours: Colours): Promise<string> {
   const opened = await openEngine({ spec: join(specs, `${model.model}.tla`) });
   const { engine, spec } = opened;
-  const heading = [...title(model.title, colours), ...wrapped(documentationOf(spec)), ''];
-  // It ends with the first violation, and may take states for one that SYMMETRY makes alike.
+  const heading = [...title(model.title, colours), ...wrap(moduleComment(spec)), ''];
+  // The search stops at the first violation, and may merge states that are equivalent under SYMMETRY.
   const { ending } = await exploreEngine(engine);
   if (ending.type !== 'invariant') return [...heading, 'No run was found in which it fails.', ''].join('\n');
   const { name, path } = ending;
@@ -62,14 +63,14 @@ export async function tellModel({ specs }: Project, model: StoryModel, colours: 
     }),
   );
   const run = { initial: states[0] as RunStep['state'], steps };
-  const lines = tellRun({ modules: spec.modules, ...run }, colours);
-  return [...heading, ...lines, '', ...falseText(opened, name, lastOf(run), colours), ''].join('\n');
+  const lines = narrateRun({ modules: spec.modules, ...run }, colours);
+  return [...heading, ...lines, '', ...violationLines(opened, name, finalState(run), colours), ''].join('\n');
 }
 
-/** The lines of a run, with a line before the steps that come again and again. */
-function withLoop(lines: readonly string[], before: number, cycle: number): readonly string[] {
-  if (cycle === 0) return lines;
-  const first = lines.findIndex((line) => stripVTControlCharacters(line).startsWith(`${before + 1}. `));
+/** Inserts a heading before the steps of the cycle. */
+function markCycle(lines: readonly string[], prefixLength: number, cycleLength: number): readonly string[] {
+  if (cycleLength === 0) return lines;
+  const first = lines.findIndex((line) => stripVTControlCharacters(line).startsWith(`${prefixLength + 1}. `));
   return [...lines.slice(0, first), '', 'These steps can be repeated:', '', ...lines.slice(first)];
 }
 
@@ -85,8 +86,8 @@ function title(text: string, colours: Colours): readonly string[] {
   return [colours.bold(upper), '='.repeat(upper.length), ''];
 }
 
-/** The comment that a module begins with. */
-function documentationOf({ modules, root }: Opened['spec']): string {
+/** Extracts the comment at the top of a module. */
+function moduleComment({ modules, root }: Opened['spec']): string {
   const lines = modules.get(root)?.lines ?? [];
   const first = lines.findIndex((line) => line.startsWith('(*'));
   const end = lines.findIndex((line, i) => i >= first && !line.startsWith('(*'));
@@ -99,12 +100,11 @@ function documentationOf({ modules, root }: Opened['spec']): string {
   return first < 0 ? '' : text.join(' ').replaceAll(/\s+/g, ' ').trim();
 }
 
-/** The state in which a run ends. */
-function lastOf({ initial, steps }: ReturnType<typeof toldSteps>): RunStep['state'] {
+function finalState({ initial, steps }: ReturnType<typeof resolveSteps>): RunStep['state'] {
   return steps.at(-1)?.state ?? initial;
 }
 
-function toldSteps(
+function resolveSteps(
   graph: StateGraph,
   { start, steps }: Run,
 ): { readonly initial: RunStep['state']; readonly steps: readonly RunStep[] } {
@@ -118,21 +118,21 @@ function toldSteps(
   };
 }
 
-/** The property that is false in a state, with the conjuncts that decide it. */
-function falseText(
+/** Formats a violated property with the conjuncts that make it false. */
+function violationLines(
   { spec, config }: Opened,
   name: string,
   state: RunStep['state'],
   colours: Colours,
 ): readonly string[] {
   const text = evaluator(spec.modules, spec.root, config.constants, config);
-  const { sentence, place } = definitionOf(spec.modules, name);
+  const { description, location } = findDefinition(spec.modules, name);
   return [
     colours.red(
-      `${name} is false now${place === '' ? '' : ` (${place})`}:${sentence === '' ? '' : ` ${sentence}`}`,
+      `${name} is false now${location === '' ? '' : ` (${location})`}:${description === '' ? '' : ` ${description}`}`,
     ),
     ...toFalseConditions(text.explainValue(name, state).conjuncts).map(
-      (one) => `  ${conjunctText({ ...one, file: basename(one.file) })}`,
+      (item) => `  ${conjunctText({ ...item, file: basename(item.file) })}`,
     ),
   ];
 }
@@ -140,87 +140,91 @@ function falseText(
 /** A step of a run. */
 export interface RunStep {
   readonly label: Label;
-  /** The state that it leads to. */
+  /** The state after the step. */
   readonly state: StateValues;
 }
 
-/** A run of a specification, and the modules that it is of. */
+/** A run of a specification, with the specification's modules. */
 interface SpecificationRun {
   readonly modules: Modules;
   readonly initial: StateValues;
   readonly steps: readonly RunStep[];
 }
 
-/** A definition, as its module has it. */
-interface FoundDefinition {
-  /** The comment above it. */
-  readonly sentence: string;
-  /** `OneLeader.tla:20` */
-  readonly place: string;
+/** An operator definition in a module. */
+interface DefinitionInfo {
+  /** The comment above the definition. */
+  readonly description: string;
+  /** For example `OneLeader.tla:20`. */
+  readonly location: string;
   readonly formals: readonly string[];
 }
 
-/** The width of a line with a place at its end. */
+/** The width of a line that ends in a source location. */
 const width = 78;
 
-/** Sentences up to this length are told each time. */
-const short = 75;
+/** Descriptions up to this length are repeated at each step. */
+const maxRepeatedLength = 75;
 
 /**
- * Tells a run step by step. The sentences are the comments above the actions, so that nothing is said that the specification does
- * not say: a step stands with its line there, and with what it changes. What an action does is told once.
+ * Narrates a run step by step. The descriptions are the comments above the actions, so the story says only what the
+ * specification says. Each step shows its source location and the variables that it changes. A long description is
+ * printed only once per action.
  */
-export function tellRun({ modules, initial, steps }: SpecificationRun, colours: Colours): readonly string[] {
-  const told = new Set<string>();
+export function narrateRun(
+  { modules, initial, steps }: SpecificationRun,
+  colours: Colours,
+): readonly string[] {
+  const described = new Set<string>();
   return steps.flatMap(({ label, state }, index) => {
-    const { sentence, place } = actionOf(modules, label);
-    const isKnown = told.has(label.action) && sentence.length > short;
-    told.add(label.action);
+    const { description, location } = describeAction(modules, label);
+    const isRepeat = described.has(label.action) && description.length > maxRepeatedLength;
+    described.add(label.action);
     const before = steps[index - 1]?.state ?? initial;
     const head = `${index + 1}. ${label.key}`;
     return [
-      `${colours.bold(head)}${place.padStart(width - head.length)}`,
-      ...(isKnown ? [] : wrapped(sentence).map((line) => `   ${line}`)),
-      ...wrapped(changes(before, state).join(', ')).map((line) => `     ${line}`),
+      `${colours.bold(head)}${location.padStart(width - head.length)}`,
+      ...(isRepeat ? [] : wrap(description).map((line) => `   ${line}`)),
+      ...wrap(describeChanges(before, state).join(', ')).map((line) => `     ${line}`),
     ];
   });
 }
 
-/** Where an action is defined, and what is written above it, with the step's parameters in the place of their names. */
-function actionOf(modules: Modules, { action, parameters }: Label): FoundDefinition {
-  const { sentence, place, formals } = definitionOf(modules, action);
+/** Looks up an action's definition, and substitutes the step's arguments for the parameter names in its description. */
+function describeAction(modules: Modules, { action, parameters }: Label): DefinitionInfo {
+  const { description, location, formals } = findDefinition(modules, action);
   const values = new Map(formals.map((name, i) => [name, parameters[i]]));
-  // "a" and "I" are words of English, too.
-  const filled = sentence.replaceAll(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
+  // Skip "a" and "I", which are also English words.
+  const filled = description.replaceAll(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
     const value = values.get(word);
     return value === undefined ? word : key(value);
   });
-  return { sentence: filled, place, formals };
+  return { description: filled, location, formals };
 }
 
-/** Where something is defined, and what is written above it: a comment that its module has. */
-export function definitionOf(modules: Modules, name: string): FoundDefinition {
+/** Finds an operator's source location and the comment above it. */
+export function findDefinition(modules: Modules, name: string): DefinitionInfo {
   for (const { units, file } of modules.values()) {
-    const unit = units.find((one) => one.type === 'definition' && one.name === name);
+    const unit = units.find((item) => item.type === 'definition' && item.name === name);
     if (unit?.type !== 'definition') continue;
     return {
-      sentence: unit.documentation.replaceAll(/\s+/g, ' ').trim(),
-      place: `${file.replace(/^.*[\\/]/, '')}:${unit.span.line}`,
-      formals: unit.parameters.map((one) => one.name),
+      description: unit.documentation.replaceAll(/\s+/g, ' ').trim(),
+      location: `${file.replace(/^.*[\\/]/, '')}:${unit.span.line}`,
+      formals: unit.parameters.map((item) => item.name),
     };
   }
-  return { sentence: '', place: '', formals: [] };
+  return { description: '', location: '', formals: [] };
 }
 
-/** The variables that are not as they were. Of a function, the arguments whose value is another one. */
-export function changes(before: StateValues, after: StateValues): readonly string[] {
+/** Describes the variables that changed. For a function, it lists only the changed entries. */
+export function describeChanges(before: StateValues, after: StateValues): readonly string[] {
   return Object.entries(after).flatMap(([name, value]) => {
     const old = before[name];
-    return old === undefined || key(old) === key(value) ? [] : changed(name, old, value);
+    return old === undefined || key(old) === key(value) ? [] : describeChange(name, old, value);
   });
 }
 
-function changed(name: string, before: TlaValue, after: TlaValue): readonly string[] {
+function describeChange(name: string, before: TlaValue, after: TlaValue): readonly string[] {
   if (before instanceof TlaSet && after instanceof TlaSet) {
     const [added, removed] = [difference(after, before), difference(before, after)];
     return [
@@ -230,16 +234,16 @@ function changed(name: string, before: TlaValue, after: TlaValue): readonly stri
   }
   if (before instanceof TlaFunction && after instanceof TlaFunction) {
     return after.domain.flatMap((argument, i) => {
-      const place = before.indexOf(argument);
+      const index = before.indexOf(argument);
       const value = after.valueAt(i);
-      if (place >= 0 && key(before.valueAt(place)) === key(value)) return [];
+      if (index >= 0 && key(before.valueAt(index)) === key(value)) return [];
       return [`${name}[${key(argument)}] is ${key(value)} now`];
     });
   }
   return [`${name} is ${key(after)} now`];
 }
 
-/** Text in lines that leave room for their indentation. */
-export function wrapped(text: string): readonly string[] {
+/** Wraps text, leaving room for indentation. */
+export function wrap(text: string): readonly string[] {
   return text === '' ? [] : wrapToTerminal(text.replaceAll(/ +/g, ' ').trim(), width - 4).split('\n');
 }

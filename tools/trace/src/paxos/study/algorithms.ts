@@ -8,36 +8,36 @@ export interface Algorithm {
   /** Its model in `specs/study`. */
   readonly model: string;
   readonly title: string;
-  /** The title where it stands alone, for one that goes on from the title before it. */
+  /** The title to use outside the table, if `title` continues the previous row's. */
   readonly alone?: string;
-  /** The name of the story that tells how it fails. */
+  /** The name of the story that shows how it fails. */
   readonly story?: string;
-  /** The model of the algorithm that repairs this one, and breaks something else. */
+  /** The model of the algorithm that fixes this one's flaw, but has another. */
   readonly repaired?: string;
-  /** Whether its Spec is fair to each action as a whole, which is usual, or to each of an action's steps. */
+  /** Whether its Spec has fairness for each action as a whole (the default), or for each instance of an action. */
   readonly fair?: 'actions' | 'steps';
-  /** The action that only the constant `Leader` takes from some time on, in `CalmSpec`. */
+  /** The action that, in `CalmSpec`, eventually only the constant `Leader` takes. */
   readonly calm?: string;
-  /** After how many steps it fails at the earliest, by question; or that it may go on for ever. */
+  /** For each violated property, the length of the shortest counterexample, or `endless` for a livelock. */
   readonly fails: { readonly [question: string]: number | 'endless' };
-  /** The file of the module. */
+  /** The path of the module. */
   readonly file: string;
 }
 
-/** A model whose cfg file has an invariant that fails: a story tells how. */
+/** A model whose cfg file has a violated invariant. A story narrates the counterexample. */
 export interface StoryModel {
   readonly story: string;
   readonly title: string;
-  /** The module in `specs`, with a cfg file of its name. */
+  /** The module in `specs`, which has a cfg file of the same name. */
   readonly model: string;
 }
 
-/** Reads the models, outside of the study, that there are stories of. */
+/** Reads the models outside the study that have a story. */
 export async function readStoryModels(project: Project): Promise<readonly StoryModel[]> {
   return (await readStudy(project)).models ?? [];
 }
 
-/** Reads the list of the algorithms, in the order in which the study tells of them. @throws InputError if there is none */
+/** Reads the algorithms, in the order of the study. @throws InputError if the list is unreadable */
 export async function readAlgorithms(project: Project): Promise<readonly Algorithm[]> {
   const { algorithms } = await readStudy(project);
   const folder = join(project.specs, 'study');

@@ -4,8 +4,10 @@ import { depth, type Label, type StateGraph, shortestPaths } from '@synod/spec';
 import { key, TlaSet } from '@synod/tla';
 import type { Algorithm } from './algorithms.js';
 
-/** The questions that are asked of each algorithm. Four are formulas of `Study.tla`; no formula of TLA+ says the last. */
-export const questions = [
+/**
+ * The properties checked for each algorithm. The first four are defined in `Study.tla`; TLA+ cannot express the last.
+ */
+export const properties = [
   'Agreement',
   'Validity',
   'DecidesWhenNobodyFails',
@@ -13,145 +15,154 @@ export const questions = [
   'AlwaysPossible',
 ] as const;
 
-export type Question = (typeof questions)[number];
+export type Property = (typeof properties)[number];
 
-/** A run in which an algorithm fails. */
+/** A counterexample. */
 export interface Failure {
-  /** Whether it ends in a false state, or where nobody can ever get an answer; or may go on for ever without one. */
+  /**
+   * `false`: it ends in a state that violates an invariant. `stuck`: it ends in a state from which no decision is
+   * reachable. `endless`: it loops forever without a decision.
+   */
   readonly type: 'false' | 'stuck' | 'endless';
   readonly start: number;
   readonly steps: readonly number[];
-  /** The steps that come again and again, where it is endless. */
+  /** The steps of the cycle, if the type is `endless`. */
   readonly cycle: readonly number[];
 }
 
-/** An algorithm, explored. */
-export interface JudgedAlgorithm {
+/** The result of model checking an algorithm. */
+export interface CheckedAlgorithm {
   readonly algorithm: Algorithm;
   readonly opened: OpenedEngine;
   readonly graph: StateGraph;
   readonly depth: number;
-  /** Those that don't hold, each with its shortest run; of an endless one, the way to the loop is as short as any. */
-  readonly failures: { readonly [question in Question]?: Failure };
-  /** The same where one leader is left undisturbed from some time on, if the algorithm has one. */
-  readonly calm: JudgedAlgorithm['failures'] | undefined;
+  /** The violated properties, each with a shortest counterexample. For a lasso, the prefix is shortest. */
+  readonly failures: { readonly [property in Property]?: Failure };
+  /** The violations under an eventually stable leader, if the algorithm has a leader. */
+  readonly stableLeaderFailures: CheckedAlgorithm['failures'] | undefined;
 }
 
-/** Explores an algorithm of the study, and searches for runs in which it fails. */
-export async function judgeAlgorithm(algorithm: Algorithm): Promise<JudgedAlgorithm> {
+/** Explores an algorithm of the study and searches for counterexamples. */
+export async function checkAlgorithm(algorithm: Algorithm): Promise<CheckedAlgorithm> {
   const { file } = algorithm;
   const opened = await openEngine({ spec: file });
   const { graph, states } = stepGraphOf(opened.engine);
   const paths = shortestPaths(graph);
-  const truthOf = (name: string): ((state: number) => boolean) => {
+  const predicate = (name: string): ((state: number) => boolean) => {
     const { texts, numbers } = operatorColumn(opened, states, name);
     const holds = texts.map((text) => text !== 'FALSE' && text !== '{}');
     return (state) => holds[numbers[state] as number] === true;
   };
-  const isAnswered = truthOf('Answers');
-  const untilFalse = (name: string): Failure | undefined => {
-    const holds = truthOf(name);
+  const isAnswered = predicate('Answers');
+  const findViolation = (name: string): Failure | undefined => {
+    const holds = predicate(name);
     const first = paths.order.find((state) => !holds(state));
     if (first === undefined) return undefined;
     return { type: 'false', start: paths.start(first), steps: paths.to(first), cycle: [] };
   };
-  const stuck = deadEnd(graph, isAnswered, silences(opened, graph));
-  const found: { readonly [question in Question]: Failure | undefined } = {
-    Agreement: untilFalse('Agreement'),
-    Validity: untilFalse('Validity'),
-    DecidesWhenNobodyFails: undecided(algorithm, graph, isAnswered, withoutCrashes(graph)),
-    DecidesAlthoughOneFails: stuck ?? undecided(algorithm, graph, isAnswered, () => true),
+  const stuck = findStuckRun(graph, isAnswered, crashFilters(opened, graph));
+  const found: { readonly [property in Property]: Failure | undefined } = {
+    Agreement: findViolation('Agreement'),
+    Validity: findViolation('Validity'),
+    DecidesWhenNobodyFails: findUndecidedRun(algorithm, graph, isAnswered, withoutCrashes(graph)),
+    DecidesAlthoughOneFails: stuck ?? findUndecidedRun(algorithm, graph, isAnswered, () => true),
     AlwaysPossible: stuck,
   };
   const failures = Object.fromEntries(Object.entries(found).filter(([, failure]) => failure !== undefined));
-  const judged = { algorithm, opened, graph, depth: depth(paths), failures };
-  return { ...judged, calm: algorithm.calm === undefined ? undefined : withOneLeader(judged, isAnswered) };
+  const checked = { algorithm, opened, graph, depth: depth(paths), failures };
+  return {
+    ...checked,
+    stableLeaderFailures:
+      algorithm.calm === undefined ? undefined : checkWithStableLeader(checked, isAnswered),
+  };
 }
 
-type MayTake = (step: number) => boolean;
+type StepFilter = (step: number) => boolean;
 
 const isCrash = ({ action }: Label): boolean => action === 'Crash';
 
-function withoutCrashes(graph: StateGraph): MayTake {
+function withoutCrashes(graph: StateGraph): StepFilter {
   const crashes = graph.labels.map(isCrash);
   return (step) => crashes[graph.stepLabels[step] as number] === false;
 }
 
 /**
- * The steps that are left on the way to an answer: no further crash. Where a module has no crashes, a crashed process is one that
- * takes no part in any step, and each of them may be the one.
+ * The step filters under which a decision must stay reachable. If the module has a Crash action, further crashes are
+ * excluded. Otherwise a crash is modelled as a process that takes part in no step, with one filter per process.
  */
-function silences({ spec }: OpenedEngine, graph: StateGraph): readonly MayTake[] {
+function crashFilters({ spec }: OpenedEngine, graph: StateGraph): readonly StepFilter[] {
   if (graph.labels.some(isCrash)) return [withoutCrashes(graph)];
   const processes = ['Node', 'Proposer'].flatMap((name) => {
     const set = spec.constants?.[name];
     return set instanceof TlaSet ? [...set].map(key) : [];
   });
   return processes.map((process) => {
-    const takesPart = graph.labels.map(({ parameters }) => parameters.some((one) => key(one) === process));
-    return (step) => takesPart[graph.stepLabels[step] as number] === false;
+    const involvesProcess = graph.labels.map(({ parameters }) =>
+      parameters.some((parameter) => key(parameter) === process),
+    );
+    return (step) => involvesProcess[graph.stepLabels[step] as number] === false;
   });
 }
 
-function deadEnd(
+function findStuckRun(
   graph: StateGraph,
   isAnswered: (state: number) => boolean,
-  ways: readonly MayTake[],
+  filters: readonly StepFilter[],
 ): Failure | undefined {
-  for (const allowed of ways) {
+  for (const allowed of filters) {
     const verdict = findDeadEnd({ graph, goal: isAnswered, allowed });
     if (!verdict.holds) return { type: 'stuck', start: verdict.start, steps: verdict.steps, cycle: [] };
   }
   return undefined;
 }
 
-/** A fair run in which nobody ever gets an answer. */
-function undecided(
+/** Searches for a fair behaviour that never reaches a decision. */
+function findUndecidedRun(
   { fair = 'actions' }: Algorithm,
   graph: StateGraph,
   isAnswered: (state: number) => boolean,
-  allowed: MayTake,
+  allowed: StepFilter,
 ): Failure | undefined {
   const nameOf = ({ action, key: text }: Label): string => (fair === 'steps' ? text : action);
   const names = new Set(graph.labels.filter((label) => !isCrash(label)).map(nameOf));
   const fairness = [...names].map((name) => weakFairness(graph, name, (label) => nameOf(label) === name));
   const verdict = findLasso({ graph, fairness, allowed, goal: { type: 'eventually', holds: isAnswered } });
-  return verdict.holds ? undefined : failureOf(verdict.lasso);
+  return verdict.holds ? undefined : lassoToFailure(verdict.lasso);
 }
 
-function failureOf({ start, prefix, cycle }: Lasso): Failure {
+function lassoToFailure({ start, prefix, cycle }: Lasso): Failure {
   return { type: cycle.length === 0 ? 'stuck' : 'endless', start, steps: prefix, cycle };
 }
 
-/** The same algorithm once only one leader begins ballots: from any state that it can be in by then. */
-function withOneLeader(
-  { graph, opened, algorithm, failures }: Omit<JudgedAlgorithm, 'calm'>,
+/** Rechecks liveness when only one leader starts ballots, beginning from any reachable state. */
+function checkWithStableLeader(
+  { graph, opened, algorithm, failures }: Omit<CheckedAlgorithm, 'stableLeaderFailures'>,
   isAnswered: (state: number) => boolean,
-): JudgedAlgorithm['failures'] {
+): CheckedAlgorithm['failures'] {
   const { spec } = opened;
   const leader = key(spec.constants?.['Leader'] ?? '');
-  const begins = ({ action, parameters }: Label): boolean =>
-    action === algorithm.calm && parameters.every((one) => key(one) !== leader);
-  const anywhere = { ...graph, initial: Array.from({ length: graph.size }, (_, state) => state) };
-  const without = (silent: string | undefined): Failure | undefined => {
-    const isLeft = (label: Label): boolean =>
-      !begins(label) && label.parameters.every((one) => key(one) !== silent);
-    const left = graph.labels.map(isLeft);
+  const startsRivalBallot = ({ action, parameters }: Label): boolean =>
+    action === algorithm.calm && parameters.every((parameter) => key(parameter) !== leader);
+  const fromAnyState = { ...graph, initial: Array.from({ length: graph.size }, (_, state) => state) };
+  const checkWithCrashed = (crashed: string | undefined): Failure | undefined => {
+    const isAllowed = (label: Label): boolean =>
+      !startsRivalBallot(label) && label.parameters.every((parameter) => key(parameter) !== crashed);
+    const allowedLabels = graph.labels.map(isAllowed);
     const fairness = graph.labels
-      .filter(isLeft)
+      .filter(isAllowed)
       .map((label) => weakFairness(graph, label.key, (other) => other === label));
     const goal = { type: 'eventually', holds: isAnswered } as const;
-    const allowed: MayTake = (step) => left[graph.stepLabels[step] as number] === true;
-    const verdict = findLasso({ graph: anywhere, fairness, allowed, goal });
-    return verdict.holds ? undefined : failureOf(verdict.lasso);
+    const allowed: StepFilter = (step) => allowedLabels[graph.stepLabels[step] as number] === true;
+    const verdict = findLasso({ graph: fromAnyState, fairness, allowed, goal });
+    return verdict.holds ? undefined : lassoToFailure(verdict.lasso);
   };
   const nodes = spec.constants?.['Node'];
-  const others = nodes instanceof TlaSet ? [...nodes].map(key) : [];
+  const nodeNames = nodes instanceof TlaSet ? [...nodes].map(key) : [];
   const found = {
-    DecidesWhenNobodyFails: without(undefined),
-    DecidesAlthoughOneFails: others.map(without).find((failure) => failure !== undefined),
+    DecidesWhenNobodyFails: checkWithCrashed(undefined),
+    DecidesAlthoughOneFails: nodeNames.map(checkWithCrashed).find((failure) => failure !== undefined),
   };
-  const { DecidesWhenNobodyFails: _, DecidesAlthoughOneFails: __, ...safe } = failures;
-  const wrong = Object.entries(found).filter(([, failure]) => failure !== undefined);
-  return { ...safe, ...Object.fromEntries(wrong) };
+  const { DecidesWhenNobodyFails: _, DecidesAlthoughOneFails: __, ...safetyFailures } = failures;
+  const livenessFailures = Object.entries(found).filter(([, failure]) => failure !== undefined);
+  return { ...safetyFailures, ...Object.fromEntries(livenessFailures) };
 }

@@ -4,10 +4,10 @@ import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import { type Algorithm, readAlgorithms } from './algorithms.js';
-import { judgeAlgorithm } from './check-algorithm.js';
-import { compareWithKnown, type StudyRow } from './compare.js';
+import { checkAlgorithm } from './check-algorithm.js';
+import { compareWithExpected, type StudyRow } from './compare.js';
 import { studyJson, studyText } from './report.js';
-import { otherVerdicts } from './tlc.js';
+import { compareWithTlc } from './tlc.js';
 
 export interface StudyOptions {
   readonly tlc?: boolean;
@@ -16,10 +16,10 @@ export interface StudyOptions {
 }
 
 /**
- * `synod study [MODEL…]`: searches the algorithms of the study for runs in which they fail, and prints them as one table.
+ * Runs `synod study [MODEL…]`, which model-checks the algorithms of the study and prints one table.
  *
  * @returns the exit code
- * @throws InputError if there is no such algorithm, or TLC is asked for and cannot be had
+ * @throws InputError if an algorithm is unknown, or TLC is requested but unavailable
  */
 export async function studyCommand(
   project: Project,
@@ -32,26 +32,26 @@ export async function studyCommand(
   const progress = terminalProgress();
   const rows: StudyRow[] = [];
   try {
-    for (const algorithm of chosen(await readAlgorithms(project), models)) {
+    for (const algorithm of selectAlgorithms(await readAlgorithms(project), models)) {
       progress(`exploring ${algorithm.model}`);
       const entry = project.models.find(({ name }) => name === algorithm.model);
-      const judged = await judgeAlgorithm(algorithm);
-      const row = compareWithKnown(judged, entry);
+      const checked = await checkAlgorithm(algorithm);
+      const row = compareWithExpected(checked, entry);
       if (tlc !== undefined) progress(`running TLC on ${algorithm.model}`);
-      const others = tlc === undefined ? [] : await otherVerdicts(judged, tlc);
-      rows.push({ judged, differs: [...row.differs, ...others] });
+      const tlcDifferences = tlc === undefined ? [] : await compareWithTlc(checked, tlc);
+      rows.push({ checked, differences: [...row.differences, ...tlcDifferences] });
     }
   } finally {
     progress.done();
   }
-  const exitCode = rows.every(({ differs }) => differs.length === 0) ? 0 : 1;
+  const exitCode = rows.every(({ differences }) => differences.length === 0) ? 0 : 1;
   const result = { rows, exitCode, seconds: (performance.now() - started) / 1000 } as const;
   console.log(options.json === true ? studyJson(result) : studyText(result, colours(options.color)));
   return exitCode;
 }
 
-/** The algorithms with these names, or all. */
-function chosen(all: readonly Algorithm[], names: readonly string[]): readonly Algorithm[] {
+/** Selects the named algorithms, or all if there are no names. */
+function selectAlgorithms(all: readonly Algorithm[], names: readonly string[]): readonly Algorithm[] {
   const known = all.map(({ model }) => model);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) {

@@ -4,10 +4,10 @@ import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { plainList, plainTable } from '../../terminal/table.js';
-import { type Failure, type JudgedAlgorithm, type Question, questions } from './check-algorithm.js';
-import { labelsOf, type StudyResult } from './compare.js';
+import { type CheckedAlgorithm, type Failure, type Property, properties } from './check-algorithm.js';
+import { type StudyResult, stepLabels } from './compare.js';
 
-const heads: { readonly [question in Question]: string } = {
+const headers: { readonly [property in Property]: string } = {
   Agreement: 'agreement',
   Validity: 'validity',
   DecidesWhenNobodyFails: 'nobody fails',
@@ -25,20 +25,20 @@ const legend = [
   ['endless     ', 'nobody is stuck, but a run may go on for ever without an answer'],
 ];
 
-/** The algorithms one below the other, with what holds of each. */
+/** Formats a table of the algorithms and the properties that each satisfies. */
 export function studyText({ rows, exitCode }: StudyResult, paint: Colours): string {
-  const cells = rows.flatMap(({ judged, differs }) => {
-    const { algorithm, failures, calm } = judged;
-    const mark = differs.length === 0 ? '' : paint.red(' (differs)');
-    const first = [`${algorithm.title}${mark}`, ...answers(failures, paint)];
-    return calm === undefined
+  const cells = rows.flatMap(({ checked, differences }) => {
+    const { algorithm, failures, stableLeaderFailures } = checked;
+    const mark = differences.length === 0 ? '' : paint.red(' (differs)');
+    const first = [`${algorithm.title}${mark}`, ...verdictCells(failures, paint)];
+    return stableLeaderFailures === undefined
       ? [first]
-      : [first, ['… once one leader is left undisturbed', ...answers(calm, paint)]];
+      : [first, ['… once one leader is left undisturbed', ...verdictCells(stableLeaderFailures, paint)]];
   });
-  const states = rows.reduce((sum, { judged }) => sum + judged.graph.size, 0);
-  const wrong = rows.flatMap(({ differs }) => differs);
+  const states = rows.reduce((sum, { checked }) => sum + checked.graph.size, 0);
+  const allDifferences = rows.flatMap(({ differences }) => differences);
   return [
-    plainTable(['algorithm', ...questions.map((question) => heads[question])], cells, paint),
+    plainTable(['algorithm', ...properties.map((property) => headers[property])], cells, paint),
     '',
     plainList(legend, paint),
     '',
@@ -48,47 +48,47 @@ export function studyText({ rows, exitCode }: StudyResult, paint: Colours): stri
           'Each failing run fails in the program, too.',
           '"synod story" lists the stories that tell these runs.',
         ]
-      : wrong),
+      : allDifferences),
   ].join('\n');
 }
 
-function answers(failures: JudgedAlgorithm['failures'], paint: Colours): readonly string[] {
-  return questions.map((question) => {
-    const failure = failures[question];
+function verdictCells(failures: CheckedAlgorithm['failures'], paint: Colours): readonly string[] {
+  return properties.map((property) => {
+    const failure = failures[property];
     if (failure === undefined) return paint.green('yes');
     return paint.red(failure.type === 'endless' ? 'endless' : `no, ${failure.steps.length}`);
   });
 }
 
-/** The same for programs, with the runs. */
+/** Formats the results as JSON, including the counterexamples. */
 export function studyJson({ rows, exitCode, seconds }: StudyResult): string {
   return resultJson(exitCode, {
     seconds,
-    algorithms: rows.map(({ judged, differs }) => {
-      const { algorithm, graph, depth, failures, calm } = judged;
+    algorithms: rows.map(({ checked, differences }) => {
+      const { algorithm, graph, depth, failures, stableLeaderFailures } = checked;
       return {
         model: algorithm.model,
         title: algorithm.title,
         distinct: graph.size,
         generated: graph.generated,
         depth,
-        differs,
-        ...answersJson(graph, failures),
-        oneLeader: calm && answersJson(graph, calm),
+        differs: differences,
+        ...verdictsJson(graph, failures),
+        oneLeader: stableLeaderFailures && verdictsJson(graph, stableLeaderFailures),
       };
     }),
   });
 }
 
-function answersJson(graph: JudgedAlgorithm['graph'], failures: JudgedAlgorithm['failures']): object {
-  const run = ({ type, start, steps, cycle }: Failure): object => ({
+function verdictsJson(graph: CheckedAlgorithm['graph'], failures: CheckedAlgorithm['failures']): object {
+  const counterexample = ({ type, start, steps, cycle }: Failure): object => ({
     holds: false,
     failure: type,
     initial: stateJson(stateValues(graph, start)),
-    steps: labelsOf(graph, steps).map((label) => label.key),
-    loop: labelsOf(graph, cycle).map((label) => label.key),
+    steps: stepLabels(graph, steps).map((label) => label.key),
+    loop: stepLabels(graph, cycle).map((label) => label.key),
   });
-  const answer = (failure: Failure | undefined): object =>
-    failure === undefined ? { holds: true } : run(failure);
-  return Object.fromEntries(questions.map((question) => [question, answer(failures[question])]));
+  const verdict = (failure: Failure | undefined): object =>
+    failure === undefined ? { holds: true } : counterexample(failure);
+  return Object.fromEntries(properties.map((property) => [property, verdict(failures[property])]));
 }

@@ -4,66 +4,73 @@ import { isComplete, SynodError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { exitMeaning, type Tlc } from '@synod/tlc';
 import { checkWithTlc, withScratch } from '@synod/tlc/internal';
-import { type Failure, type JudgedAlgorithm, type Question, questions } from './check-algorithm.js';
+import { type CheckedAlgorithm, type Failure, type Property, properties } from './check-algorithm.js';
 
-/** The questions that are formulas of TLA+. */
-const formulas = questions.filter((question) => question !== 'AlwaysPossible');
+/** The properties that can be expressed in TLA+. */
+const formulas = properties.filter((property) => property !== 'AlwaysPossible');
 
-const isInvariant = (question: Question): boolean => question === 'Agreement' || question === 'Validity';
+const isInvariant = (property: Property): boolean => property === 'Agreement' || property === 'Validity';
 
 /**
- * Has TLC judge an algorithm: all that holds in one run, and all that fails in a run each.
+ * Checks an algorithm with TLC: one run for all properties that hold, and one run per violated property.
  *
- * @returns a sentence for each verdict that is another one; TLC counts the same states, too
+ * @returns one message per verdict or state count that differs from the explorer's
  */
-export async function otherVerdicts(judged: JudgedAlgorithm, tlc: Tlc): Promise<readonly string[]> {
-  const { failures, calm, graph, algorithm } = judged;
+export async function compareWithTlc(checked: CheckedAlgorithm, tlc: Tlc): Promise<readonly string[]> {
+  const { failures, stableLeaderFailures, graph, algorithm } = checked;
   const { model } = algorithm;
-  const differs: string[] = [];
-  const holding = formulas.filter((question) => failures[question] === undefined);
-  const held = await judgedByTlc(judged, tlc, holding, 'Spec');
+  const differences: string[] = [];
+  const holding = formulas.filter((property) => failures[property] === undefined);
+  const held = await runTlc(checked, tlc, holding, 'Spec');
   const counted = `${graph.size} states, ${graph.generated} generated`;
-  if (held.fails) differs.push(`${model}: TLC says that one of ${holding.join(', ')} fails`);
+  if (held.fails) differences.push(`${model}: TLC says that one of ${holding.join(', ')} fails`);
   else if (held.counted !== counted)
-    differs.push(`${model}: TLC counts ${held.counted}, and the search ${counted}`);
-  for (const question of formulas) {
-    const failure = failures[question];
+    differences.push(`${model}: TLC counts ${held.counted}, and the search ${counted}`);
+  for (const property of formulas) {
+    const failure = failures[property];
     if (failure === undefined) continue;
-    const verdict = await judgedByTlc(judged, tlc, [question], 'Spec');
-    if (!verdict.fails) differs.push(`${model}: TLC says that ${question} holds`);
-    else if (isInvariant(question) && verdict.length !== statesOf(failure))
-      differs.push(
-        `${model}: TLC needs ${verdict.length} states to ${question}, the search ${statesOf(failure)}`,
+    const verdict = await runTlc(checked, tlc, [property], 'Spec');
+    if (!verdict.fails) differences.push(`${model}: TLC says that ${property} holds`);
+    else if (isInvariant(property) && verdict.length !== stateCount(failure))
+      differences.push(
+        `${model}: TLC needs ${verdict.length} states to ${property}, the search ${stateCount(failure)}`,
       );
   }
-  if (calm !== undefined) {
-    const sure = formulas.filter((question) => !isInvariant(question) && calm[question] === undefined);
-    const verdict = await judgedByTlc(judged, tlc, sure, 'CalmSpec');
-    if (verdict.fails) differs.push(`${model}: TLC says that one of ${sure.join(', ')} fails with CalmSpec`);
+  if (stableLeaderFailures !== undefined) {
+    const holdingWithLeader = formulas.filter(
+      (property) => !isInvariant(property) && stableLeaderFailures[property] === undefined,
+    );
+    const verdict = await runTlc(checked, tlc, holdingWithLeader, 'CalmSpec');
+    if (verdict.fails)
+      differences.push(`${model}: TLC says that one of ${holdingWithLeader.join(', ')} fails with CalmSpec`);
   }
-  return differs;
+  return differences;
 }
 
-const statesOf = ({ steps }: Failure): number => steps.length + 1;
+const stateCount = ({ steps }: Failure): number => steps.length + 1;
 
 interface TlcVerdict {
   readonly fails: boolean;
-  /** The states of its counterexample. */
+  /** The number of states in the counterexample. */
   readonly length: number;
   readonly counted: string;
 }
 
-/** Runs TLC on copies of the modules, so that all of them lie in one folder. */
-async function judgedByTlc(
-  { opened, algorithm }: JudgedAlgorithm,
+/** Runs TLC on copies of the modules, because it needs them all in one directory. */
+async function runTlc(
+  { opened, algorithm }: CheckedAlgorithm,
   tlc: Tlc,
-  asked: readonly Question[],
+  selected: readonly Property[],
   specification: string,
 ): Promise<TlcVerdict> {
   const { modules, root } = opened.spec;
   return withScratch(async (folder, signal) => {
     for (const [name, { lines }] of modules) await writeFile(join(folder, `${name}.tla`), lines.join('\n'));
-    const cfg = cfgFor(await readText(algorithm.file.replace(/\.tla$/, '.cfg')), asked, specification);
+    const cfg = cfgWithProperties(
+      await readText(algorithm.file.replace(/\.tla$/, '.cfg')),
+      selected,
+      specification,
+    );
     await writeFile(join(folder, `${root}.cfg`), cfg);
     const outcome = await checkWithTlc(tlc, root, { cwd: folder, signal });
     const { exitCode, counts, trace } = outcome;
@@ -75,9 +82,9 @@ async function judgedByTlc(
   });
 }
 
-/** The model's cfg file, where these properties stand in the place of its own. */
-function cfgFor(text: string, asked: readonly Question[], specification: string): string {
+/** Replaces the specification and the properties in a model's cfg text. */
+function cfgWithProperties(text: string, selected: readonly Property[], specification: string): string {
   const bare = text.replaceAll(/^(?:INVARIANTS?|PROPERT(?:Y|IES)|SPECIFICATION)\b.*\n/gm, '');
-  const lines = asked.map((question) => `${isInvariant(question) ? 'INVARIANT' : 'PROPERTY'} ${question}`);
+  const lines = selected.map((property) => `${isInvariant(property) ? 'INVARIANT' : 'PROPERTY'} ${property}`);
   return [`SPECIFICATION ${specification}`, ...lines, bare].join('\n');
 }

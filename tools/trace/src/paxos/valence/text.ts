@@ -9,7 +9,7 @@ import type {
 import type { Lasso } from '@synod/liveness';
 import { key, thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
-import { changes, wrapped } from '../story/narrate.js';
+import { describeChanges, wrap } from '../story/narrate.js';
 import { type Report, stepLabels, type Variant } from './report.js';
 
 const headlines: Readonly<Record<ValenceOutcome, string>> = {
@@ -42,7 +42,7 @@ export function reportText(report: Report, paint: Colours): string {
       ? ['The constraints of the cfg file cut off steps. What lies behind them is not seen.']
       : undefined,
     ...evidence,
-    bound && wrapped(boundText(bound, valence.critical.length)),
+    bound && wrap(boundText(bound, valence.critical.length)),
     variant && critical && variantLines(variant, critical, paint),
   ];
   return wrapToTerminal(sections.flatMap((lines) => lines?.join('\n') ?? []).join('\n\n'));
@@ -70,8 +70,8 @@ function livelockLines(annotated: ValenceGraph, { prefix, cycle }: Lasso, paint:
   const list = (steps: readonly number[]): string => stepLabels(annotated, steps).join(', ');
   return [
     paint.bold('A run that never decides, though no step waits for ever:'),
-    ...wrapped(`first ${list(prefix) || 'nothing'};`).map((line) => `  ${line}`),
-    ...wrapped(`then again and again ${list(cycle)}`).map((line) => `  ${line}`),
+    ...wrap(`first ${list(prefix) || 'nothing'};`).map((line) => `  ${line}`),
+    ...wrap(`then again and again ${list(cycle)}`).map((line) => `  ${line}`),
   ];
 }
 
@@ -149,7 +149,7 @@ function pathLines(
   const width = Math.max(0, ...transitions.map(({ label }) => label.key.length));
   return transitions.map(({ label, to }, index) => {
     const from = transitions[index - 1]?.to ?? start;
-    const changed = changes(stateValues(graph, from), stateValues(graph, to)).join(', ');
+    const changed = describeChanges(stateValues(graph, from), stateValues(graph, to)).join(', ');
     return `  ${`${stepsBefore + index + 1}.`.padStart(3)} ${label.key.padEnd(width)}  ${changed}`;
   });
 }

@@ -29,8 +29,9 @@ export interface CertificateOptions {
 }
 
 /**
- * `synod certificate [MODEL…]`: holds the code and the compiled text to the committed certificates; with
- * `--tlc` TLC too, which is run now. With `--write` the certificate is written instead, if all agree on it.
+ * Runs `synod certificate [MODEL…]`, which checks the TypeScript and the compiled specification against the committed
+ * certificates (graph digests). `--tlc` also checks a new TLC run. `--write` writes the certificate instead, if all
+ * three agree.
  */
 export async function certificateCommand(
   project: Project,
@@ -38,7 +39,7 @@ export async function certificateCommand(
   options: CertificateOptions,
 ): Promise<number> {
   let exitCode = 0;
-  for (const entry of chosen(project, names)) {
+  for (const entry of selectModels(project, names)) {
     const progress = terminalProgress();
     try {
       const model = await openModel(project, entry);
@@ -53,8 +54,8 @@ export async function certificateCommand(
   return exitCode;
 }
 
-/** Certificates hold the TypeScript, too: of models without it, those that are named are refused, and the others left out. */
-function chosen(project: Project, names: readonly string[]): readonly ModelEntry[] {
+/** A certificate also covers the TypeScript. Models without it are skipped by default, and rejected if named. */
+function selectModels(project: Project, names: readonly string[]): readonly ModelEntry[] {
   const entries = chooseModels(project, names, (model) => !model.committed);
   if (names.length > 0) return entries;
   for (const { name, module } of entries.filter((entry) => !isTranscribed(entry)))
@@ -62,7 +63,7 @@ function chosen(project: Project, names: readonly string[]): readonly ModelEntry
   return entries.filter(isTranscribed);
 }
 
-/** The first difference, or undefined. */
+/** Returns the first difference, or undefined. */
 async function compare(
   project: Project,
   model: Model,
@@ -70,68 +71,70 @@ async function compare(
   progress: Progress,
 ): Promise<string | undefined> {
   const { entry, system } = model;
-  const say = (doing: string): void => progress(`${entry.name}: ${doing}`);
-  // Writing takes TLC's word, and the code's beside it; what is not written is held to what is.
-  const wanted: GraphCertificate =
-    write === true ? await liveCertificate(project, model, say) : await readCertificate(project, entry);
+  const report = (activity: string): void => progress(`${entry.name}: ${activity}`);
+  // With `--write`, TLC's result is the reference. Otherwise the committed certificate is.
+  const expected: GraphCertificate =
+    write === true ? await liveCertificate(project, model, report) : await readCertificate(project, entry);
   if (live === true && write !== true) {
-    const difference = certificateDifference(wanted, await liveCertificate(project, model, say));
+    const difference = certificateDifference(expected, await liveCertificate(project, model, report));
     if (difference !== undefined) return `TLC finds ${difference}`;
   }
   const { graph } = explore(system, {
-    onProgress: (count) => say(`exploring: ${count} states`),
-    limit: mostStates(wanted),
+    onProgress: (count) => report(`exploring: ${count} states`),
+    limit: stateLimit(expected),
   });
-  say('certifying');
-  const inCode = certificateDifference(wanted, certifyGraph(graph));
-  const inText = certificateDifference(wanted, await textCertificate(project, model, wanted, say));
-  if (inCode !== undefined || inText !== undefined) {
-    const found = [
-      ...(inCode === undefined ? [] : [`the code has ${inCode}`]),
-      ...(inText === undefined ? [] : [`the compiled text has ${inText}`]),
+  report('certifying');
+  const codeDifference = certificateDifference(expected, certifyGraph(graph));
+  const compiledDifference = certificateDifference(
+    expected,
+    await certifyCompiledSpec(project, model, expected, report),
+  );
+  if (codeDifference !== undefined || compiledDifference !== undefined) {
+    const differences = [
+      ...(codeDifference === undefined ? [] : [`the code has ${codeDifference}`]),
+      ...(compiledDifference === undefined ? [] : [`the compiled text has ${compiledDifference}`]),
     ];
-    return `${found.join('; ')}; synod check ${entry.name} --tlc shows where`;
+    return `${differences.join('; ')}; synod check ${entry.name} --tlc shows where`;
   }
-  if (write === true) await writeCertificate(project, await committed(project, entry, wanted));
+  if (write === true) await writeCertificate(project, await withMetadata(project, entry, expected));
   return undefined;
 }
 
-/** The certificate of what the text itself says, compiled; it is explored, and its steps are not kept. */
-async function textCertificate(
+/** Computes the certificate of the compiled specification, without storing its transitions. */
+async function certifyCompiledSpec(
   project: Project,
   { entry }: Model,
-  wanted: GraphCertificate,
-  say: (doing: string) => void,
+  expected: GraphCertificate,
+  report: (activity: string) => void,
 ): Promise<GraphCertificate> {
-  const file = (ending: string): string => join(folderOf(project, entry), `${entry.name}.${ending}`);
+  const file = (extension: string): string => join(folderOf(project, entry), `${entry.name}.${extension}`);
   const { engine } = await openEngine({ spec: file('tla'), config: file('cfg') });
   return certifyEngine(engine, {
-    limit: mostStates(wanted),
-    onProgress: (count) => say(`exploring the compiled text: ${count} states`),
+    limit: stateLimit(expected),
+    onProgress: (count) => report(`exploring the compiled text: ${count} states`),
   });
 }
 
-/** How many states are looked for: enough to see that there are others. */
-function mostStates({ states }: GraphCertificate): number {
+/** A state limit that is high enough to show that the graphs differ. */
+function stateLimit({ states }: GraphCertificate): number {
   return states.count * 3 + 1000;
 }
 
-/** A committed certificate: what a model's graph is held to where the graph itself is too large to keep. */
+/** A committed certificate: the digest that stands in for a graph that is too large to commit. */
 interface CommittedCertificate extends GraphCertificate {
   readonly format: 1;
   readonly model: string;
   readonly module: string;
-  /** SHA-256 of each file that the model is made of. */
+  /** The SHA-256 of each of the model's source files. */
   readonly sources: { readonly [file: string]: string };
 }
 
-/** Where a model's certificate lies. */
 function certificateFile(project: Project, model: string): string {
   return join(project.traces, model, 'certificate.json');
 }
 
-/** A certificate with what it is of. */
-export async function committed(
+/** Adds the model's name and source hashes to a certificate. */
+export async function withMetadata(
   project: Project,
   entry: ModelEntry,
   { initial, states, steps }: GraphCertificate,
@@ -143,7 +146,7 @@ export async function committed(
   return { format: 1, model: name, module, sources: Object.fromEntries(hashes), initial, states, steps };
 }
 
-/** Writes a certificate, whole or not at all. */
+/** Writes a certificate atomically. */
 export async function writeCertificate(project: Project, certificate: CommittedCertificate): Promise<void> {
   const file = certificateFile(project, certificate.model);
   await mkdir(join(project.traces, certificate.model), { recursive: true });
@@ -154,7 +157,7 @@ export async function writeCertificate(project: Project, certificate: CommittedC
 /**
  * Reads a model's certificate.
  *
- * @throws InputError if there is none, it cannot be read, or the specification has changed since it was made
+ * @throws InputError if it is missing or unreadable, or the specification has changed since it was written
  */
 async function readCertificate(project: Project, entry: ModelEntry): Promise<CommittedCertificate> {
   const file = certificateFile(project, entry.name);
@@ -187,7 +190,7 @@ function parse(text: string, file: string): CommittedCertificate {
   }
   const { format, model, module, sources, initial, states, steps } = (value ??
     {}) as Partial<CommittedCertificate>;
-  const right =
+  const isValid =
     format === 1 &&
     typeof model === 'string' &&
     typeof module === 'string' &&
@@ -195,6 +198,6 @@ function parse(text: string, file: string): CommittedCertificate {
     [initial, states, steps].every(
       (tally) => Number.isSafeInteger(tally?.count) && /^[0-9a-f]{64}$/.test(tally?.digest ?? ''),
     );
-  if (!right) throw new InputError('bad-certificate', 'is not a certificate of format 1', { file });
+  if (!isValid) throw new InputError('bad-certificate', 'is not a certificate of format 1', { file });
   return value as CommittedCertificate;
 }

@@ -12,38 +12,38 @@ import { findTlc, isViolation } from '@synod/tlc';
 import { checkWithTlc, withScratch } from '@synod/tlc/internal';
 
 /**
- * `synod disagreement`: Paxos with quorums that do not intersect, the assumption taken out. The explorer and TLC
- * must both find two chosen values, by shortest paths of one length.
+ * Runs `synod disagreement`, which checks Paxos with disjoint quorums and without the quorum assumption. The explorer
+ * and TLC must both find two chosen values, with shortest counterexamples of the same length.
  */
 export async function disagreementCommand(
   project: Project,
   options: { readonly tlc: boolean },
 ): Promise<number> {
   const system = paxosWithoutAssumption();
-  const own = explorersPath(system);
-  if (own === undefined) {
+  const explorerPath = findPathWithExplorer(system);
+  if (explorerPath === undefined) {
     console.log('the explorer finds no disagreement');
     return 1;
   }
-  console.log(pathText('the explorer', own));
+  console.log(pathText('the explorer', explorerPath));
   if (!options.tlc) return 0;
-  const other = await tlcsPath(project, system, (line) => console.error(`synod: ${line}`));
-  console.log(`\n${pathText('TLC', other)}\n`);
-  const same = own.steps.length === other.steps.length;
+  const tlcPath = await findPathWithTlc(project, system, (line) => console.error(`synod: ${line}`));
+  console.log(`\n${pathText('TLC', tlcPath)}\n`);
+  const same = explorerPath.steps.length === tlcPath.steps.length;
   console.log(same ? 'the two paths have the same length' : 'the two paths differ in length');
   return same ? 0 : 1;
 }
 
-function pathText(who: string, path: Path): string {
+function pathText(finder: string, path: Path): string {
   return [
-    `${who} finds two chosen values after ${path.steps.length} steps:`,
+    `${finder} finds two chosen values after ${path.steps.length} steps:`,
     ...path.steps.map(({ label }, index) => `    ${index + 1}. ${label.key}`),
     '  in the state',
     ...stateText(lastState(path)),
   ].join('\n');
 }
 
-/** Two quorums that share nobody: all that the proof of agreement forbids. */
+/** Two disjoint quorums, which is the only thing that the proof of agreement rules out. */
 const cfg = `CONSTANTS
     Value = {v1, v2}
     Acceptor = {a1, a2}
@@ -61,43 +61,43 @@ Agreement == V!C!Inv
 ====
 `;
 
-/** The invariant that fails, as it is called in the specification in TypeScript. */
+/** The name of the violated invariant in the TypeScript specification. */
 const agreement = 'Inv';
 
-/** Paxos with two quorums that share nobody, its assumptions not looked at. */
+/** Instantiates Paxos with two disjoint quorums, without checking its assumptions. */
 export function paxosWithoutAssumption(): TransitionSystem {
   const unchecked = { ...Paxos, constants: (assignment: unknown) => assignment as never };
   return instantiate(unchecked, parseConfig(cfg, 'Disagreement.cfg').constants);
 }
 
-/** A shortest behaviour after which two values are chosen, found by exploring the TypeScript; undefined if there is none. */
-export function explorersPath(system: TransitionSystem): Path | undefined {
+/** Explores the TypeScript for a shortest behaviour that chooses two values. Returns undefined if there is none. */
+export function findPathWithExplorer(system: TransitionSystem): Path | undefined {
   const [voting] = system.refinements;
   const [consensus] = voting?.above.refinements ?? [];
   const inv = consensus?.above.operators.find(({ name }) => name === agreement);
   if (voting === undefined || consensus === undefined || inv === undefined) return undefined;
   const { graph, states } = explore(system);
   const paths = shortestPaths(graph);
-  const broken = paths.order.find((state) => {
+  const violating = paths.order.find((state) => {
     return inv.value(consensus.map(voting.map(states[state])), []) !== true;
   });
-  return broken === undefined ? undefined : pathTo(graph, paths, broken);
+  return violating === undefined ? undefined : pathTo(graph, paths, violating);
 }
 
 /**
- * The same from TLC, which is run on copies of the modules without their QuorumAssumption. Each of its steps is
- * found among those of the system, which gives it its label.
+ * Finds such a behaviour with TLC, run on copies of the modules without their QuorumAssumption. Each step is labelled
+ * by matching it to a transition of the system.
  *
- * @throws InputError if TLC cannot be had, or finds something else than a violation
+ * @throws InputError if TLC is unavailable or reports no violation
  */
-export async function tlcsPath(
+export async function findPathWithTlc(
   project: Project,
   system: TransitionSystem,
   log: (text: string) => void,
 ): Promise<Path> {
   const tlc = await findTlc({ log });
   return withScratch(async (folder, signal) => {
-    // Paxos, and all that it refines.
+    // Copy Paxos and every module that it refines.
     await loadModules('Paxos', async (name) => {
       const file = `${name}.tla`;
       const text = await readModuleText(join(project.specs, file));
@@ -108,14 +108,14 @@ export async function tlcsPath(
     await writeFile(join(folder, 'Disagreement.cfg'), cfg);
     const { exitCode, trace, errors } = await checkWithTlc(tlc, 'Disagreement', { cwd: folder, signal });
     if (!isViolation(exitCode)) {
-      const said = errors[0] ?? 'no error';
-      throw new InputError('no-violation', `TLC ends with ${exitCode} and no disagreement: ${said}`);
+      const firstError = errors[0] ?? 'no error';
+      throw new InputError('no-violation', `TLC ends with ${exitCode} and no disagreement: ${firstError}`);
     }
-    return labelled(system, trace);
+    return labelTrace(system, trace);
   });
 }
 
-/** A module's text without its QuorumAssumption, if it has one; every line stays where it was. */
+/** Blanks out a module's QuorumAssumption, if it has one, and preserves the line numbers. */
 async function withoutAssumption(text: string, file: string): Promise<string> {
   const { units } = await parseModule(text, file);
   const assumption = units.find((unit) => unit.type === 'assume' && unit.name === 'QuorumAssumption');
@@ -123,12 +123,12 @@ async function withoutAssumption(text: string, file: string): Promise<string> {
   const { line, endLine } = assumption.span;
   return text
     .split('\n')
-    .map((each, index) => (index + 1 >= line && index + 1 <= endLine ? '' : each))
+    .map((sourceLine, index) => (index + 1 >= line && index + 1 <= endLine ? '' : sourceLine))
     .join('\n');
 }
 
-/** An error trace of TLC as a behaviour of the system. */
-function labelled(system: TransitionSystem, trace: readonly string[]): Path {
+/** Converts a TLC error trace to a behaviour of the system. */
+function labelTrace(system: TransitionSystem, trace: readonly string[]): Path {
   const read = stateReader(system.variables);
   const states = trace.map((text) => read(text.slice(text.indexOf('\n') + 1)).map(key));
   const same = (state: unknown, keys: readonly string[]): boolean =>
@@ -137,11 +137,11 @@ function labelled(system: TransitionSystem, trace: readonly string[]): Path {
     Object.fromEntries(system.decode(state).map((value, index) => [system.variables[index] ?? '', value]));
   const [first = [], ...rest] = states;
   const initial = [...system.init()].find((state) => same(state, first));
-  if (initial === undefined) throw strange('starts in no initial state');
+  if (initial === undefined) throw mismatchError('starts in no initial state');
   let current: unknown = initial;
   const steps = rest.map((keys) => {
     const step = Array.from(system.next(current)).find(({ state }) => same(state, keys));
-    if (step === undefined) throw strange('takes a step');
+    if (step === undefined) throw mismatchError('takes a step');
     current = step.state;
     const { action, parameters } = step;
     const label = { action, parameters, key: labelKey(action, parameters) };
@@ -150,6 +150,6 @@ function labelled(system: TransitionSystem, trace: readonly string[]): Path {
   return { initial: named(initial), steps };
 }
 
-function strange(does: string): SynodError {
-  return new SynodError('strange-trace', `TLC's counterexample ${does} that the code does not have`);
+function mismatchError(description: string): SynodError {
+  return new SynodError('strange-trace', `TLC's counterexample ${description} that the code does not have`);
 }

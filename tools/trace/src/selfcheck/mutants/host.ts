@@ -4,7 +4,7 @@ import { explainBundled } from '../../checker/open/explain-bundled.js';
 import { chooseModels } from '../../checker/open/specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 
-/** Where the mutants' workers get their models from. */
+/** Provides the models to the mutation workers. */
 export const host: Host = {
   async model(folder, name) {
     const project = await openProject(folder);

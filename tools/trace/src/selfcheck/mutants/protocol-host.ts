@@ -2,7 +2,7 @@ import { openProject } from '@synod/models/internal';
 import type { GuardsOf } from '@synod/mutants';
 import { guardsFor } from '../../checker/open/explain-bundled.js';
 
-/** The guards of Paxos.tla, for the workers that try mistakes in the protocol. */
+/** Provides the guards of Paxos.tla to the workers that test protocol mutants. */
 export async function guards(folder: string): Promise<GuardsOf> {
   return guardsFor(await openProject(folder), 'Paxos');
 }

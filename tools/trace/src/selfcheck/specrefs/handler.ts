@@ -12,8 +12,8 @@ export interface SpecrefsOptions {
 }
 
 /**
- * `synod specrefs`: whether the text of the specifications and the comments of the code that transcribes them are the
- * same. Prints one line, or a line a problem.
+ * Runs `synod specrefs`, which checks that the transcriptions' comments quote the specifications exactly. Prints a
+ * summary, or one line per problem.
  */
 export async function specrefsCommand(project: Project, options: SpecrefsOptions): Promise<number> {
   const comparison = await compareTranscriptions(project);

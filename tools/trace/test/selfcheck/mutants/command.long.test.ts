@@ -4,7 +4,7 @@ import { type Run, synod } from '../../synod.js';
 const mutants = (...args: string[]): Promise<Run> => synod(['mutants', ...args]);
 
 describe('synod mutants', { timeout: 120_000 }, () => {
-  it('tells of each mutant what gave it away, and counts them', async () => {
+  it('reports which check killed each mutant, and the totals', async () => {
     const { status, stdout, stderr } = await mutants('--only', 'Paxos!Send');
     expect(stderr).toBe('');
     expect(stdout).toMatch(
@@ -16,7 +16,7 @@ describe('synod mutants', { timeout: 120_000 }, () => {
     expect(status).toBe(0);
   });
 
-  it('tells programs', async () => {
+  it('prints the result as JSON', async () => {
     const { status, stdout } = await mutants('--only', 'Consensus!Inv:s.chosen.size<=→', '--json');
     const result = JSON.parse(stdout) as { mutants: { id: string; outcome: { type: string } }[] };
     expect(result).toMatchObject({ format: 1, exitCode: 0, unknown: [] });
@@ -27,7 +27,7 @@ describe('synod mutants', { timeout: 120_000 }, () => {
     expect(status).toBe(0);
   });
 
-  it('lists them without trying any', async () => {
+  it('lists the mutants without running them', async () => {
     const { status, stdout } = await mutants('--list');
     const lines = stdout.trim().split('\n');
     expect(lines.length).toBeGreaterThan(500);
@@ -39,7 +39,7 @@ describe('synod mutants', { timeout: 120_000 }, () => {
     expect(status).toBe(0);
   });
 
-  it('lists those that one of several texts chooses, each once', async () => {
+  it('lists each mutant once if several filters match it', async () => {
     const { stdout } = await mutants('--list', '--only', 'Paxos!Send', 'Log!Init', '--only', 'Paxos!Send:');
     const names = stdout
       .trim()
@@ -48,7 +48,7 @@ describe('synod mutants', { timeout: 120_000 }, () => {
     expect(names).toEqual(['Paxos!Send', 'Paxos!Send', 'Log!Init']);
   });
 
-  it('refuses a text that no id contains', async () => {
+  it('rejects a filter that matches no id', async () => {
     const { status, stdout, stderr } = await mutants('--only', 'Send', 'Phase3');
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toBe(`synod: no mutant's id contains "Phase3"; synod mutants --list lists them\n`);

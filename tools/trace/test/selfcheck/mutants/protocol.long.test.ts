@@ -10,7 +10,7 @@ import {
 import { describe, expect, it } from 'vitest';
 import { type Run, synod } from '../../synod.js';
 
-// The command line is built before any test is run.
+// The CLI is built before the tests run.
 const host = new URL('../../../dist/selfcheck/mutants/protocol-host.js', import.meta.url).href;
 const project = fileURLToPath(new URL('../../../../..', import.meta.url));
 
@@ -23,7 +23,7 @@ if (mistake === undefined || hidden === undefined) throw new Error('the catalogu
 describe('a run of protocol mutants', { timeout: 120_000 }, () => {
   const options = { host, project, seeds: 30, hidden: [] };
 
-  it('does not depend on how many work at it', async () => {
+  it('does not depend on the number of workers', async () => {
     const chosen = mistakes.filter(({ id }) => id.startsWith('quorum/')).slice(0, 2);
     const [one, two] = await Promise.all(
       [1, 2].map((workers) => runProtocolMutants({ ...options, mistakes: chosen, workers })),
@@ -32,19 +32,19 @@ describe('a run of protocol mutants', { timeout: 120_000 }, () => {
     expect(one?.deployed).toEqual(two?.deployed);
   });
 
-  it('has the exit code 1 for one that survives, one that is caught against its proof, and one whose witness differs', async () => {
+  it('exits with 1 for a survivor, for an "undetectable" mutant that is killed, and for a witness that differs', async () => {
     const [patch] = mistake.patches;
-    const nothing = { ...mistake, patches: [{ ...mistake.patches[0], replace: patch?.find } as never] };
-    const wrong = { ...mistake, proof: 'It cannot.' };
-    const other = {
+    const noOp = { ...mistake, patches: [{ ...mistake.patches[0], replace: patch?.find } as never] };
+    const wronglyProved = { ...mistake, proof: 'It cannot.' };
+    const refuted = {
       ...hidden,
       id: 'acceptor/votes-twice',
       patches: [{ file: 'acceptor.js', find: 'if (isDuplicate)', replace: 'if (false)' }],
     };
     const report = await runProtocolMutants({
       ...options,
-      mistakes: [nothing],
-      hidden: [wrong, other],
+      mistakes: [noOp],
+      hidden: [wronglyProved, refuted],
       workers: 1,
     });
     expect(report.results.map(({ outcome }) => outcome)).toEqual(['survived', 'stale', 'refuted']);
@@ -54,16 +54,16 @@ describe('a run of protocol mutants', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('refuses a patch that does not fit', async () => {
-    const gone = { ...mistake, patches: [{ file: 'ballot.js', find: 'gone', replace: '' }] };
-    await expect(runProtocolMutants({ ...options, mistakes: [gone] })).rejects.toMatchObject({
+  it('rejects a patch that does not apply', async () => {
+    const outdated = { ...mistake, patches: [{ file: 'ballot.js', find: 'gone', replace: '' }] };
+    await expect(runProtocolMutants({ ...options, mistakes: [outdated] })).rejects.toMatchObject({
       code: 'file-changed',
     });
   });
 });
 
 describe('synod mutants --protocol', { timeout: 120_000 }, () => {
-  it('tells of each mistake what gave it away, with the conjunct that is false', async () => {
+  it('reports which check detected each bug, with the false conjunct', async () => {
     const { status, stdout, stderr } = await command('--only', 'acceptor/promise-lower');
     expect(stderr).toBe('');
     expect(stdout).toMatch(/^acceptor\/promise-lower {2}three nodes\n {2}Promises any ballot/);
@@ -76,7 +76,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
     expect(status).toBe(0);
   });
 
-  it('tells programs', async () => {
+  it('prints the result as JSON', async () => {
     const { status, stdout } = await command('--only', 'quorum/one-less', '--json');
     expect(JSON.parse(stdout)).toMatchObject({
       format: 1,
@@ -93,13 +93,13 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
     expect(status).toBe(0);
   });
 
-  it('has the exit code 1 if one is not caught in as many runs as it may have', async () => {
+  it('exits with 1 if a bug is not detected within the given number of seeds', async () => {
     const { status, stdout } = await command('--only', 'proposer/most-frequent', '--seeds', '1');
     expect(stdout).toMatch(/^ {2}survives 1 run$/m);
     expect(status).toBe(1);
   });
 
-  it('lists them without trying any', async () => {
+  it('lists the bugs without running them', async () => {
     const { status, stdout } = await command('--list');
     expect(stdout.trimEnd().split('\n')).toHaveLength(mistakes.length + hiddenMistakes.length);
     expect(status).toBe(0);
@@ -109,19 +109,19 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
     [['--only', 'nothing of that name'], /^synod: no mistake's id contains "nothing of that name"/],
     [['--seeds', '0'], /^synod: --seeds takes a number from 1 to 1,000,000, and this is "0"\n$/],
     [['--seeds', 'many'], /^synod: --seeds takes a number/],
-  ])('refuses %j in one line', async (args, message) => {
+  ])('rejects %j with a one-line error', async (args, message) => {
     const { status, stdout, stderr } = await command(...args);
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(message);
   });
 
-  it.each(['--seeds=3', '--markdown'])('alone has %s', async (option) => {
+  it.each(['--seeds=3', '--markdown'])('is required for %s', async (option) => {
     const { status, stderr } = await synod(['mutants', option]);
     expect(stderr).toMatch(/^synod: --\w+ is for mistakes in the protocol: give --protocol, too\n$/);
     expect(status).toBe(2);
   });
 
-  it('has a page that says what it lists', () => {
+  it('matches the list in the documentation', () => {
     const page = readFileSync(new URL('../../../../../docs/protocol-mutants.md', import.meta.url), 'utf8');
     expect(page).toBe(protocolMarkdown());
   });

@@ -9,18 +9,18 @@ import {
 } from '@synod/mutants';
 import { beforeAll, describe, expect, it } from 'vitest';
 
-// The command line has the models; it is built before any test is run.
+// The CLI provides the models. It is built before the tests run.
 const host = new URL('../../../dist/selfcheck/mutants/host.js', import.meta.url).href;
 const project = new URL('../../../../..', import.meta.url).pathname;
 const all = await catalogue();
 
 function mutant(id: string): Mutant {
-  const found = all.find((each) => each.id === id);
+  const found = all.find((item) => item.id === id);
   if (found === undefined) throw new Error(`there is no ${id}`);
   return found;
 }
 
-/** A mutant that is none of the catalogue: other text in the place of one that is. */
+/** Creates a mutant outside the catalogue, at the location of an existing one but with different text. */
 function fake(id: string, text: string): Mutant {
   const model = mutant(id);
   return { ...model, id: `fake ${id}`, change: { ...model.change, text } };
@@ -41,12 +41,12 @@ const endless = fake(
   "Send(s, { type: '1a', bal: s.msgs.size })",
 );
 
-describe('trying mutants', { timeout: 120_000 }, () => {
-  let whole: Report;
+describe('running mutants', { timeout: 120_000 }, () => {
+  let fullReport: Report;
 
-  // All in one run, because each run loads the models anew.
+  // Use a single run, because each run reloads the models.
   beforeAll(async () => {
-    const witness = witnesses.find((each) => each.mutants.includes(hidden));
+    const witness = witnesses.find((item) => item.mutants.includes(hidden));
     if (witness === undefined) throw new Error('the witnesses have changed');
     const more = { ...witness, mutants: [sameWithWitness.id, strict] };
     const mutants = [
@@ -58,17 +58,17 @@ describe('trying mutants', { timeout: 120_000 }, () => {
       sameWithWitness,
       endless,
     ];
-    whole = await run(mutants, { witnesses: [...witnesses, more] });
+    fullReport = await run(mutants, { witnesses: [...witnesses, more] });
   }, 120_000);
 
-  /** The report of a run with this mutant alone. */
-  const reportOf = (id: string): Report => ({
-    ...whole,
-    results: whole.results.filter((result) => result.mutant.id === id),
+  /** The report restricted to one mutant. */
+  const reportFor = (id: string): Report => ({
+    ...fullReport,
+    results: fullReport.results.filter((result) => result.mutant.id === id),
   });
 
-  it('a mutant is caught, and what caught it is told', () => {
-    const report = reportOf(guard);
+  it('reports the check that kills a mutant', () => {
+    const report = reportFor(guard);
     expect(exitCode(report)).toBe(0);
     expect(report.results.map(({ outcome }) => outcome)).toEqual([
       {
@@ -93,8 +93,8 @@ describe('trying mutants', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('one that no model shows is shown by its witness', () => {
-    const report = reportOf(hidden);
+  it('a mutant that no model kills is killed by its witness', () => {
+    const report = reportFor(hidden);
     expect(exitCode(report)).toBe(0);
     expect(report.results.map(({ outcome }) => outcome)).toEqual([
       { type: 'equivalent', test: 'Inv: two values are chosen', specified: 'FALSE', damaged: 'TRUE' },
@@ -109,8 +109,8 @@ describe('trying mutants', { timeout: 120_000 }, () => {
     });
   });
 
-  it('one that says the same as the specification is shown where something beneath it is damaged', () => {
-    const report = reportOf(equal);
+  it('for a mutant equivalent to the specification, the witness also mutates a definition that it depends on', () => {
+    const report = reportFor(equal);
     expect(report.results.map(({ outcome }) => outcome.type)).toEqual(['equivalent']);
     expect(report.results[0]?.witness?.beneath).toBe('Voting!BallotAssumption:forAll(range(0,b))→exists');
   });
@@ -124,35 +124,35 @@ describe('trying mutants', { timeout: 120_000 }, () => {
       { type: 'stale', by: { model: 'MCConsensus', kind: 'operator', what: 'Inv' } },
     ],
   ])('%s: exit code 1', (_, id, outcome) => {
-    const report = reportOf(id);
+    const report = reportFor(id);
     expect(report.results.map((result) => result.outcome)).toMatchObject([outcome]);
     expect(exitCode(report)).toBe(1);
   });
 
-  it('one with no end of states is caught by the first that TLC has not', () => {
-    expect(reportOf(endless.id).results.map(({ outcome }) => outcome)).toMatchObject([
+  it('a mutant with infinitely many states is killed by the first one that TLC does not have', () => {
+    expect(reportFor(endless.id).results.map(({ outcome }) => outcome)).toMatchObject([
       { type: 'caught', by: { model: 'MCPaxosOne', kind: 'step', what: 'Phase1a(1)' } },
     ]);
   });
 
-  it('a witness for one that there is not: exit code 1', async () => {
+  it('a witness for an unknown mutant: exit code 1', async () => {
     const [witness] = witnesses;
     const report = await run([], { witnesses: witness ? [{ ...witness, mutants: ['Paxos!Gone'] }] : [] });
     expect(report.unknown).toEqual(['Paxos!Gone']);
     expect(exitCode(report)).toBe(1);
   });
 
-  it('one without end cannot be judged: exit code 2', async () => {
+  it('a mutant that never terminates is inconclusive: exit code 2', async () => {
     const report = await run([fake(guard, '(() => { for (;;); })()')], { timeout: 1 });
     expect(report.results.map(({ outcome }) => outcome.type)).toEqual(['undecided']);
     expect(exitCode(report)).toBe(2);
   });
 
-  it('one that is not JavaScript is a defect, and not caught', async () => {
+  it('a mutant with a syntax error is an internal error, not a kill', async () => {
     await expect(run([fake(guard, 'm.bal >')])).rejects.toThrow(/cannot be judged/);
   });
 
-  it('a witness can be a file of unit tests instead of a call', async () => {
+  it('a witness can be a unit test file instead of a call', async () => {
     const report = await run([mutant(hidden)], {
       witnesses: [{ why: 'invariant', file: 'definitions.test.ts', mutants: [hidden] }],
     });
@@ -169,7 +169,7 @@ describe('trying mutants', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('a failure to load or run a check is never a catch: exit code 2', async () => {
+  it('a failure to load or run a check is never a kill: exit code 2', async () => {
     const variant = (id: string, text = '2'): Mutant => ({ ...fake(hidden, text), id });
     const base = mutant(hidden);
     const atTop = (id: string, text: string): Mutant => ({
@@ -187,7 +187,7 @@ describe('trying mutants', { timeout: 120_000 }, () => {
       [variant('missing test file'), /cannot load none\.test\.ts/],
     ] as const;
     const report = await run(
-      cases.map(([each]) => each),
+      cases.map(([item]) => item),
       {
         witnesses: [
           { ...call, exported: 'Other', mutants: ['missing export'] },
@@ -202,7 +202,7 @@ describe('trying mutants', { timeout: 120_000 }, () => {
     expect(exitCode(report)).toBe(2);
   });
 
-  it('a host that cannot open any model catches nothing', async () => {
+  it('a host that cannot open any model kills nothing', async () => {
     const source = `import { host as real } from '${host}';
       export const host = { model: async (...args) => ({ ...(await real.model(...args)), open() { throw new Error('down'); } }) };`;
     const report = await run([mutant(strict)], {
@@ -211,7 +211,7 @@ describe('trying mutants', { timeout: 120_000 }, () => {
     expect(report.results.map(({ outcome }) => outcome.type)).toEqual(['undecided']);
   });
 
-  it('a project without models is refused', async () => {
+  it('rejects a project without models', async () => {
     const none = runMutants({ mutants: [mutant(guard)], all, witnesses, host, project: '/none', workers: 1 });
     await expect(none).rejects.toThrow(expect.objectContaining({ code: 'no-models' }));
   });

@@ -4,25 +4,25 @@ import { type FaultName, type LogEvent, type LogProtocol, type LogRun, simulateL
 import { addTallies, type BatchResult, type Tally, writeTrace } from '../batch.js';
 import type { Seeds } from '../options.js';
 
-/** The cluster to simulate: everything that a worker must know. */
+/** Everything that a worker needs to simulate a replicated log. */
 export interface LogPlan {
   readonly keepsLog: true;
   readonly cluster: Cluster;
   readonly faults: readonly FaultName[];
-  /** The folder that each run's trace is written to. */
+  /** The directory to which each run's trace is written. */
   readonly record: string | undefined;
 }
 
-/** The events in some runs, counted. */
+/** Statistics of a set of runs. */
 export interface LogTally extends Omit<Tally, 'learned'> {
   readonly commands: number;
-  /** How often a node forgot what its snapshot covers, and took over that of another one. */
+  /** The number of snapshots taken. `installed` counts those installed from another node. */
   readonly snapshots: number;
   readonly installed: number;
   readonly answers: LogRun['answers'];
 }
 
-export const noLogs: LogTally = {
+export const emptyLogTally: LogTally = {
   runs: 0,
   moves: 0,
   events: 0,
@@ -35,9 +35,9 @@ export const noLogs: LogTally = {
   faults: {},
 };
 
-/** Makes and judges the runs of some seeds, until one fails. */
+/** Simulates and checks a range of seeds, and stops at the first failure. */
 export function runLogBatch(plan: LogPlan, seeds: Seeds, protocol?: LogProtocol): BatchResult<LogTally> {
-  let tally = noLogs;
+  let tally = emptyLogTally;
   for (let seed = seeds.from; seed <= seeds.to; seed += 1) {
     const faults: Partial<Record<FaultName, number>> = {};
     const run = simulateLog(seed, {
@@ -48,14 +48,14 @@ export function runLogBatch(plan: LogPlan, seeds: Seeds, protocol?: LogProtocol)
         faults[fault] = (faults[fault] ?? 0) + 1;
       },
     });
-    tally = addTallies(tally, tallyOf(run, faults));
+    tally = addTallies(tally, tallyRun(run, faults));
     if (plan.record !== undefined && run.events.length > 0) writeTrace(plan.record, seed, traceText(run));
-    if (judgeLog(run).failure !== undefined) return { seeds, tally, failed: seed };
+    if (checkLogRun(run).failure !== undefined) return { seeds, tally, failed: seed };
   }
   return { seeds, tally, failed: undefined };
 }
 
-function tallyOf({ schedule, events, log, answers }: LogRun, faults: LogTally['faults']): LogTally {
+function tallyRun({ schedule, events, log, answers }: LogRun, faults: LogTally['faults']): LogTally {
   const counts = { Phase1a: 0, Phase1b: 0, Phase2a: 0, Phase2b: 0, Execute: 0, Snapshot: 0, Install: 0 };
   let highest = -1;
   for (const { action, params } of events) {
@@ -76,7 +76,7 @@ function tallyOf({ schedule, events, log, answers }: LogRun, faults: LogTally['f
   };
 }
 
-/** The trace of a run (docs/trace-format.md), in the order in which things happened. */
+/** Serializes a run's trace (docs/trace-format.md), with the events in the order in which they occurred. */
 function traceText({ schedule: { cluster }, events }: LogRun): string {
   const { acceptors, quorums } = cluster;
   const constants = { Acceptor: acceptors, Quorum: quorumSystem(quorums, acceptors).smallest() };
@@ -84,24 +84,24 @@ function traceText({ schedule: { cluster }, events }: LogRun): string {
   return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-/** The verdict on a run of a cluster that keeps a log. */
-interface JudgedLog {
-  /** In what it failed: the type of its first violation, or the first step that ReplicatedLog.tla refuses. */
+/** The result of checking a run of a replicated log. */
+interface LogRunVerdict {
+  /** The kind of failure: the type of the first violation, or the first step that ReplicatedLog.tla does not allow. */
   readonly failure: string | undefined;
-  /** That step, its place among the events from 1 on, and why it is refused. */
+  /** That step, its 1-based position among the events, and why it is not allowed. */
   readonly refused: { readonly at: number; readonly event: LogEvent; readonly problem: Problem } | undefined;
 }
 
-/** Holds the steps of a run against ReplicatedLog.tla, and looks at the rules that it has broken. */
-export function judgeLog({ schedule: { cluster }, events, violations }: LogRun): JudgedLog {
+/** Validates a run's steps against ReplicatedLog.tla, and checks for violations that the simulator detected. */
+export function checkLogRun({ schedule: { cluster }, events, violations }: LogRun): LogRunVerdict {
   const { acceptors } = cluster;
   const quorums = quorumSystem(cluster.quorums, acceptors).smallest();
   const window = newWindow({ acceptors, quorums });
-  let refused: JudgedLog['refused'];
-  for (const [place, event] of events.entries()) {
+  let refused: LogRunVerdict['refused'];
+  for (const [index, event] of events.entries()) {
     const problem = window.take(event);
     if (problem === undefined) continue;
-    refused = { at: place + 1, event, problem };
+    refused = { at: index + 1, event, problem };
     break;
   }
   const [violation] = violations;
@@ -109,16 +109,20 @@ export function judgeLog({ schedule: { cluster }, events, violations }: LogRun):
   return { failure: violation?.type ?? step, refused };
 }
 
-/** The step that is refused, and why, in the words of the module. */
-export function refusedText({ at, event, problem }: NonNullable<JudgedLog['refused']>): readonly string[] {
+/** Explains why a step is not allowed, in terms of the module's guards and invariants. */
+export function rejectedStepLines({
+  at,
+  event,
+  problem,
+}: NonNullable<LogRunVerdict['refused']>): readonly string[] {
   const step = `${event.action}(${Object.values(event.params).join(', ')})`;
-  const where = `event ${at}, of ${event.process}: `;
+  const prefix = `event ${at}, of ${event.process}: `;
   if (problem.type === 'unjudged')
-    return [`${where}could not tell whether ${step} is allowed: ${problem.because}`];
+    return [`${prefix}could not tell whether ${step} is allowed: ${problem.because}`];
   if (problem.type === 'violated')
-    return [`${where}${step} breaks ${problem.invariant} of ReplicatedLog: ${problem.because}`];
+    return [`${prefix}${step} breaks ${problem.invariant} of ReplicatedLog: ${problem.because}`];
   return [
-    `${where}ReplicatedLog does not allow ${step} here`,
+    `${prefix}ReplicatedLog does not allow ${step} here`,
     ...problem.guards.flatMap(({ guard, because }) => [`  false: ${guard}`, `      ${because}`]),
   ];
 }

@@ -4,18 +4,18 @@ import { readLogScheduleFile } from '../../schedule-file.js';
 import { saveSchedule } from '../batch.js';
 import {
   clusterFrom,
-  readFaults,
-  readSeeds,
-  recordFolder,
-  refuse,
+  createRecordDir,
+  parseFaults,
+  parseSeeds,
+  rejectOptions,
   type SimulateOptions,
 } from '../options.js';
-import { localPool, type RunPool, simulateSeeds, threadPool, workersFor } from '../seeds.js';
-import { judgeLog, type LogPlan, type LogTally, noLogs, runLogBatch } from './batch.js';
-import { type LogFailure, printLogReplay, printLogs } from './report.js';
+import { localPool, type RunPool, simulateSeeds, threadPool, workerCount } from '../seeds.js';
+import { checkLogRun, emptyLogTally, type LogPlan, type LogTally, runLogBatch } from './batch.js';
+import { type LogFailure, printLogReplay, printLogResult } from './report.js';
 
-/** Options that are about Paxos for single values, and why the log has no use for them. */
-const others = {
+/** The options that apply only to single-decree Paxos, each with the reason. */
+const singleDecreeOptions = {
   learning: 'the leader counts the votes of a log',
   model: 'runs of a log are checked without a model',
   coverage: 'it counts in the graph of a model, and a log has none',
@@ -24,59 +24,59 @@ const others = {
 } as const satisfies Partial<Record<keyof SimulateOptions, string>>;
 
 /**
- * `synod simulate --log`: the same for clusters that keep a log.
+ * Runs `synod simulate --log`, which simulates a replicated log.
  *
- * @param protocol for tests: another one, in this thread only
- * @returns the exit code: 1 if a run fails, 2 if it was stopped before all were made, else 0
+ * @param protocol replaces the production protocol in tests, and forces a single thread
+ * @returns the exit code: 1 if a run fails, 2 if interrupted before all runs finished, otherwise 0
  */
 export async function simulateLogCommand(
   options: SimulateOptions,
   protocol?: LogProtocol,
 ): Promise<0 | 1 | 2> {
-  refuseOthers(options);
+  rejectSingleDecreeOptions(options);
   if (options.replay !== undefined) {
     const schedule = readLogScheduleFile(options.replay);
     return printLogReplay(schedule, replayLog(schedule, { protocol }), options);
   }
-  const seeds = readSeeds(options.seeds);
+  const seeds = parseSeeds(options.seeds);
   const plan: LogPlan = {
     keepsLog: true,
     cluster: clusterFrom(options.nodes ?? 3, 'all'),
-    faults: readFaults(options.faults),
-    record: recordFolder(options.record),
+    faults: parseFaults(options.faults),
+    record: createRecordDir(options.record),
   };
-  const workers = protocol === undefined ? workersFor(options, seeds.to - seeds.from + 1) : 1;
+  const workers = protocol === undefined ? workerCount(options, seeds.to - seeds.from + 1) : 1;
   const openPool = async (): Promise<RunPool<LogTally>> =>
-    workers === 1 ? localPool((some) => runLogBatch(plan, some, protocol)) : threadPool(plan, workers);
-  const simulated = await simulateSeeds(seeds, workers, openPool, noLogs);
+    workers === 1 ? localPool((batch) => runLogBatch(plan, batch, protocol)) : threadPool(plan, workers);
+  const simulated = await simulateSeeds(seeds, workers, openPool, emptyLogTally);
   const { failed } = simulated.outcome;
-  const failure = failed === undefined ? undefined : shortened(plan, failed, options.save, protocol);
-  return printLogs({ ...simulated, plan, failure }, options, colours(options.color));
+  const failure = failed === undefined ? undefined : shrinkAndSave(plan, failed, options.save, protocol);
+  return printLogResult({ ...simulated, plan, failure }, options, colours(options.color));
 }
 
-function refuseOthers(options: SimulateOptions): void {
-  for (const [name, why] of Object.entries(others)) {
-    const given = options[name as keyof typeof others];
-    if (given === undefined || given === false) continue;
-    refuse(`--${name === 'minStates' ? 'min-states' : name} is not for --log: ${why}`);
+function rejectSingleDecreeOptions(options: SimulateOptions): void {
+  for (const [name, reason] of Object.entries(singleDecreeOptions)) {
+    const value = options[name as keyof typeof singleDecreeOptions];
+    if (value === undefined || value === false) continue;
+    rejectOptions(`--${name === 'minStates' ? 'min-states' : name} is not for --log: ${reason}`);
   }
 }
 
-/** Makes a failing run short, and saves its schedule. */
-function shortened(
+/** Shrinks a failing run and saves its schedule. */
+function shrinkAndSave(
   { cluster, faults }: LogPlan,
   seed: number,
   save: string | undefined,
   protocol: LogProtocol | undefined,
 ): LogFailure {
   const run = simulateLog(seed, { cluster, faults: new Set(faults), protocol });
-  const { failure } = judgeLog(run);
+  const { failure } = checkLogRun(run);
   if (failure === undefined) throw new Error(`seed ${seed} failed, and does not fail again`);
-  // Only the whole run shows that somebody does not get on.
+  // A progress failure shows only in the complete run, so it is not shrunk.
   const shrunk =
     failure === 'progress'
       ? { run, replays: 0 }
-      : shrinkLog(run, (candidate) => judgeLog(candidate).failure === failure, { protocol });
+      : shrinkLog(run, (candidate) => checkLogRun(candidate).failure === failure, { protocol });
   const file = save ?? `simulate-${seed}.schedule.ndjson`;
   saveSchedule(logScheduleText({ ...shrunk.run.schedule, seed }), file);
   return { seed, failure, file, moves: run.schedule.moves.length, ...shrunk };

@@ -5,24 +5,23 @@ import { resultJson } from '../../../terminal/json-frame.js';
 import type { ShrunkRun } from '../batch.js';
 import type { SimulateOptions } from '../options.js';
 import { printReplay, shrunkText, verdicts, violationLines } from '../replay-report.js';
-import { countedFaults, faultNamesText, stoppedText, tableText, timeText } from '../report.js';
-import type { Simulated } from '../seeds.js';
-import { judgeLog, type LogPlan, type LogTally, refusedText } from './batch.js';
+import { faultCountsText, faultNamesText, stoppedText, tableText, timeText } from '../report.js';
+import type { TimedOutcome } from '../seeds.js';
+import { checkLogRun, type LogPlan, type LogTally, rejectedStepLines } from './batch.js';
 
-/** A run that failed, made as short as it can be, and saved. */
+/** A failed run that has been shrunk and saved. */
 export interface LogFailure extends ShrunkRun<LogRun> {
   readonly file: string;
 }
 
-/** The result of simulating. */
-interface SimulatedLogs extends Simulated<LogTally> {
+interface LogSimulationResult extends TimedOutcome<LogTally> {
   readonly plan: LogPlan;
   readonly failure: LogFailure | undefined;
 }
 
 /** @returns the exit code */
-export function printLogs(
-  result: SimulatedLogs,
+export function printLogResult(
+  result: LogSimulationResult,
   options: Pick<SimulateOptions, 'json'>,
   paint: Colours,
 ): 0 | 1 | 2 {
@@ -32,13 +31,13 @@ export function printLogs(
   return exitCode;
 }
 
-function plainText(result: SimulatedLogs, paint: Colours): string {
+function plainText(result: LogSimulationResult, paint: Colours): string {
   const { plan, outcome, failure, seeds } = result;
-  const ending = failure === undefined ? verdictText(paint) : `\n${failureText(failure, plan, paint)}`;
+  const verdict = failure === undefined ? verdictText(paint) : `\n${failureText(failure, plan, paint)}`;
   return [
     tallyText(plan, outcome.tally),
     timeText(result),
-    outcome.stopped ? stoppedText(outcome.tally, seeds, paint) : ending,
+    outcome.stopped ? stoppedText(outcome.tally, seeds, paint) : verdict,
   ].join('\n');
 }
 
@@ -46,7 +45,7 @@ function tallyText(plan: LogPlan, tally: LogTally): string {
   const { runs, moves, events, commands, snapshots, installed, ballots, highest, answers, faults } = tally;
   const nodes = `${thousands(runs)} of ${plan.cluster.acceptors.length} nodes that keep a log`;
   const { executed, unknown, none } = answers;
-  const told = `${thousands(executed)} executed, ${thousands(answers['not-executed'])} not executed`;
+  const outcomes = `${thousands(executed)} executed, ${thousands(answers['not-executed'])} not executed`;
   return tableText([
     ['runs', `${nodes}; faults: ${faultNamesText(plan)}`],
     ['moves', thousands(moves)],
@@ -55,9 +54,9 @@ function tallyText(plan: LogPlan, tally: LogTally): string {
       'log',
       `${thousands(commands)} commands; ${thousands(snapshots)} snapshots, ${thousands(installed)} taken over`,
     ],
-    ['clients', `${told}, ${thousands(unknown)} unknown, ${thousands(none)} whose node crashed`],
+    ['clients', `${outcomes}, ${thousands(unknown)} unknown, ${thousands(none)} whose node crashed`],
     ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} begun, the highest ${thousands(highest)}`],
-    ['faults', countedFaults(faults)],
+    ['faults', faultCountsText(faults)],
   ]);
 }
 
@@ -71,29 +70,32 @@ function failureText(shrunk: LogFailure, plan: LogPlan, paint: Colours): string 
   const { seed, failure, run, file } = shrunk;
   const nodes = plan.cluster.acceptors.length;
   const options = `${nodes === 3 ? '' : ` --nodes ${nodes}`}${faultNamesText(plan) === 'all' ? '' : ` --faults ${plan.faults.join(',') || 'none'}`}`;
-  const again = `To make the whole run again: synod simulate --log --seeds ${seed}${options}`;
+  const rerunHint = `To make the whole run again: synod simulate --log --seeds ${seed}${options}`;
   const lines = outcomeLines(run, paint);
-  if (failure === 'progress') return [paint.bold(`seed ${seed} fails.`), ...lines, '', again].join('\n');
+  if (failure === 'progress') return [paint.bold(`seed ${seed} fails.`), ...lines, '', rerunHint].join('\n');
   return [
     shrunkText(shrunk, lines, paint),
     '',
     `The schedule is in ${file}. To run it again: synod simulate --log --replay ${file}`,
-    again,
+    rerunHint,
   ].join('\n');
 }
 
 function outcomeLines(run: LogRun, paint: Colours): readonly string[] {
-  const { refused } = judgeLog(run);
-  return [...violationLines(run.violations, paint), ...(refused === undefined ? [] : refusedText(refused))];
+  const { refused } = checkLogRun(run);
+  return [
+    ...violationLines(run.violations, paint),
+    ...(refused === undefined ? [] : rejectedStepLines(refused)),
+  ];
 }
 
-/** Prints what comes of a saved schedule. */
+/** Prints the result of replaying a saved schedule. */
 export function printLogReplay(
   schedule: LogSchedule,
   run: LogRun,
   options: Pick<SimulateOptions, 'json' | 'color'>,
 ): 0 | 1 {
-  const { failure, refused } = judgeLog(run);
+  const { failure, refused } = checkLogRun(run);
   const { log, answers, violations } = run;
   return printReplay(schedule, run, options, {
     failure,
@@ -104,7 +106,7 @@ export function printLogReplay(
 }
 
 function jsonText(
-  { seeds, plan, outcome, seconds, workers, failure }: SimulatedLogs,
+  { seeds, plan, outcome, seconds, workers, failure }: LogSimulationResult,
   exitCode: 0 | 1 | 2,
 ): string {
   const { cluster, faults } = plan;
@@ -123,5 +125,5 @@ function jsonText(
 
 function failureJson({ seed, failure, moves, replays, file, run }: LogFailure): object {
   const { schedule, violations } = run;
-  return { seed, failure, moves, replays, file, schedule, violations, refused: judgeLog(run).refused };
+  return { seed, failure, moves, replays, file, schedule, violations, refused: checkLogRun(run).refused };
 }
