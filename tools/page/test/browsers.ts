@@ -75,11 +75,11 @@ export async function expectText(page: Page, text: string): Promise<void> {
 export async function press(page: Page, text: string): Promise<void> {
   const clicked = (expected: string): boolean => {
     const all = [...document.querySelectorAll<HTMLElement>('main button:enabled, nav a, nav button')];
-    const one =
-      all.find((each) => [each.getAttribute('aria-label'), each.innerText].includes(expected)) ??
-      all.find((each) => each.innerText.includes(expected));
-    one?.click();
-    return one !== undefined;
+    const match =
+      all.find((element) => [element.getAttribute('aria-label'), element.innerText].includes(expected)) ??
+      all.find((element) => element.innerText.includes(expected));
+    match?.click();
+    return match !== undefined;
   };
   await page.waitForFunction(clicked, { polling: 50 }, text).catch(() => {
     throw new Error(`there is no button "${text}"`);

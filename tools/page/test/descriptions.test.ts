@@ -61,7 +61,7 @@ async function folded(text: string, from: Parameters<typeof validateTraceFiles>[
   return {
     log: result,
     rows,
-    seen: items.map((one) => (typeof one === 'number' ? rows[one]?.number : one.first - one.last - 1)),
+    seen: items.map((item) => (typeof item === 'number' ? rows[item]?.number : item.first - item.last - 1)),
   };
 }
 
@@ -147,7 +147,7 @@ it('plays every branch of every story to its end', () => {
     for (const name of [undefined, ...storyBranches(story).map((branch) => branch.name)]) {
       const items = storyItems(story, name);
       const counts = items.map(({ moves }) => moves.length);
-      expect(counts, `${story.name} ${name}`).toEqual(counts.toSorted((one, other) => one - other));
+      expect(counts, `${story.name} ${name}`).toEqual(counts.toSorted((a, b) => a - b));
       expect(items.filter(({ type }) => type === 'text').length).toBeGreaterThan(1);
     }
   }

@@ -28,7 +28,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
   });
   // Close each test's pages, to stop their workers. The initial blank page keeps the browser open.
   afterEach(async () => {
-    for (const page of (await browser.pages()).filter((one) => one.url().startsWith('file:')))
+    for (const page of (await browser.pages()).filter((tab) => tab.url().startsWith('file:')))
       await page.close();
   });
   afterAll(async () => browser.close());
@@ -137,7 +137,9 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
           return make(blob);
         };
       });
-      [...document.querySelectorAll('button')].find((one) => one.innerText === 'Save this play')?.click();
+      [...document.querySelectorAll('button')]
+        .find((button) => button.innerText === 'Save this play')
+        ?.click();
       return captured;
     });
     expect(replay(readSchedule(saved)).learned.map(({ val }) => val)).toContain('A');
@@ -158,7 +160,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await press(page, 'Deliver everything');
     await expectText(page, 'm1: Execute(');
     const stores = (): Promise<unknown> =>
-      page.$$eval('.slots td:last-child', (all) => all.map((one) => one.textContent));
+      page.$$eval('.slots td:last-child', (all) => all.map((cell) => cell.textContent));
     expect(await stores()).toEqual(['x=1', expect.anything(), '']);
     await press(page, 'join');
     await press(page, 'Deliver everything');
@@ -186,7 +188,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     const { page } = await open(browser, '#specification');
     // The graph renders last, and adds the last tab stop.
     await expectText(page, 'up to three steps on');
-    expect(await page.$$eval('.reach a', (all) => all.filter((one) => one.tabIndex === 0).length)).toBe(1);
+    expect(await page.$$eval('.reach a', (all) => all.filter((link) => link.tabIndex === 0).length)).toBe(1);
     const focused = (): Promise<string> =>
       page.evaluate(() => document.querySelector<HTMLElement>('button:focus')?.innerText ?? '');
     for (let count = 0; count < 40 && !(await focused()).includes('ballot 0 begins'); count++)

@@ -42,8 +42,8 @@ async function awaitMemberList(
   places: readonly MemberInfo[],
 ): Promise<(member: MemberInfo) => string> {
   return vi.waitFor(async () => {
-    const rows = (await tableOf(ctl, 'member list')).toSorted((one, other) =>
-      String(one[2]).localeCompare(String(other[2])),
+    const rows = (await tableOf(ctl, 'member list')).toSorted((a, b) =>
+      String(a[2]).localeCompare(String(b[2])),
     );
     expect(rows).toEqual(places.map(rowOf));
     return (member: MemberInfo) => rows[places.indexOf(member)]?.[0] ?? '';
@@ -56,8 +56,8 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
   it('supports the maintenance commands', async () => {
     const { initial } = await startCluster(3);
     const ctl = etcdctlAt(initial);
-    const one = etcdctlAt(initial.slice(0, 1));
-    const etcdId = await awaitMemberList(one, initial);
+    const singleEndpoint = etcdctlAt(initial.slice(0, 1));
+    const etcdId = await awaitMemberList(singleEndpoint, initial);
     await expectPrinted(
       ctl,
       ['put fig 1', 'OK'],
@@ -66,7 +66,7 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
       ['alarm disarm', ''],
       ['defrag', /^(?:Finished defragmenting etcd member\[\S+\]\. took \S+\n?){3}$/],
     );
-    await expectPrinted(one, ['endpoint health --cluster', /^(?:http:\S+ is healthy: .*\n?){3}$/]);
+    await expectPrinted(singleEndpoint, ['endpoint health --cluster', /^(?:http:\S+ is healthy: .*\n?){3}$/]);
     const hashes = async (): Promise<readonly unknown[]> =>
       (await tableOf(ctl, 'endpoint hashkv')).map(([, hash]) => hash);
     // A member may lag briefly.

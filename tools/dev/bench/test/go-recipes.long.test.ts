@@ -80,7 +80,7 @@ async function runNemesis(members: TestCluster): Promise<void> {
     const killed =
       victim === 'all'
         ? initial
-        : [victim === 'leader' ? leader : (initial.find((one) => one !== leader) as MemberInfo)];
+        : [victim === 'leader' ? leader : (initial.find((member) => member !== leader) as MemberInfo)];
     await Promise.all(killed.map((member) => members.kill(member)));
     if (victim !== 'all') await awaitCalls(callsPerStage);
     await Promise.all(killed.map((member) => members.start(member)));
@@ -145,9 +145,9 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}
     ['leader', 'read'],
     ['expiry', 'acquire'],
   ])('%s is not linearizable with a stale response to "%s"', (name, operation) => {
-    const own = responses(name).filter(({ f }) => f === operation);
+    const results = responses(name).filter(({ f }) => f === operation);
     const changed = recorded.map((event) =>
-      event === own.at(-1) ? { ...event, value: own[0]?.value } : event,
+      event === results.at(-1) ? { ...event, value: results[0]?.value } : event,
     );
     expect(checkHistory(name, changed)).not.toMatch(/^(?:linearizable|unknown)$/);
   });
@@ -156,7 +156,7 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}
     const changes = changesOf('mirror');
     for (const at of [0, 1, 2]) expect(changesOf(`mirror ${at}`)).toEqual(changes);
     const revisions = changes.map(({ modRevision }) => modRevision);
-    expect(revisions).toEqual([...new Set(revisions)].toSorted((one, other) => one - other));
+    expect(revisions).toEqual([...new Set(revisions)].toSorted((a, b) => a - b));
     const mirrored = new Map(changes.map(({ modRevision, key, value }) => [modRevision, [key, value]]));
     const calls = new Map<unknown, unknown>();
     for (const { process, type, value } of recorded.filter(

@@ -78,10 +78,10 @@ export function ConditionLine({ condition }: { condition: Conjunct }): JSX.Eleme
   return (
     <div class="condition">
       <p>
-        {pieces.map((one, index) => (
+        {pieces.map((piece, index) => (
           <span key={index}>
-            {one.text}
-            {isShown(one) && <b>{one.value}</b>}
+            {piece.text}
+            {isShown(piece) && <b>{piece.value}</b>}
           </span>
         ))}
       </p>
@@ -98,7 +98,7 @@ export function ConditionLine({ condition }: { condition: Conjunct }): JSX.Eleme
 /** Shows an error with its source location. */
 export function ErrorMessage({ problem }: { problem: Problem }): JSX.Element {
   const { file, line, column, message } = problem;
-  const location = [file, line, column].filter((one) => one !== undefined).join(':');
+  const location = [file, line, column].filter((part) => part !== undefined).join(':');
   return (
     <p class="fault" role="alert">
       {location !== '' && <code>{location}</code>} {message}

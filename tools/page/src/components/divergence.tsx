@@ -58,8 +58,8 @@ export function DivergencePanels({
             {first.line === undefined ? 'The step' : `Line ${first.line}`}, as it was logged:
             <code class="raw">{rawEventText(first)}</code>
           </li>
-          {suggestions.map((one, index) => (
-            <li key={index}>Is a line missing? {suggestionText(one, divergence, report.events)}.</li>
+          {suggestions.map((suggestion, index) => (
+            <li key={index}>Is a line missing? {suggestionText(suggestion, divergence, report.events)}.</li>
           ))}
         </ol>
       </Panel>

@@ -26,7 +26,7 @@ export function LogStage({ scenario, go }: LogStageProps): JSX.Element {
   const [partitioned, setPartitioned] = useState<readonly string[]>([]);
   const toggle = (node: string): void =>
     setPartitioned(
-      partitioned.includes(node) ? partitioned.filter((one) => one !== node) : [...partitioned, node],
+      partitioned.includes(node) ? partitioned.filter((member) => member !== node) : [...partitioned, node],
     );
   const board = toLogBoard(world);
   const shownSlots = board.slots.slice(-maxSlots);
@@ -86,7 +86,9 @@ function LogTools({
 }: ToolsProps): JSX.Element {
   const [command, setCommand] = useState('x=1');
   // The simulator identifies a command by its text, so each can be proposed only once.
-  const isProposed = scenario.moves.some((one) => one.move === 'propose' && one.commands.includes(command));
+  const isProposed = scenario.moves.some(
+    (move) => move.move === 'propose' && move.commands.includes(command),
+  );
   return (
     <p class="tools">
       <input

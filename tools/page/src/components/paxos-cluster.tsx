@@ -30,7 +30,7 @@ export function ClusterStage({ cluster, simulation, applyMove }: StageProps): JS
   const board = toBallotBoard(rows.at(-1)?.state ?? start);
   const stage: Stage = { world, values, partitioned, applyMove };
   const otherMessages = world.messages.filter(
-    (one) => !cluster.acceptors.some((node) => sides.some((side) => isBetween(one, side, node))),
+    (packet) => !cluster.acceptors.some((node) => sides.some((side) => isBetween(packet, side, node))),
   );
   return (
     <div class="stage">
@@ -48,8 +48,8 @@ export function ClusterStage({ cluster, simulation, applyMove }: StageProps): JS
                       pick(side === 0 ? [value, sides[1]] : [sides[0], value])
                     }
                   >
-                    {cluster.proposers.map((one) => (
-                      <option key={one}>{one}</option>
+                    {cluster.proposers.map((proposer) => (
+                      <option key={proposer}>{proposer}</option>
                     ))}
                   </select>
                 )}
@@ -73,12 +73,12 @@ export function ClusterStage({ cluster, simulation, applyMove }: StageProps): JS
       {otherMessages.length > 0 && (
         <div class="elsewhere">
           <h3>Also on their way</h3>
-          {otherMessages.map((one, index) => (
+          {otherMessages.map((packet, index) => (
             <span key={index}>
               <small>
-                {nameText(one.from)} to {nameText(one.to)}
+                {nameText(packet.from)} to {nameText(packet.to)}
               </small>
-              <MessageToken packet={one} stage={stage} pointsLeft={false} />
+              <MessageToken packet={packet} stage={stage} pointsLeft={false} />
             </span>
           ))}
         </div>
@@ -110,14 +110,16 @@ interface AcceptorProps {
 function AcceptorRow({ acceptor, sides, stage, board, ballots, toggle }: AcceptorProps): JSX.Element {
   const { world, values, partitioned, applyMove } = stage;
   const { up } = world.node(acceptor);
-  const [left, right] = sides.map((side) => world.messages.filter((one) => isBetween(one, side, acceptor)));
+  const [left, right] = sides.map((side) =>
+    world.messages.filter((packet) => isBetween(packet, side, acceptor)),
+  );
   const messages = (packets: readonly InFlight[] = [], isRight: boolean): JSX.Element => (
     <span class={isRight ? 'air right' : 'air'}>
-      {packets.map((one, index) => (
+      {packets.map((packet, index) => (
         <MessageToken
-          key={`${messageText(one.message)} ${index}`}
-          {...{ packet: one, stage }}
-          pointsLeft={(one.to === acceptor) === isRight}
+          key={`${messageText(packet.message)} ${index}`}
+          {...{ packet: packet, stage }}
+          pointsLeft={(packet.to === acceptor) === isRight}
         />
       ))}
     </span>

@@ -60,7 +60,7 @@ export function RunList({ rows, at, values, order, folds = noFolds, go }: RunPro
       element.scrollTop = y - element.clientHeight / 2;
   }, [at, isLong]);
   const toggle = (fold: Fold): void =>
-    setOpened(opened.includes(fold) ? opened.filter((one) => one !== fold) : [...opened, fold]);
+    setOpened(opened.includes(fold) ? opened.filter((openFold) => openFold !== fold) : [...opened, fold]);
   const digits = Math.max(4, String(rows.at(-1)?.number ?? 0).length);
   return (
     <div
@@ -201,7 +201,7 @@ function RowMarker({
   const row = rows[rowIndex] as RunRow;
   const lane = lanes.indexOf(row.lane);
   if (lane < 0) return null;
-  const rowY = (one: number): number => ((itemOf[one] as number) + 0.5) * rowHeight;
+  const rowY = (index: number): number => ((itemOf[index] as number) + 0.5) * rowHeight;
   const [x, y] = [laneX(lane), rowY(rowIndex)];
   const from = (other: number): string => {
     const start = lanes.indexOf((rows[other] as RunRow).lane);

@@ -24,7 +24,7 @@ export function StateTables({ state, before }: TablesProps): JSX.Element {
       groups.set(domain, [...(groups.get(domain) ?? []), name]);
     } else if (
       elementsOf(value).length > 0 &&
-      elementsOf(value).every((one) => fieldsOf(one) !== undefined)
+      elementsOf(value).every((element) => fieldsOf(element) !== undefined)
     ) {
       records.push(name);
     } else scalars.push(name);
@@ -111,9 +111,11 @@ function RecordTable({
   before: string | undefined;
 }): JSX.Element {
   const elements = elementsOf(parseCached(text));
-  const old = new Set(before === undefined ? [] : elementsOf(parseCached(before)).map((one) => key(one)));
-  const records = elements.map((one) => fieldsOf(one) as { readonly [field: string]: TlaValue });
-  const fields = [...new Set(records.flatMap((one) => Object.keys(one)))];
+  const old = new Set(
+    before === undefined ? [] : elementsOf(parseCached(before)).map((element) => key(element)),
+  );
+  const records = elements.map((element) => fieldsOf(element) as { readonly [field: string]: TlaValue });
+  const fields = [...new Set(records.flatMap((record) => Object.keys(record)))];
   const first = fields.filter((field) => field === 'type');
   const columns = [...first, ...fields.filter((field) => field !== 'type')];
   return (
@@ -129,8 +131,8 @@ function RecordTable({
         </tr>
       </thead>
       <tbody>
-        {elements.map((one, index) => (
-          <tr key={key(one)} class={before !== undefined && !old.has(key(one)) ? 'new' : ''}>
+        {elements.map((element, index) => (
+          <tr key={key(element)} class={before !== undefined && !old.has(key(element)) ? 'new' : ''}>
             {columns.map((field) => {
               const value = records[index]?.[field];
               return <td key={field}>{value === undefined ? '' : key(value)}</td>;

@@ -30,7 +30,7 @@ export function describeStep(
   fallback: string = label,
 ): StepDescription {
   const { name, parameters = [] } = parseActionLabel(label);
-  const args = parameters.map((one) => key(one));
+  const args = parameters.map((parameter) => key(parameter));
   const [who = ''] = args;
   const generic = {
     label,
@@ -93,8 +93,8 @@ export function messageSources(
   const last = (at: number, marker: Marker, ballot: number | undefined): number =>
     steps.slice(0, at).findLastIndex((step) => step.marker === marker && step.ballot === ballot);
   return steps.map(({ marker, ballot }, at) => {
-    if (marker === 'promises') return [last(at, 'begins', ballot)].filter((one) => one >= 0);
-    if (marker === 'votes') return [last(at, 'proposes', ballot)].filter((one) => one >= 0);
+    if (marker === 'promises') return [last(at, 'begins', ballot)].filter((index) => index >= 0);
+    if (marker === 'votes') return [last(at, 'proposes', ballot)].filter((index) => index >= 0);
     if (marker !== 'proposes') return [];
     return steps.slice(0, at).flatMap((step, index) => {
       return step.marker === 'promises' && step.ballot === ballot ? [index] : [];

@@ -126,12 +126,12 @@ export function traceRows(
       brokenPromise &&
       described
         .slice(0, allowed)
-        .findLastIndex((one) => one.lane === row.lane && one.ballot === brokenPromise.ballot);
+        .findLastIndex((earlier) => earlier.lane === row.lane && earlier.ballot === brokenPromise.ballot);
     // A vote reads the proposal of its ballot.
     const { ballot } = explanation?.illegalVote ?? {};
     const proposal = described
       .slice(0, allowed)
-      .findLastIndex((one) => one.marker === 'proposes' && one.ballot === ballot);
+      .findLastIndex((earlier) => earlier.marker === 'proposes' && earlier.ballot === ballot);
     return {
       ...row,
       reads: proposal < 0 ? [] : [proposal],

@@ -46,7 +46,7 @@ export function simulateLog({ cluster, timing, limits, moves }: LogScenario): Lo
       if (message.type === '2a')
         commands.set(
           batchName(message.batch),
-          message.batch.commands.map((one) => decoder.decode(one)),
+          message.batch.commands.map((bytes) => decoder.decode(bytes)),
         );
     },
   });
@@ -116,13 +116,13 @@ export function toLogBoard(world: LogSimulation): LogBoard {
     if (action === 'Phase2b') memberLog?.set(s, { command, ballot: b, isExecuted: false });
     if (action !== 'Execute') continue;
     memberLog?.set(s, { command, ballot: memberLog.get(s)?.ballot ?? b, isExecuted: true });
-    for (const one of commands) {
-      const [name, value] = one.split('=');
+    for (const assignment of commands) {
+      const [name, value] = assignment.split('=');
       if (name !== undefined && value !== undefined) stores.get(process)?.set(name, value);
     }
   }
   const slots = new Set([...entries.values()].flatMap((memberLog) => [...memberLog.keys()]));
-  return { slots: [...slots].toSorted((one, other) => one - other), entries, stores, leader };
+  return { slots: [...slots].toSorted((a, b) => a - b), entries, stores, leader };
 }
 
 /** The sentences of a replicated-log story, each with the moves that lead up to it. */

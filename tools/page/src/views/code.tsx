@@ -37,7 +37,7 @@ interface CodeProps {
  */
 export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null {
   const [name = 'Phase2b', line = ''] = route;
-  const action = actions.find((one) => one.name === name) ?? actions[0];
+  const action = actions.find((candidate) => candidate.name === name) ?? actions[0];
   if (action === undefined) return null;
   return (
     <>
@@ -46,9 +46,14 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
         about="Each line of the specification stands beside the code that says the same."
       >
         <div class="pick">
-          {actions.map((one) => (
-            <button type="button" key={one.name} aria-pressed={one === action} onClick={() => go([one.name])}>
-              <code>{one.name}</code>
+          {actions.map((option) => (
+            <button
+              type="button"
+              key={option.name}
+              aria-pressed={option === action}
+              onClick={() => go([option.name])}
+            >
+              <code>{option.name}</code>
             </button>
           ))}
         </div>
@@ -70,7 +75,7 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
         </thead>
         <tbody>
           {action.rows.map(({ words, tla, typeScript, program }, index) => (
-            <tr key={index} class={tla.some((one) => String(one.line) === line) ? 'meant' : ''}>
+            <tr key={index} class={tla.some((tlaLine) => String(tlaLine.line) === line) ? 'meant' : ''}>
               <td>{words}</td>
               <td data-title="TLA+">
                 <CodeLines lines={tla} />

@@ -22,9 +22,9 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
         headline={`${percentText(steps)} % of the steps of ${spec} are taken.`}
         about={`Counted in ${against}; ${thousands(traces.length)} logs.`}
       />
-      {warnings.map((one) => (
-        <p class="quiet" key={one}>
-          {one}
+      {warnings.map((warning) => (
+        <p class="quiet" key={warning}>
+          {warning}
         </p>
       ))}
       <div class="columns">
@@ -33,14 +33,14 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
         </Panel>
         <Panel title="Steps by action">
           <CountTable
-            rows={byAction.map((one) => [one.action === '' ? '(no name)' : one.action, one.steps])}
+            rows={byAction.map((row) => [row.action === '' ? '(no name)' : row.action, row.steps])}
           />
         </Panel>
         <Panel title="States by depth" aside="steps from an initial state">
-          <CountTable rows={byDepth.map((one) => [String(one.depth), one.states])} />
+          <CountTable rows={byDepth.map((row) => [String(row.depth), row.states])} />
         </Panel>
         <Panel title="Steps by the depth that they begin at">
-          <CountTable rows={byDepth.map((one) => [String(one.depth), one.steps])} />
+          <CountTable rows={byDepth.map((row) => [String(row.depth), row.steps])} />
         </Panel>
       </div>
       <Panel title="The shortest way to a step not taken" aside="one for each action">

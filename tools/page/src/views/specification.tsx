@@ -19,7 +19,7 @@ interface SpecificationProps {
   readonly bundled: Bundled;
   readonly place: SpecificationPlace;
   /** Records the current path in the URL, without rendering again. */
-  readonly onPathChange: (place: SpecificationPlace) => void;
+  readonly onPathChange: (target: SpecificationPlace) => void;
   readonly go: (place: SpecificationPlace) => void;
 }
 
@@ -66,7 +66,7 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
   const { root } = place.source;
   const { title, about } = bundled.modelInfo(root);
   const [first] = stepped.details.violated ?? [];
-  const isBundled = bundled.modelGroups.some(({ models }) => models.some((one) => one.root === root));
+  const isBundled = bundled.modelGroups.some(({ models }) => models.some((model) => model.root === root));
   return (
     <ViewHeader
       headline={first === undefined ? `${title}, step by step.` : `${first.label} is false now.`}
@@ -80,9 +80,9 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
         {!isBundled && <option>{root}</option>}
         {bundled.modelGroups.map(({ group, models }) => (
           <optgroup key={group} label={group}>
-            {models.map((one) => (
-              <option key={one.root} value={one.root}>
-                {one.title}
+            {models.map((model) => (
+              <option key={model.root} value={model.root}>
+                {model.title}
               </option>
             ))}
           </optgroup>
@@ -109,7 +109,7 @@ function SteppedView({ stepped, state }: { stepped: SteppedSpecification; state:
   const { run, at, details, opened, go, take, replay } = stepped;
   const { violated = [], decidable, reach } = details;
   const rows = useMemo(() => toRows(run), [run]);
-  const { values, ballots } = useMemo(() => boardExtent(run.map((one) => one.state)), [run]);
+  const { values, ballots } = useMemo(() => boardExtent(run.map((step) => step.state)), [run]);
   const board = toBallotBoard(state.state);
   const valence = decidable?.[0];
   const colours = values.length > 0 ? values : [...new Set(decidable?.flat())].toSorted();
@@ -185,10 +185,10 @@ function InitialStates({
         {initial
           .filter(({ to }) => to !== run[0]?.to)
           .slice(0, maxInitialStates)
-          .map((one) => (
-            <li key={one.to}>
-              <button type="button" onClick={() => replay([String(one.to)])}>
-                <code>{differences(one)}</code>
+          .map((start) => (
+            <li key={start.to}>
+              <button type="button" onClick={() => replay([String(start.to)])}>
+                <code>{differences(start)}</code>
               </button>
             </li>
           ))}

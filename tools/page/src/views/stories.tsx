@@ -25,9 +25,9 @@ export function StoriesView({ route, bundled, go, leave, showCounterexample }: S
   const [name = 'three-acceptors', position = '0', branch] = route;
   // For these algorithms, the specification view finds and shows a counterexample.
   const failing = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
-  const logStory = logStories.find((one) => one.name === name);
+  const logStory = logStories.find((story) => story.name === name);
   const { title } = logStory ??
-    stories.find((one) => one.name === name) ?? { title: 'There is no such story' };
+    stories.find((story) => story.name === name) ?? { title: 'There is no such story' };
   const goTo = (at: number): void => go([name, String(at), ...(branch === undefined ? [] : [branch])]);
   const choose = (value: string): void =>
     failing.models.some(({ root }) => root === value) ? showCounterexample(value) : go([value]);
@@ -38,15 +38,15 @@ export function StoriesView({ route, bundled, go, leave, showCounterexample }: S
         about="Proposers ask for votes, and acceptors vote. A ballot is a numbered attempt: who promises ballot 1 takes part in no lower one. What a majority votes for in one ballot is chosen. You can leave at any point: do something else in the picture, and the run is yours."
       >
         <select aria-label="story" value={name} onChange={({ currentTarget: { value } }) => choose(value)}>
-          {[...stories, ...logStories].map((one) => (
-            <option key={one.name} value={one.name}>
-              {one.title}
+          {[...stories, ...logStories].map((story) => (
+            <option key={story.name} value={story.name}>
+              {story.title}
             </option>
           ))}
           <optgroup label={failing.group}>
-            {failing.models.map((one) => (
-              <option key={one.root} value={one.root}>
-                {one.title}
+            {failing.models.map((model) => (
+              <option key={model.root} value={model.root}>
+                {model.title}
               </option>
             ))}
           </optgroup>
@@ -83,7 +83,7 @@ function PaxosStory({
   readonly branch: string | undefined;
   readonly go: StoriesProps['go'];
 }): JSX.Element | null {
-  const story = stories.find((one) => one.name === name);
+  const story = stories.find((candidate) => candidate.name === name);
   const items = useMemo(() => (story === undefined ? [] : storyItems(story, branch)), []);
   const at = Math.min(position, items.length - 1);
   const { moves = [] } = items[at] ?? {};
@@ -103,14 +103,14 @@ function PaxosStory({
             <p class="quiet">
               {branch === undefined ? 'How it may go on:' : 'The other cases, from the same point:'}
             </p>
-            {branches.map((one) => (
+            {branches.map((ending) => (
               <button
                 type="button"
-                key={one.name}
-                disabled={one.name === branch}
-                onClick={() => go([name, String(storyItems(story, undefined).length), one.name])}
+                key={ending.name}
+                disabled={ending.name === branch}
+                onClick={() => go([name, String(storyItems(story, undefined).length), ending.name])}
               >
-                {one.title}
+                {ending.title}
               </button>
             ))}
           </div>
@@ -132,7 +132,7 @@ function PaxosStory({
 
 function LogStory({ name, position, goTo, leave }: StoryProps): JSX.Element | null {
   const items = useMemo(() => {
-    const story = logStories.find((one) => one.name === name);
+    const story = logStories.find((candidate) => candidate.name === name);
     return story === undefined ? [] : logStoryItems(story);
   }, []);
   const at = Math.min(position, items.length - 1);

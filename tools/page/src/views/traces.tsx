@@ -161,9 +161,9 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
           </button>
         )}
       </ViewHeader>
-      {warnings.map((one) => (
-        <p class="quiet" key={one}>
-          {one}
+      {warnings.map((warning) => (
+        <p class="quiet" key={warning}>
+          {warning}
         </p>
       ))}
       <div class="three">

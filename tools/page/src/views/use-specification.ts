@@ -154,15 +154,17 @@ async function replayPath(
 ): Promise<readonly EnabledStep[]> {
   const matchesState = ({ state }: EnabledStep, index: number): boolean =>
     Object.entries(states?.[index] ?? {}).every(([name, value]) => state[name] === value);
-  const start = initial.find((one) =>
-    states === undefined ? String(one.to) === first : matchesState(one, 0),
+  const start = initial.find((candidate) =>
+    states === undefined ? String(candidate.to) === first : matchesState(candidate, 0),
   );
-  const run = [start ?? initial[0]].filter((one) => one !== undefined);
+  const run = [start ?? initial[0]].filter((step) => step !== undefined);
   for (const [index, label] of labels.entries()) {
     const last = run.at(-1);
     const [name, occurrence = '0'] = label.split('~');
     const { next } = last === undefined ? { next: [] } : await worker.call('inspect', last.to);
-    const step = next.filter((one) => one.label === name && matchesState(one, index + 1))[Number(occurrence)];
+    const step = next.filter((candidate) => candidate.label === name && matchesState(candidate, index + 1))[
+      Number(occurrence)
+    ];
     if (step === undefined) break;
     run.push(step);
   }

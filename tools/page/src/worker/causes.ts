@@ -59,12 +59,12 @@ function relevantProjections(
   return variables.flatMap((name, index): Projection[] => {
     const variableValue = (values: readonly TlaValue[]): TlaValue => values[index] as TlaValue;
     const memberships = elementsOf(variableValue(last))
-      .map((one) => key(one))
-      .filter((one) => bound.has(one))
+      .map((element) => key(element))
+      .filter((element) => bound.has(element))
       .map(
-        (one): Projection =>
+        (element): Projection =>
           (values) =>
-            elementsOf(variableValue(values)).some((other) => key(other) === one),
+            elementsOf(variableValue(values)).some((other) => key(other) === element),
       );
     if (mentioned.length > 0 && !mentioned.includes(name)) return memberships;
     const entries = (entriesOf(variableValue(last)) ?? [])

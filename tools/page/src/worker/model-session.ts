@@ -81,7 +81,7 @@ export class ModelSession {
   inspect(at: number): StateInfo {
     const steps = this.#stepsFrom(at).slice(0, maxEnabledSteps);
     const next = steps.map(({ label, to }, index): EnabledStep => {
-      const occurrence = steps.slice(0, index).filter((one) => one.label.key === label.key).length;
+      const occurrence = steps.slice(0, index).filter((step) => step.label.key === label.key).length;
       const description = actionSentence(this.#modules, label);
       const described = description === undefined ? {} : { description };
       return {
@@ -111,7 +111,7 @@ export class ModelSession {
       for (const { label } of steps) labels.set(label.key, label);
     const disabledSteps = [...labels.values()].filter((label) => !enabled.has(label.key));
     return disabledSteps
-      .toSorted((one, other) => (one.key < other.key ? -1 : 1))
+      .toSorted((a, b) => (a.key < b.key ? -1 : 1))
       .slice(0, maxDisabledSteps)
       .map((label): FalseFormula => {
         const description = actionSentence(this.#modules, label);
@@ -227,7 +227,7 @@ export class ModelSession {
   #pathSegment(from: number, { key: name }: Label, to: number): string {
     const occurrence = this.#stepsFrom(from)
       .filter(({ label }) => label.key === name)
-      .findIndex((one) => one.to === to);
+      .findIndex((step) => step.to === to);
     return occurrence === 0 ? name : `${name}~${occurrence}`;
   }
 
@@ -237,7 +237,7 @@ export class ModelSession {
     const values = this.#valuesOf(state);
     const operator = engine.operator('chosen') ?? engine.operator('V!chosen');
     const value = values['answers'] ?? values['chosen'] ?? operator?.value(this.#words(state), 0, []);
-    return value instanceof TlaSet ? value.elements.map((one) => key(one)) : undefined;
+    return value instanceof TlaSet ? value.elements.map((element) => key(element)) : undefined;
   }
 
   /** Computes the valence of every state by propagating decided values backwards to a fixed point. */
@@ -272,7 +272,7 @@ export class ModelSession {
       const [label, to] = [engine.label(number), this.#internSuccessor()];
       found.set(`${label.key} ${to}`, { label, to });
     });
-    return [...found.values()].toSorted((one, other) => Number(one.to === from) - Number(other.to === from));
+    return [...found.values()].toSorted((a, b) => Number(a.to === from) - Number(b.to === from));
   }
 
   #satisfiesConstraints(): boolean {

@@ -81,7 +81,7 @@ export async function benchServers(
   const [results, extras] = await withDurableTempDir(parent, async (folder, signal) => {
     const { synod: synodTarget, certificates, viaEtcdApi, measureExtras } = await start(folder, signal);
     const etcd = withEtcd ? findEtcd(logProgress, certificates) : [];
-    const targets = [synodTarget, ...etcd, ...etcd.flatMap((one) => viaEtcdApi?.(one) ?? [])];
+    const targets = [synodTarget, ...etcd, ...etcd.flatMap((target) => viaEtcdApi?.(target) ?? [])];
     const runs = await measureTargets(targets, { ...plan, workloads, folder, signal }, logProgress);
     return [runs, await measureExtras?.()] as const;
   });

@@ -85,14 +85,14 @@ export function outageText(
   { outage: maxOutageSeconds }: Pick<Goals, 'outage'>,
   viaEtcdApi?: TargetResults,
 ): Finding {
-  const own = summarize(synod.outages);
-  const met = own.median < maxOutageSeconds;
-  const other = etcd === undefined ? '' : `; of etcd, ${seconds(summarize(etcd.outages))}`;
+  const synodOutage = summarize(synod.outages);
+  const met = synodOutage.median < maxOutageSeconds;
+  const etcdText = etcd === undefined ? '' : `; of etcd, ${seconds(summarize(etcd.outages))}`;
   const protocol =
     viaEtcdApi === undefined ? '' : `; through etcd's protocol, ${seconds(summarize(viaEtcdApi.outages))}`;
   return {
     met,
-    text: `Without writes after the leader is killed: ${seconds(own)}${protocol}${other}. Wanted: under ${maxOutageSeconds} s, ${verdict(met)}.`,
+    text: `Without writes after the leader is killed: ${seconds(synodOutage)}${protocol}${etcdText}. Wanted: under ${maxOutageSeconds} s, ${verdict(met)}.`,
   };
 }
 

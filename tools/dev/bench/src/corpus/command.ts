@@ -87,10 +87,10 @@ async function compare(
 ): Promise<Comparison> {
   const hasMoreTime = cached?.timeout !== undefined && cached.timeout < (checkers.timeout ?? Infinity);
   let tlc = cached === undefined || hasMoreTime ? await runTlcOn(model, checkers) : cached;
-  const own = tlc.verdict === undefined ? undefined : await runSynodOn(model, checkers);
-  if (tlc.isExact !== true && own?.distinct === tlc.distinct && own?.depth !== tlc.depth) {
+  const synod = tlc.verdict === undefined ? undefined : await runSynodOn(model, checkers);
+  if (tlc.isExact !== true && synod?.distinct === tlc.distinct && synod?.depth !== tlc.depth) {
     const { depth } = await runTlcOn({ ...model, workers: '1' }, checkers);
     tlc = { ...tlc, depth, isExact: true };
   }
-  return { name: model.name, synod: own, tlc, ...classify(own, tlc, whyIncomparable(model)) };
+  return { name: model.name, synod, tlc, ...classify(synod, tlc, whyIncomparable(model)) };
 }

@@ -32,7 +32,7 @@ export function findModels(collection: string, modules: ReadonlyMap<string, stri
       ? manifests.flatMap((file) => manifestModels(collection, file))
       : files.flatMap((file) => plainModel(collection, file) ?? []);
   for (const [name, module] of modules) {
-    const model = models.find((one) => one.name === name);
+    const model = models.find((candidate) => candidate.name === name);
     if (model === undefined) throw new InputError('corpus', `--module: there is no model ${name}`);
     if (!existsSync(join(model.folder, module))) {
       throw new InputError('corpus', `--module: there is no ${module} in the folder of ${name}`);
@@ -98,10 +98,7 @@ function guessModule(folder: string, cfgName: string): string {
     return mismatch < 0 ? name.length : mismatch;
   };
   const candidates = prefixes.length > 0 ? prefixes : names;
-  return (
-    candidates.toSorted((one, other) => shared(other) - shared(one) || one.length - other.length)[0] ??
-    cfgName
-  );
+  return candidates.toSorted((a, b) => shared(b) - shared(a) || a.length - b.length)[0] ?? cfgName;
 }
 
 /** The same model without the deadlock check, which hides the state count and all later violations. */

@@ -62,7 +62,7 @@ export function formatReport(comparisons: readonly Comparison[]): string {
   const headings = ['model', 'distinct', 'depth', 'verdict', 'synod, s', 'TLC, s', 'ratio', ''];
   const groups = categories.map((category) => ({
     category,
-    models: comparisons.filter((one) => one.category === category),
+    models: comparisons.filter((comparison) => comparison.category === category),
   }));
   const reasons = groups
     .filter(({ category, models }) => category !== 'agrees' && models.length > 0)
@@ -97,7 +97,7 @@ function speedUp({ synod, tlc, category }: Comparison): number | undefined {
 }
 
 function speedSummary(comparisons: readonly Comparison[]): string {
-  const ratios = comparisons.flatMap((one) => speedUp(one) ?? []).toSorted((one, other) => one - other);
+  const ratios = comparisons.flatMap((comparison) => speedUp(comparison) ?? []).toSorted((a, b) => a - b);
   const median = ratios[Math.floor(ratios.length / 2)];
   const slower = ratios.filter((ratio) => ratio < 1).length;
   return `${slower} slower than TLC; the median is ${median?.toFixed(1) ?? '?'} times as fast`;

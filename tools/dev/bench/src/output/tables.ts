@@ -24,7 +24,7 @@ export function resultTable(results: readonly RowResult[]): string {
 /** Formats a table without borders. */
 export function plainTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const corners = ['top', 'bottom', 'left', 'right', 'mid'];
-  const pairs = corners.flatMap((one) => [one, ...corners.map((other) => `${one}-${other}`)]);
+  const pairs = corners.flatMap((corner) => [corner, ...corners.map((other) => `${corner}-${other}`)]);
   const table = new Table({
     head: [...head],
     chars: { ...Object.fromEntries(pairs.map((name) => [name, ''])), middle: '  ' },

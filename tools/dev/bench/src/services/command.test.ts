@@ -9,10 +9,11 @@ test('has separate goals for puts, gets and latency during a snapshot', () => {
   const runs = (commandsASecond: number): readonly LoadStats[] => [
     { commandsASecond, median: 1, late: 2, servers: 9, clients: 5 },
   ];
-  const isMet = (operation: 'put' | 'get', clients: number, own: number): unknown => {
+  const isMet = (operation: 'put' | 'get', clients: number, throughput: number): unknown => {
     const of = (name: 'synod' | 'etcd', count: number) =>
       ({ name, outages: [], loads: new Map([['x', runs(count)]]) }) as const;
-    return loadRow({ name: 'x', clients, operation }, serviceGoals, of('synod', own), of('etcd', 100)).met;
+    return loadRow({ name: 'x', clients, operation }, serviceGoals, of('synod', throughput), of('etcd', 100))
+      .met;
   };
   expect([isMet('put', 1, 80), isMet('put', 1, 79)]).toEqual([true, false]);
   expect([isMet('put', 16, 150), isMet('put', 16, 149)]).toEqual([true, false]);
@@ -29,7 +30,8 @@ test('requires etcd-level throughput through the etcd API from 16 clients, at an
     const loads = new Map([['x', [{ commandsASecond, median: 1, late: 2, servers, clients: 5 }]]]);
     return { name: 'etcd', outages: [], loads } as const;
   };
-  const row = (clients: number, own: number) => etcdApiRow({ name: 'x', clients }, of(own, 20), of(100, 10));
+  const row = (clients: number, throughput: number) =>
+    etcdApiRow({ name: 'x', clients }, of(throughput, 20), of(100, 10));
   expect([row(16, 100).met, row(16, 99).met, row(1, 50).met]).toEqual([true, false, undefined]);
   expect(row(16, 100).cells.slice(0, 5)).toEqual(["x, etcd's protocol", '100', '100', '1.00', '1']);
 });

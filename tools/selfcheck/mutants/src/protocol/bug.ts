@@ -52,7 +52,7 @@ function parseBug(block: string): Mistake & Partial<HiddenMistake> {
   const [head = '', ...patches] = block.split(/^@ /m);
   const [, id = '', name, mistake = '', proof] =
     /^(\S+) \((.+?)\): (.*)\n(?:Proof: (.*)\n)?$/.exec(head) ?? [];
-  const scenario = scenarios.find((one) => one.name === name);
+  const scenario = scenarios.find((candidate) => candidate.name === name);
   if (scenario === undefined) throw new Error(`this is no mistake in a known scenario: ${head}`);
   return { id, mistake, scenario, patches: patches.map(parsePatch), ...(proof !== undefined && { proof }) };
 }

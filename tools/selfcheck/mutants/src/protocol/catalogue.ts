@@ -57,6 +57,6 @@ function row(id: Mistake['id'], ...cells: readonly string[]): Row {
   return [`\`${id}\``, ...cells.map((cell) => cell.replaceAll('|', '\\|'))];
 }
 
-function table(one: string, two: string, three: string, rows: readonly Row[]): readonly string[] {
-  return [[one, two, three], ['---', '---', '---'], ...rows].map((cells) => `| ${cells.join(' | ')} |`);
+function table(first: string, second: string, third: string, rows: readonly Row[]): readonly string[] {
+  return [[first, second, third], ['---', '---', '---'], ...rows].map((cells) => `| ${cells.join(' | ')} |`);
 }

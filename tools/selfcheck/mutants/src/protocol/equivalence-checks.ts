@@ -59,10 +59,10 @@ function* votes(roles: Roles): Iterable<readonly [string, unknown]> {
 function* choices({ safeValue }: Roles): Iterable<readonly [string, unknown]> {
   for (const value of values()) {
     const reports = [-1, ...ballots].map((mbal): Reported => ({ mbal, mval: value[mbal] }));
-    for (const one of reports) {
-      for (const two of reports) {
-        for (const three of reports) {
-          const reported = [one, two, three];
+    for (const first of reports) {
+      for (const second of reports) {
+        for (const third of reports) {
+          const reported = [first, second, third];
           yield [JSON.stringify(reported), safeValue(reported, 'C') ?? null];
         }
       }

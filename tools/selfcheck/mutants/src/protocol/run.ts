@@ -82,9 +82,9 @@ export async function runProtocolMutants(options: ProtocolRunOptions): Promise<P
 async function evaluateAll(pool: Pool, options: ProtocolRunOptions): Promise<readonly ProtocolResult[]> {
   const { mistakes, hidden, seeds = 2000, onResult } = options;
   let done = 0;
-  const evaluate = async (mistake: Mistake | HiddenMistake, bounds: Bounds): Promise<ProtocolResult> => {
-    const evaluation = await pool.run({ bug: mistake, bounds });
-    const result = { ...evaluation, mistake, outcome: outcomeOf(mistake, evaluation) };
+  const evaluate = async (bug: Mistake | HiddenMistake, bounds: Bounds): Promise<ProtocolResult> => {
+    const evaluation = await pool.run({ bug, bounds });
+    const result = { ...evaluation, mistake: bug, outcome: outcomeOf(bug, evaluation) };
     onResult?.(result, ++done);
     return result;
   };
@@ -96,11 +96,8 @@ async function evaluateAll(pool: Pool, options: ProtocolRunOptions): Promise<rea
   ]);
 }
 
-function outcomeOf(
-  mistake: Mistake | HiddenMistake,
-  { trial, witness }: Judgement,
-): ProtocolResult['outcome'] {
-  if (!('proof' in mistake)) return isKilled(trial) ? 'caught' : 'survived';
+function outcomeOf(bug: Mistake | HiddenMistake, { trial, witness }: Judgement): ProtocolResult['outcome'] {
+  if (!('proof' in bug)) return isKilled(trial) ? 'caught' : 'survived';
   if (isKilled(trial)) return 'stale';
   return witness?.difference === undefined ? 'hidden' : 'refuted';
 }

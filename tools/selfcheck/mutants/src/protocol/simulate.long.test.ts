@@ -12,7 +12,7 @@ import { isKilled, type Trial, testPaxos } from './simulate.js';
 const bounds = { seeds: 2000, agreementRuns: 0 };
 
 function findBug(id: string): Mistake {
-  const found = [...mistakes, ...hiddenMistakes].find((one) => one.id === id);
+  const found = [...mistakes, ...hiddenMistakes].find((bug) => bug.id === id);
   if (found === undefined) throw new Error(`there is no ${id}`);
   return found;
 }
@@ -88,7 +88,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
 
 describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => {
   /** Two nodes choose the value that the first proposes. */
-  const choose = (one: string, other: string, value: string, bal: number): readonly Move[] => {
+  const choose = (proposer: string, other: string, value: string, bal: number): readonly Move[] => {
     const deliver = (type: string, from: string, to: string): Move => ({
       move: 'deliver',
       from,
@@ -96,16 +96,16 @@ describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => 
       type,
       bal,
     });
-    const sync = [one, other].map((node): Move => ({ move: 'sync', node }));
+    const sync = [proposer, other].map((node): Move => ({ move: 'sync', node }));
     return [
-      { move: 'propose', node: one, value },
+      { move: 'propose', node: proposer, value },
       ...sync,
-      ...[one, other].map((to) => deliver('1a', one, to)),
+      ...[proposer, other].map((to) => deliver('1a', proposer, to)),
       ...sync,
-      ...[one, other].map((from) => deliver('1b', from, one)),
-      ...[one, other].map((to) => deliver('2a', one, to)),
+      ...[proposer, other].map((from) => deliver('1b', from, proposer)),
+      ...[proposer, other].map((to) => deliver('2a', proposer, to)),
       ...sync,
-      ...[one, other].map((from) => deliver('2b', from, one)),
+      ...[proposer, other].map((from) => deliver('2b', from, proposer)),
     ];
   };
   const greet = (from: string, to: string): Move => ({ move: 'greet', from, to });

@@ -103,8 +103,8 @@ function inTotalOrder(events: readonly SimulatedEvent[]): readonly object[] {
 type Derived = Readonly<Record<string, unknown>>;
 
 /** Combines two observations: every learned value must be chosen. */
-function mergeObservations(one: Derived | undefined, other: Derived | undefined): Derived {
-  return { chosen: { '#contains': [...new Set([...learnedValues(one), ...learnedValues(other)])] } };
+function mergeObservations(first: Derived | undefined, second: Derived | undefined): Derived {
+  return { chosen: { '#contains': [...new Set([...learnedValues(first), ...learnedValues(second)])] } };
 }
 
 /** The learned values that an event records. */

@@ -76,7 +76,7 @@ async function openCluster(
     members,
     async leader(except) {
       for (const until = performance.now() + timeoutMs; performance.now() < until; await delay(5)) {
-        const found = members.find((one) => one !== except && one.status().role === 'leading');
+        const found = members.find((member) => member !== except && member.status().role === 'leading');
         if (found !== undefined) return found;
       }
       throw new Error('no member leads');

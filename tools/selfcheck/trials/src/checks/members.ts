@@ -68,7 +68,9 @@ async function awaitConvergence({
   let previous = '';
   const poll = async (): Promise<true | undefined> => {
     const statuses = await Promise.all(ids.map(status));
-    const states = statuses.map((one) => one && `${one.slot} slots, ${one.applied} of ${one.index} commands`);
+    const states = statuses.map(
+      (current) => current && `${current.slot} slots, ${current.applied} of ${current.index} commands`,
+    );
     const now = ids.map((id, at) => `${id} has ${states[at] ?? 'no answer'}`).join('; ');
     // Two equal polls in a row show that nothing is in flight.
     const isSettled = states[0] !== undefined && new Set(states).size === 1 && now === previous;

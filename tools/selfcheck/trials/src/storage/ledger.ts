@@ -23,9 +23,9 @@ export function firstMismatch(recovered: readonly LedgerEntry[]): string | undef
   return index === -1 ? undefined : `record ${index + 1} is ${JSON.stringify(recovered[index])}`;
 }
 
-function isSame(one: LedgerEntry, other: LedgerEntry): boolean {
-  const [a, b] = [one.record, other.record];
-  if (one.instance !== other.instance || a.type !== b.type || a.bal !== b.bal) return false;
+function isSame(left: LedgerEntry, right: LedgerEntry): boolean {
+  const [a, b] = [left.record, right.record];
+  if (left.instance !== right.instance || a.type !== b.type || a.bal !== b.bal) return false;
   return a.type !== 'vote' || b.type !== 'vote' || a.val === b.val;
 }
 
