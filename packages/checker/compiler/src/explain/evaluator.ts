@@ -175,10 +175,7 @@ export function evaluator(
   const withTable = tableRunner(new InternTable(texts));
   const withRun = finishedRunContext(ended);
 
-  /**
-   * Lifts a function of a compiled query to one that takes an operator name or a query, with states and parameters as
-   * `@synod/tla` values.
-   */
+  /** Makes a function of a compiled query accept an operator name, and `@synod/tla` states and parameters. */
   const lift =
     <Output>(evaluateQuery: (query: CompiledQuery, ...inputs: QueryInputs) => Output) =>
     (
@@ -195,12 +192,9 @@ export function evaluator(
       });
     };
   const holds = lift(({ value, span }, ...inputs) => truth(value(...inputs), span));
-  const explained = lift(({ explainer }, ...inputs) =>
-    explain(explainer(...inputs), { bindings: {}, guardsOnly: false }),
-  );
-  const explainGuards = lift(({ explainer }, ...inputs) =>
-    explain(explainer(...inputs), { bindings: {}, guardsOnly: true }),
-  );
+  const explaining = (guardsOnly: boolean) =>
+    lift(({ explainer }, ...inputs) => explain(explainer(...inputs), { bindings: {}, guardsOnly }));
+  const [explained, explainGuards] = [explaining(false), explaining(true)];
   const guards: Evaluator['explainGuards'] = (name, actuals, before) => explainGuards(name, before, actuals);
   return {
     variables,
@@ -218,10 +212,8 @@ export function evaluator(
     },
     assumptions: () =>
       linked.assumptions.map(({ scope: assumptionScope, statement: { name, body } }) => {
-        const query = compileQuery(
-          lowerExpression(body, moduleEnvironment(lowering, assumptionScope)),
-          context,
-        );
+        const formula = lowerExpression(body, moduleEnvironment(lowering, assumptionScope));
+        const query = compileQuery(formula, context);
         return { name, text: body.span.text, place: placeOf(body.span), holds: holds(query) };
       }),
   };

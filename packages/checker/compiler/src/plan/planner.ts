@@ -443,7 +443,7 @@ function peelFirstElement(
 }
 
 /** A formula that is only tested. */
-export function planGuard(planner: Planner, condition: Formula, path: PlanPath, then: Continuation): Plan {
+function planGuard(planner: Planner, condition: Formula, path: PlanPath, then: Continuation): Plan {
   if (condition.op === 'constant' && condition.value === true) return then(path);
   const { span } = condition;
   return withReads(planner, [condition], path, span, (here, [checked]) => ({
@@ -454,6 +454,6 @@ export function planGuard(planner: Planner, condition: Formula, path: PlanPath, 
   }));
 }
 
-export function planLet(definitions: readonly Definition[], next: Plan, span: Span): Plan {
+function planLet(definitions: readonly Definition[], next: Plan, span: Span): Plan {
   return definitions.length === 0 ? next : { step: 'bind', definitions, next, span };
 }
