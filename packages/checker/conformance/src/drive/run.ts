@@ -63,7 +63,7 @@ export interface RunState {
 /** The reason why a run stops, or undefined if it continues. */
 export type Stop = RunFailure | 'left' | undefined;
 
-export function isEnabled({ context }: RunState, state: number, label: Label): boolean {
+function isEnabled({ context }: RunState, state: number, label: Label): boolean {
   return context.stepsOf(state, label).length > 0;
 }
 
@@ -71,7 +71,7 @@ export function isEnabled({ context }: RunState, state: number, label: Label): b
 export type Attempt<T> = { readonly value: T } | { readonly error: unknown };
 
 /** Requests a step from the implementation. `expected` is undefined if it must reject the step. */
-export function requestStep(
+function requestStep(
   { context }: RunState,
   label: Label,
   expected: JsonValues | undefined,
@@ -80,7 +80,7 @@ export function requestStep(
   return attempt(() => context.adapter.step(label.action, params, expected));
 }
 
-export async function observe({ context }: RunState): Promise<Attempt<Observation>> {
+async function observe({ context }: RunState): Promise<Attempt<Observation>> {
   const result = await attempt(() => context.adapter.observe());
   return 'error' in result ? result : { value: context.observer.read(result.value) };
 }
@@ -89,7 +89,7 @@ export async function observe({ context }: RunState): Promise<Attempt<Observatio
  * Calls an adapter method and captures its error. An InputError means that the adapter is misused, not that the
  * implementation diverges, so it propagates.
  */
-export async function attempt<T>(work: () => T | Promise<T>): Promise<Attempt<T>> {
+async function attempt<T>(work: () => T | Promise<T>): Promise<Attempt<T>> {
   try {
     return { value: await work() };
   } catch (error) {
@@ -99,7 +99,7 @@ export async function attempt<T>(work: () => T | Promise<T>): Promise<Attempt<T>
 }
 
 /** The part of a failure that describes a thrown error. */
-export function describeThrow(
+function describeThrow(
   operation: string,
   error: unknown,
 ): { readonly message: string; readonly thrown: string } {

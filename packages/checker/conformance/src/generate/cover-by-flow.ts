@@ -45,7 +45,7 @@ export function coverStates(problem: GenerationGraph): CoveragePlan {
  * @param times how often each transition must be taken
  * @param starts how many paths start in each state
  */
-export function decomposeFlow(
+function decomposeFlow(
   { graph, paths }: GenerationGraph,
   times: Int32Array,
   starts: Int32Array,

@@ -246,7 +246,7 @@ function nextOfKinds(kinds: ArrayLike<number>, end: number): (from: number) => r
 }
 
 /** A key for the kind and cause of a mismatch, which is equal for mismatches with the same reason. */
-export function reasonKey({ kind, conjuncts, nearest }: MismatchReport): string {
+function reasonKey({ kind, conjuncts, nearest }: MismatchReport): string {
   const causes = conjuncts.map(({ file, line, text }) => `${file}:${line}: ${text}`).toSorted();
   const paths = nearest?.differences.map(({ path }) => path).toSorted();
   return JSON.stringify([kind, causes, paths]);
