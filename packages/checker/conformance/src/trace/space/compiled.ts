@@ -269,7 +269,7 @@ function translateQuery(
   };
 }
 
-/** What a pattern implies about a value. Undefined if it does not determine the candidates. */
+/** The constraint that a pattern puts on a value. Undefined if it does not determine the candidates. */
 function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
   const values = valuesOf(pattern, modelValue);
   if (pattern.type !== 'at') return values && { values, partial: false };
