@@ -96,8 +96,8 @@ const testedElsewhere = ['backup', 'ledger', 'propose', 'query', 'restore', 'sta
 function jsonCommands(command: Command, parents: readonly string[] = []): readonly string[] {
   return command.commands.flatMap((subcommand) => {
     const names = [...parents, subcommand.name()];
-    const own = subcommand.options.some(({ long }) => long === '--json') ? [names.join(' ')] : [];
-    return [...own, ...jsonCommands(subcommand, names)];
+    const self = subcommand.options.some(({ long }) => long === '--json') ? [names.join(' ')] : [];
+    return [...self, ...jsonCommands(subcommand, names)];
   });
 }
 
@@ -126,9 +126,9 @@ let address = '';
 beforeAll(async () => {
   const [port] = await freePorts(1);
   address = `127.0.0.1:${port}`;
-  const own = { id: 'a1', members: { a1: address } };
-  await (await replicate(store, { ...own, cluster: 'shop', data: join(folder, 'a1') })).stop();
-  member = await replicate(store, own);
+  const options = { id: 'a1', members: { a1: address } };
+  await (await replicate(store, { ...options, cluster: 'shop', data: join(folder, 'a1') })).stop();
+  member = await replicate(store, options);
 });
 afterEach(() => vi.restoreAllMocks());
 afterAll(async () => {

@@ -120,7 +120,7 @@ function stateLimit({ states }: GraphCertificate): number {
   return states.count * 3 + 1000;
 }
 
-/** A committed certificate: the digest that stands in for a graph that is too large to commit. */
+/** A committed certificate: the digest of a graph that is too large to commit. */
 interface CommittedCertificate extends GraphCertificate {
   readonly format: 1;
   readonly model: string;
