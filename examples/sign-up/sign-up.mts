@@ -8,12 +8,12 @@ interface SignUp {
   readonly person: string;
 }
 
-/** Names, each with the person who got it. This is the state that all machines have. */
+/** The replicated state machine: a map from each name to the person who owns it. */
 function names(): Application<SignUp, string, string, boolean> {
   let owners = new Map<string, string>();
   return {
     apply({ name, person }) {
-      // All machines execute the same commands in the same order: so the same person is first everywhere.
+      // Every machine applies the same commands in the same order, so the same person comes first on all of them.
       const owner = owners.get(name) ?? person;
       owners.set(name, owner);
       return owner;
@@ -33,7 +33,7 @@ if (!machines.includes(id)) {
   process.exit(2);
 }
 
-/** Each machine has two ports: one for the other machines, and one for its page. */
+/** Each machine has two ports: one for its peers and one for its web page. */
 const portOf = (machine: string, kind: 'members' | 'page'): number =>
   Number(port) + Number(machine.slice(1)) + (kind === 'page' ? 10 : 0);
 const members = Object.fromEntries(
@@ -52,27 +52,27 @@ const server = createServer(async (request, response) => {
     response.setHeader('content-type', 'text/html; charset=utf-8').end(page);
     return;
   }
-  // The pages of the other machines ask here, too, when theirs is gone.
+  // Pages served by the other machines fail over to this one.
   response.setHeader('access-control-allow-origin', '*');
-  const wish = await wishIn(request);
-  if (wish === undefined) {
+  const signUp = await parseSignUp(request);
+  if (signUp === undefined) {
     response.writeHead(400).end();
     return;
   }
   try {
-    const owner = await state.execute(wish);
-    response.end(owner === wish.person ? 'yours' : 'taken');
+    const owner = await state.execute(signUp);
+    response.end(owner === signUp.person ? 'yours' : 'taken');
   } catch {
-    // Asking again does no harm: whoever got the name keeps it.
+    // It is safe to retry, because the owner of a name gets the same response again.
     response.writeHead(503).end();
   }
 });
-const own = portOf(id, 'page');
-server.listen(own, '127.0.0.1', () => console.log(`${id}: http://127.0.0.1:${own}`));
+const pagePort = portOf(id, 'page');
+server.listen(pagePort, '127.0.0.1', () => console.log(`${id}: http://127.0.0.1:${pagePort}`));
 
-async function wishIn(request: IncomingMessage): Promise<SignUp | undefined> {
+async function parseSignUp(request: IncomingMessage): Promise<SignUp | undefined> {
   if (Number(request.headers['content-length'] ?? Infinity) > 1000) return undefined;
   const [name = '', person = ''] = (await text(request)).split('\n').map((line) => line.trim());
-  // "Ada" and "ada" are one name.
+  // Normalize the name, so that "Ada" and "ada" are the same.
   return name === '' || person === '' ? undefined : { name: name.normalize('NFKC').toLowerCase(), person };
 }

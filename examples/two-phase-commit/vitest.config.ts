@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 
-// Without this file, vitest takes the configuration of a folder above.
+// Without this file, vitest would use the configuration of a parent directory.
 export default defineConfig({
-  // Generated tests take thousands of steps. On a busy machine that is more than the usual five seconds.
+  // The generated tests take thousands of steps, which can exceed the default five seconds on a busy machine.
   test: { include: ['test/**/*.test.ts'], testTimeout: 120_000 },
 });

@@ -1,20 +1,20 @@
 import type { Adapter, Observed } from 'synod/conformance/fast-check';
 import { type Coordinator, coordinator } from './coordinator.ts';
 import { type Participant, participant } from './participant.ts';
-import type { Answer, Rules, Word } from './protocol.ts';
+import type { Answer, Broadcast, Rules } from './protocol.ts';
 import type { Log, Step } from './trace.ts';
 import type { Name, TwoPhase } from './vocabulary.ts';
 
 /**
- * The actors, driven through steps of the specification. Here is only the network, which delivers what has been sent
- * when it is told to, and the passing of time: what an actor does then it decides itself, and what it did is what it
- * logs. So a step that an actor does not take is refused.
+ * Drives the actors through steps of the specification. The adapter controls only message delivery and the passing of
+ * time. Each actor decides for itself how to react, and its trace shows what it did, so a step that the actor does not
+ * take counts as rejected.
  */
 export function adapter(rules: Rules): Adapter<TwoPhase> {
-  let world = begun(rules);
+  let world = createWorld(rules);
   return {
     reset() {
-      world = begun(rules);
+      world = createWorld(rules);
     },
     step(...[action, params]) {
       const { leader, members, mail, taken } = world;
@@ -32,36 +32,37 @@ export function adapter(rules: Rules): Adapter<TwoPhase> {
         case 'VoteYes':
         case 'VoteNo':
           world.able = action === 'VoteYes';
-          for (const word of mail.words) if (word.type === 'prepare') members[params.p].receive(word);
+          for (const message of mail.broadcasts)
+            if (message.type === 'prepare') members[params.p].receive(message);
           break;
         case 'Finish':
-          for (const word of mail.words) {
-            if (word.type === 'decision' && word.is === params.d) members[params.p].receive(word);
+          for (const message of mail.broadcasts) {
+            if (message.type === 'decision' && message.is === params.d) members[params.p].receive(message);
           }
           if (params.d === 'abort') members[params.p].wait();
       }
-      return taken.some((step) => step.action === action && same(step.params ?? {}, params));
+      return taken.some((step) => step.action === action && includesParams(step.params ?? {}, params));
     },
-    observe: () => world.seen(),
+    observe: () => world.observe(),
   };
 }
 
-/** The actors before anything has happened, and what passes between them. */
+/** The actors and the messages between them. */
 interface World {
   readonly leader: Coordinator;
   readonly members: Readonly<Record<Name, Participant>>;
-  /** All that was sent, each once. */
-  readonly mail: { readonly words: readonly Word[]; readonly answers: readonly Answer[] };
-  /** Whether a participant that is asked now can carry out its part. */
+  /** Every message that has been sent. */
+  readonly mail: { readonly broadcasts: readonly Broadcast[]; readonly answers: readonly Answer[] };
+  /** Whether the next participant to vote can commit its part. */
   able: boolean;
-  /** The steps that were logged since this was emptied. */
+  /** The steps recorded since this list was last cleared. */
   readonly taken: Step[];
-  readonly seen: () => Observed<TwoPhase>;
+  readonly observe: () => Observed<TwoPhase>;
 }
 
-function begun(rules: Rules): World {
+function createWorld(rules: Rules): World {
   const taken: Step[] = [];
-  const words: Word[] = [];
+  const broadcasts: Broadcast[] = [];
   const answers: Answer[] = [];
   let seen: Observed<TwoPhase> = { coordinator: 'idle', yes: { '#set': [] } };
   let states: Readonly<Record<string, string>> = { p1: 'working', p2: 'working', p3: 'working' };
@@ -73,7 +74,7 @@ function begun(rules: Rules): World {
       states = { ...states, ...(changed as typeof states | undefined) };
     },
     clock: () => ({}),
-    heard: () => {},
+    mergeClock: () => {},
   };
   const member = (name: Name): Participant =>
     participant(
@@ -84,16 +85,19 @@ function begun(rules: Rules): World {
       (answer) => answers.push(answer),
     );
   const world: World = {
-    leader: coordinator(['p1', 'p2', 'p3'], rules, log, (word) => words.push(word)),
+    leader: coordinator(['p1', 'p2', 'p3'], rules, log, (message) => broadcasts.push(message)),
     members: { p1: member('p1'), p2: member('p2'), p3: member('p3') },
-    mail: { words, answers },
+    mail: { broadcasts, answers },
     able: true,
     taken,
-    seen: () => ({ ...seen, participant: states, mail: { '#set': [...words, ...answers] } }),
+    observe: () => ({ ...seen, participant: states, mail: { '#set': [...broadcasts, ...answers] } }),
   };
   return world;
 }
 
-function same(some: Readonly<Record<string, unknown>>, others: Readonly<Record<string, unknown>>): boolean {
-  return Object.entries(others).every(([name, value]) => some[name] === value);
+function includesParams(
+  actual: Readonly<Record<string, unknown>>,
+  expected: Readonly<Record<string, unknown>>,
+): boolean {
+  return Object.entries(expected).every(([name, value]) => actual[name] === value);
 }

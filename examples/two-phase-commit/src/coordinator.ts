@@ -1,27 +1,27 @@
-import type { Answer, Decision, Rules, Word } from './protocol.ts';
+import type { Answer, Broadcast, Decision, Rules } from './protocol.ts';
 import type { Log } from './trace.ts';
 
-/** Asks everybody, and decides. */
+/** Collects the participants' votes and decides the outcome. */
 export interface Coordinator {
   readonly begin: () => void;
   readonly receive: (answer: Answer) => void;
-  /** Decides as it would like to, if it may. */
+  /** Makes the given decision, if the rules allow it. */
   readonly decide: (decision: Decision) => void;
-  /** Decides if it is time to. To be called whenever something has been received. */
+  /** Decides if enough votes have arrived. Call it after each received message. */
   readonly settle: () => void;
 }
 
-/** @param tell sends a message to every participant */
+/** @param broadcast sends a message to every participant */
 export function coordinator(
   participants: readonly string[],
   rules: Rules,
   log: Log,
-  tell: (word: Word) => void,
+  broadcast: (message: Broadcast) => void,
 ): Coordinator {
   let state: 'idle' | 'waiting' | Decision = 'idle';
-  let heardNo = false;
+  let receivedNo = false;
   const yes = new Set<string>();
-  const seen = (): { readonly coordinator: string; readonly yes: unknown } => ({
+  const observe = (): { readonly coordinator: string; readonly yes: unknown } => ({
     coordinator: state,
     yes: { '#set': [...yes] },
   });
@@ -31,29 +31,29 @@ export function coordinator(
     if (decision === 'commit' && !rules.mayCommit(yes.size, participants.length)) return;
     state = decision;
     const derived = { Decided: { '#set': [decision] } };
-    log.step({ action: 'Decide', params: { d: decision }, state: seen(), derived });
-    tell({ type: 'decision', is: decision });
+    log.step({ action: 'Decide', params: { d: decision }, state: observe(), derived });
+    broadcast({ type: 'decision', is: decision });
   };
 
   return {
     begin() {
       if (state !== 'idle') return;
       state = 'waiting';
-      log.step({ action: 'AskAll', state: seen() });
-      tell({ type: 'prepare' });
+      log.step({ action: 'AskAll', state: observe() });
+      broadcast({ type: 'prepare' });
     },
     receive(answer) {
       if (state !== 'waiting') return;
       if (!rules.isYes(answer)) {
-        heardNo = true;
+        receivedNo = true;
         return;
       }
       yes.add(answer.from);
-      log.step({ action: 'CountYes', params: { p: answer.from }, state: seen() });
+      log.step({ action: 'CountYes', params: { p: answer.from }, state: observe() });
     },
     decide,
     settle() {
-      decide(heardNo ? 'abort' : 'commit');
+      decide(receivedNo ? 'abort' : 'commit');
     },
   };
 }

@@ -4,14 +4,14 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { coordinator } from './coordinator.ts';
 import { participant } from './participant.ts';
-import type { Answer, Options, Word } from './protocol.ts';
+import type { Answer, Broadcast, Options } from './protocol.ts';
 import { logOfProcess } from './trace.ts';
 import { listen, send } from './wire.ts';
 
-/** Whatever happens, no process lives longer, in milliseconds. */
-const patience = 20_000;
+/** A process that is still running after this time exits with an error. */
+const maxLifetimeMs = 20_000;
 
-/** A process for each actor, TCP between them. Each writes its own file. */
+/** Runs each actor in its own process, connected over TCP. Each process writes its own trace file. */
 export async function runInProcesses({ participants }: Options): Promise<void> {
   const leader = start('coordinator');
   const [port] = (await once(leader, 'message')) as [number];
@@ -24,21 +24,21 @@ function start(role: string, port = 0): ChildProcess {
   return fork(process.argv[1] as string, [...process.argv.slice(2), '--role', role, '--port', `${port}`]);
 }
 
-/** One of these processes. */
+/** The entry point of each child process. */
 export function runRole(role: string, port: number, options: Options): void {
-  setTimeout(() => process.exit(3), patience).unref();
+  setTimeout(() => process.exit(3), maxLifetimeMs).unref();
   if (role === 'coordinator') coordinatorProcess(options);
   else participantProcess(role, port, options);
 }
 
-/** Begins when everybody has connected, and hangs up when everybody has been told. */
+/** Starts the protocol once all participants have connected, and closes the connections after sending the decision. */
 function coordinatorProcess({ participants, rules, out }: Options): void {
   const log = logOfProcess(join(out, 'coordinator.ndjson'), 'coordinator');
   const sockets: Socket[] = [];
-  const leader = coordinator(participants, rules, log, (word) => {
+  const leader = coordinator(participants, rules, log, (outgoing) => {
     for (const socket of sockets) {
-      send(socket, word, log);
-      if (word.type === 'decision') socket.end();
+      send(socket, outgoing, log);
+      if (outgoing.type === 'decision') socket.end();
     }
   });
   const server = createServer((socket) => {
@@ -64,7 +64,7 @@ function participantProcess(name: string, port: number, { unable, rules, out }: 
   const able = (): boolean => !unable.includes(name);
   const member = participant(name, able, rules, log, (answer) => send(socket, answer, log));
   listen(socket, log, (message) => {
-    member.receive(message as Word);
+    member.receive(message as Broadcast);
     member.wait();
   });
 }

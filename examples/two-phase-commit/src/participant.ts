@@ -1,15 +1,15 @@
-import type { Answer, Decision, Rules, Word } from './protocol.ts';
+import type { Answer, Broadcast, Decision, Rules } from './protocol.ts';
 import type { Log } from './trace.ts';
 
-/** Votes, and does as it is told. */
+/** Votes, then follows the coordinator's decision. */
 export interface Participant {
-  readonly receive: (word: Word) => void;
-  /** Time goes by, and it holds its locks. */
+  readonly receive: (message: Broadcast) => void;
+  /** Lets time pass while the participant holds its locks. */
   readonly wait: () => void;
 }
 
 /**
- * @param able whether it can carry out its part, if it is asked now
+ * @param able returns whether the participant can commit its part
  * @param answer sends a message to the coordinator
  */
 export function participant(
@@ -40,8 +40,8 @@ export function participant(
   };
 
   return {
-    receive(word) {
-      if (word.type === 'decision') finish(word.is);
+    receive(message) {
+      if (message.type === 'decision') finish(message.is);
       else if (state === 'working') vote();
     },
     wait() {

@@ -1,18 +1,18 @@
 export type Decision = 'commit' | 'abort';
 
-/** The answer of a participant. */
+/** A participant's vote. */
 export type Answer = { readonly type: 'yes' | 'no'; readonly from: string };
 
-/** The message of the coordinator to everybody. */
-export type Word = { readonly type: 'prepare' } | { readonly type: 'decision'; readonly is: Decision };
+/** A message that the coordinator broadcasts to all participants. */
+export type Broadcast = { readonly type: 'prepare' } | { readonly type: 'decision'; readonly is: Decision };
 
-/** The choices that the safety of the protocol hangs on. */
+/** The rules on which the protocol's safety depends. */
 export interface Rules {
-  /** Whether the coordinator takes an answer for a yes. */
+  /** Whether the coordinator counts a vote as a yes. */
   readonly isYes: (answer: Answer) => boolean;
-  /** Whether so many have said yes that the coordinator commits. */
+  /** Whether there are enough yes votes to commit. */
   readonly mayCommit: (yes: number, participants: number) => boolean;
-  /** Whether a participant that has said yes waits until it is told the outcome. */
+  /** Whether a participant that voted yes waits for the decision. */
   readonly waits: boolean;
 }
 
@@ -22,23 +22,23 @@ export const rules: Rules = {
   waits: true,
 };
 
-/** The same protocol with one mistake each. */
+/** Variants of the protocol with one bug each. */
 export const broken: Readonly<Record<string, Rules>> = {
-  /** Commits when all but one have said yes: the last one will surely follow. */
+  /** Commits when all but one participant have voted yes. */
   'hasty-coordinator': { ...rules, mayCommit: (yes, participants) => yes >= participants - 1 },
-  /** Counts answers, whatever they are. */
+  /** Counts every vote as a yes. */
   'deaf-coordinator': { ...rules, isYes: () => true },
-  /** Aborts by itself after its yes, so as not to hold its locks any longer. */
+  /** Aborts unilaterally after voting yes, to release its locks. */
   'impatient-participant': { ...rules, waits: false },
 };
 
 /** Options for a run. */
 export interface Options {
   readonly participants: readonly string[];
-  /** Those of them that cannot carry out their part. */
+  /** The participants that cannot commit, and so vote no. */
   readonly unable: readonly string[];
   readonly rules: Rules;
-  /** The folder for traces. */
+  /** The directory for the traces. */
   readonly out: string;
   readonly seed: number;
 }

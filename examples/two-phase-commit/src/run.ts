@@ -23,7 +23,7 @@ async function main(): Promise<void> {
       unable: { type: 'string', multiple: true, default: [] },
       broken: { type: 'string' },
       out: { type: 'string', default: 'traces' },
-      // Given by the program itself to the processes that it starts.
+      // Internal options, which the program passes to its child processes.
       role: { type: 'string' },
       port: { type: 'string', default: '0' },
     },

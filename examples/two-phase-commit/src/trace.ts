@@ -1,9 +1,9 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 
-/** How many steps of each process somebody knows of. */
+/** A vector clock: the number of known steps of each process. */
 export type Clock = Readonly<Record<string, number>>;
 
-/** A step, under the names of the specification, and what its process can see of the state after it. */
+/** A step, in the specification's terms, with the part of the next state that its process can observe. */
 export interface Step {
   readonly action: string;
   readonly params?: Readonly<Record<string, string>>;
@@ -11,17 +11,17 @@ export interface Step {
   readonly derived?: Readonly<Record<string, unknown>>;
 }
 
-/** Where a process writes down what it does. */
+/** Records the steps of one process. */
 export interface Log {
-  /** Writes a step down before anybody can hear of it. */
+  /** Records a step. Call it before sending any message that results from the step. */
   readonly step: (step: Step) => void;
-  /** The clock to send along with each message. */
+  /** The clock to attach to each outgoing message. */
   readonly clock: () => Clock;
-  /** Whoever receives a message has heard of all that its sender knew. */
-  readonly heard: (clock: Clock) => void;
+  /** Merges the clock of a received message into this process's clock. */
+  readonly mergeClock: (clock: Clock) => void;
 }
 
-/** A file of its own for each process. Vector clocks say which step came before which. */
+/** Writes a separate file for one process. Vector clocks give the causal order across files. */
 export function logOfProcess(file: string, process: string): Log {
   writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase', order: 'clock' }));
   let clock: Clock = {};
@@ -33,7 +33,7 @@ export function logOfProcess(file: string, process: string): Log {
       seq++;
     },
     clock: () => clock,
-    heard(other) {
+    mergeClock(other) {
       const known = clock;
       const names = [...Object.keys(known), ...Object.keys(other)];
       clock = Object.fromEntries(names.map((name) => [name, Math.max(known[name] ?? 0, other[name] ?? 0)]));
@@ -41,13 +41,13 @@ export function logOfProcess(file: string, process: string): Log {
   };
 }
 
-/** One file for all: the order of the lines is the order of the steps. Only for actors that share a thread. */
+/** Writes one file for all actors, in the order of their steps. The actors must share a thread. */
 export function logOfAll(file: string): (process: string) => Log {
   writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase' }));
   return (process) => ({
     step: (step) => appendFileSync(file, line({ process, ...step })),
     clock: () => ({}),
-    heard: () => {},
+    mergeClock: () => {},
   });
 }
 

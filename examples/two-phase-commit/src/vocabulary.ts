@@ -3,7 +3,7 @@ import type { Decision } from './protocol.ts';
 /** A participant of the model MCTwoPhase. */
 export type Name = 'p1' | 'p2' | 'p3';
 
-/** The words of TwoPhase.tla: its actions with their parameters, and its variables. */
+/** The signature of TwoPhase.tla: its actions with their parameters, and its variables. */
 export interface TwoPhase {
   readonly actions: {
     readonly AskAll: Readonly<Record<string, never>>;

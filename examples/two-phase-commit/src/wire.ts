@@ -2,16 +2,16 @@ import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Clock, Log } from './trace.ts';
 
-/** Sends a message as a line of JSON, with what its sender knows. */
+/** Sends a message as a JSON line, with the sender's vector clock. */
 export function send(socket: Socket, message: unknown, log: Log): void {
   socket.write(`${JSON.stringify({ message, clock: log.clock() })}\n`);
 }
 
-/** Hears each message that a socket brings. */
+/** Merges the clock of each incoming message, then passes the message to `receive`. */
 export function listen(socket: Socket, log: Log, receive: (message: unknown) => void): void {
   createInterface({ input: socket }).on('line', (line) => {
     const { message, clock } = JSON.parse(line) as { readonly message: unknown; readonly clock: Clock };
-    log.heard(clock);
+    log.mergeClock(clock);
     receive(message);
   });
 }

@@ -11,7 +11,7 @@ const participants = ['p1', 'p2', 'p3'];
 const folder = mkdtempSync(join(tmpdir(), 'two-phase-commit-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs of the program: which participants are unable, and in which order messages arrive. */
+/** Runs of the program, which vary in the participants that vote no and in the order of message delivery. */
 const runs = Array.from({ length: 200 }, (_, seed) => {
   const out = join(folder, `${seed}`);
   mkdirSync(out);
@@ -20,7 +20,7 @@ const runs = Array.from({ length: 200 }, (_, seed) => {
   return join(out, 'all.ndjson');
 });
 
-// The specification allows more than the program ever does: to abort for no reason, to receive a message twice.
-it('takes a third of the steps by itself', () => {
+// The specification allows more than the program does, such as aborting without a reason or receiving a message twice.
+it('covers a third of the transitions in its own runs', () => {
   expect(runs).toCover(model, { actions: 100, states: 46, steps: 32 });
 });

@@ -7,7 +7,7 @@ import { model } from './model.ts';
 
 const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
 
-it('takes every step that TLC found, and refuses all others', async () => {
+it('takes every transition that TLC found, and rejects all others', async () => {
   const taken = new Set<string>();
   const report = await driveBehaviours(model, adapter(rules), behaviours, {
     onStep: (from, { label, to }) => taken.add(`${from} ${label.key} ${to}`),
@@ -21,8 +21,8 @@ it.each([
   ['hasty-coordinator', 'Decide("commit")', 'd = "commit" => yes = Participant  (left is {p1, p2}'],
   ['deaf-coordinator', 'CountYes(p2)', '[type |-> "yes", from |-> p] \\in mail'],
   ['impatient-participant', 'Finish(p1, "abort")', '[type |-> "decision", is |-> d] \\in mail'],
-])('gives the %s away', async (mistake, step, conjunct) => {
-  const { failure } = await driveBehaviours(model, adapter(broken[mistake] ?? rules), behaviours);
+])('detects the %s', async (bug, step, conjunct) => {
+  const { failure } = await driveBehaviours(model, adapter(broken[bug] ?? rules), behaviours);
   expect(failure?.kind).toBe('not-allowed');
   expect(failure?.message).toBe(
     `the implementation takes ${step}, which the specification does not allow here`,
