@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { InputError } from '@synod/tla';
@@ -213,6 +214,14 @@ describe('side effects', () => {
     );
     const { generated, depth } = one?.stats ?? {};
     expect(two).toMatchObject({ verdict: 'holds', stats: { workers: 2, states: 1000, generated, depth } });
+  });
+
+  it('starts its workers in a script that Node reads from the command line', () => {
+    const script = `const { checkModel } = await import('${new URL('../dist/index.js', import.meta.url).href}');
+      const { verdict, stats } = await checkModel(process.argv[1], { workers: 2 });
+      console.log(verdict, stats.workers);`;
+    const args = ['--input-type=module', '-e', script, counter('INIT Init NEXT Grid INVARIANT TypeOK')];
+    expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toBe('holds 2\n');
   });
 
   it.each(['aborts', 'throws'])(

@@ -17,7 +17,8 @@ const workerStartCpuMicros = 3_000_000;
 /**
  * Model-checks a compiled model by breadth-first search, as TLC does. It checks assumptions, the initial conditions of
  * properties, invariants in every new state (even outside CONSTRAINT), action properties over every step, and deadlock.
- * It stops at the first violation, with a shortest counterexample.
+ * It stops at the first violation, with a shortest counterexample. It does not check liveness or postconditions; `checkModel`
+ * in `@synod/explorer` does.
  *
  * The result is the same with any number of threads, because the main thread merges their results in single-threaded
  * order.

@@ -71,7 +71,8 @@ export class WorkerPool {
       const { port1, port2 } = new MessageChannel();
       const data: WorkerData = { options, search, port: port2, results: this.#results, seen: seen.memory };
       const url = new URL('./worker.js', import.meta.url);
-      const thread = new Worker(url, { workerData: data, transferList: [port2] });
+      // A worker cannot start with some of the parent's flags, such as --input-type.
+      const thread = new Worker(url, { workerData: data, transferList: [port2], execArgv: [] });
       thread.on('error', (error) => {
         this.failure ??= { error };
       });
