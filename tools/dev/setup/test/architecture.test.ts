@@ -1,0 +1,214 @@
+// Enforces the dependency rules of ARCHITECTURE.md. Every selection throws when it is empty, so a move cannot disable a rule.
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import ts from 'typescript6';
+import { describe, expect, it } from 'vitest';
+import { packageFolder, packageFolders } from '../packages.mjs';
+import { repositoryFiles } from './repository-files.js';
+import { root } from './run.js';
+
+const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+
+/** For each package, the workspace packages that its shipped code may import. */
+const allowedDependencies: Record<string, string> = {
+  'packages/shared/options': '',
+  'packages/shared/signals': '',
+  'packages/shared/recorder': 'options',
+  'packages/checker/tla': '',
+  'packages/checker/spec': 'tla',
+  'packages/checker/compiler': 'tla spec',
+  'packages/checker/liveness': 'tla spec',
+  'packages/checker/explorer': 'options tla spec compiler liveness conformance',
+  'packages/checker/conformance': 'tla spec compiler',
+  'packages/checker/linearizable': 'options',
+  'packages/checker/tlc': 'signals tla',
+  'packages/consensus': 'tla spec',
+  'packages/voting': 'tla spec consensus',
+  'packages/paxos': 'tla spec voting',
+  'packages/multipaxos': 'tla spec voting',
+  'packages/models': 'tla spec conformance consensus voting paxos multipaxos',
+  'packages/cluster/roles': '',
+  'packages/cluster/replica': 'roles',
+  'packages/cluster/simulator': 'options roles replica',
+  'packages/cluster/runtime': 'options recorder roles',
+  'packages/cluster/log': 'recorder roles replica runtime',
+  'packages/cluster/services': 'runtime log',
+};
+
+/** For each group, the groups that it may import. The refinements and `models` are directly under `packages`. */
+const allowedGroups: Record<string, RegExp> = {
+  'packages/shared': /^packages\/shared$/,
+  'packages/checker': /^packages\/(?:checker|shared)$/,
+  'packages/cluster': /^packages\/(?:cluster|shared)$/,
+  packages: /^packages(?:\/checker)?$/,
+  'tools/selfcheck': /^packages/,
+  tools: /^packages|^tools$/,
+  'tools/dev': /^packages/,
+};
+
+const manifests = new Map(
+  packageFolders(root).map((folder) => [folder, JSON.parse(read(`${folder}/package.json`))]),
+);
+const folders = [...manifests.keys()];
+const ownerOf = (file: string) => folders.find((folder) => file.startsWith(`${folder}/`));
+
+const dependenciesOf = (folder: string): string[] =>
+  Object.keys(manifests.get(folder).dependencies ?? {})
+    .filter((name) => name.startsWith('@synod/'))
+    .map((name) => packageFolder(root, basename(name)));
+
+interface Import {
+  readonly file: string;
+  readonly specifier: string;
+  /** The imported source file for a relative import, otherwise the folder of the package followed by a slash. */
+  readonly target: string;
+  readonly kind: 'static' | 'dynamic' | 'type';
+}
+
+/** The imports of workspace code in a file. */
+function importsOf(file: string): Import[] {
+  const found: Import[] = [];
+  const add = (node: ts.Node | undefined, kind: Import['kind']): void => {
+    if (node === undefined || !ts.isStringLiteralLike(node)) return;
+    const specifier = node.text;
+    const name = /^@synod\/([^/]+)/.exec(specifier)?.[1];
+    const target = name
+      ? `${folders.find((folder) => basename(folder) === name)}/`
+      : join(dirname(file), specifier.replace(/\.js$/, '.ts'));
+    if (name || specifier.startsWith('.')) found.push({ file, specifier, target, kind });
+  };
+  const visit = (node: ts.Node): void => {
+    if (ts.isImportDeclaration(node))
+      add(node.moduleSpecifier, node.importClause?.phaseModifier === undefined ? 'static' : 'type');
+    else if (ts.isExportDeclaration(node)) add(node.moduleSpecifier, node.isTypeOnly ? 'type' : 'static');
+    else if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument))
+      add(node.argument.literal, 'type');
+    else if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
+      add(node.arguments[0], 'dynamic');
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest));
+  return found;
+}
+
+const imports = new Map(repositoryFiles(/^(?:packages|tools)\/.*\.tsx?$/).map((f) => [f, importsOf(f)]));
+
+const sourcesIn = (folder: string) => repositoryFiles(new RegExp(`^${folder}/.*(?<!\\.test)\\.tsx?$`));
+const importsIn = (files: readonly string[]) => files.flatMap((file) => imports.get(file) ?? []);
+const listed = (found: readonly Import[]) => found.map(({ file, specifier }) => `${file}: ${specifier}`);
+
+describe('packages', () => {
+  it('are all in the table of allowed dependencies, or are known tools', () => {
+    const tools = ['trace', 'page', 'selfcheck/mutants', 'selfcheck/specrefs', 'selfcheck/trials'];
+    const expected = [...tools, 'dev/bench', 'dev/setup'].map((name) => `tools/${name}`);
+    expect(folders).toEqual([...Object.keys(allowedDependencies), ...expected].toSorted());
+  });
+
+  it.each(Object.entries(allowedDependencies))('%s depends only on: %s', (folder, allowed) => {
+    const names = dependenciesOf(folder).map((dependency) => basename(dependency));
+    expect(names.filter((name) => !allowed.split(' ').includes(name))).toEqual([]);
+  });
+
+  it.each(folders)('%s depends only on the groups below it', (folder) => {
+    const groups = dependenciesOf(folder).map((dependency) => dirname(dependency));
+    const isAllowed = (group: string) =>
+      allowedGroups[dirname(folder)]?.test(group) ||
+      (folder === 'tools/trace' && group === 'tools/selfcheck');
+    expect(groups.filter((group) => !isAllowed(group))).toEqual([]);
+  });
+
+  it.each(folders.filter((folder) => folder !== 'tools/dev/setup'))(
+    '%s imports only the entry points of its declared dependencies',
+    (folder) => {
+      const dependencies = dependenciesOf(folder);
+      const isAllowed = ({ specifier, target }: Import): boolean => {
+        if (specifier.startsWith('.')) return target.startsWith(`${folder}/src/`);
+        const owner = ownerOf(target) ?? '';
+        const entryPoint = specifier.replace(/^@synod\/[^/]+/, '.');
+        return dependencies.includes(owner) && entryPoint in manifests.get(owner).exports;
+      };
+      const found = importsIn(sourcesIn(`${folder}/src`));
+      expect(listed(found.filter((one) => !isAllowed(one)))).toEqual([]);
+    },
+  );
+
+  it('do not import tools, not even in tests', () => {
+    const found = importsIn(repositoryFiles(/^packages\/.*\.tsx?$/));
+    expect(listed(found.filter(({ target }) => target.startsWith('tools/')))).toEqual([]);
+  });
+
+  it('are private if and only if they are under tools/dev', () => {
+    const privateFolders = folders.filter((folder) => manifests.get(folder).private === true);
+    expect(privateFolders).toEqual(folders.filter((folder) => folder.startsWith('tools/dev/')));
+  });
+
+  it('each have a README', () => {
+    expect(folders.filter((folder) => !existsSync(join(root, folder, 'README.md')))).toEqual([]);
+  });
+
+  it.each(['tla', 'spec', 'consensus', 'voting', 'paxos', 'multipaxos', 'roles', 'replica'])(
+    '%s is pure: it uses no Node API, clock, timer or random source',
+    (name) => {
+      const impure = /from 'node:|\bDate\b|performance\.now|Math\.random|setTimeout|\bprocess\.\w/;
+      const files = sourcesIn(`${packageFolder(root, name)}/src`).filter(
+        (file) => !file.startsWith('packages/checker/tla/src/node/'),
+      );
+      expect(files.filter((file) => impure.test(read(file)))).toEqual([]);
+    },
+  );
+});
+
+describe.each<[string, Record<string, string>]>([
+  [
+    'tools/trace',
+    {
+      terminal: '',
+      checker: 'terminal',
+      paxos: 'terminal checker',
+      cluster: 'terminal checker',
+      selfcheck: 'terminal checker',
+    },
+  ],
+  [
+    'packages/cluster/services',
+    {
+      util: '',
+      protocol: '',
+      state: 'util protocol',
+      client: 'util protocol',
+      server: 'util protocol state',
+      store: 'util protocol state client server',
+      etcd: 'util protocol state client server store',
+    },
+  ],
+])('the source folders of %s', (folder, layers) => {
+  const layerOf = (file: string) => new RegExp(`^${folder}/src/([^/]+)/`).exec(file)?.[1];
+
+  it('are all listed', () => {
+    const found = new Set(sourcesIn(`${folder}/src`).flatMap((file) => layerOf(file) ?? []));
+    expect([...found].toSorted()).toEqual(Object.keys(layers).toSorted());
+  });
+
+  it.each(Object.entries(layers))('%s imports only: %s', (layer, allowed) => {
+    const found = importsIn(sourcesIn(`${folder}/src/${layer}`)).filter(({ target }) => {
+      const imported = layerOf(target) ?? layer;
+      return imported !== layer && !allowed.split(' ').includes(imported);
+    });
+    expect(listed(found)).toEqual([]);
+  });
+});
+
+it('only the self-check commands load the self-check packages statically', () => {
+  const isSelfCheck = ({ target }: Import) => target.startsWith('tools/selfcheck/');
+  expect(importsIn(sourcesIn('tools/trace/src/selfcheck')).filter(isSelfCheck)).not.toEqual([]);
+  // The entry files, and the declaration and the handler of every other command.
+  const loaded = new Set([
+    ...repositoryFiles(/^tools\/trace\/src\/[^/]+(?<!\.test)\.ts$/),
+    ...repositoryFiles(/^tools\/trace\/src\/.*\/commands?\.ts$/),
+    ...repositoryFiles(/^tools\/trace\/src\/(?!selfcheck\/).*\/handler\.ts$/),
+  ]);
+  const staticImports = (files: readonly string[]) =>
+    importsIn(files).filter(({ kind }) => kind === 'static');
+  for (const file of loaded) for (const { target } of staticImports([file])) loaded.add(target);
+  expect(listed(staticImports([...loaded]).filter(isSelfCheck))).toEqual([]);
+});

@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { repositoryFiles } from './repository-files.js';
+import { root } from './run.js';
+
+it('no file names a registry host or a local path', () => {
+  const forbidden =
+    /\/wor[k]\/|\/roo[t]\/|https?:\/\/[a-z0-9.-]*(?:npm|maven|pypi|debian)[a-z0-9-]*\.(?:org|com|net)/;
+  const found = repositoryFiles(/(?<!\.gz)$/).filter((file) =>
+    forbidden.test(readFileSync(join(root, file), 'utf8')),
+  );
+  expect(found).toEqual([]);
+});
+
+it('the only binary files are TLC exports and pictures for the docs', () => {
+  const allowed = /^traces\/tlc\/.*\.gz$|^docs\/.*\.png$/;
+  const binary = repositoryFiles(/./).filter((file) =>
+    readFileSync(join(root, file)).subarray(0, 8000).includes(0),
+  );
+  expect(binary).not.toEqual([]);
+  expect(binary.filter((file) => !allowed.test(file))).toEqual([]);
+});
