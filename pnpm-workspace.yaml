@@ -1,16 +1,15 @@
 packages:
-  - .
   - packages/*
   - packages/{checker,cluster,shared}/*
   - tools/*
   - tools/{selfcheck,dev}/*
-# What it would build or download at install time is not needed: it ships ready to run.
+# esbuild ships prebuilt binaries, so its install script is not needed.
 allowBuilds:
   esbuild: false
-# What a package may be used with, vitest say, is installed where it is used: by tools/dev/setup.
+# Optional peers such as vitest are installed where they are used, by tools/dev/setup.
 autoInstallPeers: false
-# The tools of the whole clone. They are dependencies of tools/dev/setup and tools/trace, because whoever installs the
-# top-level package from a git URL gets its devDependencies too; node_modules/.bin has them all the same.
+# The development tools are dependencies of tools/dev/setup and tools/trace, hoisted to the root. As devDependencies of the
+# root package, npm would install them for everyone who installs it from a git URL.
 publicHoistPattern:
   - '@biomejs/biome'
   - '@changesets/cli'
@@ -21,12 +20,18 @@ publicHoistPattern:
   - knip
   - oxlint
   - oxlint-tsgolint
+  - pnpm
   - puppeteer-core
   - publint
   - tsx
   - turbo
   - typescript
   - vitest
-# One version, or the hoisted one is left to chance: some tools bring types of a Node that is long gone.
+# Some tools depend on the types of a very old Node, and pnpm might hoist those.
 overrides:
   '@types/node': 20.19.25
+# TypeDoc needs the compiler API, which TypeScript 7 does not have.
+packageExtensions:
+  typedoc:
+    dependencies:
+      typescript: 6.0.3

@@ -2,44 +2,43 @@ import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/**
- * Files named `*.long.test.ts` take long. `npm test` leaves them out (`quick`), and `.ci/run` runs them alone after it (`long`).
- * Without the variable all files are run that vitest is asked for.
- */
-const tier = process.env['SYNOD_TESTS'] ?? 'all';
-if (!['quick', 'long', 'all'].includes(tier)) {
-  throw new Error(`SYNOD_TESTS is ${tier}: give quick, long or all.`);
-}
+/** Vitest starts with the largest files, so some of these slow ones would come last. */
+const slowest = /\/(?:install|installed|publish|example-pages|pages|check|models)\.long\.test\.ts$/;
 
-/** These take longest. Vitest begins with the files that are long to read, so that some of these would come last. */
-const dearest = /\/(?:install|installed|publish|example-pages|pages|check|models)\.long\.test\.ts$/;
+const isSlow = ({ moduleId }: TestSpecification): boolean => slowest.test(moduleId);
 
-const isDear = ({ moduleId }: TestSpecification): boolean => dearest.test(moduleId);
-
-class DearestFirst extends BaseSequencer {
+class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    return [...sorted.filter(isDear), ...sorted.filter((file) => !isDear(file))];
+    return [...sorted.filter(isSlow), ...sorted.filter((file) => !isSlow(file))];
   }
 }
 
-export default defineConfig({
-  test: {
-    reporters: ['default', './tools/dev/setup/closing-line.mjs'],
-    include: [`{packages,tools}/{*,*/*}/{src,test}/**/${tier === 'long' ? '*.long.test.ts' : '*.test.ts'}`],
-    exclude: tier === 'quick' ? [...configDefaults.exclude, '**/*.long.test.ts'] : configDefaults.exclude,
-    setupFiles: ['./tools/dev/setup/seed.mjs'],
-    globalSetup: tier === 'quick' ? [] : ['./tools/dev/setup/quick-java.mjs'],
-    // Files share a process and what it has imported: to start one for each file, or for each package, took as long as many tests.
-    // So a test compares what is open in its process, or what is in its environment, with what was there before.
-    isolate: false,
-    // Left to itself, vitest keeps one processor free, of two as of twenty. The long tests wait for disks and processes now and then.
-    maxWorkers: availableParallelism() + (tier === 'quick' ? 0 : 1),
-    sequence: { sequencer: DearestFirst },
-    // Built packages need no transforming, and Node loads them faster by itself.
-    server: { deps: { external: [/\/(?:packages|tools)\/(?:[^/]+\/){1,2}dist\//] } },
-    // A test that hangs must end; how fast the machine is must decide nothing.
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
-  },
+// npm and pnpm export their configuration to scripts, which would change the behaviour of the ones that tests start.
+for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete process.env[name];
+
+// A `*.long.test.ts` file runs when it is named, with `--mode all`, or with `--mode long`, which skips the quick tests.
+export default defineConfig(({ mode }) => {
+  const runsLongTests =
+    mode === 'all' || mode === 'long' || process.argv.some((argument) => argument.includes('.long.test'));
+  return {
+    test: {
+      reporters: ['default', './tools/dev/setup/summary-reporter.mjs'],
+      include: [`{packages,tools}/{*,*/*}/{src,test}/**/${mode === 'long' ? '*.long.test.ts' : '*.test.ts'}`],
+      exclude: [...configDefaults.exclude, ...(runsLongTests ? [] : ['**/*.long.test.ts'])],
+      setupFiles: ['./tools/dev/setup/seed.mjs'],
+      globalSetup: runsLongTests ? ['./tools/dev/setup/quick-java.mjs'] : [],
+      // Starting a process per file takes as long as many tests. Files therefore share a process, and a test must compare open
+      // handles and environment variables with what it found, and restore what it changes.
+      isolate: false,
+      // By default vitest leaves one core idle, even out of two. Long tests often wait for disks and processes.
+      maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
+      sequence: { sequencer: SlowestFirst },
+      // Built packages need no transform, and Node loads them faster by itself.
+      server: { deps: { external: [/\/(?:packages|tools)\/(?:[^/]+\/){1,2}dist\//] } },
+      // The timeouts only end tests that hang; the speed of the machine must not decide a result.
+      testTimeout: 300_000,
+      hookTimeout: 300_000,
+    },
+  };
 });

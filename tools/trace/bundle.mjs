@@ -1,6 +1,6 @@
 // Puts the command line into few files, dist/bundle/: to load some hundred modules one by one takes longer than a short command
 // does its work. What others have written is not bundled, but imported from where it is installed.
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { basename, join, relative, resolve } from 'node:path';
 import { build } from 'esbuild';
@@ -40,7 +40,9 @@ const { outputFiles } = await build({
 });
 mkdirSync(bundle, { recursive: true });
 for (const { path, contents } of outputFiles) writeFileSync(path, contents);
-copyFileSync(join(import.meta.dirname, 'synod.cjs'), join(bundle, 'synod.cjs'));
+// The root package ships only `dist`, so its binary is this copy of the launcher.
+const launcher = readFileSync(join(import.meta.dirname, 'synod.cjs'), 'utf8');
+writeFileSync(join(bundle, 'synod.cjs'), launcher.replace('./dist/bundle/', './'), { mode: 0o755 });
 const written = new Set(['synod.cjs', ...outputFiles.map(({ path }) => basename(path))]);
 for (const name of readdirSync(bundle)) if (!written.has(name)) rmSync(join(bundle, name));
 

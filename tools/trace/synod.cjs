@@ -5,7 +5,7 @@
 var version = process.versions.node.split('.').map(Number);
 if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
   var ended = false;
-  void import('./main.js').then(function () {
+  void import('./dist/bundle/main.js').then(function () {
     return (ended = true);
   });
   // Node sees an `await` that nothing ends in the file that it was started with, and not here: that must not look like success.

@@ -1,6 +1,6 @@
-// `node tools/dev/setup/faults.mjs [text]`: makes each mistake of faults.json, or those whose file has this text in its name, in a
-// copy of the clone, and runs the quick tests that are to notice it. Exit code 0: each is noticed. 1: one is not, and is named.
-// 2: it could not be told.
+// `node tools/dev/setup/faults.mjs [text]` injects each bug of faults.json, or those whose file name contains the text,
+// into a copy of the clone and runs the quick tests. Exit code 0: every bug is detected. 1: a bug survives. 2:
+// inconclusive.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +18,7 @@ function main() {
   const folder = mkdtempSync(join(tmpdir(), 'synod-faults-'));
   try {
     copyClone(folder);
-    // Tests that fail anyway notice nothing.
+    // Tests that fail without a bug prove nothing.
     const failing = run(folder, [...new Set(faults.map(({ test }) => test))]);
     if (failing !== 0) return fail('the tests fail, or did not run, without any fault: run npm test first');
     const results = faults.map((fault) => {
@@ -35,9 +35,7 @@ function main() {
   }
 }
 
-/**
- * The result of trying a fault. The test named for it runs first, and then all quick tests of its package.
- */
+/** Injects a bug, and runs the test named for it and then all quick tests of its package. */
 function verdictOf(folder, { file, before, after, test }) {
   const path = join(folder, file);
   const text = readFileSync(path, 'utf8');
@@ -46,14 +44,14 @@ function verdictOf(folder, { file, before, after, test }) {
     path,
     text.replace(before, () => after),
   );
-  const own = file.split('/').slice(0, 2).join('/');
-  // Tests beside the source load it as it is, and those in `test` the package as it is built.
+  const packageFolder = packageFolders(root).find((candidate) => file.startsWith(`${candidate}/`));
+  // Tests beside the source load it directly, but those in `test` load the built package.
   const build = () =>
-    test.startsWith(`${own}/test/`) &&
-    spawnSync(join(root, 'node_modules/.bin/tsc'), ['-b', join(folder, own)], { cwd: folder });
+    test.startsWith(`${packageFolder}/test/`) &&
+    spawnSync(join(root, 'node_modules/.bin/tsc'), ['-b', join(folder, packageFolder)], { cwd: folder });
   build();
   try {
-    for (const tests of [test, `${own}/`]) {
+    for (const tests of [test, `${packageFolder}/`]) {
       const failing = run(folder, [tests]);
       if (failing === undefined) return 'did not run';
       if (failing > 0) return 'noticed';
@@ -65,7 +63,7 @@ function verdictOf(folder, { file, before, after, test }) {
   }
 }
 
-/** How many tests fail of those that `npm test` has in these files; undefined if they did not run. */
+/** The number of failing quick tests in these files, or undefined if they did not run. */
 function run(folder, tests) {
   const report = join(folder, 'report.json');
   rmSync(report, { force: true });
@@ -73,23 +71,23 @@ function run(folder, tests) {
   const { stdout, stderr } = spawnSync(
     process.execPath,
     [vitest, 'run', '--reporter=json', `--outputFile=${report}`, ...tests],
-    { cwd: folder, encoding: 'utf8', env: { ...process.env, SYNOD_TESTS: 'quick' }, maxBuffer: 1 << 28 },
+    { cwd: folder, encoding: 'utf8', maxBuffer: 1 << 28 },
   );
   try {
     const { numFailedTests, numTotalTests } = JSON.parse(readFileSync(report, 'utf8'));
     if (numTotalTests > 0) return numFailedTests;
   } catch {
-    // Said below.
+    // Reported below.
   }
   console.error(stdout + stderr);
   return undefined;
 }
 
-/** Copies the clone: tests may write into its folders. Only what is installed is shared. */
+/** Copies the clone, because tests may write to it. Only node_modules is shared. */
 function copyClone(folder) {
-  const installed = ['.', ...packageFolders(root)].map((own) => join(own, 'node_modules'));
-  const left = new Set([...installed, '.git'].map((name) => join(root, name)));
-  cpSync(root, folder, { recursive: true, filter: (from) => !left.has(from) });
+  const installed = ['.', ...packageFolders(root)].map((path) => join(path, 'node_modules'));
+  const excluded = new Set([...installed, '.git'].map((name) => join(root, name)));
+  cpSync(root, folder, { recursive: true, filter: (from) => !excluded.has(from) });
   for (const name of installed) {
     if (existsSync(join(root, name))) symlinkSync(join(root, name), join(folder, name));
   }

@@ -14,12 +14,21 @@ export interface PublishedPackage {
   readonly manifest: PublishedManifest;
 }
 
+export interface EntryPoint {
+  readonly name: string;
+  readonly folder: string;
+  readonly types: string;
+  readonly module: string;
+}
+
+export declare const recommendedEntryPoints: readonly string[];
+export declare function entryPoints(root: string): EntryPoint[];
 export declare function packageFolders(root: string): string[];
 export declare function packageFolder(root: string, name: string): string;
 export declare function publishedPackages(root: string): PublishedPackage[];
 
-/** The `exports` and `dependencies` that the top-level package.json must have. */
-export declare function wholeManifest(root: string): {
+export declare function rootManifest(root: string): {
+  readonly version: string;
   readonly exports: Readonly<Record<string, unknown>>;
   readonly dependencies: Readonly<Record<string, string>>;
 };

@@ -1,6 +1,21 @@
-// The packages of the workspace, which of them are published, and what the one package `synod` has of them all.
+// The workspace's packages and their entry points.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+
+/** The entry points that the API reference covers. All others are low-level or internal, as docs/api.md explains. */
+export const recommendedEntryPoints = [
+  'synod/explorer',
+  'synod/conformance',
+  'synod/conformance/vitest',
+  'synod/conformance/fast-check',
+  'synod/recorder',
+  'synod/linearizable',
+  'synod/services',
+  'synod/log',
+  'synod/consensus',
+  'synod/voting',
+  'synod/paxos',
+];
 
 /** The folders of all workspace packages, at any depth, relative to the root. */
 export function packageFolders(root) {
@@ -22,7 +37,7 @@ export function packageFolder(root, name) {
   return folder;
 }
 
-/** The packages that are not private: their folder, relative to the root, and their package.json. */
+/** The packages that are not private, with their folders relative to the root. */
 export function publishedPackages(root) {
   return packageFolders(root)
     .map((folder) => ({
@@ -32,25 +47,35 @@ export function publishedPackages(root) {
     .filter(({ manifest }) => manifest.private !== true);
 }
 
-/** The dependencies that are not packages of this workspace. */
-export const fromOthers = (dependencies = {}) =>
+/** The entry points of all published packages, named as users of `synod` import them. File paths are relative to `folder`. */
+export function entryPoints(root) {
+  return publishedPackages(root).flatMap(({ folder, manifest }) =>
+    Object.entries(manifest.exports)
+      .filter(([subpath]) => subpath !== './package.json')
+      .map(([subpath, { types, default: module }]) => ({
+        name: `synod/${basename(folder)}${subpath.slice(1)}`,
+        folder,
+        types,
+        module,
+      })),
+  );
+}
+
+export const externalDependencies = (dependencies = {}) =>
   Object.fromEntries(Object.entries(dependencies).filter(([name]) => !name.startsWith('@synod/')));
 
-/** The `exports` and `dependencies` that the top-level package.json needs, so that `synod` does what all packages do. */
-export function wholeManifest(root) {
-  const packages = publishedPackages(root);
-  const exported = packages.flatMap(({ folder, manifest }) => {
-    const name = basename(folder);
-    const place = (path) => `./dist/${name}/${path.slice('./'.length)}`;
-    return Object.entries(manifest.exports)
-      .filter(([entry]) => entry !== './package.json')
-      .map(([entry, { types, default: file }]) => [
-        `./${name}${entry.slice(1)}`,
-        { types: place(types), default: place(file) },
-      ]);
+/** The fields of the root package.json that follow from the packages, because `synod` contains them all. */
+export function rootManifest(root) {
+  const manifests = publishedPackages(root).map(({ manifest }) => manifest);
+  const exported = entryPoints(root).map(({ name, folder, types, module }) => {
+    const inDist = (path) => `./dist/${basename(folder)}/${path.slice('./'.length)}`;
+    return [name.replace('synod', '.'), { types: inDist(types), default: inDist(module) }];
   });
-  const dependencies = packages.flatMap(({ manifest }) => Object.entries(fromOthers(manifest.dependencies)));
+  const dependencies = manifests.flatMap((manifest) =>
+    Object.entries(externalDependencies(manifest.dependencies)),
+  );
   return {
+    version: manifests[0].version,
     exports: { ...sorted(exported), './package.json': './package.json' },
     dependencies: sorted(dependencies),
   };

@@ -1,5 +1,4 @@
-// Starts run.mjs for the scripts of the top-level package.json. Every Node can read this file, so that an old one says which is
-// needed instead of failing at a later one.
+// Starts run.mjs. Every version of Node can parse this file, so an old one gets a clear message instead of a syntax error.
 'use strict';
 
 var version = process.versions.node.split('.').map(Number);

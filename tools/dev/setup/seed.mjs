@@ -1,6 +1,6 @@
-// Property-based tests draw the same inputs in every run, so that only a change can turn them red. SYNOD_SEED gives them
-// others: a number, or "new" for a seed of its own in each run, which fast-check names where a property fails.
-// SYNOD_RUNS=20 tries each property twenty times as often: `npm run trials` does.
+// Property-based tests use a fixed seed, so that only a change can make them fail. SYNOD_SEED sets another: a number,
+// or "new" for a random seed, which fast-check prints on failure. SYNOD_RUNS=20 runs each property twenty times as
+// often, as `pnpm trials` does.
 import { configureGlobal, readConfigureGlobal } from 'fast-check';
 import { vi } from 'vitest';
 
@@ -16,8 +16,7 @@ if (wanted !== 'new') {
   configureGlobal({ ...readConfigureGlobal(), seed });
 }
 
-// Files share a process. One that leaves a false clock behind, as a spy on it does when it is put back too late, would let the next wait
-// for ever.
+// Test files share a process. Restore the real timers, because a leaked fake one would make the next file hang.
 const { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate, Date } =
   globalThis;
 const clocks = { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate, Date };

@@ -1,117 +1,104 @@
-// Remembers the last installation and build, by a fingerprint of the files that they were made from.
+// Tells whether the installation, the build and the assembled package are up to date. Asking pnpm and Turborepo would add
+// seconds to every start of `./synod`.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { packageFolders } from './packages.mjs';
 
 /**
- * How much has been installed, or built.
+ * `cli` covers the `synod` command and its dependencies. `workspace` adds the other packages and the development tools.
  *
- * @typedef {'program' | 'all'} Extent
+ * @typedef {'cli' | 'workspace'} Scope
  */
 
-export const isInstalled = (root, extent) => matches(root, 'installed', installFingerprint(root), extent);
-export const isBuilt = (root, extent) => matches(root, 'built', buildFingerprint(root), extent);
-export const isAssembled = (root) =>
-  existsSync(join(root, 'dist')) && matches(root, 'assembled', buildFingerprint(root), 'all');
-export const rememberAssembled = (root) => remember(root, 'assembled', buildFingerprint(root), 'all');
-export const rememberInstalled = (root, extent) =>
-  remember(root, 'installed', installFingerprint(root), extent);
+export function isInstalled(root, scope) {
+  const lockfile = read(join(root, 'pnpm-lock.yaml'));
+  // pnpm keeps a copy of the lockfile that lists what it has installed, whoever ran it.
+  if (read(join(root, 'node_modules/.pnpm/lock.yaml')) === lockfile) return true;
+  return scope === 'cli' && read(stampFile(root, 'installed')) === installFingerprint(root);
+}
 
-/**
- * To be called before a build; what it returns, after it. A file that is edited while the build runs is then not taken for built,
- * and what a build has written that failed is not taken for that of the one before.
- */
-export function beginBuild(root, extent) {
+export const markInstalled = (root) => writeStamp(root, 'installed', installFingerprint(root));
+
+export function isBuilt(root, scope) {
+  const fingerprint = buildFingerprint(root);
+  return [`${fingerprint} workspace`, `${fingerprint} ${scope}`].includes(read(stampFile(root, 'built')));
+}
+
+/** Returns the function to call when the build has succeeded. A source that is edited during the build does not count as built. */
+export function beginBuild(root, scope) {
   const sources = sourceFingerprint(root);
-  rmSync(stamp(root, 'built'), { force: true });
-  return () => remember(root, 'built', `${sources} ${outputs(root)}`, extent);
+  rmSync(stampFile(root, 'built'), { force: true });
+  return () => writeStamp(root, 'built', `${sources} ${outputFingerprint(root)} ${scope}`);
 }
 
-const stamp = (root, what) => join(root, 'node_modules/.synod', what);
+export const isAssembled = (root) =>
+  existsSync(join(root, 'dist')) && read(stampFile(root, 'assembled')) === buildFingerprint(root);
 
-function matches(root, what, fingerprint, extent) {
-  const path = stamp(root, what);
-  if (!existsSync(path)) return false;
-  const found = readFileSync(path, 'utf8');
-  return found === `${fingerprint} all` || found === `${fingerprint} ${extent}`;
-}
+export const markAssembled = (root) => writeStamp(root, 'assembled', buildFingerprint(root));
 
-function remember(root, what, fingerprint, extent) {
-  mkdirSync(dirname(stamp(root, what)), { recursive: true });
-  writeFileSync(stamp(root, what), `${fingerprint} ${extent}`);
-}
-
-function installFingerprint(root) {
-  // Not the version of Node: nothing that is installed is built for it.
-  const hash = createHash('sha256');
-  const own = packageFolders(root).map((name) => join(name, 'package.json'));
-  for (const file of ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', ...own]) {
-    hash.update(`${file}\n`).update(readFileSync(join(root, file)));
-  }
-  return hash.digest('hex');
-}
-
-function buildFingerprint(root) {
-  return `${sourceFingerprint(root)} ${outputs(root)}`;
-}
-
-/** Which packages have been built: somebody may have deleted a folder. */
-function outputs(root) {
-  const places = [
-    'tools/trace/dist/bundle/main.js',
-    ...packageFolders(root).map((name) => join(name, 'dist')),
-  ];
-  return places.map((place) => (existsSync(join(root, place)) ? 1 : 0)).join('');
-}
-
-/** Content, not times: a file that is changed and changed back needs no build, one restored with an old time does. */
-function sourceFingerprint(root) {
-  const hash = createHash('sha256').update(installFingerprint(root));
-  hash.update(readFileSync(join(root, 'tsconfig.base.json')));
-  // The page has them in it.
-  for (const file of files(join(root, 'specs'), (name) => /\.(?:tla|cfg)$/.test(name)))
-    hash.update(`${file}\n`).update(readFileSync(file));
-  for (const name of packageFolders(root)) {
-    hash.update(`${name}\n`);
-    const sources = ['src', 'library'].flatMap((folder) => files(join(root, name, folder), isSource));
-    for (const file of [...settings(join(root, name)), ...sources])
-      hash.update(`${file}\n`).update(readFileSync(file));
-  }
-  return hash.digest('hex');
-}
-
-/** The files beside the sources that decide how a package is built. */
-function settings(folder) {
-  return readdirSync(folder)
-    .filter((name) => /^tsconfig.*\.json$|\.[cm]js$/.test(name))
-    .toSorted()
-    .map((name) => join(folder, name));
-}
-
-const isSource = (name) => !name.endsWith('.test.ts');
-
-function files(folder, isWanted) {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .map((name) => join(folder, name))
-    .filter((name) => statSync(name).isFile() && isWanted(name))
-    .toSorted();
-}
-
-/** Of the files that `npm pack` takes: those that are built, by their sources, and those that `files` in package.json names. */
+/** Covers everything that `npm pack` takes: the built files through their sources, and the `files` of package.json. */
 export function tarballFingerprint(root) {
-  const hash = createHash('sha256').update(sourceFingerprint(root));
-  const { files: named } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const pages = ['.', ...packageFolders(root)].map((name) => join(name, 'README.md'));
-  for (const path of [
-    'LICENSE',
-    ...pages,
-    ...named.filter((name) => name !== 'dist' && !/[*!]/.test(name)),
-  ]) {
-    const place = join(root, path);
-    for (const file of statSync(place).isFile() ? [place] : files(place, (name) => !name.endsWith('.tgz')))
-      hash.update(`${file}\n`).update(readFileSync(file));
-  }
+  const { files } = JSON.parse(read(join(root, 'package.json')));
+  const readmes = ['.', ...packageFolders(root)].map((folder) => join(folder, 'README.md'));
+  const listed = files.filter((path) => path !== 'dist' && !/[*!]/.test(path));
+  const packed = ['LICENSE', ...readmes, ...listed].flatMap((path) =>
+    filesUnder(join(root, path), /\.tgz$|^__pycache__$/),
+  );
+  return digest([sourceFingerprint(root), ...packed.flatMap((file) => [file, readFileSync(file)])]);
+}
+
+const stampFile = (root, name) => join(root, 'node_modules/.synod', name);
+
+function writeStamp(root, name, text) {
+  mkdirSync(dirname(stampFile(root, name)), { recursive: true });
+  writeFileSync(stampFile(root, name), text);
+}
+
+const installFingerprint = (root) =>
+  digest(['pnpm-lock.yaml', 'node_modules/.pnpm/lock.yaml'].map((file) => read(join(root, file))));
+
+const buildFingerprint = (root) => `${sourceFingerprint(root)} ${outputFingerprint(root)}`;
+
+const notBuildInput = /^(?:node_modules|dist|api|test|fixtures|\..*)$|\.test\.ts$|\.md$/;
+
+/** Covers a superset of the inputs in turbo.json. A false alarm costs one run of Turborepo that hits its cache. */
+function sourceFingerprint(root) {
+  const paths = ['package.json', 'pnpm-lock.yaml', 'tsconfig.base.json', 'specs', 'traces/executions'];
+  return statDigest(
+    [...paths, ...packageFolders(root)].flatMap((path) => filesUnder(join(root, path), notBuildInput)),
+  );
+}
+
+/** Changes when `dist` is deleted, or when `pnpm build` or `tsc` rebuilds it from other sources. */
+function outputFingerprint(root) {
+  const buildInfo = packageFolders(root).map((folder) => join(root, folder, 'dist/.tsbuildinfo'));
+  return statDigest([join(root, 'tools/trace/dist/bundle/main.js'), ...buildInfo]);
+}
+
+/** Uses ctime, because restoring an old file can preserve its mtime. */
+function statDigest(files) {
+  return digest(
+    files.map((file) => {
+      const stats = statSync(file, { throwIfNoEntry: false });
+      return `${file} ${stats?.size} ${stats?.ctimeMs}`;
+    }),
+  );
+}
+
+function digest(parts) {
+  const hash = createHash('sha256');
+  for (const part of parts) hash.update(part).update('\n');
   return hash.digest('hex').slice(0, 32);
+}
+
+const read = (file) => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+
+function filesUnder(path, excluded) {
+  if (!statSync(path).isDirectory()) return [path];
+  return readdirSync(path, { withFileTypes: true })
+    .filter(({ name }) => !excluded.test(name))
+    .flatMap((entry) =>
+      entry.isDirectory() ? filesUnder(join(path, entry.name), excluded) : [join(path, entry.name)],
+    );
 }

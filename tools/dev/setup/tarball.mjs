@@ -1,6 +1,5 @@
-// `node tools/dev/setup/tarball.mjs` prints the path of the tarball of the package `synod`, as `npm pack` makes it in the clone. That takes
-// npm twenty seconds of processor time, and several tests and `.ci/under-node` install it: so it is kept until a file changes that
-// it is made of.
+// `node tools/dev/setup/tarball.mjs` prints the path of the tarball that `npm pack` makes. Packing takes twenty seconds
+// of CPU time and several tests install the tarball, so it is cached until one of its inputs changes.
 import { execFile } from 'node:child_process';
 import {
   mkdirSync,
@@ -17,27 +16,27 @@ import { promisify } from 'node:util';
 import { tarballFingerprint } from './stamps.mjs';
 
 const root = resolve(import.meta.dirname, '../../..');
-const all = join(root, 'node_modules/.synod/tarballs');
+const cache = join(root, 'node_modules/.synod/tarballs');
 
-mkdirSync(all, { recursive: true });
+mkdirSync(cache, { recursive: true });
 console.log(await tarball());
 
-/** Packs the package, unless that has been done. Whoever asks while another process packs waits for it. */
+/** Packs the package unless it is cached. A caller waits while another process is packing. */
 async function tarball() {
-  const own = tarballFingerprint(root);
-  const lock = join(all, `${own}.lock`);
+  const fingerprint = tarballFingerprint(root);
+  const lock = join(cache, `${fingerprint}.lock`);
   for (;;) {
-    const found = namesIn(join(all, own)).at(0);
-    if (found !== undefined) return join(all, own, found);
-    if (take(lock)) break;
+    const found = namesIn(join(cache, fingerprint)).at(0);
+    if (found !== undefined) return join(cache, fingerprint, found);
+    if (tryLock(lock)) break;
     await sleep(200);
   }
   try {
-    await pack(own);
+    await pack(fingerprint);
   } finally {
     rmSync(lock, { force: true });
   }
-  // If a file has changed meanwhile, there is none yet.
+  // If a file changed meanwhile, this packs again.
   return tarball();
 }
 
@@ -50,8 +49,11 @@ function namesIn(folder) {
   }
 }
 
-/** Whether the lock is this process's now. One whose owner has died is gone at the next attempt; two that find it so may both pack. */
-function take(lock) {
+/**
+ * Tries to acquire the lock. A dead owner's lock is removed for the next attempt; two processes that remove it may both
+ * pack.
+ */
+function tryLock(lock) {
   try {
     writeFileSync(lock, `${process.pid}`, { flag: 'wx' });
     return true;
@@ -66,20 +68,20 @@ function take(lock) {
   return false;
 }
 
-async function pack(own) {
-  const made = mkdtempSync(join(all, 'making-'));
-  // What npm adds for its scripts would change what it does here.
+async function pack(fingerprint) {
+  const staged = mkdtempSync(join(cache, 'making-'));
+  // npm exports its configuration to scripts, which would change the behaviour of a nested npm.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)));
   try {
-    await promisify(execFile)('npm', ['pack', '--silent', '--pack-destination', made], { cwd: root, env });
-    if (tarballFingerprint(root) !== own) return;
-    const old = namesIn(all).filter((name) => /^[0-9a-f]+$/.test(name) && name !== own);
-    for (const name of old) rmSync(join(all, name), { recursive: true, force: true });
-    renameSync(made, join(all, own));
+    await promisify(execFile)('npm', ['pack', '--silent', '--pack-destination', staged], { cwd: root, env });
+    if (tarballFingerprint(root) !== fingerprint) return;
+    const old = namesIn(cache).filter((name) => /^[0-9a-f]+$/.test(name) && name !== fingerprint);
+    for (const name of old) rmSync(join(cache, name), { recursive: true, force: true });
+    renameSync(staged, join(cache, fingerprint));
   } catch (error) {
-    // Somebody else has packed the same.
+    // Another process has packed the same inputs.
     if (!['ENOTEMPTY', 'EEXIST'].includes(error.code)) throw error;
   } finally {
-    rmSync(made, { recursive: true, force: true });
+    rmSync(staged, { recursive: true, force: true });
   }
 }

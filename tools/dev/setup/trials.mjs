@@ -1,5 +1,5 @@
-// `npm run trials`: trials too long for every change, to be run before work on the protocol is called done. Each run draws new
-// seeds, and each row prints the command that repeats it alone. Exit code 1 if a row fails, 2 if one could not tell.
+// `pnpm trials` runs the checks that are too long for CI. Each run draws new seeds, and each trial prints the command
+// that repeats it. Exit code 1 if a trial fails, 2 if one is inconclusive.
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
@@ -14,7 +14,7 @@ const usage = `npm run trials [-- [--list] [--seed N] [name...]]
   --list    print the rows and their commands, and run none
   --seed    the number that all seeds follow from (default: drawn anew)`;
 
-/** All rows. Whatever draws by chance gets its seed in the command, so that the command alone repeats it. */
+/** Randomized trials get their seed on the command line, so that the command alone repeats them. */
 const rows = (seed) => {
   const synod = './synod';
   return [
@@ -40,11 +40,11 @@ const rows = (seed) => {
     ['mutants of the protocol', `${synod} mutants --protocol`],
     [
       'TLC and the compiler',
-      `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run packages/checker/compiler/test/differential packages/checker/explorer/test/differential`,
+      `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run --mode all packages/checker/compiler/test/differential packages/checker/explorer/test/differential`,
     ],
     [
       'TLC and the engines',
-      `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run tools/trace/test/checker/engines-agree`,
+      `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run --mode all tools/trace/test/checker/engines-agree`,
     ],
     ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],
     ['explore MCPaxosLarge', `${synod} explore MCPaxosLarge`],
@@ -53,9 +53,9 @@ const rows = (seed) => {
     ['exports', `${synod} export --compare`],
     [
       'large models',
-      'SYNOD_MODELS=all npx vitest run values-models.long tiers.long graph-open.long state-graph-docs.long',
+      'SYNOD_MODELS=all npx vitest run --mode all values-models.long tiers.long graph-open.long state-graph-docs.long',
     ],
-    ['installations', 'SYNOD_INSTALL=all npx vitest run install.long publish.long'],
+    ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
     ['Node 22', '.ci/under-node 22'],
     ['Node 24', '.ci/under-node 24'],
   ];
@@ -91,7 +91,7 @@ function main() {
   return run(chosen);
 }
 
-/** Runs one row after the other: each uses all processors by itself. */
+/** Runs the trials sequentially, because each uses all cores. */
 function run(chosen) {
   const results = chosen.map(([name, command]) => {
     console.log(`\n== ${name}\n${command}`);

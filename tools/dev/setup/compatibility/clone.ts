@@ -1,7 +1,7 @@
-// Access to a built clone, either this one or that of a release, through its public entry points only.
+// Access to a built clone or to the installed `synod` package, through its public entry points only.
 
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -23,9 +23,10 @@ interface Packages {
 }
 
 function manifestOf(root: string, name: string): { folder: string; main: string; bin: string } {
-  const folder = join(root, packageFolder(root, name));
+  const isClone = existsSync(join(root, 'pnpm-workspace.yaml'));
+  const folder = isClone ? join(root, packageFolder(root, name)) : root;
   const { exports, bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  return { folder, main: exports['.'].default, bin: bin?.synod };
+  return { folder, main: exports[isClone ? '.' : `./${name}`].default, bin: bin?.synod };
 }
 
 /** Imports the main entry point of `@synod/NAME`. */

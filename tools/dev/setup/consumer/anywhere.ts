@@ -1,4 +1,4 @@
-// A user's program with the packages that need nothing of Node. It is compiled without Node's types.
+// A user's program that imports the packages that do not need Node. It is compiled without Node's types.
 import { compileModel, evaluator, exploreEngine, loadModules } from '@synod/compiler';
 import { check, readTlcExport, type Verdict } from '@synod/conformance';
 import { Consensus } from '@synod/consensus';
@@ -26,7 +26,7 @@ export function tla(): string {
   return key(parseValue('[bal |-> 0, acc |-> {2, 1, 2}]'));
 }
 
-/** The code of what a mistake is refused with. */
+/** The error code for invalid constants. */
 export function refusal(): string {
   try {
     instantiate(Paxos, { ...one, None: v1 });
@@ -56,7 +56,7 @@ export function liveness(): string {
   return rows.map(({ verdict }) => (verdict.holds ? 'holds' : 'refuted')).join(', ');
 }
 
-/** `x' = 1 - x`, by its text: a step explained, and all states. */
+/** Compiles `x' = 1 - x` from text, explains a step and explores all states. */
 export async function compiler(): Promise<string> {
   const text =
     "---- MODULE Flip ----\nEXTENDS Integers\nVARIABLE x\nStart == x = 0\nFlip == x' = 1 - x\n====\n";
@@ -68,7 +68,7 @@ export async function compiler(): Promise<string> {
   return `${conjuncts.join(', ')}; ${distinct} states of ${generated} generated`;
 }
 
-/** The same in TypeScript, compared with what TLC would write of it, and with what it would not. */
+/** The same specification in TypeScript, compared with a correct export and with a wrong one. */
 export async function conformance(): Promise<string> {
   const right = await compare(step(1, 2) + step(2, 1));
   const wrong = await compare(step(1, 2) + step(2, 2));
@@ -114,7 +114,7 @@ function step(from: number, to: number): string {
 
 const cluster = clusterOf(['a1', 'a2', 'a3']);
 
-/** The effects of an acceptor that is asked for a promise, in their order. */
+/** The effects, in order, of an acceptor that receives a prepare request. */
 export function roles(): string {
   const role = acceptor('a1', cluster);
   const message = { type: '1a', bal: 0 } as const;

@@ -1,5 +1,5 @@
-// A test in a project of its own, which has nothing of these packages but the entry points for its test tools. It is written for
-// the versions 4 and 5 of vitest and of fast-check alike.
+// A user's test that imports only the entry points for test tools. It works with versions 4 and 5 of vitest and
+// fast-check.
 import { type Adapter, assertDriven, behaviours, driven, specModel } from '@synod/conformance/fast-check';
 import { type Model, openModel, type TraceInput } from '@synod/conformance/vitest';
 import * as fc from 'fast-check';
@@ -34,7 +34,7 @@ interface Flip {
   readonly variables: 'x';
 }
 
-it('holds executions against a graph', async () => {
+it('validates traces against a state graph', async () => {
   const { writeFileSync } = await import('node:fs');
   writeFileSync('flip.dot', dot);
   const model: Model<Flip> = await openModel<Flip>({ graph: 'flip.dot' });
@@ -52,7 +52,7 @@ it('holds executions against a graph', async () => {
   expect([...labels]).toEqual(['Flip']);
 });
 
-it('drives a program, and finds the shortest behaviour that it does not keep to', async () => {
+it('drives a program and finds the shortest behaviour that it violates', async () => {
   const { writeFileSync } = await import('node:fs');
   writeFileSync('Flip.tla', module);
   writeFileSync('Flip.cfg', 'INIT Init NEXT Flip');
@@ -64,7 +64,7 @@ it('drives a program, and finds the shortest behaviour that it does not keep to'
   );
 });
 
-/** A counter that stands still after so many times. */
+/** A counter that gets stuck after `times` flips. */
 function flipping(times: number): Adapter<Flip> {
   let flips = 0;
   return {

@@ -1,4 +1,4 @@
-// A program in a project of its own, which has these packages from their tarballs: each is used once for what it is for.
+// A user's program that imports the packages from their tarballs and uses each once.
 
 import { writeFile } from 'node:fs/promises';
 import { checkModel } from '@synod/explorer';
@@ -40,7 +40,7 @@ console.log(`specrefs: ${exceptions.every(({ reason }) => reason.length > 0)}`);
 console.log(`mutants: ${(await catalogue()).length >= 40}`);
 console.log(`trace: ${program(() => {}).name()}`);
 
-/** The states in a dump of TLC. */
+/** Counts the states in a TLC dump. */
 async function dump(): Promise<string> {
   await writeFile('states.dump', 'State 1:\n/\\ x = 0\n\nState 2:\n/\\ x = 1\n\n');
   const states: string[] = [];
@@ -65,11 +65,11 @@ async function explorer(): Promise<string> {
 }
 
 function messages(output: string): string {
-  const told: string[] = [];
-  const reader = messageReader(({ kind, text }) => told.push(`${kind}: ${text}`));
+  const lines: string[] = [];
+  const reader = messageReader(({ kind, text }) => lines.push(`${kind}: ${text}`));
   for (const line of output.split('\n')) reader.line(line);
   reader.end();
-  return told.join(', ');
+  return lines.join(', ');
 }
 
 function recorded(): string {
@@ -80,7 +80,7 @@ function recorded(): string {
   return sink.text.trimEnd().split('\n').at(-1) ?? '';
 }
 
-/** A node that is alone in its cluster. */
+/** Runs a single-node cluster. */
 async function node(): Promise<string> {
   const cluster = clusterOf(['a1']);
   const network = memoryNetwork(['a1']);

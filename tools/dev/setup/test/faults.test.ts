@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { packageFolders } from '../packages.mjs';
 
-// What notices each fault is tried by `node tools/dev/setup/faults.mjs`, which `npm run trials` runs.
+// `pnpm trials faults` checks that the tests detect each of these bugs.
 
 interface Fault {
   readonly file: string;
@@ -16,7 +16,7 @@ const faults = JSON.parse(
   readFileSync(join(root, 'tools/dev/setup/faults.json'), 'utf8'),
 ) as readonly Fault[];
 
-it('each fault can be made: its text is in its file, once', () => {
+it('the text that each fault replaces occurs exactly once in its file', () => {
   const stale = faults.filter(
     ({ file, before }) =>
       !existsSync(join(root, file)) || readFileSync(join(root, file), 'utf8').split(before).length !== 2,
@@ -25,11 +25,10 @@ it('each fault can be made: its text is in its file, once', () => {
   expect(faults.filter(({ test }) => !existsSync(join(root, test)))).toEqual([]);
 });
 
-it('there are 20 faults, at least one a package', () => {
+it('there are at least 20 faults, and one in every shipped package', () => {
   expect(faults.length).toBeGreaterThanOrEqual(20);
   const without = packageFolders(root).filter(
     (folder) => !faults.some(({ file }) => file.startsWith(folder)),
   );
-  // One measures, the other sets up.
   expect(without).toEqual(['tools/dev/bench', 'tools/dev/setup']);
 });

@@ -1,4 +1,4 @@
-// The package `synod`, as people get it: installed in an empty folder, with an empty home, from a tarball or a git URL.
+// Installs `synod` as users do: in an empty folder with an empty home directory, from a tarball or a git URL.
 import {
   copyFileSync,
   existsSync,
@@ -16,53 +16,52 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { synod as synodHere } from '../../../trace/test/synod.js';
-import { bin, type Ran, root, run } from './run.js';
-import { packWhole } from './tarballs.js';
+import type { Api } from '../compatibility/api.js';
+import { readCommands } from '../compatibility/commands.js';
+import { missingNames, type Names, recorded } from '../compatibility/releases.js';
+import { bin, type RunResult, root, run } from './run.js';
+import { packRootPackage } from './tarballs.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
 const home = join(folder, 'home');
-const patient = { timeout: 900_000 };
-/** `npm run trials` sets `SYNOD_INSTALL=all`: it installs with yarn too, and compiles with one more way of finding modules. */
+const slow = { timeout: 900_000 };
+/** `pnpm trials` sets `SYNOD_INSTALL=all`, which adds yarn and another module resolution. */
 const all = process.env['SYNOD_INSTALL'] === 'all';
 const { packageManager, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   packageManager: string;
   exports: Record<string, unknown>;
 };
 let tarball = '';
-/** Node 24: version 5 of vitest and of fast-check need 22 or newer. */
+/** Node 24, because vitest 5 and fast-check 5 need 22 or newer. */
 let newerNode = '';
 
 beforeAll(async () => {
   mkdirSync(home);
-  tarball = await packWhole(folder);
-  const { status, output } = await run('npm', fetched('node@24', '-p', 'process.execPath'));
+  tarball = await packRootPackage(folder);
+  const { status, output } = await run('npm', npmExec('node@24', '-p', 'process.execPath'));
   if (status !== 0) throw new Error(output);
   newerNode = output.trim();
-}, patient.timeout);
+}, slow.timeout);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs a program as somebody with an empty home. */
-const runAtHome = (program: string, args: readonly string[], cwd: string): Promise<Ran> =>
+const runWithEmptyHome = (program: string, args: readonly string[], cwd: string): Promise<RunResult> =>
   run(program, args, cwd, { HOME: home });
 
-/**
- * An empty project in which a command has installed the package. A registry may fail, or leave a request without an answer: so a
- * second failure counts.
- */
+/** Creates an empty project and installs the package in it. It retries once, because a registry may fail or hang. */
 async function projectWith(name: string, program: string, args: readonly string[]): Promise<string> {
   const project = join(folder, name);
   for (let attempt = 1; ; attempt += 1) {
     rmSync(project, { recursive: true, force: true });
     mkdirSync(project);
     writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }\n');
-    const { status, output } = await runAtHome(program, args, project);
+    const { status, output } = await runWithEmptyHome(program, args, project);
     if (status === 0) return project;
     if (attempt === 2) throw new Error(output);
     console.warn(`${program} ${args.join(' ')} failed, and is tried again:\n${output}`);
   }
 }
 
-const fetched = (program: string, ...args: string[]): string[] => [
+const npmExec = (program: string, ...args: string[]): string[] => [
   'exec',
   '--yes',
   `--package=${program}`,
@@ -73,7 +72,7 @@ const fetched = (program: string, ...args: string[]): string[] => [
 
 const conforming = (output: string): number => output.match(/^MC.* conforms$/gm)?.length ?? 0;
 
-/** The bounded models whose export is committed. The larger ones are left out: other tests check them in the clone. */
+/** The small models with a committed export. Other tests check the larger ones in the clone. */
 const models = (
   JSON.parse(readFileSync(join(root, 'specs/models.json'), 'utf8')) as {
     models: readonly { name: string; committed: boolean; byName?: boolean; distinct: number }[];
@@ -85,29 +84,58 @@ const models = (
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
 
+/** The exported values, commands and options of earlier releases that an installation lacks. */
+async function missingIn(project: string): Promise<readonly string[]> {
+  const commands = await readCommands(join(project, 'node_modules/synod'));
+  const missing = recorded<Names>('commands.json').flatMap(([, names]) => missingNames(names, commands));
+  // The entry points for test tools need their peers; the consumer test covers them.
+  const entries = recorded<Api>('api.json')
+    .flatMap(([, api]) => Object.entries(api.exports))
+    .filter(([entry]) => !/vitest|fast-check/.test(entry));
+  const imports = entries.map(([entry, names], index) => {
+    const values = Object.keys(names).filter((name) => !name.startsWith('type '));
+    return `import { ${values.map((name) => `${name} as ${name}$${index}`).join(', ')} } from '${entry.slice(1)}';`;
+  });
+  writeFileSync(join(project, 'released.mjs'), imports.join('\n'));
+  const { status, output } = await runWithEmptyHome(process.execPath, ['released.mjs'], project);
+  return status === 0 ? missing : [...missing, output];
+}
+
 describe('from the tarball, with npm,', () => {
   let project = '';
-  const synod = (...args: string[]): Promise<Ran> =>
-    runAtHome(join(project, 'node_modules/.bin/synod'), args, project);
+  const synod = (...args: string[]): Promise<RunResult> =>
+    runWithEmptyHome(join(project, 'node_modules/.bin/synod'), args, project);
 
   beforeAll(async () => {
-    // installed.long.test.ts has npm install the package beside version 4 of these.
-    const beside = ['vitest@5', 'fast-check@5'];
-    project = await projectWith('npm', 'npm', ['install', '--no-audit', '--no-fund', tarball, ...beside]);
+    // installed.long.test.ts covers version 4 of these.
+    const peers = ['vitest@5', 'fast-check@5'];
+    project = await projectWith('npm', 'npm', ['install', '--no-audit', '--no-fund', tarball, ...peers]);
     for (const name of ['typescript', '@types/node']) {
       const place = join(project, 'node_modules', name);
       mkdirSync(dirname(place), { recursive: true });
       symlinkSync(join(root, 'node_modules', name), place, 'dir');
     }
-  }, patient.timeout);
+  }, slow.timeout);
 
-  it('synod check finds that models conform, and has the files of all', patient, async () => {
-    const { status, output } = await runAtHome('npx', ['--no-install', 'synod', 'check', ...models], project);
-    expect(conforming(output), output).toBe(models.length);
-    expect(status).toBe(0);
-    for (const folder of ['specs', 'traces']) {
-      expect(filesIn(join(project, 'node_modules/synod', folder))).toEqual(filesIn(join(root, folder)));
-    }
+  it(
+    'synod check finds that the models conform, and all specifications and traces are installed',
+    slow,
+    async () => {
+      const { status, output } = await runWithEmptyHome(
+        'npx',
+        ['--no-install', 'synod', 'check', ...models],
+        project,
+      );
+      expect(conforming(output), output).toBe(models.length);
+      expect(status).toBe(0);
+      for (const folder of ['specs', 'traces']) {
+        expect(filesIn(join(project, 'node_modules/synod', folder))).toEqual(filesIn(join(root, folder)));
+      }
+    },
+  );
+
+  it('has the exports, commands and options of every release', slow, async () => {
+    expect(await missingIn(project)).toEqual([]);
   });
 
   const traces = 'node_modules/synod/traces/executions';
@@ -139,27 +167,27 @@ describe('from the tarball, with npm,', () => {
     ],
     ['mutants --only Log!Init', 0, /^ +MCLog: initial Init/m],
     ['mutants --protocol --only store/two-revisions', 0, /a transaction made 2 revisions/],
-  ])('synod %s', patient, async (command, exitCode, wanted) => {
+  ])('synod %s', slow, async (command, exitCode, wanted) => {
     const { status, output } = await synod(...command.split(' '));
     expect(output).toMatch(wanted);
     expect(status, output).toBe(exitCode);
   });
 
-  it('synod serve runs a store, and the commands that it prints use it', patient, async () => {
+  it('synod serve runs a store, and the commands that it prints work', slow, async () => {
     const lines = [
       'PATH="$PWD/node_modules/.bin:$PATH"',
       'synod serve --dev > printed & until grep -qs Ctrl-C printed; do sleep 0.1; done',
       'eval "$(grep "synod kv" printed)"',
       'kill $!; wait',
     ];
-    expect(await runAtHome('bash', ['-c', lines.join('\n')], project)).toEqual({
+    expect(await runWithEmptyHome('bash', ['-c', lines.join('\n')], project)).toEqual({
       status: 0,
       output: 'hello\n',
     });
   });
 
-  it('its help names no file that is not there', patient, async () => {
-    // In this process: there are many commands.
+  it('the help mentions only files that are installed', slow, async () => {
+    // In this process, because there are many commands.
     const main = join(project, 'node_modules/synod/dist/trace/dist/bundle/main.js');
     const help = async (...args: string[]): Promise<string> =>
       (await synodHere([...args, '--help'], { main, cwd: project })).stdout;
@@ -177,7 +205,7 @@ describe('from the tarball, with npm,', () => {
     expect(missing).toEqual([]);
   });
 
-  it('the links of its pages lead to what is installed', () => {
+  it('the installed pages have no broken links', () => {
     const installed = join(project, 'node_modules/synod');
     const pages = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((name) =>
       name.endsWith('.md'),
@@ -197,8 +225,8 @@ describe('from the tarball, with npm,', () => {
     ['bundler', 'esnext'],
   ];
   it.each(resolutions.filter(([name]) => all || name !== 'nodenext'))(
-    'every entry point has its types under %s',
-    patient,
+    'every entry point has types under %s',
+    slow,
     async (moduleResolution, module) => {
       const entries = Object.keys(exports).filter((name) => name !== './package.json');
       const lines = entries.map((name, index) => `import * as e${index} from 'synod${name.slice(1)}';`);
@@ -207,7 +235,7 @@ describe('from the tarball, with npm,', () => {
         join(project, 'every.ts'),
         `${lines.join('\n')}\nexport const every: readonly object[] = [${used.join(', ')}];\n`,
       );
-      consumer(project);
+      copyConsumer(project);
       const options = [
         '--module',
         module,
@@ -218,7 +246,7 @@ describe('from the tarball, with npm,', () => {
         '--strict',
       ];
       const files = ['every.ts', 'main.ts', 'conforms.test.ts'];
-      const { status, output } = await runAtHome(
+      const { status, output } = await runWithEmptyHome(
         bin('tsc'),
         [...options, '--types', 'node', '--skipLibCheck', '--noEmit', ...files],
         project,
@@ -227,28 +255,24 @@ describe('from the tarball, with npm,', () => {
     },
   );
 
-  it(
-    'every entry point can be imported, and its tests hold executions against a model',
-    patient,
-    async () => {
-      consumer(project);
-      const imports = Object.keys(exports)
-        .filter((name) => !/vitest|fast-check|package\.json/.test(name))
-        .map((name) => `await import('synod${name.slice(1)}');`);
-      const imported = await runAtHome(
-        process.execPath,
-        ['--input-type=module', '-e', imports.join('\n')],
-        project,
-      );
-      expect(imported).toEqual({ status: 0, output: '' });
-      const vitest = [join(project, 'node_modules/vitest/vitest.mjs'), 'run', 'conforms.test.ts'];
-      const tested = await runAtHome(newerNode, vitest, project);
-      expect(tested.output).toMatch(/Tests\s+2 passed/);
-    },
-  );
+  it('every entry point can be imported, and the vitest matchers work', slow, async () => {
+    copyConsumer(project);
+    const imports = Object.keys(exports)
+      .filter((name) => !/vitest|fast-check|package\.json/.test(name))
+      .map((name) => `await import('synod${name.slice(1)}');`);
+    const imported = await runWithEmptyHome(
+      process.execPath,
+      ['--input-type=module', '-e', imports.join('\n')],
+      project,
+    );
+    expect(imported).toEqual({ status: 0, output: '' });
+    const vitest = [join(project, 'node_modules/vitest/vitest.mjs'), 'run', 'conforms.test.ts'];
+    const tested = await runWithEmptyHome(newerNode, vitest, project);
+    expect(tested.output).toMatch(/Tests\s+2 passed/);
+  });
 });
 
-it('npm pack leaves out what earlier packing and running has left in the folders', patient, async () => {
+it('npm pack omits old tarballs and Python caches', slow, async () => {
   const clone = join(folder, 'clone');
   const files = ['deploy/synod.service', 'deploy/synod-0.0.0.tgz', 'examples/__pycache__/wire.pyc'];
   for (const file of files) {
@@ -261,17 +285,17 @@ it('npm pack leaves out what earlier packing and running has left in the folders
   expect(paths).toEqual(['deploy/synod.service', 'package.json']);
 });
 
-/** The program and the test that use each package, written for `synod`. */
-function consumer(project: string): void {
+/** Copies the consumer programs, rewritten to import `synod`. */
+function copyConsumer(project: string): void {
   for (const file of ['main.ts', 'anywhere.ts', 'conforms.test.ts']) {
     const text = readFileSync(join(root, 'tools/dev/setup/consumer', file), 'utf8');
     writeFileSync(join(project, file), text.replaceAll("'@synod/", "'synod/"));
   }
 }
 
-const others: [string, string, () => string[]][] = [
-  ['the tarball, with pnpm,', 'pnpm', () => fetched(packageManager, 'add', tarball)],
-  ['the tarball, with yarn,', 'yarn', () => fetched('yarn', 'add', tarball)],
+const installMethods: [string, string, () => string[]][] = [
+  ['the tarball, with pnpm,', 'pnpm', () => npmExec(packageManager, 'add', tarball)],
+  ['the tarball, with yarn,', 'yarn', () => npmExec('yarn', 'add', tarball)],
   [
     'a git URL, with npm,',
     'git',
@@ -279,14 +303,19 @@ const others: [string, string, () => string[]][] = [
   ],
 ];
 
-describe.each(others.filter(([, name]) => all || name !== 'yarn'))('from %s', (_, name, args) => {
-  // They are the same files: with npm, all models are checked.
-  it('synod check finds that models conform', patient, async () => {
+describe.each(installMethods.filter(([, name]) => all || name !== 'yarn'))('from %s', (_, name, args) => {
+  // The files are the same as above, where all models are checked.
+  it('synod check finds that the models conform, and nothing released is missing', slow, async () => {
     const project = await projectWith(name, 'npm', args());
     const synod = join(project, 'node_modules/.bin/synod');
-    const { status, output } = await runAtHome(synod, ['check', 'MCPaxosOne', 'MCMultiPaxosOne'], project);
+    const { status, output } = await runWithEmptyHome(
+      synod,
+      ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
+      project,
+    );
     expect(conforming(output), output).toBe(2);
     expect(status).toBe(0);
+    expect(await missingIn(project)).toEqual([]);
     const size = await run('du', ['-sm', join(project, 'node_modules')]);
     expect(Number.parseInt(size.output, 10)).toBeLessThan(60);
     expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);

@@ -20,8 +20,8 @@ import { packAll, tarballs } from './tarballs.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-publish-'));
 const packed = tarballs(folder);
-const patient = { timeout: 300_000 };
-/** `npm run trials` sets `SYNOD_INSTALL=all`: it has npm install the packages, and looks at the types of each. */
+const slow = { timeout: 300_000 };
+/** `pnpm trials` sets `SYNOD_INSTALL=all`, which installs the packages with npm and checks the types of each. */
 const all = process.env['SYNOD_INSTALL'] === 'all';
 
 beforeAll(async () => {
@@ -30,10 +30,10 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('what is published', () => {
+describe('the published packages', () => {
   const published = publishedPackages(root);
 
-  it('depends on nothing that is not', () => {
+  it('depend on no unpublished package', () => {
     const names = new Set(published.map(({ manifest }) => manifest.name));
     const missing = published.flatMap(({ manifest: { name, dependencies = {} } }) =>
       Object.keys(dependencies)
@@ -45,35 +45,35 @@ describe('what is published', () => {
     expect(names).not.toContain('@synod/setup');
   });
 
-  it.each(packed)('of $name is all that is needed, and no more', patient, async ({ file }) => {
+  it.each(packed)('$name contains the required files and no tests', slow, async ({ file }) => {
     const { output } = await run('tar', ['tzf', file]);
     const files = output.trimEnd().split('\n');
     for (const wanted of ['LICENSE', 'README.md', 'dist/index.js', 'dist/index.d.ts', 'src/index.ts']) {
       expect(files).toContain(`package/${wanted}`);
     }
-    const needless = /\.test\.|tsbuildinfo|tsconfig|\/(?:test|fuzz|fixtures|node_modules)\//;
-    expect(files.filter((name) => needless.test(name))).toEqual([]);
+    const forbidden = /\.test\.|tsbuildinfo|tsconfig|\/(?:test|fuzz|fixtures|node_modules)\//;
+    expect(files.filter((name) => forbidden.test(name))).toEqual([]);
     const manifest = await run('tar', ['xzOf', file, 'package/package.json']);
     expect(manifest.output).not.toContain('workspace:');
     expect(JSON.parse(manifest.output)).toMatchObject({ license: 'MIT', type: 'module', engines: {} });
   });
 
-  it.each(packed)('of $name is as publint has it', patient, async ({ file }) => {
+  it.each(packed)('$name passes publint', slow, async ({ file }) => {
     const bytes = readFileSync(file);
     const tarball = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.byteLength);
     const { messages, pkg } = await publint({ pack: { tarball }, strict: true });
     expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
   });
 
-  // The others have one entry point each, all in the same form.
+  // The other packages have one entry point each, all declared in the same way.
   const several = new Set(
     published.flatMap(({ manifest: { name, exports } }) => (Object.keys(exports).length > 2 ? [name] : [])),
   );
   const typed = packed.filter(({ name }) => all || several.has(name));
-  it.each(typed)('of $name has types that every way of importing it finds', patient, async ({ file }) => {
+  it.each(typed)('$name has types under every module resolution', slow, async ({ file }) => {
     const analysis = await checkPackage(createPackageFromTarballData(readFileSync(file)));
     if (!analysis.types) throw new Error(`${file} has no types`);
-    // It is for `import` alone, and for what reads "exports".
+    // The packages are ESM-only and need a resolver that reads "exports".
     const problems = analysis.problems.filter(
       (problem) =>
         !('resolutionKind' in problem) || !['node10', 'node16-cjs'].includes(problem.resolutionKind),
@@ -92,14 +92,14 @@ describe('in an empty project', () => {
     await (all ? installWithNpm(project) : install(project));
   }, 300_000);
 
-  it('the packages compile strictly, those for anywhere without the types of Node', patient, async () => {
+  it("the packages compile in strict mode, and the portable ones without Node's types", slow, async () => {
     for (const config of ['tsconfig.anywhere.json', 'tsconfig.json', 'tsconfig.tests.json']) {
       const { status, output } = await run(bin('tsc'), ['-p', config], project);
       expect(status, output).toBe(0);
     }
   });
 
-  it('the packages do what they are for', patient, async () => {
+  it('each package works', slow, async () => {
     const { status, output } = await run(process.execPath, ['dist/main.js'], project);
     expect(output.trimEnd().split('\n')).toEqual([
       'tla: [acc |-> {1, 2}, bal |-> 0]; assumption',
@@ -122,7 +122,7 @@ describe('in an empty project', () => {
     expect(status).toBe(0);
   });
 
-  it('its tests hold executions against a model', patient, async () => {
+  it('the vitest matchers work', slow, async () => {
     const { status, output } = await run(
       bin('vitest'),
       ['run', '--root', project, 'conforms.test.ts'],
@@ -132,7 +132,7 @@ describe('in an empty project', () => {
     expect(status, output).toBe(0);
   });
 
-  it('synod helps, and checks a project that it is given', patient, async () => {
+  it('synod prints its help, and checks the project named with --project', slow, async () => {
     const help = await synod('--help');
     expect(help.output).toMatch(/^Usage: synod /);
     expect(help.status).toBe(0);
@@ -141,20 +141,17 @@ describe('in an empty project', () => {
     expect(checked.status).toBe(0);
   });
 
-  it('synod says in one line that it needs one', patient, async () => {
+  it('synod says in one line that it needs --project', slow, async () => {
     const { status, output } = await synod('check');
     expect(output).toMatch(/^synod: [^\n]*--project[^\n]*\n$/);
     expect(status).toBe(2);
   });
 });
 
-/** The tools that the project itself has. */
+/** The project's own development dependencies. */
 const tools = ['@types/node', 'fast-check', 'vitest'];
 
-/**
- * Puts into node_modules what npm would: the packages from their tarballs, and of other packages those that their package.json files
- * name.
- */
+/** Imitates npm: unpacks the tarballs into node_modules, and links the external dependencies that they declare. */
 async function install(project: string): Promise<void> {
   const modules = join(project, 'node_modules');
   writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }\n');
@@ -183,7 +180,7 @@ async function install(project: string): Promise<void> {
 
 async function installWithNpm(project: string): Promise<void> {
   const own = Object.fromEntries(packed.map(({ name, file }) => [name, `file:${file}`]));
-  const versions = Object.assign({}, ...['setup', 'trace'].map(developmentOf));
+  const versions = Object.assign({}, ...['setup', 'trace'].map(devDependenciesOf));
   const manifest = {
     private: true,
     type: 'module',
@@ -193,7 +190,7 @@ async function installWithNpm(project: string): Promise<void> {
     overrides: Object.fromEntries(packed.map(({ name }) => [name, `$${name}`])),
   };
   writeFileSync(join(project, 'package.json'), JSON.stringify(manifest));
-  // Install scripts are run, so that one that needs more than npm would fail here.
+  // Install scripts are enabled, so one that needs more than npm fails here.
   const { status, output } = await run(
     'npm',
     ['install', '--prefer-offline', '--no-audit', '--no-fund'],
@@ -202,14 +199,13 @@ async function installWithNpm(project: string): Promise<void> {
   if (status !== 0) throw new Error(output);
 }
 
-/** The development tools of a package, with their versions. */
-function developmentOf(name: string): Record<string, string> {
+function devDependenciesOf(name: string): Record<string, string> {
   return JSON.parse(readFileSync(join(root, packageFolder(root, name), 'package.json'), 'utf8'))
     .devDependencies;
 }
 
 describe('the next release', () => {
-  it('gives all packages one version, each with its changes', patient, async () => {
+  it('gives all packages one version and a changelog', slow, async () => {
     const copy = join(folder, 'release');
     const manifests = packageFolders(root).map((name) => join(name, 'package.json'));
     for (const file of ['package.json', 'pnpm-workspace.yaml', '.changeset', ...manifests]) {
@@ -220,10 +216,7 @@ describe('the next release', () => {
     writeFileSync(join(copy, '.changeset', 'test.md'), added);
     const { status, output } = await run(bin('changeset'), ['version'], copy);
     expect(status, output).toBe(0);
-    const whole = JSON.parse(readFileSync(join(copy, 'package.json'), 'utf8')) as { version: string };
-    const released = [whole, ...publishedPackages(copy).map(({ manifest }) => manifest)].map(
-      ({ version }) => version,
-    );
+    const released = publishedPackages(copy).map(({ manifest }) => manifest.version);
     expect(new Set(released).size).toBe(1);
     expect(released[0]).not.toBe(publishedPackages(root)[0]?.manifest.version);
     const changes = readFileSync(join(copy, 'packages/checker/tla/CHANGELOG.md'), 'utf8');

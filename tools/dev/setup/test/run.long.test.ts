@@ -4,20 +4,20 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root, run } from './run.js';
 
-it('a program that does not end is killed, and what it waited for is named', async () => {
+it('a program that hangs is killed, and its processes are listed', async () => {
   const { status, output } = await run('bash', ['-c', 'echo begun; sleep 1234 & wait'], '.', {}, 3000);
   expect(status).toBe(-1);
   expect(output).toMatch(/^begun\nbash did not end within 3 s:\n/);
   expect(output).toMatch(/ sleep 1234$/m);
 });
 
-it('a program that cannot be started has a message', async () => {
+it('a program that cannot be started reports the error', async () => {
   const { status, output } = await run('no-such-program', []);
   expect(status).toBe(-1);
   expect(output).toContain('ENOENT');
 });
 
-it('whoever ends ./synod ends the server that it runs', async () => {
+it('stopping ./synod stops the server that it runs', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-ended-'));
   const printed = join(folder, 'printed');
   const lines = [
@@ -25,7 +25,7 @@ it('whoever ends ./synod ends the server that it runs', async () => {
     `until grep -qs Ctrl-C ${printed}; do sleep 0.1; done`,
     'kill $!; wait $!',
   ];
-  // It waits for all that can still print something.
+  // `run` waits until every process has closed its output.
   expect(await run('bash', ['-c', lines.join('\n')], root, {}, 100_000)).toEqual({ status: 143, output: '' });
   rmSync(folder, { recursive: true });
 });

@@ -3,8 +3,8 @@ import { join, resolve } from 'node:path';
 
 export const root: string = resolve(import.meta.dirname, '../../../..');
 
-export interface Ran {
-  /** The exit code, or -1 if there was none. */
+export interface RunResult {
+  /** The exit code, or -1 if there is none. */
   readonly status: number;
   readonly output: string;
 }
@@ -12,23 +12,23 @@ export interface Ran {
 /** A program in node_modules/.bin. */
 export const bin = (name: string): string => join(root, 'node_modules', '.bin', name);
 
-/** Some times as long as the slowest of them takes, an installation from a git URL on two busy processors. */
-const patience = 400_000;
+/** Several times the duration of the slowest command, an installation from a git URL on two busy cores. */
+const defaultTimeoutMs = 400_000;
 
 /**
- * Runs a program to its end, and answers with what it printed. What npm adds for its scripts is left out. If the program does not end,
- * it is killed with all that it has started, and the output names these processes: one of them was waiting.
+ * Runs a program without npm's script environment, and returns its output. If it times out, its whole process group is
+ * killed and listed in the output, to show which process hung.
  */
 export async function run(
   program: string,
   args: readonly string[],
   cwd: string = root,
-  more: Readonly<Record<string, string>> = {},
-  limit: number = patience,
-): Promise<Ran> {
-  const kept = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'));
-  const env = { ...Object.fromEntries(kept), NO_COLOR: '1', ...more };
-  // In a group of its own, of which all can be listed and killed.
+  extraEnv: Readonly<Record<string, string>> = {},
+  timeoutMs: number = defaultTimeoutMs,
+): Promise<RunResult> {
+  const inherited = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'));
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1', ...extraEnv };
+  // In its own process group, so that all descendants can be listed and killed.
   const child = spawn(program, args, { cwd, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
   const parts = [child.stdout, child.stderr].map((stream) => {
     const printed: Buffer[] = [];
@@ -38,8 +38,8 @@ export async function run(
   return new Promise((done) => {
     let reason = '';
     const timer = setTimeout(() => {
-      reason = `${program} did not end within ${limit / 1000} s:\n${endGroup(child.pid)}`;
-    }, limit);
+      reason = `${program} did not end within ${timeoutMs / 1000} s:\n${killGroup(child.pid)}`;
+    }, timeoutMs);
     child.once('error', (error) => {
       reason = error.message;
     });
@@ -52,7 +52,7 @@ export async function run(
 }
 
 /** Kills the processes of a group, and lists them. */
-function endGroup(group: number | undefined): string {
+function killGroup(group: number | undefined): string {
   if (group === undefined) return '';
   const all = execFileSync('ps', ['-e', '-o', 'pgid=,pid=,ppid=,etime=,time=,stat=,args='], {
     encoding: 'utf8',

@@ -1,9 +1,8 @@
 import { copyFileSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { publishedPackages } from '../packages.mjs';
-import { type Ran, root, run } from './run.js';
+import { type RunResult, root, run } from './run.js';
 
-/** A published package as somebody would install it. */
 export interface Tarball {
   readonly name: string;
   readonly file: string;
@@ -17,8 +16,8 @@ export function tarballs(folder: string): readonly Tarball[] {
   }));
 }
 
-/** Packs all published packages as they would be published: with pnpm, which knows what `workspace:*` stands for. */
-export function packAll(folder: string): Promise<Ran> {
+/** Packs all published packages with pnpm, which resolves `workspace:*`. */
+export function packAll(folder: string): Promise<RunResult> {
   const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
     packageManager: string;
   };
@@ -27,12 +26,12 @@ export function packAll(folder: string): Promise<Ran> {
   return run('npm', [...pnpm, '-r', ...filters, 'pack', '--pack-destination', folder]);
 }
 
-/** Puts the tarball of the one package `synod` into a folder, and answers with its file. It is packed once for all tests. */
-export async function packWhole(folder: string): Promise<string> {
+/** Copies the cached tarball of `synod` into a folder, and returns its path. */
+export async function packRootPackage(folder: string): Promise<string> {
   const { status, output } = await run(process.execPath, [join(root, 'tools/dev/setup/tarball.mjs')]);
-  const made = /^.*\.tgz$/m.exec(output)?.[0];
-  if (status !== 0 || made === undefined) throw new Error(output);
-  const file = join(folder, basename(made));
-  copyFileSync(made, file);
+  const cached = /^.*\.tgz$/m.exec(output)?.[0];
+  if (status !== 0 || cached === undefined) throw new Error(output);
+  const file = join(folder, basename(cached));
+  copyFileSync(cached, file);
   return file;
 }

@@ -8,13 +8,13 @@ function trials(...args: readonly string[]): { status: number | null; stdout: st
   return spawnSync(process.execPath, [script, ...args], { encoding: 'utf8', cwd: join(script, '..') });
 }
 
-it('a trial is listed with the command that repeats it, and its seed', () => {
+it('a trial is listed with its seed and the command that repeats it', () => {
   const { status, stdout } = trials('--list', '--seed', '7', 'simulate');
   expect(stdout).toMatch(/^simulate +\.\/synod simulate --seeds 7\.\.10006\n/);
   expect(status).toBe(0);
 });
 
-it('a name that no trial has, and a seed that is none, are refused in one line', () => {
+it('an unknown name, option or seed is rejected in one line', () => {
   for (const args of [['nothing'], ['--seed', 'x'], ['--lits']]) {
     const { status, stdout, stderr } = trials(...args);
     expect({ status, stdout }, args.join(' ')).toEqual({ status: 2, stdout: '' });

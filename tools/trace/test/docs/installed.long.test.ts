@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packWhole } from '../../../dev/setup/test/tarballs.js';
+import { packRootPackage } from '../../../dev/setup/test/tarballs.js';
 import { root } from '../synod.js';
 import { runAction, runWorkflow } from './workflow.js';
 
@@ -45,7 +45,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
   };
 
   beforeAll(async () => {
-    tarball = await packWhole(scratch);
+    tarball = await packRootPackage(scratch);
     cpSync(join(root, 'examples/two-phase-commit'), project, {
       recursive: true,
       filter: (file) => !file.endsWith('node_modules'),

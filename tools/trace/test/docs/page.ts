@@ -84,7 +84,7 @@ function sharedNodeModules(): string {
     if (!name.startsWith('.') && name !== '@synod')
       symlinkSync(join(rootModules, name), join(modules, name), 'dir');
   }
-  const assembled = spawnSync(process.execPath, [join(root, 'tools/dev/setup/run.cjs'), 'whole'], {
+  const assembled = spawnSync(process.execPath, [join(root, 'tools/dev/setup/run.cjs'), 'assemble'], {
     encoding: 'utf8',
   });
   if (assembled.status !== 0) throw new Error(assembled.stderr);

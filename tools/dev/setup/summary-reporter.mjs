@@ -1,5 +1,5 @@
-// A vitest reporter that ends a run with one line for people and programs alike: `N passed, N failed`.
-export default class ClosingLine {
+// A vitest reporter that ends a run with the line `N passed, N failed`.
+export default class SummaryReporter {
   onTestRunEnd(modules, unhandledErrors) {
     const counts = { passed: 0, failed: unhandledErrors.length, skipped: 0 };
     for (const module of modules) {
@@ -9,7 +9,7 @@ export default class ClosingLine {
         if (state in counts) counts[state]++;
       }
     }
-    // After the reporters before this one have written their summaries.
+    // On exit, so that it follows the summaries of the other reporters.
     process.on('exit', () => {
       const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
       process.stdout.write(`${counts.passed} passed, ${counts.failed} failed${skipped}\n`);

@@ -3,34 +3,34 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { parse } from 'acorn';
 import { describe, expect, it } from 'vitest';
-import { publishedPackages, wholeManifest } from '../packages.mjs';
+import { publishedPackages, rootManifest } from '../packages.mjs';
 import { root } from './run.js';
 
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+  version: string;
   exports: unknown;
   dependencies: unknown;
   devDependencies?: unknown;
   engines: { node: string };
 };
 
-describe('the package synod', () => {
-  it('has the entry points and the dependencies of all packages; "npm run api" writes them', () => {
-    const { exports, dependencies } = wholeManifest(root);
-    expect(manifest.exports).toEqual(exports);
-    expect(manifest.dependencies).toEqual(dependencies);
+describe('the root package', () => {
+  it('has the version, entry points and dependencies of all packages; "npm run api" writes them', () => {
+    const { version, exports, dependencies } = manifest;
+    expect({ version, exports, dependencies }).toEqual(rootManifest(root));
   });
 
-  it('has only packages that the command line needs: whoever installs from a git URL builds no others', () => {
+  it('contains only dependencies of the command line, because installation from a git URL builds no others', () => {
     const packages = new Map(publishedPackages(root).map((each) => [each.manifest.name, each.manifest]));
     const built = new Set(['@synod/trace']);
-    // What is added while it goes on is visited too.
+    // Iterating a set also visits the elements added meanwhile.
     for (const name of built) {
       for (const dependency of Object.keys(packages.get(name)?.dependencies ?? {})) built.add(dependency);
     }
     expect([...packages.keys()].filter((name) => !built.has(name))).toEqual([]);
   });
 
-  it('has no development tools, which npm would install for whoever takes it from a git URL', () => {
+  it('has no devDependencies, which npm would install for users of a git URL', () => {
     expect(manifest.devDependencies).toBeUndefined();
   });
 });
@@ -39,15 +39,15 @@ describe.each(['tools/trace/synod.cjs', 'tools/dev/setup/run.cjs'])('%s', (file)
   const text = readFileSync(join(root, file), 'utf8');
   const needed = manifest.engines.node.replace('>=', '');
 
-  it('can be read by an old Node', () => {
+  it('can be parsed by an old Node', () => {
     expect(() => parse(text, { ecmaVersion: 2020, sourceType: 'script', allowHashBang: true })).not.toThrow();
   });
 
   it.each(['12.22.12', '20.18.3'])('says in one line that Node %s is too old', (node) => {
-    const told: string[] = [];
+    const errors: string[] = [];
     const process: { versions: object; exitCode?: number } = { versions: { node } };
-    runInNewContext(text, { process, console: { error: (line: string) => told.push(line) } });
-    expect(told).toEqual([`synod: Node ${node} is too old; install Node ${needed} or newer`]);
+    runInNewContext(text, { process, console: { error: (line: string) => errors.push(line) } });
+    expect(errors).toEqual([`synod: Node ${node} is too old; install Node ${needed} or newer`]);
     expect(process.exitCode).toBe(2);
   });
 });

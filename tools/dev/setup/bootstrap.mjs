@@ -1,0 +1,72 @@
+// Installs and builds a clone that has nothing but Node and npm. Each step is skipped when it is up to date.
+// Plain JavaScript without dependencies, because it runs before any are installed.
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { delimiter, join, resolve } from 'node:path';
+import { beginBuild, isBuilt, isInstalled, markInstalled } from './stamps.mjs';
+
+export const root = resolve(import.meta.dirname, '../../..');
+const binaries = join(root, 'node_modules/.bin');
+
+/** A step of the bootstrap failed. Its output has been printed. */
+export class BootstrapError extends Error {}
+
+/** @param {import('./stamps.mjs').Scope} scope */
+export function install(scope) {
+  if (isInstalled(root, scope)) return;
+  console.error('synod: installing dependencies …');
+  const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  runQuietly('the installation', 'npm', [
+    ...['exec', '--yes', `--package=${packageManager}`, '--'],
+    ...['pnpm', 'install', '--frozen-lockfile', '--prefer-offline', '--ignore-scripts'],
+    ...(scope === 'cli' ? ['--filter', '@synod/trace...'] : []),
+    // npm creates its own node_modules first when it installs from a git URL.
+    '--config.confirmModulesPurge=false',
+  ]);
+  markInstalled(root);
+}
+
+/** @param {import('./stamps.mjs').Scope} scope */
+export function build(scope) {
+  install(scope);
+  if (isBuilt(root, scope)) return;
+  console.error('synod: building …');
+  const hasTurbo = isInstalled(root, 'workspace');
+  const markBuilt = beginBuild(root, hasTurbo ? 'workspace' : 'cli');
+  if (hasTurbo) runQuietly('the build', 'turbo', ['run', 'build', '--output-logs=errors-only']);
+  else buildCli();
+  markBuilt();
+}
+
+/**
+ * The build for users, who install none of the development tools. It takes a quarter of the CPU time of a first Turborepo build,
+ * because it starts the compiler only twice and skips most type checking.
+ */
+function buildCli() {
+  // Users edit the specifications in TypeScript, so these are type-checked.
+  runQuietly('the build', 'tsc', ['-b', 'packages/paxos']);
+  runQuietly('the build', 'tsc', ['-b', '--noCheck', 'tools/trace']);
+  for (const script of buildScripts) runQuietly('the build', process.execPath, [script]);
+}
+
+/** The scripts that the packages' `build` tasks run after the compiler, in dependency order. */
+const buildScripts = [
+  'packages/checker/compiler/embed-library.mjs',
+  'tools/page/build.mjs',
+  'tools/trace/bundle.mjs',
+];
+
+/** Runs a command, and prints its output only if it fails. */
+function runQuietly(step, command, args) {
+  // npm exports its configuration to scripts, which would change the behaviour of a nested npm or pnpm.
+  const inherited = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name));
+  const env = {
+    ...Object.fromEntries(inherited),
+    PATH: binaries + delimiter + process.env.PATH,
+    TURBO_TELEMETRY_DISABLED: '1',
+  };
+  const result = spawnSync(command, args, { cwd: root, env, encoding: 'utf8', maxBuffer: 1 << 28 });
+  if (result.status === 0) return;
+  process.stderr.write([result.stdout, result.stderr].join(''));
+  throw new BootstrapError(`${step} failed: ${result.error?.message ?? 'see its output above'}`);
+}

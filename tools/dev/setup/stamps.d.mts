@@ -1,0 +1,5 @@
+export type Scope = 'cli' | 'workspace';
+
+export declare function isInstalled(root: string, scope: Scope): boolean;
+export declare function isBuilt(root: string, scope: Scope): boolean;
+export declare function beginBuild(root: string, scope: Scope): () => void;

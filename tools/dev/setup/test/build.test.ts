@@ -1,0 +1,78 @@
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { packageFolders } from '../packages.mjs';
+import { beginBuild, isBuilt, isInstalled } from '../stamps.mjs';
+import { repositoryFiles } from './repository-files.js';
+import { bin, root } from './run.js';
+
+const manifestOf = (folder: string) => JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
+
+it("the bootstrap runs the same scripts as the packages' build tasks", () => {
+  const scripts = packageFolders(root).flatMap((folder) =>
+    Array.from(
+      String(manifestOf(folder).scripts?.build).matchAll(/\bnode (\S+)/g),
+      ([, script]) => `${folder}/${script}`,
+    ),
+  );
+  const bootstrap = readFileSync(join(root, 'tools/dev/setup/bootstrap.mjs'), 'utf8');
+  expect(scripts).not.toEqual([]);
+  expect(scripts.filter((script) => !bootstrap.includes(`'${script}'`))).toEqual([]);
+});
+
+it('Turborepo uses the pinned pnpm when npm starts it', () => {
+  expect(`pnpm@${manifestOf('tools/dev/setup').devDependencies.pnpm}`).toBe(manifestOf('.').packageManager);
+});
+
+describe('in a copy of the clone', () => {
+  let copy = '';
+
+  beforeAll(() => {
+    copy = mkdtempSync(join(tmpdir(), 'synod-turbo-'));
+    for (const file of repositoryFiles(/^(?!traces\/tlc\/|docs\/|examples\/|.*\/(?:test|fixtures)\/)/))
+      cpSync(join(root, file), join(copy, file));
+  });
+  afterAll(() => rmSync(copy, { recursive: true, force: true }));
+
+  function taskHashes(): Map<string, string> {
+    const env = { ...process.env, TURBO_TELEMETRY_DISABLED: '1' };
+    const options = { cwd: copy, env, encoding: 'utf8', maxBuffer: 1 << 28 } as const;
+    const { status, stdout, stderr } = spawnSync(bin('turbo'), ['run', 'build', '--dry=json'], options);
+    expect(status, stderr).toBe(0);
+    const { tasks } = JSON.parse(stdout) as { tasks: { package: string; hash: string }[] };
+    return new Map(tasks.map((task) => [task.package.replace('@synod/', ''), task.hash]));
+  }
+
+  it.each([
+    ['specs/Paxos.tla', 'page setup trace'],
+    ['specs/study/study.json', 'page setup trace'],
+    ['traces/executions/paxos-forgotten-promise.ndjson', 'page setup trace'],
+    ['tools/page/condition-words.json', 'page setup trace'],
+    ['packages/paxos/src/Phase2b.ts', /\bpage paxos\b.* trace\b/],
+    ['packages/checker/compiler/library/Bags.tla', /\bcompiler\b.* page\b.* trace\b/],
+    ['tsconfig.base.json', /\boptions\b.* tla\b/],
+    ['packages/paxos/README.md', ''],
+    ['packages/checker/tla/src/new.test.ts', ''],
+  ])('editing %s invalidates the build of: %s', (file, expected) => {
+    const before = taskHashes();
+    beginBuild(copy, 'workspace')();
+    appendFileSync(join(copy, file), '\n');
+    const changed = [...taskHashes()].filter(([name, hash]) => before.get(name) !== hash);
+    const names = changed
+      .map(([name]) => name)
+      .toSorted()
+      .join(' ');
+    expect(names).toMatch(typeof expected === 'string' ? new RegExp(`^${expected}$`) : expected);
+    expect(isBuilt(copy, 'cli')).toBe(expected === '');
+  });
+
+  it('the bootstrap accepts an installation made by pnpm, until the lockfile changes', () => {
+    expect(isInstalled(copy, 'cli')).toBe(false);
+    cpSync(join(root, 'node_modules/.pnpm/lock.yaml'), join(copy, 'node_modules/.pnpm/lock.yaml'));
+    expect(isInstalled(copy, 'workspace')).toBe(true);
+    appendFileSync(join(copy, 'pnpm-lock.yaml'), '\n');
+    expect(isInstalled(copy, 'cli')).toBe(false);
+  });
+});
