@@ -7,7 +7,7 @@ const root = resolve(import.meta.dirname, '../../../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const pages = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md') && name !== 'README.md');
 
-/** The names that GitHub gives the headings of a page in links. */
+/** The anchors that GitHub generates for a page's headings. */
 function anchors(file: string): ReadonlySet<string> {
   const headings = read(file).matchAll(/^#+ (.*)$/gm);
   return new Set(
@@ -20,32 +20,31 @@ function anchors(file: string): ReadonlySet<string> {
   );
 }
 
-/** The links of a page that lead nowhere. */
-function broken(file: string): readonly string[] {
+function brokenLinks(file: string): readonly string[] {
   const text = read(file)
     .replaceAll(/^```.*?^```/gms, '')
     .replaceAll(/`[^`\n]*`/g, '');
   return Array.from(text.matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)/g)).flatMap(
     ([link, path = '', anchor]) => {
       const target = path === '' ? file : join(dirname(file), path);
-      const isThere = existsSync(join(root, target));
+      const exists = existsSync(join(root, target));
       const isInPage =
-        anchor === undefined || !target.endsWith('.md') || (isThere && anchors(target).has(anchor));
-      return isThere && isInPage ? [] : [`${file}: ${link}`];
+        anchor === undefined || !target.endsWith('.md') || (exists && anchors(target).has(anchor));
+      return exists && isInPage ? [] : [`${file}: ${link}`];
     },
   );
 }
 
-it('every link in the documentation leads somewhere', () => {
+it('the documentation has no broken links', () => {
   const top = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'docs/README.md'];
   const files = [...top, ...pages.map((page) => `docs/${page}`)];
   const examples = readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`);
   const readmes = packageFolders(root).map((folder) => `${folder}/README.md`);
   const all = [...files, ...readmes, ...examples.filter((file) => existsSync(join(root, file)))];
-  expect(all.flatMap(broken)).toEqual([]);
+  expect(all.flatMap(brokenLinks)).toEqual([]);
 });
 
-it('the way to the running log names what is there, and quotes it', () => {
+it('the tour of the replicated log names and quotes existing code', () => {
   const page = 'docs/replicated-log.md';
   const text = read(page);
   const links = [...text.matchAll(/\[`([^`]+)`\]\(([^)#]+\.(?:ts|tla))\)/g)];
@@ -70,7 +69,16 @@ it('the way to the running log names what is there, and quotes it', () => {
   expect(quoted.filter((line) => !lines.has(line))).toEqual([]);
 });
 
-it('the index has every page', () => {
+it('CONTRIBUTING.md points at definitions that exist', () => {
+  const pointers = [...read('CONTRIBUTING.md').matchAll(/\[`(\w+)`\]\(([^)]+\.ts)\)(?: in `([^`]+)`)?/g)];
+  expect(pointers.length).toBeGreaterThanOrEqual(6);
+  for (const [, name, path = '', shownPath = path] of pointers) {
+    expect(shownPath).toBe(path);
+    expect(read(path)).toMatch(new RegExp(`^export (?:async )?(?:function|class) ${name}\\b`, 'm'));
+  }
+});
+
+it('the index lists every page', () => {
   const index = read('docs/README.md');
   expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
 });
