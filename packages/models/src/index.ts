@@ -1,4 +1,8 @@
-// Used by the other packages of this repository. It changes without notice.
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
 
 export { configurationNumber } from './log-runs/configuration.js';
 export { validateLog, validateLogs } from './log-runs/validate.js';

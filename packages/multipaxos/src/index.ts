@@ -1,3 +1,9 @@
+/**
+ * Low-level API. The specifications of the replicated log in TypeScript, and a validator for long runs.
+ *
+ * @packageDocumentation
+ */
+
 export { Log, LogByOne } from './Log/index.js';
 export { MultiPaxos } from './MultiPaxos/index.js';
 export { MultiPaxosLeader } from './MultiPaxosLeader/index.js';

@@ -1,3 +1,9 @@
+/**
+ * Lamport's Paxos specification in TypeScript, with its refinement of Voting.
+ *
+ * @packageDocumentation
+ */
+
 export { NoneAssumption } from './constants.js';
 export { Init } from './Init.js';
 export { Inv } from './Inv.js';

@@ -1,3 +1,9 @@
+/**
+ * Lamport's Voting specification in TypeScript, with its refinement of Consensus.
+ *
+ * @packageDocumentation
+ */
+
 export type { Value } from '@synod/consensus';
 export { IncreaseMaxBal, Init, Next, VoteFor } from './actions.js';
 export { BallotAssumption, ballots, QuorumAssumption } from './assumptions.js';

@@ -1,3 +1,9 @@
+/**
+ * Low-level API. Writes the web UI as a single HTML file.
+ *
+ * @packageDocumentation
+ */
+
 import { readFileSync } from 'node:fs';
 import { visible } from '@synod/conformance/text';
 import type { BundledFiles } from './bundled-files.js';

@@ -1,4 +1,9 @@
-/** A smaller entry point with only the exports that model checking needs, so that it loads faster. */
+/**
+ * Low-level API. The part of `synod/compiler` that the state search needs, which loads faster. To model-check a file,
+ * use `synod/explorer`.
+ *
+ * @packageDocumentation
+ */
 
 export type { Program } from './codegen/program.js';
 export { type CompiledModel, type CompileOptions, compileModel } from './compile.js';

@@ -1,3 +1,9 @@
+/**
+ * Low-level API. Parses, evaluates and compiles TLA+. To model-check a file, use `synod/explorer`.
+ *
+ * @packageDocumentation
+ */
+
 export type { EmitOptions } from './codegen/program.js';
 export {
   /** @deprecated Use the `asked` option of `compileModel`. */

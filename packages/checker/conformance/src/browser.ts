@@ -1,4 +1,9 @@
-// Trace parsing and validation for browsers. Nothing reachable from this file imports a Node module.
+/**
+ * Low-level API. Trace parsing and validation for browsers. Nothing reachable from here imports a Node module. In
+ * Node, use `synod/conformance`.
+ *
+ * @packageDocumentation
+ */
 
 export { shownConjuncts } from './conjunct.js';
 export {

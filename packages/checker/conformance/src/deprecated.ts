@@ -1,262 +1,374 @@
-// Former public exports, kept for compatibility. The tools in this repository import them from internal.ts.
+// Exports of earlier releases, kept for compatibility. They come from the defining files, because internal.ts needs the types of Node.
 
-export type {
-  /** @deprecated Use `TranscriptionOptions`. */
-  CertifiedSource,
-  /** @deprecated Use `TranscriptionOptions`. */
-  CertifyEngineOptions,
-  /** @deprecated Use `TranscriptionOptions`. */
-  CertifyExportOptions,
-  /** @deprecated Use `TranscriptionOptions`. */
-  CheckOptions,
-  /** @deprecated Use `CoverageSuiteOptions`. */
-  CoverageLimits,
-  /** @deprecated Use `Model`. */
-  EngineGraph,
-  /** @deprecated Use `SpecModelOptions`. */
-  EngineSpaceOptions,
-  /** @deprecated Use `Trace`. */
-  EventLog,
-  /** @deprecated Use `Validation`. */
-  EventOrder,
-  /** @deprecated Use `TranscriptionReport`. */
-  ExplainContext,
-  /** @deprecated Use `Validation`. */
-  Following,
-  /** @deprecated Use `Model`. */
-  ForeignSpec,
-  /** @deprecated Use `TranscriptionReport`. */
-  Found,
-  /** @deprecated Use `TranscriptionReport`. */
-  FoundInCode,
-  /** @deprecated Use `TranscriptionReport`. */
-  FoundInText,
-  /** @deprecated Use `TranscriptionReport`. */
-  GraphCertificate,
-  /** @deprecated Use `TranscriptionReport`. */
-  GraphComparison,
-  /** @deprecated Use `OpenModelOptions`. */
-  GraphSpaceOptions,
-  /** @deprecated Use `TranscriptionReport`. */
-  GuardTask,
-  /** @deprecated Use `TranscriptionOptions`. */
-  LookAtTextOptions,
-  /** @deprecated Use `TranscriptionOptions`. */
-  LookOptions,
-  /** @deprecated Use `ExportedGraph`. */
-  Numbering,
-  /** @deprecated Use `Model`. */
-  OpenedEngine,
-  /** @deprecated Use `TranscriptionReport`. */
-  OperatorColumn,
-  /** @deprecated Use `TranscriptionReport`. */
-  OperatorTable,
-  /** @deprecated Use `Validation`. */
-  OrderedTrace,
-  /** @deprecated Use `TranscriptionReport`. */
-  PackedCode,
-  /** @deprecated Use `TranscriptionReport`. */
-  PackedFound,
-  /** @deprecated Use `TranscriptionReport`. */
-  PackedText,
-  /** @deprecated Use `Validation`. */
-  Reached,
-  /** @deprecated Use `ExportedGraph`. */
-  Recognised,
-  /** @deprecated Use `TranscriptionReport`. */
-  RefinementCheck,
-  /** @deprecated Use `Trace`. */
-  Said,
-  /** @deprecated Use `TraceReport`. */
-  SearchContext,
-  /** @deprecated Use `TranscriptionReport`. */
-  Signature,
-  /** @deprecated Use `TranscriptionReport`. */
-  Tally,
-  /** @deprecated Use `TranscriptionReport`. */
-  TlcExport,
-  /** @deprecated Use `TranscriptionOptions`. */
-  TlcExportSource,
-  /** @deprecated Use `Validation`. */
-  TlcMaximalCut,
-  /** @deprecated Use `Validation`. */
-  TlcOutcome,
-  /** @deprecated Use `CoverageReport`. */
-  TraceCoverage,
-  /** @deprecated Use `Validation`. */
-  TraceModel,
-  /** @deprecated Use `Validation`. */
-  TraceModule,
-  /** @deprecated Use `Trace`. */
-  TraceStream,
-  /** @deprecated Use `TranscriptionReport`. */
-  Verdict,
-  /** @deprecated Use `TranscriptionReport`. */
-  View,
-} from './internal.js';
 export {
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
-  admitted,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  askedOperators,
-  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
-  asksForOperators,
+  /** @deprecated Use `traceTexts`: its events have the labels and the states of a behaviour. */
+  endOf,
+} from './behaviour/behaviour.js';
+export {
   /** @deprecated Use `assertDriven` from `@synod/conformance/fast-check`: it accepts labels as `examples`, and shrinks. */
   behaviourOf,
+} from './behaviour/by-labels.js';
+export {
+  /** @deprecated Use `assertDriven` from `@synod/conformance/fast-check`: it accepts labels as `examples`, and shrinks. */
+  shrinkCandidates,
+} from './behaviour/shrink.js';
+export {
   /** @deprecated Use `traceTexts`: its events have the labels and the states of a behaviour. */
   behaviourTrace,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
-  beyondModel,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  buffersOf,
+} from './behaviour/to-trace.js';
+export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   Certifier,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   certificateDifference,
+  /** @deprecated Use `TranscriptionReport`. */
+  type GraphCertificate,
+  /** @deprecated Use `TranscriptionReport`. */
+  type Tally,
+} from './check/certificate/certificate.js';
+export {
+  /** @deprecated Use `TranscriptionOptions`. */
+  type CertifyEngineOptions,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   certifyEngine,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  certifyExport,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   certifyGraph,
+} from './check/certificate/from-compiled.js';
+export {
+  /** @deprecated Use `TranscriptionOptions`. */
+  type CertifiedSource,
+  /** @deprecated Use `TranscriptionOptions`. */
+  type CertifyExportOptions,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  certifyExport,
+} from './check/certificate/from-tlc-export.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  compareGraphs,
+  /** @deprecated Use `TranscriptionReport`. */
+  type GraphComparison,
+} from './check/compare-graphs.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  compareOperators,
+} from './check/compare-operators.js';
+export {
+  /** @deprecated Use `TranscriptionOptions`. */
+  type CheckOptions,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   check,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  checkRefinement,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   compareFound,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  compareGraphs,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  compareOperators,
-  /** @deprecated Pass the string literal to `generateBehaviours`. */
-  covers,
-  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
-  cutOf,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
-  damagedBefore,
+  /** @deprecated Use `TranscriptionReport`. */
+  type Verdict,
+} from './check/compare-with-tlc.js';
+export {
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
-  decidingGuard,
-  /** @deprecated Use `distance` from the fastest-levenshtein package. */
-  didYouMean,
-  /** @deprecated Use `traceTexts`: its events have the labels and the states of a behaviour. */
-  endOf,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  engineSpace,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  evaluateOperators,
-  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
-  eventCount,
-  /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
-  eventReport,
+  pathTo,
+} from './check/divergence.js';
+export {
+  /** @deprecated Use `TranscriptionReport`. */
+  type ExplainContext,
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
   explainDivergence,
-  /** @deprecated Use `validateTrace` on the events recorded so far. */
-  followTrace,
-  /** @deprecated Use `openGraph`: it decompresses files, and reads standard input as `-`. */
-  graphBytes,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  graphOfEngine,
-  /** @deprecated Use `openSpecification`: see the model's `space`. */
-  graphSpace,
-  /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
-  guardsOf,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
-  headerConstants,
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
   lastState,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  lookAtCode,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  lookAtText,
-  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
-  maximalAmong,
-  /** @deprecated Use `openSpecification` with `model` and `constants`. */
-  modelOf,
-  /** @deprecated Use `openSpecification`: see the model's `space`. */
-  modelSpace,
+} from './check/explain/failing-conjuncts.js';
+export {
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
-  named,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
-  nearBound,
-  /** @deprecated Use `distance` from the fastest-levenshtein package. */
-  nearest,
-  /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
-  nextEvents,
-  /** @deprecated Use `ndjsonText` or `jsonText`: their states have these numbers. */
-  numberStates,
-  /** @deprecated Pass the string literal to `traceTexts`. */
-  observations,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  openEngine,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  openForeignSpec,
-  /** @deprecated Use `openSpecification` with `graph`. */
-  openModel,
+  decidingGuard,
+  /** @deprecated Use `TranscriptionReport`. */
+  type GuardTask,
+} from './check/explain/failing-guard.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  evaluateOperators,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  signatures,
+} from './check/operators/evaluate-typescript.js';
+export {
+  /** @deprecated Use `TranscriptionReport`. */
+  type OperatorColumn,
+  /** @deprecated Use `TranscriptionReport`. */
+  type OperatorTable,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   operatorTable,
-  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
-  orderEvents,
+  /** @deprecated Use `TranscriptionReport`. */
+  type Signature,
+} from './check/operators/table.js';
+export {
+  /** @deprecated Use `startWhere` from `@synod/spec` without this argument. */
+  pickByReads,
+} from './check/read-tracking/memoize-by-reads.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  checkRefinement,
+  /** @deprecated Use `TranscriptionReport`. */
+  type RefinementCheck,
+  /** @deprecated Use `TranscriptionReport`. */
+  type View,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  viewsOf,
+} from './check/refinement.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  askedOperators,
+  /** @deprecated Use `TranscriptionOptions`. */
+  type LookAtTextOptions,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  lookAtText,
+} from './check/sides/compiled.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  buffersOf,
+  /** @deprecated Use `TranscriptionReport`. */
+  type PackedCode,
+  /** @deprecated Use `TranscriptionReport`. */
+  type PackedFound,
+  /** @deprecated Use `TranscriptionReport`. */
+  type PackedText,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   packCode,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   packFound,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   packText,
-  /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
-  pathTo,
-  /** @deprecated Use `startWhere` from `@synod/spec` without this argument. */
-  pickByReads,
-  /** @deprecated Use `missedThresholds`: its messages include the rates. */
-  rateText,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  readConfig,
-  /** @deprecated Use `readGraph`: it detects the format. */
-  readGraphAs,
-  /** @deprecated Use `readGraph`: it detects the format. */
-  readPrintedTraces,
-  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
-  readReached,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  readTlcExport,
-  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
-  readTrace,
-  /** @deprecated Use `readGraph`: it detects the format. */
-  recogniseGraph,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
-  refuseOtherConstants,
-  /** @deprecated Use `assertDriven` from `@synod/conformance/fast-check`: it accepts labels as `examples`, and shrinks. */
-  shrinkCandidates,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  signatures,
-  /** @deprecated Use `openSpecification` with `spec`. */
-  specModel,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  specSpace,
-  /** @deprecated Use `openGraph`: it decompresses files, and reads standard input as `-`. */
-  standardInput,
-  /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
-  stateValues,
-  /** @deprecated Use `readMappedLog`. */
-  streamMappedLog,
-  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
-  streamTrace,
-  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
-  tlcOutcome,
-  /** @deprecated Use `coverageSuite`, with one trace or many. */
-  traceCoverage,
-  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
-  traceModule,
-  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
-  traceSchema,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   unpackCode,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   unpackFound,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   unpackText,
+} from './check/sides/pack.js';
+export {
+  /** @deprecated Use `TranscriptionReport`. */
+  type Found,
+  /** @deprecated Use `TranscriptionReport`. */
+  type FoundInCode,
+  /** @deprecated Use `TranscriptionReport`. */
+  type FoundInText,
+} from './check/sides/result.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  readTlcExport,
+  /** @deprecated Use `TranscriptionReport`. */
+  type TlcExport,
+} from './check/sides/tlc-export.js';
+export {
+  /** @deprecated Use `TranscriptionOptions`. */
+  type LookOptions,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  lookAtCode,
+} from './check/sides/typescript.js';
+export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   variablesOf,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  viewsOf,
-} from './internal.js';
+} from './check/transcription/common-operators.js';
+export {
+  /** @deprecated Use `CoverageSuiteOptions`. */
+  type CoverageLimits,
+  /** @deprecated Use `CoverageReport`. */
+  type TraceCoverage,
+  /** @deprecated Use `coverageSuite`, with one trace or many. */
+  traceCoverage,
+} from './coverage/per-trace.js';
+export {
+  /** @deprecated Use `missedThresholds`: its messages include the rates. */
+  rateText,
+} from './coverage/thresholds.js';
+export {
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  openEngine,
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  openModule as openForeignSpec,
+} from './engine/open.js';
+export {
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  graphOfEngine,
+  /** @deprecated Use `Model`. */
+  type StepGraph as EngineGraph,
+} from './engine/state-graph.js';
+export {
+  /** @deprecated Pass the string literal to `generateBehaviours`. */
+  covers,
+} from './generate/goals.js';
+export {
+  /** @deprecated Pass the string literal to `traceTexts`. */
+  observations,
+} from './generate/write-traces.js';
+export {
+  /** @deprecated Use `ExportedGraph`. */
+  type Numbering,
+  /** @deprecated Use `ndjsonText` or `jsonText`: their states have these numbers. */
+  numberStates,
+} from './graph/numbering.js';
+export {
+  /** @deprecated Use `ExportedGraph`. */
+  type Recognised,
+  /** @deprecated Use `readGraph`: it detects the format. */
+  readGraphAs,
+  /** @deprecated Use `readGraph`: it detects the format. */
+  recogniseGraph,
+} from './graph/read/any-format.js';
+export {
+  /** @deprecated Use `readGraph`: it detects the format. */
+  readPrintedTraces,
+} from './graph/read/error-traces.js';
+export {
+  /** @deprecated Use `TranscriptionOptions`. */
+  type TlcExportSource,
+} from './graph/read/export-directory.js';
+export {
+  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  headerConstants,
+  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  refuseOtherConstants,
+} from './model/config.js';
+export {
+  /** @deprecated Use `openGraph`: it decompresses files, and reads standard input as `-`. */
+  graphBytes,
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  readConfig,
+  /** @deprecated Use `openGraph`: it decompresses files, and reads standard input as `-`. */
+  standardInput,
+} from './model/files.js';
+export {
+  /** @deprecated Use `openSpecification` with `graph`. */
+  openModel,
+} from './model/from-graph.js';
+export {
+  /** @deprecated Use `openSpecification` with `model` and `constants`. */
+  modelOf,
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  specSpace,
+} from './model/from-spec.js';
+export {
+  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  admitted,
+  /** @deprecated Use `Model`. */
+  type OpenedEngine,
+  /** @deprecated Use `Model`. */
+  type OpenedModule as ForeignSpec,
+} from './model/module.js';
+export {
+  /** @deprecated Use `openSpecification` with `spec`. */
+  specModel,
+} from './model/open-specification.js';
+export {
+  /** @deprecated Use `distance` from the fastest-levenshtein package. */
+  didYouMean,
+  /** @deprecated Use `distance` from the fastest-levenshtein package. */
+  nearest,
+} from './spelling.js';
+export {
+  /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
+  named,
+  /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
+  stateValues,
+} from './state-values.js';
+export {
+  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
+  asksForOperators,
+  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
+  eventCount,
+} from './trace/events.js';
+export {
+  /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
+  eventReport,
+} from './trace/explain/explain.js';
+export {
+  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  beyondModel,
+  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  damagedBefore,
+  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  nearBound,
+} from './trace/explain/inconclusive.js';
+export {
+  /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
+  guardsOf,
+} from './trace/explain/mismatch.js';
+export {
+  /** @deprecated Use `readMappedLog`. */
+  streamMappedLog,
+} from './trace/mapping/read-log.js';
+export {
+  /** @deprecated Use `Validation`. */
+  type EventOrder,
+  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
+  orderEvents,
+} from './trace/order.js';
+export {
+  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
+  traceSchema,
+} from './trace/read/json-schema.js';
+export {
+  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
+  readTrace,
+} from './trace/read/parser.js';
+export {
+  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
+  streamTrace,
+  /** @deprecated Use `Trace`. */
+  type TraceStream,
+} from './trace/read/stream.js';
+export {
+  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
+  maximalAmong,
+} from './trace/search/partial-order.js';
+export {
+  /** @deprecated Use `SpecModelOptions`. */
+  type EngineSpaceOptions,
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  engineSpace,
+} from './trace/space/compiled.js';
+export {
+  /** @deprecated Use `OpenModelOptions`. */
+  type GraphSpaceOptions,
+  /** @deprecated Use `openSpecification`: see the model's `space`. */
+  graphSpace,
+} from './trace/space/graph.js';
+export {
+  /** @deprecated Use `openSpecification`: see the model's `space`. */
+  modelSpace,
+} from './trace/space/typescript.js';
+export {
+  /** @deprecated Use `Validation`. */
+  type OrderedTrace,
+  /** @deprecated Use `Validation`. */
+  type TraceModel,
+  /** @deprecated Use `Validation`. */
+  type TraceModule,
+  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
+  traceModule,
+} from './trace/tlc/generate-module.js';
+export {
+  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
+  cutOf,
+  /** @deprecated Use `Validation`. */
+  type Reached,
+  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
+  readReached,
+  /** @deprecated Use `Validation`. */
+  type TlcMaximalCut,
+  /** @deprecated Use `Validation`. */
+  type TlcOutcome,
+  /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
+  tlcOutcome,
+} from './trace/tlc/reached-cuts.js';
+export {
+  /** @deprecated Use `Trace`. */
+  type EventLog,
+  /** @deprecated Use `Trace`. */
+  type Said,
+} from './trace/trace.js';
+export {
+  /** @deprecated Use `Validation`. */
+  type Following,
+  /** @deprecated Use `validateTrace` on the events recorded so far. */
+  followTrace,
+  /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
+  nextEvents,
+  /** @deprecated Use `TraceReport`. */
+  type SearchContext,
+} from './trace/validate.js';

@@ -1,2 +1,9 @@
+/**
+ * Checks code against a TLA+ specification: trace validation, model-based tests and coverage. Start with
+ * `openSpecification`.
+ *
+ * @packageDocumentation
+ */
+
 export * from './deprecated.js';
 export * from './public.js';

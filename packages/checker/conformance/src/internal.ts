@@ -1,4 +1,8 @@
-// Exports for the other packages and tools in this repository. They may change without notice.
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
 
 export { endOf } from './behaviour/behaviour.js';
 export { behaviourOf } from './behaviour/by-labels.js';

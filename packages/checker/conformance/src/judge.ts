@@ -1,5 +1,9 @@
-// The minimal exports for validating traces against a graph, so that importing them loads little else. All of them are
-// also in `@synod/conformance`.
+/**
+ * Low-level API. The minimal exports for validating traces against a graph, which load faster. All of them are also in
+ * `synod/conformance`.
+ *
+ * @packageDocumentation
+ */
 
 export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
 export { headerConstants, refuseOtherConstants } from './model/config.js';

@@ -1,4 +1,8 @@
-// For the `synod` command. These exports can change in any release.
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
 
 export { type CheckRun, runCheck } from './check-model.js';
 export { findAction, toFalseConditions } from './counterexample.js';

@@ -1,3 +1,9 @@
+/**
+ * Checks client histories for linearizability. Start with `readHistory` and `judge`.
+ *
+ * @packageDocumentation
+ */
+
 export {
   judge,
   type Limits,

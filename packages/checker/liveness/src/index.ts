@@ -1,3 +1,10 @@
+/**
+ * Low-level API. Finds fair cycles and dead ends in a finite state graph. To check the liveness of a `.tla` file, use
+ * `synod/explorer`.
+ *
+ * @packageDocumentation
+ */
+
 export { type TemporalClaim, type TemporalVerdict, temporalChecker } from './check-temporal.js';
 export {
   checkLiveness,

@@ -1,3 +1,9 @@
+/**
+ * Low-level API. The types of a specification in TypeScript, its exploration, and state graphs.
+ *
+ * @packageDocumentation
+ */
+
 export * from './constants.js';
 export { type Exploration, type ExploreOptions, explore } from './explore.js';
 export { instantiate } from './instantiate.js';

@@ -1,3 +1,9 @@
+/**
+ * Low-level API. TLA+ values, and parsers for cfg files and the output of TLC.
+ *
+ * @packageDocumentation
+ */
+
 export { configValue, type Substitution } from './config/constants.js';
 export { type Config, exactExport, parseConfig } from './config/parser.js';
 export { endOfComment } from './config/tokenizer.js';

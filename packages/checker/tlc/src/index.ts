@@ -1,3 +1,9 @@
+/**
+ * Low-level API. Finds, verifies and runs TLC. To model-check without Java, use `synod/explorer`.
+ *
+ * @packageDocumentation
+ */
+
 export { untilInterrupted } from '@synod/signals/internal';
 export { cacheFolder, type Environment } from './environment.js';
 export { type ExportOptions, exportModel } from './export/model.js';

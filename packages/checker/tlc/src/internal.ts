@@ -1,4 +1,8 @@
-// Used by the other packages of this repository. It changes without notice.
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
 
 export { checkWithTlc } from './check-model.js';
 export { tlcRunner } from './runner.js';

@@ -1,3 +1,10 @@
+/**
+ * A replicated log on Multi-Paxos. Start with `openLog`. For a replicated state machine with sessions and snapshots,
+ * use `synod/services`.
+ *
+ * @packageDocumentation
+ */
+
 export type { MemoryNetwork, TlsFiles } from '@synod/runtime';
 export type { EntriesOptions, LogEntry } from './apply/stream.js';
 export { connectLog, type LogClient, type LogClientOptions } from './client/connect.js';

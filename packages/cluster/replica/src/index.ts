@@ -1,3 +1,9 @@
+/**
+ * Low-level API. One member of the replicated log as a pure state machine. To run a log, use `synod/log`.
+ *
+ * @packageDocumentation
+ */
+
 export { CodecError } from './codec/bytes.js';
 export { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec/codec.js';
 export { type Batch, batchName, type LogMessage, noop, type Outcome, type Vote } from './message.js';

@@ -1,3 +1,9 @@
+/**
+ * Low-level API. The proposer, acceptor and learner of single-decree Paxos as pure state machines.
+ *
+ * @packageDocumentation
+ */
+
 export { type AcceptorState, acceptor, newAcceptor } from './acceptor.js';
 export { isFar, longestLeap, nextBallot } from './ballot.js';
 export { type Cluster, clusterOf, defaultTiming, type Learning, type Timing } from './cluster.js';

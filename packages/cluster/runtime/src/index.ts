@@ -1,3 +1,10 @@
+/**
+ * Low-level API. Storage, transport and timers for Paxos nodes. To replicate data, use `synod/services` or
+ * `synod/log`.
+ *
+ * @packageDocumentation
+ */
+
 export type { Answer, Client, ClientRequest, ClientResponse, NodeStatus } from './client/client.js';
 export * from './client/connect.js';
 export type { Configuration } from './config/configuration.js';

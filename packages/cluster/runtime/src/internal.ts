@@ -1,4 +1,9 @@
-/** The parts of the runtime that other Synod packages use. This is not a public API, and may change in any release. */
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
+
 export { namesOf } from '@synod/options';
 export * from './config/check-options.js';
 export { tlsSchema } from './config/configuration.js';

@@ -1,3 +1,10 @@
+/**
+ * Replicated state machines, and a key-value store with locks and leader election. Start with `connectStore`,
+ * `serveStore` or `replicate`.
+ *
+ * @packageDocumentation
+ */
+
 export { type BackedUp, type BackUpOptions, backUp } from './client/backup.js';
 export type { Send } from './client/command-queue.js';
 export { connectService, type ServiceClient } from './client/connect.js';

@@ -1,3 +1,9 @@
+/**
+ * Low-level API. Deterministic simulation of a cluster, with fault injection.
+ *
+ * @packageDocumentation
+ */
+
 export { type DriveLogOptions, type LogAdapter, type LogModel, logAdapter } from './adapters/log.js';
 export type { PaxosModel } from './adapters/model.js';
 export type { DrivenRoles } from './adapters/roles.js';

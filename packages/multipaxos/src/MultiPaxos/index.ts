@@ -1,3 +1,9 @@
+/**
+ * Low-level API. The module MultiPaxos in TypeScript.
+ *
+ * @packageDocumentation
+ */
+
 export type { Command } from '../Log/index.js';
 export { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b, Send } from './actions.js';
 export { assumeSlots, NoneAssumption, ofVoting, SlotAssumption, shapes } from './constants.js';

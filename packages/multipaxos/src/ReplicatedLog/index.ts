@@ -1,3 +1,9 @@
+/**
+ * Low-level API. The module ReplicatedLog in TypeScript.
+ *
+ * @packageDocumentation
+ */
+
 export { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
 export { CommandAssumption } from './constants.js';
 export { Execute, Forget, Install, Snapshot } from './executing.js';

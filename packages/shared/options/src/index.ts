@@ -1,4 +1,10 @@
 /**
+ * Low-level API. Detects unknown options.
+ *
+ * @packageDocumentation
+ */
+
+/**
  * Finds an unknown option or field. A misspelt one would otherwise be silently ignored.
  *
  * @param known an object with the valid names as keys, such as the result of `namesOf` or the default values

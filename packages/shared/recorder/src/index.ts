@@ -1,3 +1,9 @@
+/**
+ * Records the trace of a program, including across crashes. Start with `openRecorder` or `recorder`.
+ *
+ * @packageDocumentation
+ */
+
 export { RecorderError } from './errors.js';
 export { type OpenedRecorder, type OpenRecorderOptions, openRecorder } from './open-recorder.js';
 export {

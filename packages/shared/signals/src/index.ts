@@ -1,3 +1,9 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
+
 const terminationSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**

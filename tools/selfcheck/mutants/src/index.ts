@@ -1,3 +1,9 @@
+/**
+ * Low-level API. Mutation testing of the transcriptions, and seeded bugs in the protocol.
+ *
+ * @packageDocumentation
+ */
+
 export type { TranscriptionName } from '@synod/models/internal';
 export { catalogue } from './catalogue.js';
 export type { Catch } from './check-model.js';

@@ -1,4 +1,9 @@
-// The entry point `synod/mutants/transcriptions`, kept for compatibility.
+/**
+ * Low-level API. The table of specifications in TypeScript, re-exported for compatibility.
+ *
+ * @packageDocumentation
+ */
+
 export {
   isTranscribed,
   type Transcription,

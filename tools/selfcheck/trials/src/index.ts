@@ -1,3 +1,9 @@
+/**
+ * Low-level API. Fault injection with real processes.
+ *
+ * @packageDocumentation
+ */
+
 import { ledger } from './storage/ledger.js';
 import { logStorage } from './storage/log.js';
 import {

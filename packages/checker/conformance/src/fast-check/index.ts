@@ -1,3 +1,9 @@
+/**
+ * Arbitraries and properties for fast-check that generate behaviours of a specification.
+ *
+ * @packageDocumentation
+ */
+
 export type { Adapter, Awaitable, StepCall } from '../drive/adapter.js';
 export * from '../model/index.js';
 export { type AssertDrivenOptions, assertDriven, type DrivenOptions, driven } from './assert-driven.js';

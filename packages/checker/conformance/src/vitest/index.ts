@@ -1,3 +1,9 @@
+/**
+ * Vitest matchers for conformance and coverage. Importing this module registers them.
+ *
+ * @packageDocumentation
+ */
+
 import type { Specification } from '@synod/spec';
 import { expect } from 'vitest';
 import type { TranscriptionOptions } from '../check/transcription/report.js';

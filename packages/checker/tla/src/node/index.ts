@@ -1,3 +1,9 @@
+/**
+ * Low-level API. The parts of `synod/tla` that need Node: files, exports and the worker pool.
+ *
+ * @packageDocumentation
+ */
+
 export * from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
 export { type FindModule, type FoundModule, findModules, readModuleText, specFile } from './find-modules.js';

@@ -1,3 +1,9 @@
+/**
+ * Low-level API. Formats validation reports as text.
+ *
+ * @packageDocumentation
+ */
+
 import { thousands } from '@synod/tla';
 
 export {

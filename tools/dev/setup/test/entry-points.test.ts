@@ -1,0 +1,32 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { entryPoints, recommendedEntryPoints } from '../packages.mjs';
+import { root } from './run.js';
+
+const entries = entryPoints(root);
+
+function tierOf(name: string): string {
+  if (recommendedEntryPoints.includes(name)) return 'Recommended';
+  return name.endsWith('/internal') ? 'Internal' : 'Low-level';
+}
+
+it('every recommended entry point exists', () => {
+  expect(entries.map(({ name }) => name)).toEqual(expect.arrayContaining([...recommendedEntryPoints]));
+});
+
+it.each(entries)('$name states its tier in the comment that editors show', ({ name, folder, types }) => {
+  const declarations = readFileSync(join(root, folder, types), 'utf8');
+  const [header = ''] = /^\/\*\*.*?\*\//s.exec(declarations) ?? [];
+  expect(header).toContain('@packageDocumentation');
+  expect(/(Low-level|Internal) API\b/.exec(header)?.[1] ?? 'Recommended').toBe(tierOf(name));
+});
+
+it.each(['Recommended', 'Low-level'])('docs/api.md lists exactly the %s entry points', (tier) => {
+  const sections = readFileSync(join(root, 'docs/api.md'), 'utf8').split(/^## /m);
+  const section = sections.find((text) => text.startsWith(tier)) ?? '';
+  const firstCells = section.match(/^\|[^|]*/gm)?.join() ?? '';
+  const listed = Array.from(firstCells.matchAll(/`(synod\/[^`]+)`/g), ([, name]) => name);
+  const expected = entries.map(({ name }) => name).filter((name) => tierOf(name) === tier);
+  expect(listed.toSorted()).toEqual(expected.toSorted());
+});
