@@ -5,7 +5,7 @@ import { FairLock } from './lock/lock.js';
 import { adapter } from './lock/lock-adapter.js';
 
 const file = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
-const page = file('../../../../docs/generated-tests.md');
+const page = file('../../../../docs/model-based-testing.md');
 
 it.each([
   'lock.ts',
@@ -20,7 +20,7 @@ it.each([
 });
 
 it.each(['Lock.tla', 'Lock.cfg'])('%s matches the one in "Bring your own implementation"', (name) => {
-  expect(file('../../../../docs/bring-your-own.md')).toContain(`${name}\n${file(`lock/${name}`)}\`\`\`\n`);
+  expect(file('../../../../docs/validate-your-program.md')).toContain(`${name}\n${file(`lock/${name}`)}\`\`\`\n`);
 });
 
 /** A seeded bug: the lock's owner may request it again. */

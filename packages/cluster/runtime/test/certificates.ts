@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TlsFiles } from '../src/transport/tls/credentials.js';
 
-const manual = join(import.meta.dirname, '../../../../docs/services.md');
+const manual = join(import.meta.dirname, '../../../../docs/client-api.md');
 
 /** A directory with a CA and its certificates. */
 export interface Authority {

@@ -45,7 +45,7 @@ it('the documentation has no broken links', () => {
 });
 
 it('the tour of the replicated log names and quotes existing code', () => {
-  const page = 'docs/replicated-log.md';
+  const page = 'docs/replication.md';
   const text = read(page);
   const links = [...text.matchAll(/\[`([^`]+)`\]\(([^)#]+\.(?:ts|tla))\)/g)];
   const sources = new Map(links.map(([, , path = '']) => [path, read(join('docs', path))]));

@@ -29,8 +29,8 @@ async function output(command: string): Promise<string> {
 describe.each([
   ['README.md', 1],
   ['docs/tour.md', 6],
-  ['docs/explore.md', 4],
-  ['docs/paxos-checks.md', 2],
+  ['docs/model-checking.md', 4],
+  ['docs/verification.md', 2],
 ])('%s', (page, count) => {
   const commands = blocks(page, 'console').filter((block) => block.startsWith('$ '));
 
@@ -53,7 +53,7 @@ describe.each([
 describe('quoted text', () => {
   it('matches the divergence that the Phase2b test expects', () => {
     const divergence =
-      blocks('docs/paxos-checks.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ?? '';
+      blocks('docs/verification.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ?? '';
     expect(read('tools/trace/test/paxos/check.long.test.ts').replaceAll('\\\\', '\\')).toContain(
       divergence.trimEnd(),
     );

@@ -19,7 +19,7 @@ export const mistakes: readonly Mistake[] = [
 
 export { hiddenMistakes };
 
-/** Formats the catalogue of seeded bugs as Markdown, for docs/protocol-mutants.md. */
+/** Formats the catalogue of seeded bugs as Markdown, for docs/seeded-bugs.md. */
 export function protocolMarkdown(): string {
   const rows = mistakes.map((bug) => row(bug.id, bug.mistake, bug.scenario.name));
   const hidden = hiddenMistakes.map((bug) => row(bug.id, bug.mistake, bug.proof));

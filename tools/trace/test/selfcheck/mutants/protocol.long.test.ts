@@ -122,7 +122,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
   });
 
   it('matches the list in the documentation', () => {
-    const page = readFileSync(new URL('../../../../../docs/protocol-mutants.md', import.meta.url), 'utf8');
+    const page = readFileSync(new URL('../../../../../docs/seeded-bugs.md', import.meta.url), 'utf8');
     expect(page).toBe(protocolMarkdown());
   });
 });

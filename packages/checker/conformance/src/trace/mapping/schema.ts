@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { TraceOrder } from '../trace.js';
 
-// The mapping file format, version 1 (docs/mapping.md). Both the parser and the published JSON Schema use these
+// The mapping file format, version 1 (docs/log-mapping.md). Both the parser and the published JSON Schema use these
 // schemas.
 
 /** A mapping file as JSON. Templates, conditions and values are untyped until they are compiled. */

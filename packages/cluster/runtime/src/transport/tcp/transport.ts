@@ -30,7 +30,7 @@ export interface TcpTransport extends Transport {
 }
 
 /**
- * Connects nodes over TCP, as docs/wire.md describes: each node listens, and dials every other node.
+ * Connects nodes over TCP, as docs/wire-protocol.md describes: each node listens, and dials every other node.
  *
  * @throws RuntimeError `bad-address`, `bad-name` or `stranger`, before anything is opened
  */
