@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { type Project, transcribedModules } from '@synod/models/internal';
 import type { Problem } from '@synod/specrefs';
 import { InputError } from '@synod/tla';
-import { compareTranscriptions, displayPath } from './compare-texts.js';
+import { compareTranscriptions, displayPath } from './compare-transcriptions.js';
 
 /**
  * Adds what changed to a `stale-export` error, if known. The transcription's comments quote the module's earlier text.

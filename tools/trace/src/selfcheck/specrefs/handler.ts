@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
-import { compareTranscriptions, displayPath } from '../../checker/open/compare-texts.js';
+import { compareTranscriptions, displayPath } from '../../checker/open/compare-transcriptions.js';
 import { resultJson } from '../../terminal/json-frame.js';
 
 export interface SpecrefsOptions {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
-import { recorded, slow } from '../validate/bench.js';
+import { recorded, slow } from '../validate/fixtures.js';
 import { createLampFixture } from './lamp.js';
 
 const { coverage } = createLampFixture();

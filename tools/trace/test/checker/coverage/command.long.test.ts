@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { CoverageReport } from '@synod/conformance';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
-import { recorded, slow } from '../validate/bench.js';
+import { recorded, slow } from '../validate/fixtures.js';
 import { createLampFixture, lampTrace } from './lamp.js';
 
 const { folder, write, read, coverage } = createLampFixture();

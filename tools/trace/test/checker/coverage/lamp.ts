@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Run, type RunOptions, synod } from '../../synod.js';
-import { createFixture } from '../validate/bench.js';
+import { createFixture } from '../validate/fixtures.js';
 
 /** The state graph of a lamp, small enough to count by hand: three states, six transitions and five actions. */
 const lamp: readonly string[] = [

@@ -1,6 +1,6 @@
 import type { CoverageReport } from '@synod/conformance';
 import { describe, expect, it } from 'vitest';
-import { slow } from '../validate/bench.js';
+import { slow } from '../validate/fixtures.js';
 import { createLampFixture } from './lamp.js';
 
 const { write, read, coverage } = createLampFixture();

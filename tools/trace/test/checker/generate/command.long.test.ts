@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { slow } from '../validate/bench.js';
-import { createGenerateFixture, dumpOf, edge, twoPhase } from './bench.js';
+import { slow } from '../validate/fixtures.js';
+import { createGenerateFixture, dumpOf, edge, twoPhase } from './fixtures.js';
 
 const { folder, write, files, lines, run } = createGenerateFixture();
 

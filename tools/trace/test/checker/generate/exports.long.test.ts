@@ -3,8 +3,8 @@ import { type Cover, generateBehaviours, openGraph } from '@synod/conformance';
 import type { StateGraph } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
-import { slow } from '../validate/bench.js';
-import { twoPhase } from './bench.js';
+import { slow } from '../validate/fixtures.js';
+import { twoPhase } from './fixtures.js';
 
 /** Returns the transitions that the behaviours take, after checking that each exists in the graph. */
 function stepsTaken(

@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { type NewFile, writeNewFolder } from '../../../src/checker/generate/output-folder.js';
 import { root } from '../../synod.js';
-import { slow } from '../validate/bench.js';
-import { createGenerateFixture } from './bench.js';
+import { slow } from '../validate/fixtures.js';
+import { createGenerateFixture } from './fixtures.js';
 
 const { folder, files } = createGenerateFixture();
 const writer = pathToFileURL(join(root, 'tools/trace/dist/checker/generate/output-folder.js')).href;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Run, root } from '../../synod.js';
-import { createFixture, recorded, slow } from './bench.js';
+import { createFixture, recorded, slow } from './fixtures.js';
 
 const { write, validate } = createFixture();
 

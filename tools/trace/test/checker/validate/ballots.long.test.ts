@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Run } from '../../synod.js';
-import { createFixture, linesOf, rows, slow } from './bench.js';
+import { createFixture, linesOf, rows, slow } from './fixtures.js';
 
 const { write, validate } = createFixture();
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createFixture } from './bench.js';
+import { createFixture } from './fixtures.js';
 
 describe('the specification for a trace', () => {
   const { write, validate } = createFixture();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { baseEnv, main } from '../../synod.js';
-import { createFixture, linesOf, rows, slow } from './bench.js';
+import { createFixture, linesOf, rows, slow } from './fixtures.js';
 
 const { folder, write } = createFixture();
 

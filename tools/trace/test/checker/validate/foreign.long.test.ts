@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createFixture, rows, slow } from './bench.js';
+import { createFixture, rows, slow } from './fixtures.js';
 
 const { write, validate } = createFixture();
 

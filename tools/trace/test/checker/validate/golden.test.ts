@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { recorded, slow, validate } from './bench.js';
+import { recorded, slow, validate } from './fixtures.js';
 
 /** Returns the output with timings normalized. */
 async function divergenceOutput(args: readonly string[]): Promise<string> {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { root, synod } from '../../synod.js';
-import { createFixture, validate as inRepository, recorded, rows, slow } from './bench.js';
+import { createFixture, validate as inRepository, recorded, rows, slow } from './fixtures.js';
 
 const { write, read, validate } = createFixture();
 const conforming = readFileSync(join(root, recorded('consensus.ndjson')));

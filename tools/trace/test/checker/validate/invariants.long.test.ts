@@ -10,7 +10,7 @@ import {
   tillModule,
 } from '../../../../../packages/checker/conformance/test/till.js';
 import { reportsSchema } from '../validate-output/report-schema.js';
-import { createFixture, slow } from './bench.js';
+import { createFixture, slow } from './fixtures.js';
 
 const { write, read, validate } = createFixture();
 write('Till.tla', tillModule);

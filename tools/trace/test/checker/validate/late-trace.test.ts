@@ -3,7 +3,7 @@ import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
 import { clusterOf } from '@synod/roles';
 import { fileTraces, memoryDisk, memoryNetwork as nodeNetwork, openLedger, startNode } from '@synod/runtime';
 import { describe, expect, it } from 'vitest';
-import { createFixture, linesOf, slow } from './bench.js';
+import { createFixture, linesOf, slow } from './fixtures.js';
 
 const { folder, read, write, validate } = createFixture();
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createFixture, linesOf, slow } from './bench.js';
+import { createFixture, linesOf, slow } from './fixtures.js';
 
 const { write, validate } = createFixture();
 

@@ -2,7 +2,7 @@ import { InputError, describe as inWords } from '@synod/tla';
 import { CommanderError } from 'commander';
 import { describe, expect, it, vi } from 'vitest';
 import { program } from '../../../src/program.js';
-import { slow, validate } from './bench.js';
+import { slow, validate } from './fixtures.js';
 
 /** Returns the error that the options cause before any file is read. */
 async function optionError(options: string): Promise<string> {

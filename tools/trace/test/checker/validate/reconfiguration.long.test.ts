@@ -7,7 +7,7 @@ import { separateReplicatedLogRuns } from '../../../src/checker/validate/executi
 import { traceFiles } from '../../../src/checker/validate/trace-files.js';
 import { terminalProgress } from '../../../src/terminal/display.js';
 import { root } from '../../synod.js';
-import { createFixture } from './bench.js';
+import { createFixture } from './fixtures.js';
 
 const { folder } = createFixture();
 const traces = join(folder, 'traces');

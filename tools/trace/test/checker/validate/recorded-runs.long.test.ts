@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Run, root } from '../../synod.js';
-import { recorded, rows, slow, validate } from './bench.js';
+import { recorded, rows, slow, validate } from './fixtures.js';
 
 const folder = join(root, 'traces/executions');
 const readme = readFileSync(join(folder, 'README.md'), 'utf8');

@@ -3,7 +3,7 @@ import { divergenceText } from '@synod/conformance/text';
 import type { PageContent } from '@synod/page';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Run } from '../../synod.js';
-import { createFixture, linesOf, slow } from './bench.js';
+import { createFixture, linesOf, slow } from './fixtures.js';
 
 const { write, read, validate } = createFixture();
 

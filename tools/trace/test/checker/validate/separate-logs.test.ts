@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { separateReplicatedLogRuns } from '../../../src/checker/validate/executions.js';
-import { createFixture } from './bench.js';
+import { createFixture } from './fixtures.js';
 
 const { folder, write } = createFixture();
 const header = { trace: 1, spec: 'ReplicatedLog', order: 'clock', meta: { configuration: 1 } };

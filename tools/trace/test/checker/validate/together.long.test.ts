@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
-import { createFixture, linesOf, recorded, rows, slow } from './bench.js';
+import { createFixture, linesOf, recorded, rows, slow } from './fixtures.js';
 
 const { write, validate } = createFixture();
 
