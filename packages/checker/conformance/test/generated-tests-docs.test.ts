@@ -20,7 +20,9 @@ it.each([
 });
 
 it.each(['Lock.tla', 'Lock.cfg'])('%s matches the one in "Bring your own implementation"', (name) => {
-  expect(file('../../../../docs/validate-your-program.md')).toContain(`${name}\n${file(`lock/${name}`)}\`\`\`\n`);
+  expect(file('../../../../docs/validate-your-program.md')).toContain(
+    `${name}\n${file(`lock/${name}`)}\`\`\`\n`,
+  );
 });
 
 /** A seeded bug: the lock's owner may request it again. */
