@@ -30,7 +30,8 @@ describe.each([
   ['README.md', 1],
   ['docs/tour.md', 6],
   ['docs/model-checking.md', 4],
-  ['docs/verification.md', 2],
+  ['docs/conformance.md', 1],
+  ['docs/verification.md', 1],
 ])('%s', (page, count) => {
   const commands = blocks(page, 'console').filter((block) => block.startsWith('$ '));
 
@@ -53,7 +54,7 @@ describe.each([
 describe('quoted text', () => {
   it('matches the divergence that the Phase2b test expects', () => {
     const divergence =
-      blocks('docs/verification.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ?? '';
+      blocks('docs/conformance.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ?? '';
     expect(read('tools/trace/test/paxos/check.long.test.ts').replaceAll('\\\\', '\\')).toContain(
       divergence.trimEnd(),
     );
