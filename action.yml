@@ -1,32 +1,32 @@
 name: Judge traces by a TLA+ specification
-description: Does the specification allow what a program has done? Installs synod, and judges what the program has logged.
+description: Installs Synod and checks that a program's execution traces conform to a TLA+ specification.
 
 inputs:
   traces:
-    description: The logs. Files, folders or patterns such as traces/*.ndjson, with blanks between them
+    description: Trace files, directories or glob patterns such as traces/*.ndjson, separated by spaces
     required: true
   spec:
-    description: The specification, Your.tla. It is compiled, so that neither Java nor an export is needed
+    description: The specification, such as Your.tla. Synod compiles it, so neither Java nor a TLC export is needed
   cfg:
-    description: Its cfg file, if that has another name or lies elsewhere
+    description: The cfg file. For Your.tla, it defaults to Your.cfg in the same directory
   graph:
-    description: An export of TLC to judge by, instead of the compiled specification
+    description: A TLC export to validate against, instead of the compiled specification
   model:
-    description: One of synod's own models to judge by, instead of a specification of yours
+    description: A model bundled with Synod to validate against, instead of your own specification
   map:
-    description: A mapping, if the logs have a format of their own
+    description: A log mapping, for logs in another format
   together:
-    description: 'Whether all logs belong to one run: true or false'
+    description: 'Whether all traces belong to one run: true or false'
     default: 'false'
   strict:
-    description: 'Whether it is red when something was left out or could not be compared: true or false'
+    description: 'Whether to fail if part of a trace was skipped or could not be compared: true or false'
     default: 'true'
   report:
-    description: The folder for report.xml (JUnit) and report.html (the page that shows what went wrong)
+    description: The directory for report.xml (JUnit) and report.html (the HTML report)
     default: synod-report
   package:
-    description: What npm installs to get synod. A git URL, a tarball, or a name in a registry
-    default: '' # <- where synod comes from. Empty means this repository, as it was at the version that "uses" names
+    description: The source from which npm installs Synod. A git URL, a tarball, or a package name in a registry
+    default: '' # <- the source of Synod. Empty means this repository, at the revision that "uses" names
 
 runs:
   using: composite
@@ -35,7 +35,7 @@ runs:
       shell: bash
       env:
         PACKAGE: ${{ inputs.package }}
-      # Beside the repository that is checked: its own packages stay as they are.
+      # Install outside the checked-out repository, so that its dependencies are not modified.
       run: npm install --prefix "$RUNNER_TEMP/synod" --no-save --install-links --allow-git=root "${PACKAGE:-$GITHUB_ACTION_PATH}"
 
     - name: Judge the traces
@@ -63,5 +63,5 @@ runs:
           esac
         done
         mkdir -p "$report"
-        # Without quotes, bash puts the files that there are in the place of patterns.
+        # $traces is unquoted, so that bash splits it and expands glob patterns.
         "$RUNNER_TEMP/synod/node_modules/.bin/synod" validate $traces "${options[@]}"

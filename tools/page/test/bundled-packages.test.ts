@@ -11,7 +11,7 @@ it('bundles the browser entry points listed in docs/web-ui.md without any Node d
     exports: Record<string, { default: string }>;
   };
   const table = readFileSync(join(root, 'docs/web-ui.md'), 'utf8').split(
-    '## The packages in a page of your own',
+    '## Using the packages in a browser',
   )[1];
   const entryPoints = Array.from(
     table

@@ -19,7 +19,7 @@ it.each([
   expect(page).toContain(`\`\`\`ts ${name}\n${installed}\`\`\`\n`);
 });
 
-it.each(['Lock.tla', 'Lock.cfg'])('%s matches the one in "Bring your own implementation"', (name) => {
+it.each(['Lock.tla', 'Lock.cfg'])('%s matches the one in "Validate your program"', (name) => {
   expect(file('../../../../docs/validate-your-program.md')).toContain(
     `${name}\n${file(`lock/${name}`)}\`\`\`\n`,
   );
