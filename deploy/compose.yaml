@@ -1,10 +1,10 @@
-# Three members on one machine, to try the container: docker compose --file deploy/compose.yaml up
-# Each finds itself in synod.json by the name of its host.
+# A three-member test cluster on one machine: docker compose --file deploy/compose.yaml up
+# Each member finds its entry in synod.json by its host name.
 x-member: &member
   image: synod
   restart: on-failure
   stop_grace_period: 30s
-  # That of the image, which podman leaves out if it has built that in its own format.
+  # Repeats the image's health check, which Podman omits from images in its default format.
   healthcheck:
     test: ["CMD", "node", "-e", "fetch('http://127.0.0.1:7601/health').then(({ ok }) => process.exit(ok ? 0 : 1))"]
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TlsFiles } from '../src/transport/tls/credentials.js';
 
-const manual = join(import.meta.dirname, '../../../../docs/client-api.md');
+const manual = join(import.meta.dirname, '../../../../docs/deployment.md');
 
 /** A directory with a CA and its certificates. */
 export interface Authority {
@@ -15,7 +15,7 @@ export interface Authority {
 
 /** Runs the manual's commands, which create a CA, members a1 to a3, and a client. */
 export function authority(folder: string): Authority {
-  const [, section = ''] = readFileSync(manual, 'utf8').split('\n## Certificates\n');
+  const [, section = ''] = readFileSync(manual, 'utf8').split('\n## TLS certificates\n');
   const [, commands = ''] = /```sh\n(.*?)```/s.exec(section) ?? [];
   mkdirSync(folder, { recursive: true });
   const shell = (text: string): void => {

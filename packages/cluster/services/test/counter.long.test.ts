@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-const page = readFileSync(new URL('../../../../docs/client-api.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/replicate-a-state-machine.md', import.meta.url), 'utf8');
 const dir = mkdtempSync(join(tmpdir(), 'synod-counter-'));
 const processes = new Map<string, ChildProcess>();
 

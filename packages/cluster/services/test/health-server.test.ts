@@ -84,8 +84,9 @@ it('serves health, readiness and metrics', async () => {
   expect(values).toEqual(['1', '4', '9', '8', '7']);
   expect(metrics).toContain('synod_failed_requests_total{outcome="unknown",node="a1"} 1\n');
   expect(metrics).toContain('synod_state_own_number{node="a1"} 5\n');
-  const page = readFileSync(join(import.meta.dirname, '../../../../docs/client-api.md'), 'utf8');
-  const described = new Set(Array.from(page.matchAll(/\bsynod_[a-z_]+/g), ([name]) => name));
+  const docs = join(import.meta.dirname, '../../../../docs');
+  const pages = ['operations.md', 'client-api.md'].map((name) => readFileSync(join(docs, name), 'utf8'));
+  const described = new Set(Array.from(pages.join('\n').matchAll(/\bsynod_[a-z_]+/g), ([name]) => name));
   expect(described.size).toBeGreaterThan(20);
   expect([...described].filter((name) => !metrics.includes(`# HELP ${name} `))).toEqual([]);
   await expect(startHealthServer({ id: 'a2', http })).rejects.toThrow(

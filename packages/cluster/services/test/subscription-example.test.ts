@@ -5,7 +5,10 @@ import { list } from './applications.js';
 import { clientOf, memoryService } from './memory-service.js';
 
 it('the subscription example from the documentation delivers changes across lost connections', async () => {
-  const page = readFileSync(new URL('../../../../docs/client-api.md', import.meta.url), 'utf8');
+  const page = readFileSync(
+    new URL('../../../../docs/replicate-a-state-machine.md', import.meta.url),
+    'utf8',
+  );
   const code = /```js\n([^`]*export function announced.*?)```/su.exec(page)?.[1] ?? '';
   const { announced } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
     readonly announced: (create: () => Application<string>) => () => unknown;
