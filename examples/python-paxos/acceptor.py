@@ -1,4 +1,4 @@
-"""An acceptor: promises, votes, and remembers both whatever happens."""
+"""A Paxos acceptor. It persists every promise and vote before it replies."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ class Acceptor:
         self.start()
 
     def start(self) -> None:
-        """After a restart, goes on from what was stored."""
+        """Recovers the persisted state after a restart."""
         stored = self.storage.load()
         if stored is None:
             return
         self.max_bal, self.max_vbal, self.max_val = stored["state"]
-        # What is stored has happened, even if there was no time left to log it.
+        # A persisted step has taken effect, even if the process crashed before tracing it.
         self.trace.write(stored["event"])
 
     def answer(self, message: dict) -> dict:
@@ -54,11 +54,11 @@ class Acceptor:
         return bal >= self.max_bal
 
     def last_vote(self) -> tuple[int, str]:
-        """What a promise reports."""
+        """The ballot and value of the last vote, which a promise reports."""
         return self.max_vbal, self.max_val
 
     def step(self, action: str, sent: dict) -> dict:
-        """Stores the new state, then logs the step; only then may anybody hear of it."""
+        """Persists the new state, then traces the step. The reply may be sent only after both."""
         state = {
             "maxBal": {self.name: self.max_bal},
             "maxVBal": {self.name: self.max_vbal},

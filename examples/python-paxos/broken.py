@@ -1,4 +1,4 @@
-"""The same acceptor and proposer with one mistake each. None of them shows until messages or crashes fall badly."""
+"""Acceptors and proposers with one seeded bug each. A bug shows only under certain message orders or crashes."""
 
 from __future__ import annotations
 
@@ -7,35 +7,35 @@ from proposer import Proposer
 
 
 class VotesBelowPromise(Acceptor):
-    """Votes for whatever it is asked to vote for."""
+    """Votes in any ballot, even below its promise."""
 
     def may_vote(self, bal: int) -> bool:
         return True
 
 
 class ForgetsPromise(Acceptor):
-    """Keeps its state in memory alone: a restart makes it a new acceptor of the same name."""
+    """Does not recover its state, so it restarts as a fresh acceptor with the same name."""
 
     def start(self) -> None:
         pass
 
 
 class HidesVote(Acceptor):
-    """Promises without saying for what it has voted."""
+    """Omits its last vote from its promises."""
 
     def last_vote(self) -> tuple[int, str]:
         return -1, "None"
 
 
 class IgnoresVotes(Proposer):
-    """Proposes its own value, whatever the promises report."""
+    """Proposes its own value, ignoring the votes that the promises report."""
 
     def choose(self) -> str:
         return self.value
 
 
 class TakesAnyMajority(Proposer):
-    """Takes a majority of those it has asked for a quorum."""
+    """Treats a majority of the acceptors that it contacted as a quorum."""
 
     def has_quorum(self) -> bool:
         return 2 * len(self.promises) > len(self.asked)

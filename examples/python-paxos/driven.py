@@ -1,11 +1,11 @@
-"""The same acceptors and proposers in one process, driven through steps of the specification by `synod drive`.
+"""The adapter for `synod drive`: runs the acceptors and proposers in one process, one specification step at a time.
 
-Here is only the network, which holds all messages that were ever sent and delivers them when it is told to, and the
-client who wants a value. What an acceptor or a proposer does then it decides itself; what it would not do is refused.
-One JSON object a line comes in, and one goes out:
+The adapter simulates only the client and the network, which keeps every message ever sent and delivers it on request.
+The acceptors and proposers decide how to react; if they do not take the requested step, the adapter rejects it.
+Each request and each response is one line of JSON:
 
 {"reset": STATE}                                                       {"ok": true}
-{"step": "Phase1b", "params": {"a": "a1"}, "expected": STATE}          {"ok": true}, or false: it refuses
+{"step": "Phase1b", "params": {"a": "a1"}, "expected": STATE}          {"ok": true}, or false if rejected
 {"observe": true}                                                      {"state": STATE}
 """
 
@@ -42,7 +42,7 @@ class World:
         return acceptor_class(self.mistake)(name, NoTrace(), self.storage[name])
 
     def step(self, action: str, params: dict, expected: Optional[dict]) -> bool:
-        """Whether somebody takes the step."""
+        """Attempts the step, and returns whether an acceptor or proposer took it."""
         if action == "Phase1a":
             return self.send(self.proposers[params["b"]].prepare([]))
         if action == "Phase2a":
@@ -50,7 +50,7 @@ class World:
         return self.ask(params["a"], {"Phase1b": "1a", "Phase2b": "2a"}[action], expected)
 
     def ask(self, name: str, question: str, expected: Optional[dict]) -> bool:
-        """An acceptor is asked what it has been asked in any message; if it is to move on to a ballot, in that one's."""
+        """Delivers sent messages of one type until the acceptor accepts one. `expected` selects their ballot."""
         if self.restart:
             self.acceptors[name] = self.started(name)
         for message in self.sent(question):
@@ -61,7 +61,7 @@ class World:
         return False
 
     def phase2a(self, bal: int, val: str) -> bool:
-        """A client wants a value. Of the promises any may have arrived, and the others not."""
+        """A client requests a value. Any subset of the promises may have arrived, so each subset is tried."""
         proposer = self.proposers[bal]
         proposer.value = val
         for promises in subsets([promise for promise in self.sent("1b") if promise["bal"] == bal]):
@@ -82,7 +82,7 @@ class World:
         return True
 
     def seen(self) -> dict:
-        """All variables of the specification."""
+        """The current values of all the specification's variables."""
         each = self.acceptors.values()
         return {
             "maxBal": {acceptor.name: acceptor.max_bal for acceptor in each},

@@ -1,11 +1,11 @@
-"""One process of the cluster.
+"""Runs one acceptor or proposer as a process.
 
 usage: process.py acceptor NAME FOLDER [MISTAKE]
        process.py proposer BALLOT VALUE FOLDER [MISTAKE]
 
-An acceptor prints the port at which it listens. A proposer goes on as far as lines on its standard input tell it to:
-{"do": "prepare", "acceptors": {"a1": 4001, "a2": 4002}} has it ask these acceptors, at these ports, for their
-promises, "propose" for their votes. It prints a line when it is done.
+An acceptor prints the port that it listens on. A proposer runs one phase for each line on its standard input:
+{"do": "prepare", "acceptors": {"a1": 4001, "a2": 4002}} requests promises from the acceptors at these ports, and
+"propose" requests their votes. The proposer prints one line when the phase is complete.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""A proposer: leads one ballot, one phase at a time."""
+"""A Paxos proposer. It leads one ballot, one phase at a time."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Proposer:
         self.has_proposed = False
 
     def prepare(self, acceptors: Iterable[str]) -> dict:
-        """What it asks these acceptors for their promises with."""
+        """Starts phase 1, and returns the 1a message to send to these acceptors."""
         self.asked.update(acceptors)
         return self.step("Phase1a", {"b": self.bal}, {"type": "1a", "bal": self.bal})
 
@@ -28,11 +28,11 @@ class Proposer:
         self.promises[promise["acc"]] = promise
 
     def proposal(self) -> Optional[str]:
-        """The value that it would propose now, if it may propose any."""
+        """The value to propose, or None if there is no quorum of promises or a value was already proposed."""
         return self.choose() if self.has_quorum() and not self.has_proposed else None
 
     def propose(self, val: str) -> dict:
-        """What it asks for votes with."""
+        """Starts phase 2, and returns the 2a message."""
         self.has_proposed = True
         return self.step("Phase2a", {"b": self.bal, "v": val}, {"type": "2a", "bal": self.bal, "val": val})
 
@@ -40,11 +40,11 @@ class Proposer:
         return 2 * len(self.promises) > len(ACCEPTORS)
 
     def choose(self) -> str:
-        """The value of the vote in the highest ballot reported; its own only if there is none."""
+        """The value of the reported vote with the highest ballot, or the proposer's own value if there is none."""
         votes = [(promise["mbal"], promise["mval"]) for promise in self.promises.values() if promise["mbal"] >= 0]
         return max(votes)[1] if votes else self.value
 
     def step(self, action: str, params: dict, sent: dict) -> dict:
-        """Logs a step before anybody can hear of it."""
+        """Traces a step before its message is sent."""
         self.trace.write(self.trace.event(action, params, {}, sent))
         return sent

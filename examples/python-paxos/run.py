@@ -1,6 +1,6 @@
-"""Runs three acceptors and two proposers as processes of their own, and leaves their traces in a folder.
+"""Runs three acceptors and two proposers as separate processes, and writes their traces to a directory.
 
-A scenario says who hears what, and when; whatever it does not deliver is lost. So each mistake shows every time.
+A scenario specifies which messages are delivered and when, and drops all others, so it reproduces a bug every time.
 """
 
 from __future__ import annotations
@@ -20,34 +20,34 @@ NAMES = ["a1", "a2", "a3"]
 VALUES = {0: "v1", 1: "v2"}
 
 Step = Union[tuple[str, int, str], tuple[str, str]]
-"""("prepare", 0, "a1 a2"): the proposer of ballot 0 asks a1 and a2. ("restart", "a1"): a1 is killed and started."""
+"""("prepare", 0, "a1 a2"): ballot 0 runs phase 1 with a1 and a2. ("restart", "a1"): a1 is killed and restarted."""
 
 SCENARIOS: dict[str, list[Step]] = {
-    # Nobody is in the way.
+    # One ballot, without contention.
     "calm": [("prepare", 0, "a1 a2 a3"), ("propose", 0, "a1 a2 a3")],
-    # Ballot 1 begins before ballot 0 has a value.
+    # Ballot 1 starts before ballot 0 has proposed a value.
     "overtaken": [("prepare", 0, "a1 a2"), ("prepare", 1, "a1 a2"), ("propose", 0, "a1 a2")],
-    # Ballot 1 begins after ballot 0 has chosen.
+    # Ballot 1 starts after ballot 0 has chosen a value.
     "takeover": [
         ("prepare", 0, "a1 a2"),
         ("propose", 0, "a1 a2"),
         ("prepare", 1, "a1 a2"),
         ("propose", 1, "a1 a2 a3"),
     ],
-    # An acceptor is killed between its promise for ballot 1 and the late question of ballot 0.
+    # An acceptor is killed between its promise for ballot 1 and the delayed 1a message of ballot 0.
     "restart": [
         ("prepare", 1, "a1 a2"),
         ("restart", "a1"),
         ("prepare", 0, "a1 a2"),
         ("propose", 1, "a1 a2"),
     ],
-    # Only one acceptor can be reached.
+    # Only one acceptor is reachable.
     "alone": [("prepare", 0, "a1"), ("propose", 0, "a1")],
 }
 
 
 class Child:
-    """A process that answers with lines of JSON."""
+    """A child process that reads and writes lines of JSON."""
 
     def __init__(self, *arguments: str) -> None:
         command = [sys.executable, str(PROCESS), *arguments]
@@ -102,7 +102,7 @@ class Cluster:
 
 
 def play(cluster: Cluster, steps: list[Step]) -> None:
-    """One step after the other."""
+    """Runs a scenario's steps sequentially."""
     for step in steps:
         if step[0] == "restart":
             cluster.restart(step[1])
@@ -113,7 +113,7 @@ def play(cluster: Cluster, steps: list[Step]) -> None:
 
 
 def race(cluster: Cluster, seed: int) -> None:
-    """Both ballots at once, in whatever order messages arrive; the seed says which are lost."""
+    """Runs both ballots concurrently, with messages in any order. The seed determines which messages are lost."""
     chance = random.Random(seed)
     for phase in ["prepare", "propose"]:
         for bal in VALUES:

@@ -1,4 +1,4 @@
-"""What survives a crash."""
+"""Acceptor storage that survives a crash."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Optional
 
 
 class File:
-    """A file that always holds all of what was last stored, whenever the process dies."""
+    """A file that is replaced atomically, so a process crash never leaves it partly written."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
@@ -27,7 +27,7 @@ class File:
 
 
 class Memory:
-    """The same for an acceptor that is restarted within one process."""
+    """In-memory storage, for an acceptor that is restarted within one process."""
 
     def __init__(self) -> None:
         self.content: Optional[dict] = None

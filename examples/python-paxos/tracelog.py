@@ -1,4 +1,4 @@
-"""Writes what a process does as a trace of the specification Paxos, one file a process, with vector clocks."""
+"""Records each process's steps as a trace of the Paxos specification: one file per process, with vector clocks."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ HEADER = {
 
 
 class Trace:
-    """The trace of one process. One that is there already is continued, after a restart."""
+    """The trace of one process. After a restart, the existing file is resumed."""
 
     def __init__(self, folder: Path, process: str) -> None:
         self.process = process
@@ -29,19 +29,19 @@ class Trace:
         self.clock: dict[str, int] = events[-1]["clock"] if events else {}
 
     def heard(self, clock: dict[str, int]) -> None:
-        """Takes in the clock of a message: whatever happens here from now on comes after what its sender knew."""
+        """Merges a received message's vector clock, so that later events are ordered after the message was sent."""
         for process, count in clock.items():
             self.clock[process] = max(count, self.clock.get(process, 0))
 
     def event(self, action: str, params: dict, state: dict, sent: dict) -> dict:
-        """The next event, not yet written. `sent` is the message that the step sends."""
+        """Builds the next event without writing it. `sent` is the message that the step sends."""
         clock = {**self.clock, self.process: self.length + 1}
         observed = {**state, "msgs": {"#contains": [sent]}}
         place = {"process": self.process, "seq": self.length, "clock": clock}
         return {**place, "action": action, "params": params, "state": observed}
 
     def write(self, event: dict) -> None:
-        """Appends an event, unless a crash came only after it was written."""
+        """Appends an event, unless it was already written before a crash."""
         if event["seq"] < self.length:
             return
         with self.path.open("a", encoding="utf-8") as file:
@@ -52,7 +52,7 @@ class Trace:
         self.clock = event["clock"]
 
     def _whole_lines(self) -> list[dict]:
-        """The lines of the file. Half a line at its end is what a crash left: it is cut off."""
+        """Returns the file's complete lines, and truncates a partial last line left by a crash."""
         if not self.path.exists():
             return []
         content = self.path.read_bytes()
@@ -63,7 +63,7 @@ class Trace:
 
 
 class NoTrace:
-    """For those whose steps are seen from within the same process."""
+    """A trace that records nothing, for roles whose state is observed from within the same process."""
 
     def event(self, action: str, params: dict, state: dict, sent: dict) -> dict:
         return {}

@@ -1,4 +1,4 @@
-"""A question and its answer over a TCP connection of their own: a line of JSON each way, with the sender's clock."""
+"""One request and response per TCP connection. Each is a line of JSON that includes the sender's vector clock."""
 
 from __future__ import annotations
 
@@ -8,26 +8,26 @@ from typing import Callable
 
 from tracelog import Trace
 
-PATIENCE = 20.0
-"""Nobody waits longer, in seconds: whatever happens, every process ends."""
+TIMEOUT_SECONDS = 20.0
+"""The socket timeout. It guarantees that every process eventually exits."""
 
 
 def ask(port: int, message: dict, trace: Trace) -> dict:
-    """Sends a message to whoever listens at a port, and returns the answer."""
-    with socket.create_connection(("127.0.0.1", port), timeout=PATIENCE) as connection:
+    """Sends a request to a local port and returns the response."""
+    with socket.create_connection(("127.0.0.1", port), timeout=TIMEOUT_SECONDS) as connection:
         _send(connection, message, trace)
         return _receive(connection, trace)
 
 
 def serve(name: str, answer: Callable[[dict], dict], trace: Trace) -> None:
-    """Answers one question after the other, until none has come for some time. Prints its port first."""
+    """Prints the listening port, then serves requests one at a time until it times out waiting for one."""
     with socket.create_server(("127.0.0.1", 0)) as server:
-        server.settimeout(PATIENCE)
+        server.settimeout(TIMEOUT_SECONDS)
         print(json.dumps({"name": name, "port": server.getsockname()[1]}), flush=True)
         while True:
             connection, _ = server.accept()
             with connection:
-                connection.settimeout(PATIENCE)
+                connection.settimeout(TIMEOUT_SECONDS)
                 _send(connection, answer(_receive(connection, trace)), trace)
 
 
