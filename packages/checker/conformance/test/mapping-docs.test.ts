@@ -40,9 +40,9 @@ describe('the mapping reference', () => {
       properties: object;
       $defs: { rule: { properties: object } };
     };
-    expect(rows('The file').toSorted()).toEqual(Object.keys(properties).toSorted());
-    expect(rows('A rule').toSorted()).toEqual(Object.keys($defs.rule.properties).toSorted());
-    expect(rows('What a rule takes from a line')).toEqual(transformNames);
+    expect(rows('Mapping file fields').toSorted()).toEqual(Object.keys(properties).toSorted());
+    expect(rows('Rules').toSorted()).toEqual(Object.keys($defs.rule.properties).toSorted());
+    expect(rows('Templates')).toEqual(transformNames);
     for (const as of conversions) expect(page).toContain(`\`${as}\``);
   });
 

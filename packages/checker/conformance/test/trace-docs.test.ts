@@ -63,8 +63,8 @@ describe('the trace format reference', () => {
   it('lists every field of a header and of an event', () => {
     const { $defs } = traceSchema() as unknown as { $defs: Record<string, { properties: object }> };
     for (const [heading, name] of [
-      ['The header', 'header'],
-      ['An event', 'event'],
+      ['Header', 'header'],
+      ['Events', 'event'],
     ] as const) {
       const section = page.slice(page.indexOf(`\n## ${heading}\n`) + 1).split(/\n## /)[0] ?? '';
       const rows = Array.from(section.matchAll(/^\| (`\w+`(?:, `\w+`)*) \|/gm), ([, names = '']) => names);
