@@ -35,27 +35,29 @@ interface Options {
 const root = resolve(fileURLToPath(new URL('../../../..', import.meta.url)));
 
 function parseRunCount(text: string): number {
-  if (!/^[1-9]\d{0,2}$/.test(text)) throw new InvalidArgumentError('it is a number from 1 to 999.');
+  if (!/^[1-9]\d{0,2}$/.test(text)) throw new InvalidArgumentError('Expected an integer from 1 to 999.');
   return Number(text);
 }
 
 function parseGroups(text: string): readonly Group[] {
   const names = text.split(',');
   const unknown = names.find((name) => !(groups as readonly string[]).includes(name));
-  if (unknown !== undefined) throw new InvalidArgumentError(`there are ${groups.join(', ')}.`);
+  if (unknown !== undefined) throw new InvalidArgumentError(`Expected any of: ${groups.join(', ')}.`);
   return names as Group[];
 }
 
 const program = new Command('bench')
   .enablePositionalOptions()
-  .description('Measures Synod as whole processes, beside TLC in the same run.')
+  .description('Benchmark Synod against TLC, timing whole processes in alternating runs.')
   .addOption(
-    new Option('--only <groups>', `of ${groups.join(', ')}`).argParser(parseGroups).default(groups, 'all'),
+    new Option('--only <groups>', `comma-separated groups: ${groups.join(', ')}`)
+      .argParser(parseGroups)
+      .default(groups, 'all'),
   )
-  .addOption(new Option('--runs <n>', 'how often each side is run').argParser(parseRunCount).default(3))
-  .option('--no-large', 'without 4 ballots, of which TLC alone takes minutes')
-  .option('--json <file>', 'also as JSON')
-  .option('--write', 'put the table into docs/performance.md', false)
+  .addOption(new Option('--runs <n>', 'number of runs of each variant').argParser(parseRunCount).default(3))
+  .option('--no-large', 'skip the 4-ballot model, which takes TLC minutes')
+  .option('--json <file>', 'also write the results as JSON')
+  .option('--write', 'update the results in docs/performance.md', false)
   .exitOverride()
   .action(async (options: Options) => {
     process.exitCode = await bench(options);

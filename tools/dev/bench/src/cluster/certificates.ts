@@ -16,7 +16,7 @@ export function makeCertificates(folder: string): string {
   const openssl = (...args: readonly string[]): void => {
     const { status, error, stderr } = spawnSync('openssl', [...args], { cwd: folder, encoding: 'utf8' });
     if (error !== undefined)
-      throw new Error('there is no openssl here to make certificates: leave out --tls');
+      throw new Error('openssl is needed to create certificates: install it, or use --no-tls');
     if (status !== 0) throw new Error(`openssl could not make a certificate: ${stderr.trim()}`);
   };
   mkdirSync(folder, { recursive: true });

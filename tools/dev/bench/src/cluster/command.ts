@@ -3,10 +3,19 @@ import { Command, InvalidArgumentError } from 'commander';
 import { withDurableTempDir } from '../measure/temp-dir.js';
 import { type Markers } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
+import type { Cells } from '../output/tables.js';
 import { findEtcd } from './etcd.js';
 import { measureTargets, type Workload } from './measure-targets.js';
 import { writeReport } from './report.js';
-import { etcdApiRow, type Finding, type Goals, loadRow, outageText } from './table.js';
+import {
+  etcdApiRow,
+  eventTable,
+  type Finding,
+  type Goals,
+  loadRow,
+  outageSentence,
+  outageText,
+} from './table.js';
 import type { BenchmarkTarget } from './target.js';
 
 /** The options of the commands that compare Synod's servers with etcd. */
@@ -23,12 +32,13 @@ export interface ServerOptions {
 
 const parsePositive = (text: string): number => {
   const value = Number(text);
-  if (!(value > 0 && value < 10_000)) throw new InvalidArgumentError('it is a number above 0.');
+  if (!(value > 0 && value < 10_000))
+    throw new InvalidArgumentError('Expected a number above 0 and below 10000.');
   return value;
 };
 
 export const parseCount = (text: string): number => {
-  if (!/^[1-9]\d{0,3}$/.test(text)) throw new InvalidArgumentError('it is a whole number from 1 to 9999.');
+  if (!/^[1-9]\d{0,3}$/.test(text)) throw new InvalidArgumentError('Expected an integer from 1 to 9999.');
   return Number(text);
 };
 
@@ -37,16 +47,16 @@ const parseCounts = (text: string): readonly number[] => text.split(',').map(par
 /** Creates a command that compares three Synod members with three etcd servers. */
 export function serverCommand(name: string, description: string, warmUp: number): Command {
   return new Command(name)
-    .description(`${description} beside three servers of etcd, turn about.`)
-    .option('--clients <list>', 'numbers of clients', parseCounts, [1, 16, 64, 256])
-    .option('--runs <n>', 'how often everything is measured', parseCount, 3)
-    .option('--seconds <n>', 'the time that counts, of each measurement', parsePositive, 4)
-    .option('--warm-up <n>', 'the seconds before it, in which Node compiles code', parsePositive, warmUp)
-    .option('--folder <folder>', 'a folder on the disk to measure with', tmpdir())
-    .option('--etcd', 'beside etcd, where Go can build it', true)
-    .option('--no-etcd', 'Synod alone')
-    .option('--json <file>', 'also as JSON, with every run')
-    .option('--write', 'put the table into docs/performance.md', false)
+    .description(`${description} against a three-member etcd cluster, in alternating runs.`)
+    .option('--clients <list>', 'comma-separated client counts', parseCounts, [1, 16, 64, 256])
+    .option('--runs <n>', 'number of runs of each measurement', parseCount, 3)
+    .option('--seconds <n>', 'duration of each measurement, in seconds', parsePositive, 4)
+    .option('--warm-up <n>', 'warm-up before each measurement, in seconds', parsePositive, warmUp)
+    .option('--folder <folder>', 'a directory on the disk to measure', tmpdir())
+    .option('--etcd', 'compare with etcd, if Go can build it', true)
+    .option('--no-etcd', 'measure only Synod')
+    .option('--json <file>', 'also write the results of every run as JSON')
+    .option('--write', 'update the results in docs/performance.md', false)
     .exitOverride();
 }
 
@@ -58,13 +68,24 @@ interface ServerTable {
   readonly workloads: readonly Workload[];
 }
 
+/** The results of the measurements that have no etcd counterpart. */
+interface Extras {
+  readonly findings: readonly Finding[];
+  /** Rows for the event table in docs/performance.md. */
+  readonly events: readonly Cells[];
+  /** The Markdown tables that follow the event table. */
+  readonly tables: readonly string[];
+  /** Extra fields for the JSON output. */
+  readonly more: object;
+}
+
 /** Synod's targets, and the measurements that have no etcd counterpart and run after the workloads. */
 interface SynodSetup {
   readonly synod: BenchmarkTarget;
   readonly certificates?: string | undefined;
   /** The same servers, accessed by etcd clients. */
   readonly viaEtcdApi?: (etcd: BenchmarkTarget) => BenchmarkTarget;
-  readonly measureExtras?: () => Promise<{ readonly findings: readonly Finding[]; readonly more: object }>;
+  readonly measureExtras?: () => Promise<Extras>;
 }
 
 /**
@@ -93,8 +114,12 @@ export async function benchServers(
     rows.push(...workloads.map((work) => etcdApiRow(work, etcdApiResult, etcdResult)));
   const findings = [outageText(synodResult, etcdResult, goals, etcdApiResult), ...(extras?.findings ?? [])];
   const text = findings.map((finding) => finding.text).join('\n\n');
+  const markdown =
+    extras === undefined
+      ? outageSentence(synodResult, etcdResult, etcdApiResult)
+      : [eventTable(results, extras.events), ...extras.tables].join('\n\n');
   await writeReport(
-    { headings, rows, text, results, extraJson: extras?.more ?? {} },
+    { headings, rows, text, markdown, results, extraJson: extras?.more ?? {} },
     { json, write, root, markers },
   );
   return [...findings, ...rows].every(({ met }) => met !== false) ? 0 : 1;

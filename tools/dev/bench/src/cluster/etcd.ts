@@ -19,7 +19,7 @@ export function findEtcd(
   try {
     return [etcdTarget(buildGoProgram('etcd', onProgress), certificates)];
   } catch (error) {
-    onProgress(`${(error as Error).message}: Synod is measured alone.`);
+    onProgress(`${(error as Error).message}; measuring only Synod.`);
     return [];
   }
 }

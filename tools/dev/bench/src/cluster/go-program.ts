@@ -33,15 +33,15 @@ export function buildGoProgram(
   const program = join(folder, `${name}-${hash.digest('hex').slice(0, 16)}`);
   if (existsSync(program)) return program;
   const go = findGo();
-  if (go === undefined) throw new Error(`${name} cannot be built here, because there is no Go`);
-  onProgress(`building ${name} from its Go module, which takes some minutes the first time …`);
+  if (go === undefined) throw new Error(`${name} cannot be built, because Go is not installed`);
+  onProgress(`building ${name} from its Go module, which takes a few minutes the first time …`);
   mkdirSync(folder, { recursive: true });
   const temporary = `${program}.${process.pid}`;
   const args = ['build', '-buildvcs=false', '-ldflags=-s', '-o', temporary, packages[name]];
   const { status, stderr } = spawnSync(go, args, { cwd: sources, encoding: 'utf8' });
   if (status !== 0) {
     const reason = stderr.split('\n').find((line) => !/^(?:go: downloading|#|$)/.test(line));
-    throw new Error(`${name} could not be built (${reason?.trim() ?? 'Go does not say why'})`);
+    throw new Error(`${name} could not be built (${reason?.trim() ?? 'no error output'})`);
   }
   renameSync(temporary, program);
   return program;

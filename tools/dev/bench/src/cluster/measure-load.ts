@@ -58,14 +58,14 @@ export async function measureLoad(
       >;
       // Tolerate a few failures, because the leader may change on a busy machine.
       if (failed > commands / 100)
-        throw new Error(`${failed} commands have failed, and ${commands} were executed`);
+        throw new Error(`${failed} commands failed, and ${commands} were executed`);
       const [ofServers, ofClients] = [0, 1].map(
         (at) => (((after[at] ?? 0) - (before[at] ?? 0)) * 1e6) / commands,
       ) as [number, number];
       return { commandsASecond: commands / seconds, median, late, servers: ofServers, clients: ofClients };
     }
   }
-  throw new Error(`the clients have ended without figures; what they wrote is above`);
+  throw new Error('the load generator exited without results; see its output above');
 }
 
 /**
@@ -100,7 +100,7 @@ export async function measureOutage(
   } finally {
     process.kill('SIGKILL');
   }
-  throw new Error('nobody could write within 20 s of the death of the leader');
+  throw new Error('no write succeeded within 20 s after the leader was killed');
 }
 
 /** Starts the load generator. If the signal is aborted, it is killed without printing statistics. */

@@ -66,7 +66,7 @@ export async function measureTargets(
   );
   try {
     for (const state of states) {
-      onProgress(`${state.name}: starts and warms up`);
+      onProgress(`${state.name}: starting and warming up`);
       const cluster = await ensureCluster(state, plan);
       for (const { clients: count, times } of warmUpPhases) {
         const load = { clients: count, seconds: times * warmUp, warmUp: 0.1, signal };
@@ -87,7 +87,7 @@ export async function measureTargets(
     }
     for (let run = 1; run <= runs; run += 1) {
       for (const state of states) {
-        onProgress(`${state.name}: the leader is killed, run ${run}`);
+        onProgress(`${state.name}: killing the leader, run ${run}`);
         const cluster = await ensureCluster(state, plan);
         state.outages.push(await measureOutage(state.target, cluster, signal));
         state.cluster = undefined;

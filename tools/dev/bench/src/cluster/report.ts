@@ -2,16 +2,17 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { machineText, thisMachine } from '../output/machine.js';
 import { type Markers, replaceTable } from '../output/performance-page.js';
-import { markdownTable, plainTable } from '../output/tables.js';
+import { markdownTable, type ResultRow, tableWithGoals } from '../output/tables.js';
 import type { TargetResults } from './measure-targets.js';
-import type { ResultRow } from './table.js';
 
 /** The results of a cluster benchmark. */
 export interface ClusterReport {
   readonly headings: readonly string[];
   readonly rows: readonly ResultRow[];
-  /** The text below the table. */
+  /** The text below the table in the terminal. */
   readonly text: string;
+  /** The text below the table in docs/performance.md, which shows no goals. */
+  readonly markdown: string;
   readonly results: readonly TargetResults[];
   /** Extra fields for the JSON output. */
   readonly extraJson?: object;
@@ -27,12 +28,11 @@ export interface Destination {
 
 /** Prints a report, and writes it to the requested files. */
 export async function writeReport(
-  { headings, rows, text, results, extraJson }: ClusterReport,
+  { headings, rows, text, markdown, results, extraJson }: ClusterReport,
   { json, write, root, markers }: Destination,
 ): Promise<void> {
   const machine = thisMachine();
-  const cells = rows.map((row) => row.cells);
-  console.log(`${machineText(machine)}\n\n${plainTable(headings, cells)}\n\n${text}`);
+  console.log(`${machineText(machine)}\n\n${tableWithGoals(headings, rows)}\n\n${text}`);
   if (json !== undefined) {
     const runs = results.map(({ name, loads, outages }) => ({
       name,
@@ -43,7 +43,8 @@ export async function writeReport(
     await writeFile(json, `${JSON.stringify(all, undefined, 2)}\n`);
   }
   if (write) {
-    const page = `${machineText(machine)}\n\n${markdownTable(headings, cells)}\n\n${text}`;
+    const cells = rows.map((row) => row.cells);
+    const page = `${machineText(machine)}\n\n${markdownTable(headings, cells)}\n\n${markdown}`;
     await replaceTable(join(root, 'docs', 'performance.md'), page, markers);
   }
 }

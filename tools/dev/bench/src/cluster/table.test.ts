@@ -44,7 +44,7 @@ test('requires a failover time below one second', () => {
   const etcd = runs('etcd', 1, 1, [1.2]);
   expect(outageText(runs('synod', 1, 1, [0.4, 0.5, 3]), etcd, logGoals)).toEqual({
     met: true,
-    text: 'Without writes after the leader is killed: 0.50 s (0.40–3.00); of etcd, 1.20 s (1.20–1.20). Wanted: under 1 s, met.',
+    text: 'Failover time: 0.50 s (0.40–3.00) for Synod, and 1.20 s (1.20–1.20) for etcd. Goal: under 1 s, met.',
   });
   expect(outageText(runs('synod', 1, 1, [1]), undefined, logGoals).met).toBe(false);
 });

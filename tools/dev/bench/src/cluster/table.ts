@@ -1,13 +1,8 @@
 import { thousands } from '@synod/tla';
 import { summarize } from '../measure/summary.js';
+import { type Cells, markdownTable, type ResultRow, verdict } from '../output/tables.js';
 import type { LoadStats } from './measure-load.js';
 import type { TargetResults, Workload } from './measure-targets.js';
-
-/** A row of the table, and whether it meets its goal. */
-export interface ResultRow {
-  readonly cells: readonly string[];
-  readonly met: boolean | undefined;
-}
 
 /** Synod's performance goals, relative to etcd. */
 export interface Goals {
@@ -22,15 +17,16 @@ export interface Goals {
   readonly allowsMoreCpu?: boolean;
 }
 
-/** The column headings. Each argument names a system's throughput unit and its CPU time unit. */
-export function loadHeadings(
-  [own, ownEach]: readonly [string, string],
-  [other, otherEach]: readonly [string, string],
-): readonly string[] {
-  const sides = [`synod, ${own}`, `etcd, ${other}`, 'times', 'wanted'];
-  const costs = ['synod, ms (99 %)', 'etcd, ms (99 %)', `synod, µs ${ownEach}`, `etcd, µs ${otherEach}`];
-  return ['clients', ...sides, ...costs, ''];
-}
+/** The columns that follow the workload's name. */
+export const loadHeadings: Cells = [
+  'Synod, ops/s',
+  'etcd, ops/s',
+  'Ratio',
+  'Synod latency, ms',
+  'etcd latency, ms',
+  'Synod CPU, µs',
+  'etcd CPU, µs',
+];
 
 /** The row for one workload, with the medians of its runs. */
 export function loadRow(
@@ -51,28 +47,21 @@ export function loadRow(
     thousands(Math.round(synodStats.commandsASecond)),
     etcdStats === undefined ? '' : thousands(Math.round(etcdStats.commandsASecond)),
     ratio?.toFixed(2) ?? '',
-    String(minRatio ?? ''),
     latency(synodStats),
     etcdStats === undefined ? '' : latency(etcdStats),
     cpuText(synodStats),
     etcdStats === undefined ? '' : cpuText(etcdStats),
-    met === undefined ? '' : verdict(met),
   ];
-  return { cells, met };
+  return { cells, goal: minRatio === undefined ? '' : `ratio ≥ ${minRatio}`, met };
 }
 
 /** The row for the store accessed through the etcd v3 API. With 16 or more clients, it must match etcd's throughput. */
 export function etcdApiRow(work: Workload, synod: TargetResults, etcd: TargetResults | undefined): ResultRow {
-  const { cells, met } = loadRow(
-    work,
-    { loads: { put: [[16, 1]], get: [[16, 1]] }, allowsMoreCpu: true },
-    synod,
-    etcd,
-  );
-  return { cells: cells.with(0, `${work.name}, etcd's protocol`), met };
+  const row = loadRow(work, { loads: { put: [[16, 1]], get: [[16, 1]] }, allowsMoreCpu: true }, synod, etcd);
+  return { ...row, cells: row.cells.with(0, `${work.name}, etcd v3 API`) };
 }
 
-/** A sentence that reports a measurement, and whether it meets its goal. */
+/** A measurement as the terminal report describes it, and whether it meets its goal. */
 export interface Finding {
   readonly text: string;
   readonly met: boolean;
@@ -85,15 +74,37 @@ export function outageText(
   { outage: maxOutageSeconds }: Pick<Goals, 'outage'>,
   viaEtcdApi?: TargetResults,
 ): Finding {
-  const synodOutage = summarize(synod.outages);
-  const met = synodOutage.median < maxOutageSeconds;
-  const etcdText = etcd === undefined ? '' : `; of etcd, ${seconds(summarize(etcd.outages))}`;
-  const protocol =
-    viaEtcdApi === undefined ? '' : `; through etcd's protocol, ${seconds(summarize(viaEtcdApi.outages))}`;
+  const met = summarize(synod.outages).median < maxOutageSeconds;
   return {
     met,
-    text: `Without writes after the leader is killed: ${seconds(synodOutage)}${protocol}${etcdText}. Wanted: under ${maxOutageSeconds} s, ${verdict(met)}.`,
+    text: `${outageSentence(synod, etcd, viaEtcdApi)} Goal: under ${maxOutageSeconds} s, ${verdict(met)}.`,
   };
+}
+
+/** The failover times in one sentence, without the goal. */
+export function outageSentence(
+  synod: TargetResults,
+  etcd: TargetResults | undefined,
+  viaEtcdApi?: TargetResults,
+): string {
+  const apiText = viaEtcdApi === undefined ? '' : `, ${failoverTime(viaEtcdApi)} through its etcd v3 API`;
+  const etcdText = etcd === undefined ? '' : `, and ${failoverTime(etcd)} for etcd`;
+  return `Failover time: ${failoverTime(synod)} for Synod${apiText}${etcdText}.`;
+}
+
+/** A Markdown table of the failover times, followed by the rows for other events. */
+export function eventTable(results: readonly TargetResults[], otherEvents: readonly Cells[]): string {
+  const labels = [
+    ['synod', 'Failover time, native client'],
+    ['synod-etcd', 'Failover time, etcd v3 API'],
+    ['etcd', 'Failover time of etcd'],
+  ] as const;
+  const kills = labels.flatMap(([target, label]) =>
+    results
+      .filter(({ name }) => name === target)
+      .map((result) => ['Leader killed', label, failoverTime(result)]),
+  );
+  return markdownTable(['Event', 'Measurement', 'Median (range)'], [...kills, ...otherEvents]);
 }
 
 function medians(runs: readonly LoadStats[]): LoadStats {
@@ -113,7 +124,7 @@ const latency = ({ median, late }: LoadStats): string => `${median.toFixed(1)} (
 const cpuText = ({ servers, clients }: LoadStats): string =>
   Number.isNaN(servers) ? '' : `${servers.toFixed(0)} + ${clients.toFixed(0)}`;
 
-const seconds = ({ median, least, most }: ReturnType<typeof summarize>): string =>
-  `${median.toFixed(2)} s (${least.toFixed(2)}–${most.toFixed(2)})`;
-
-export const verdict = (met: boolean): string => (met ? 'met' : 'NOT MET');
+function failoverTime({ outages }: TargetResults): string {
+  const { median, least, most } = summarize(outages);
+  return `${median.toFixed(2)} s (${least.toFixed(2)}–${most.toFixed(2)})`;
+}

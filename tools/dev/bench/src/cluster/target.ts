@@ -43,12 +43,12 @@ export async function startCluster(
       if (server.process.exitCode !== null) {
         await stopCluster({ servers });
         const last = readFileSync(server.logFile, 'utf8').trim().split('\n').slice(-5).join('\n');
-        throw new Error(`a server of ${target.name} has ended:\n${last}`);
+        throw new Error(`${target.name}: a server exited:\n${last}`);
       }
     }
     if (Date.now() > deadline || signal.aborted) {
       await stopCluster({ servers });
-      throw new Error(`no server of ${target.name} leads after 30 s`);
+      throw new Error(`${target.name}: no leader was elected within 30 s`);
     }
     await sleep(50);
   }

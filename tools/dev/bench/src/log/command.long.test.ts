@@ -19,7 +19,7 @@ test('benchmarks the log with real processes and leaves no files behind', () => 
     );
     // Whether the targets are met depends on the machine.
     expect([0, 1]).toContain(status);
-    expect(stdout).toContain('Without writes after the leader is killed');
+    expect(stdout).toContain('Failover time:');
     const [run] = JSON.parse(readFileSync(json, 'utf8')).runs;
     expect(run.name).toBe('synod');
     expect(run.loads['3'][0].commandsASecond).toBeGreaterThan(1);

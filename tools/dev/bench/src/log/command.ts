@@ -22,8 +22,8 @@ export const logGoals: Goals = {
  * @param root the repository root
  */
 export function logCommand(root: string): Command {
-  const headings = loadHeadings(['commands a second', 'a command'], ['puts a second', 'a put']);
-  return serverCommand('log', 'Measures three members of a replicated log', 2).action(
+  const headings = ['Clients', ...loadHeadings];
+  return serverCommand('log', 'Benchmark a three-member replicated log', 2).action(
     async (options: ServerOptions) => {
       const workloads = options.clients.map((clients) => ({ name: String(clients), clients }));
       const table = { headings, goals: logGoals, markers: logMarkers, workloads };

@@ -16,7 +16,7 @@ export async function withDurableTempDir<T>(
   if (type === tmpfs)
     throw new InputError(
       'folder',
-      `${parent} is in memory, where nothing is durable: name one on a disk with --folder`,
+      `${parent} is on an in-memory file system: use --folder to select a directory on a disk`,
     );
   return withTempDir(parent, measure);
 }

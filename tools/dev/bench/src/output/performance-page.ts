@@ -35,7 +35,7 @@ export async function replaceTable(
   const text = await readFile(file, 'utf8');
   const [from, to] = [text.indexOf(begin), text.indexOf(end)];
   if (from < 0 || to < from) {
-    throw new InputError('page', `there is no place for the table: put the lines "${begin}" and "${end}"`, {
+    throw new InputError('page', `the table markers are missing: add the lines "${begin}" and "${end}"`, {
       file,
     });
   }

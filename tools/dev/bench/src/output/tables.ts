@@ -2,27 +2,45 @@ import { thousands } from '@synod/tla';
 import Table from 'cli-table3';
 import type { Goal, Row, RowResult, VariantResult } from '../rows/row.js';
 
+export type Cells = readonly string[];
+
 const headings = [
-  'work',
-  'measured',
-  'seconds',
-  'peak',
-  'bytes a state',
-  'a second',
-  'against',
-  'seconds',
-  'ratio',
-  'wanted',
-  '',
+  'Task',
+  'Subject',
+  'Time, s',
+  'Peak RSS',
+  'Bytes per state',
+  'Throughput per second',
+  'Baseline',
+  'Baseline time, s',
+  'Ratio',
 ];
 
-/** Formats the results as a plain table with one row per benchmark. */
+/** A table row, and whether it meets its goal. */
+export interface ResultRow {
+  readonly cells: Cells;
+  /** Empty if the row has no goal. */
+  readonly goal: string;
+  readonly met: boolean | undefined;
+}
+
+export const verdict = (met: boolean): string => (met ? 'met' : 'NOT MET');
+
+/** Formats the results for the terminal, with one row per benchmark. */
 export function resultTable(results: readonly RowResult[]): string {
-  return plainTable(headings, results.map(rowCells));
+  return tableWithGoals(headings, results.map(resultRow));
+}
+
+/** Formats a table for the terminal, with extra columns for the goals, which docs/performance.md omits. */
+export function tableWithGoals(head: Cells, rows: readonly ResultRow[]): string {
+  return plainTable(
+    [...head, 'Goal', ''],
+    rows.map(({ cells, goal, met }) => [...cells, goal, met === undefined ? '' : verdict(met)]),
+  );
 }
 
 /** Formats a table without borders. */
-export function plainTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
+export function plainTable(head: Cells, rows: readonly Cells[]): string {
   const corners = ['top', 'bottom', 'left', 'right', 'mid'];
   const pairs = corners.flatMap((corner) => [corner, ...corners.map((other) => `${corner}-${other}`)]);
   const table = new Table({
@@ -39,19 +57,22 @@ export function plainTable(head: readonly string[], rows: readonly (readonly str
     .join('\n');
 }
 
-const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
 
-/** Formats the results as a Markdown table. */
+/** Formats the results for docs/performance.md. */
 export function resultMarkdown(results: readonly RowResult[]): string {
-  return markdownTable(headings, results.map(rowCells));
+  return markdownTable(
+    headings,
+    results.map((result) => resultRow(result).cells),
+  );
 }
 
-export function markdownTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
+export function markdownTable(head: Cells, rows: readonly Cells[]): string {
   return [head, head.map(() => '---'), ...rows].map(line).join('\n');
 }
 
-function rowCells({ row, subject, baseline, ratio, met }: RowResult): readonly string[] {
-  return [
+function resultRow({ row, subject, baseline, ratio, met }: RowResult): ResultRow {
+  const cells = [
     row.work,
     subject.name,
     secondsText(subject),
@@ -61,9 +82,8 @@ function rowCells({ row, subject, baseline, ratio, met }: RowResult): readonly s
     baseline?.name ?? '',
     baseline === undefined ? '' : secondsText(baseline),
     ratio === undefined ? '' : ratioText(row.goal?.type === 'times as long' ? 1 / ratio : ratio),
-    row.goal === undefined ? '' : goalText(row.goal, row.amount?.of),
-    met === undefined ? '' : met ? 'met' : 'NOT MET',
   ];
+  return { cells, goal: row.goal === undefined ? '' : goalText(row.goal, row.amount?.of), met };
 }
 
 /** The median, and the range if there were several runs. */
@@ -105,6 +125,6 @@ function goalText(goal: Goal, of: NonNullable<Row['amount']>['of'] | undefined):
     case 'seconds':
       return `under ${goal.below} s`;
     case 'a second':
-      return `${goal.atLeast} ${of ?? ''} a second`;
+      return `${goal.atLeast} ${of ?? ''} per second`;
   }
 }

@@ -49,7 +49,7 @@ export async function runClosedLoop(
   await sleep(measureUntil - performance.now());
   console.log('end');
   await Promise.all(all);
-  if (latencies.length === 0) throw new Error('nothing was answered in time');
+  if (latencies.length === 0) throw new Error('no request completed within the measurement period');
   const sorted = Float64Array.from(latencies).toSorted();
   const [median, late] = [0.5, 0.99].map((share) => sorted[Math.floor(share * (sorted.length - 1))]);
   console.log(JSON.stringify({ commands: sorted.length, failed, median, late }));

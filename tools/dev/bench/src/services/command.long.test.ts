@@ -32,7 +32,7 @@ test('benchmarks the store with TLS and a snapshot, and leaves no files behind',
     );
     // Whether the goals are met depends on the machine.
     expect([0, 1], stderr).toContain(status);
-    expect(stdout).toContain('write down 500 keys');
+    expect(stdout).toContain('Maximum, with 500 keys');
     const { runs, snapshot, tls } = JSON.parse(readFileSync(json, 'utf8'));
     expect(Object.keys(runs[0].loads)).toEqual(['2, put', '2, get']);
     expect(runs[0].loads['2, get'][0].commandsASecond).toBeGreaterThan(1);

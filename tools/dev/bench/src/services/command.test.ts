@@ -33,7 +33,8 @@ test('requires etcd-level throughput through the etcd API from 16 clients, at an
   const row = (clients: number, throughput: number) =>
     etcdApiRow({ name: 'x', clients }, of(throughput, 20), of(100, 10));
   expect([row(16, 100).met, row(16, 99).met, row(1, 50).met]).toEqual([true, false, undefined]);
-  expect(row(16, 100).cells.slice(0, 5)).toEqual(["x, etcd's protocol", '100', '100', '1.00', '1']);
+  expect(row(16, 100).cells.slice(0, 4)).toEqual(['x, etcd v3 API', '100', '100', '1.00']);
+  expect(row(16, 100).goal).toBe('ratio ≥ 1');
 });
 
 test('reports stalls and their CPU time separately, within the time window', () => {
@@ -56,7 +57,7 @@ test('counts writes that were pending when the leader stopped, or started soon a
   expect(maxLatencyAt(1000, writes)).toBe(40);
   expect(failoverText({ stopped: [20, 40, 300], paused: [600] })).toEqual({
     met: true,
-    text: 'When the leader is told to stop, the slowest write takes 40 ms (20–300); when it stands still, 600 ms (600–600). Wanted: under 100 ms and under 1000 ms, met.',
+    text: 'Slowest write: 40 ms (20–300) during a graceful leader shutdown, and 600 ms (600–600) during a leader pause. Goal: under 100 ms and under 1000 ms, met.',
   });
   expect(failoverText({ stopped: [100], paused: [600] }).met).toBe(false);
   expect(failoverText({ stopped: [99], paused: [1000] }).met).toBe(false);

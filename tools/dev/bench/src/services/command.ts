@@ -7,8 +7,8 @@ import { synodTarget, synodViaEtcdApi } from '../cluster/synod.js';
 import { type Finding, type Goals, loadHeadings } from '../cluster/table.js';
 import { servicesMarkers } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
-import { failoverText, measureFailover } from './failover.js';
-import { measureSnapshot, snapshotText } from './snapshot.js';
+import { failoverRows, failoverText, measureFailover } from './failover.js';
+import { measureSnapshot, snapshotTable, snapshotText } from './snapshot.js';
 
 interface ServicesOptions extends ServerOptions {
   readonly only: readonly string[];
@@ -35,12 +35,15 @@ export const serviceGoals: Goals = {
  * @param root the repository root
  */
 export function servicesCommand(root: string): Command {
-  const keys = 'the keys of the store whose snapshot is measured; 0 for no snapshot';
-  return serverCommand('services', 'Measures the key-value store on three members', 5)
-    .option('--only <list>', 'of put, get', (text) => text.split(','), ['put', 'get'])
+  const keys = 'number of keys in the snapshot test; 0 skips the test';
+  return serverCommand('services', 'Benchmark a three-member key-value store', 5)
+    .option('--only <list>', 'comma-separated operations: put, get', (text) => text.split(','), [
+      'put',
+      'get',
+    ])
     .option('--keys <n>', keys, Number, 1_000_000)
-    .option('--stops <n>', 'how often the leader is told to stop, and paused; 0 for never', Number, 10)
-    .option('--no-tls', 'without certificates: nothing is encrypted')
+    .option('--stops <n>', 'number of leader shutdowns and pauses; 0 skips the test', Number, 10)
+    .option('--no-tls', 'disable TLS')
     .action(async (options: ServicesOptions) => {
       process.exitCode = await benchServices(root, options);
     });
@@ -56,7 +59,7 @@ function benchServices(
       ? options.clients.map((clients) => ({ name: `${clients}, ${operation}`, clients, operation }))
       : [],
   );
-  const headings = loadHeadings(['a second', 'each'], ['a second', 'each']);
+  const headings = ['Clients, operation', ...loadHeadings];
   const table = { headings, goals: serviceGoals, markers: servicesMarkers, workloads };
   return benchServers(root, options, table, (folder, signal) => {
     const certificates = tls ? makeCertificates(join(folder, 'certificates')) : undefined;
@@ -76,7 +79,9 @@ function benchServices(
         const findings: Finding[] = [];
         if (changes !== undefined) findings.push(failoverText(changes));
         if (snapshot !== undefined) findings.push(snapshotText(snapshot));
-        return { findings, more: { changes, snapshot, tls } };
+        const events = changes === undefined ? [] : failoverRows(changes);
+        const tables = snapshot === undefined ? [] : [snapshotTable(snapshot)];
+        return { findings, events, tables, more: { changes, snapshot, tls } };
       },
     };
   });

@@ -3,8 +3,9 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { thousands } from '@synod/tla';
 import { startLoad } from '../cluster/measure-load.js';
-import { type Finding, verdict } from '../cluster/table.js';
+import type { Finding } from '../cluster/table.js';
 import {
   type BenchmarkTarget,
   type Server,
@@ -13,6 +14,7 @@ import {
   stopCluster,
 } from '../cluster/target.js';
 import { summarize } from '../measure/summary.js';
+import { type Cells, verdict } from '../output/tables.js';
 
 /** The maximum write latency, in milliseconds, during each graceful shutdown and each pause of the leader. */
 export interface FailoverStats {
@@ -65,7 +67,7 @@ export async function measureFailover(
    */
   const awaitWrite = async (after: number): Promise<void> => {
     while (!writes.some(({ startedAt }) => startedAt > after)) {
-      if (load.exitCode !== null) throw new Error('the client has ended; what it wrote is above');
+      if (load.exitCode !== null) throw new Error('the load generator exited; see its output above');
       await sleep(50, undefined, { signal });
     }
   };
@@ -93,7 +95,7 @@ export async function measureFailover(
   try {
     await awaitWrite(0);
     for (let time = 1; time <= times; time += 1) {
-      onProgress(`synod: the leader is stopped and paused, time ${time}`);
+      onProgress(`synod: shutting down and pausing the leader, round ${time}`);
       stats.stopped.push(await failOver('SIGTERM'));
       stats.paused.push(await failOver('SIGSTOP'));
     }
@@ -135,10 +137,23 @@ export function maxLatencyAt(time: number, writes: readonly Write[]): number {
 export function failoverText({ stopped, paused }: FailoverStats): Finding {
   const [stop, pause] = [summarize(stopped), summarize(paused)];
   const met = stop.median < maxLatencyGoalsMs.stopped && pause.median < maxLatencyGoalsMs.paused;
-  const shown = ({ median, least, most }: typeof stop): string =>
-    `${median.toFixed(0)} ms (${least.toFixed(0)}–${most.toFixed(0)})`;
   return {
     met,
-    text: `When the leader is told to stop, the slowest write takes ${shown(stop)}; when it stands still, ${shown(pause)}. Wanted: under ${maxLatencyGoalsMs.stopped} ms and under ${maxLatencyGoalsMs.paused} ms, ${verdict(met)}.`,
+    text: `Slowest write: ${latencyText(stopped)} during a graceful leader shutdown, and ${latencyText(paused)} during a leader pause. Goal: under ${maxLatencyGoalsMs.stopped} ms and under ${maxLatencyGoalsMs.paused} ms, ${verdict(met)}.`,
   };
+}
+
+/** The same latencies, as rows of the event table in docs/performance.md. */
+export function failoverRows({ stopped, paused }: FailoverStats): readonly Cells[] {
+  return [
+    ['Leader shut down gracefully', 'Slowest write', latencyText(stopped)],
+    ['Leader paused', 'Slowest write', latencyText(paused)],
+  ];
+}
+
+const rounded = (ms: number): string => thousands(Math.round(ms));
+
+function latencyText(latenciesMs: readonly number[]): string {
+  const { median, least, most } = summarize(latenciesMs);
+  return `${rounded(median)} ms (${rounded(least)}–${rounded(most)})`;
 }

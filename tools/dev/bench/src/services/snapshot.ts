@@ -7,8 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connectLog } from '@synod/log';
 import { thousands } from '@synod/tla';
 import { startLoad } from '../cluster/measure-load.js';
-import { type Finding, verdict } from '../cluster/table.js';
+import type { Finding } from '../cluster/table.js';
 import { type BenchmarkTarget, type Server, startCluster, stopCluster } from '../cluster/target.js';
+import { type Cells, markdownTable, plainTable, verdict } from '../output/tables.js';
 import { tlsOptions } from '../programs/tls-options.js';
 
 /**
@@ -70,7 +71,7 @@ export async function measureSnapshot(
   { keys, warmUp, folder, certificates, signal }: SnapshotPlan,
   onProgress: (text: string) => void,
 ): Promise<SnapshotStats> {
-  onProgress(`synod: ${thousands(keys)} keys, and a snapshot of them`);
+  onProgress(`synod: writing ${thousands(keys)} keys and taking snapshots`);
   const cluster = await startCluster(synod, await mkdtemp(join(folder, 'snapshot-')), signal);
   const { servers, leader } = cluster;
   let probing: ChildProcess | undefined;
@@ -159,16 +160,34 @@ async function snapshotSlot({ address }: Server, options: ReturnType<typeof tlsO
 }
 
 /** Reports the latency during snapshots. */
-export function snapshotText({ keys, seconds, before, during }: SnapshotStats): Finding {
-  const met = Math.max(during.get, during.put) <= maxLatencyGoalMs;
-  return {
-    met,
-    text: `While three members write down ${thousands(keys)} keys twice, one after the other (${seconds.toFixed(1)} s), the slowest request takes ${latencyText(during)}; before that, ${latencyText(before)}. Wanted: at most ${maxLatencyGoalMs} ms, ${verdict(met)}. Meanwhile ${stallText(during)}; before that, ${stallText(before)}.`,
-  };
+export function snapshotText(stats: SnapshotStats): Finding {
+  const met = Math.max(stats.during.get, stats.during.put) <= maxLatencyGoalMs;
+  const goal = `Goal: read and write latency of at most ${maxLatencyGoalMs} ms during the snapshots, ${verdict(met)}.`;
+  return { met, text: `${plainTable(...snapshotCells(stats))}\n${goal}` };
 }
 
-const latencyText = ({ get, put }: MaxLatencies): string =>
-  `${get.toFixed(0)} ms to read, ${put.toFixed(0)} ms to write`;
+/** The same latencies, as a table for docs/performance.md. */
+export function snapshotTable(stats: SnapshotStats): string {
+  return markdownTable(...snapshotCells(stats));
+}
 
-const stallText = ({ stop, work, client }: MaxLatencies): string =>
-  `members stood still for at most ${stop.toFixed(0)} ms, in which they worked for at most ${work.toFixed(0)} ms, and their client for ${client.toFixed(0)} ms`;
+function snapshotCells({ keys, seconds, before, during }: SnapshotStats): [head: Cells, rows: Cells[]] {
+  const row = (label: string, field: keyof MaxLatencies): Cells => [
+    label,
+    ...[before, during].map((latencies) => `${thousands(Math.round(latencies[field]))} ms`),
+  ];
+  return [
+    [
+      `Maximum, with ${thousands(keys)} keys`,
+      'Before the snapshots',
+      `During the snapshots (${seconds.toFixed(1)} s)`,
+    ],
+    [
+      row('Read latency', 'get'),
+      row('Write latency', 'put'),
+      row('Event loop stall of a member', 'stop'),
+      row('CPU time within a stall', 'work'),
+      row('Event loop stall of the client', 'client'),
+    ],
+  ];
+}

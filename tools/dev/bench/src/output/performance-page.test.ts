@@ -1,0 +1,56 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { TargetResults } from '../cluster/measure-targets.js';
+import { etcdApiRow, eventTable, loadHeadings, loadRow, outageSentence } from '../cluster/table.js';
+import { summarizeRow } from '../rows/row.js';
+import { serviceGoals } from '../services/command.js';
+import { failoverRows } from '../services/failover.js';
+import { snapshotTable } from '../services/snapshot.js';
+import { markdownTable, resultMarkdown, resultTable } from './tables.js';
+
+/** Masks the figures, which change with every run of the benchmarks. */
+const layoutOf = (text: string): readonly string[] => text.replaceAll(/\d+(?:[,.]\d+)*/g, '#').split('\n');
+
+const page = layoutOf(readFileSync(new URL('../../../../../docs/performance.md', import.meta.url), 'utf8'));
+
+const linesNotInPage = (markdown: string): readonly string[] =>
+  layoutOf(markdown).filter((line) => !page.includes(line));
+
+test('writes the checker table in the layout of the page, and shows goals only in the terminal', () => {
+  const command = { command: 'node', arguments: [], cwd: '.', expectedOutput: /./ };
+  const runs = [1, 2].map((seconds) => ({ seconds, peakBytes: 1e8, output: '' }));
+  const row = {
+    id: 'small-bare',
+    group: 'explore',
+    work: '3 ballots, bare',
+    subject: { name: 'synod', command },
+    baseline: { name: 'TLC', command },
+    amount: { of: 'states', count: 100 },
+    goal: { type: 'times faster', atLeast: 15 },
+  } as const;
+  const results = [summarizeRow(row, runs, runs)];
+  expect(linesNotInPage(resultMarkdown(results))).toEqual([]);
+  expect(resultTable(results)).toMatch(/1\.00 +15 times faster +NOT MET$/);
+});
+
+test('writes the cluster results in the layout of the page', () => {
+  const work = { name: '16, put', clients: 16 };
+  const target = (name: TargetResults['name']): TargetResults => ({
+    name,
+    outages: [0.5],
+    loads: new Map([[work.name, [{ commandsASecond: 100, median: 1, late: 2, servers: 9, clients: 5 }]]]),
+  });
+  const [synod, etcd, viaEtcdApi] = [target('synod'), target('etcd'), target('synod-etcd')];
+  const rows = [loadRow(work, serviceGoals, synod, etcd), etcdApiRow(work, viaEtcdApi, etcd)];
+  const latencies = { get: 1, put: 2, stop: 3, work: 4, client: 5 };
+  const sections = [
+    markdownTable(
+      ['Clients, operation', ...loadHeadings],
+      rows.map(({ cells }) => cells),
+    ),
+    outageSentence(synod, etcd),
+    eventTable([etcd, viaEtcdApi, synod], failoverRows({ stopped: [30], paused: [1200] })),
+    snapshotTable({ keys: 1000, seconds: 2, before: latencies, during: latencies }),
+  ];
+  expect(sections.flatMap(linesNotInPage)).toEqual([]);
+});
