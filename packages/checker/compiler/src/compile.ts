@@ -116,7 +116,7 @@ const loaderUrl = (): string => new URL('./load-program.js', import.meta.url).hr
 function inferSymmetry(lowered: Lowered): Lowered {
   const value = symmetryOfConstants(lowered.constants);
   if (value === undefined) {
-    const message = `${lowered.name} has no constant that is a small set of model values which could stand for each other; leave --symmetry out`;
+    const message = `${lowered.name} has no constant that is a small set of model values which could stand for each other; remove the symmetry option`;
     throw new InputError('symmetry', message);
   }
   return { ...lowered, symmetry: { name: 'SYMMETRY', body: constant(value, nowhere), span: nowhere } };

@@ -1,6 +1,6 @@
 // Accounts for every requested check: it passed, it is the violated one, or it is reported as unchecked.
 import type { Config } from '@synod/tla';
-import { type Findings, lacksInitialState } from './findings.js';
+import { type Findings, whyNoStates } from './findings.js';
 import { enabledConfig, type Job, type Request } from './job.js';
 import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.js';
 
@@ -87,10 +87,12 @@ function isViolated({ kind, name }: Check, violation: Violation | undefined, fin
 
 /** Why a check that did not fail has not passed either. Undefined if it has passed. */
 function whyPartial({ kind, name }: Check, job: Job, findings: Findings): string | undefined {
-  // These two are decided by a phase of their own, which reports when it cannot decide.
-  if (kind === 'postcondition' || kind === 'always-possible') return undefined;
   const { search, liveness } = findings;
-  if (lacksInitialState(job, findings)) return 'there is no initial state';
+  if (search.ending.type === 'assumption') return 'an assumption is false';
+  // This check builds its own state graph, so it does not depend on how far the main search got.
+  if (kind === 'always-possible') return undefined;
+  const noStates = whyNoStates(job, findings);
+  if (noStates !== undefined) return noStates;
   if (search.ending.type !== 'complete' || (search.left ?? 0) > 0) return 'not all states were explored';
   const isTemporal = kind === 'property' && job.model.unchecked.some((property) => property.name === name);
   return isTemporal && liveness?.violation !== undefined

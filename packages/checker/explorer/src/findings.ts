@@ -41,10 +41,18 @@ export async function runPhases(job: Job): Promise<Findings> {
   return { search, ending, liveness, alwaysPossible, postconditions, durationMs };
 }
 
-/** Whether the model has variables but no initial state. A module without variables consists of assumptions, and has no states by design. */
-export function lacksInitialState({ model }: Job, { search }: Findings): boolean {
-  if (search.ending.type === 'walked') return search.distinct === 0;
-  return search.ending.type === 'complete' && search.generated === 0 && model.lowered.variables.length > 0;
+/** Why the search had no state to check. Undefined if it had one, or needed none because it only checks assumptions. */
+export function whyNoStates({ model, config, options }: Job, { search }: Findings): string | undefined {
+  const { ending, distinct, generated } = search;
+  if (distinct > 0 || (ending.type !== 'complete' && ending.type !== 'walked')) return undefined;
+  if (generated > 0) return 'CONSTRAINT excludes every initial state';
+  if (model.lowered.variables.length > 0) return 'there is no initial state';
+  const needsStates =
+    ending.type === 'walked' ||
+    options.until !== undefined ||
+    config.invariants.length > 0 ||
+    config.properties.length > 0;
+  return needsStates ? 'the module has no variables and no states' : undefined;
 }
 
 /** The first postcondition that is false. Later ones are not evaluated. */

@@ -34,7 +34,12 @@ export interface CheckModelOptions {
   readonly workers?: number | undefined;
   /** False selects the plain, single-threaded evaluator. It is slower, and is useful for cross-checking a result. Default: true. */
   readonly memoize?: boolean | undefined;
-  /** Treats states as equal if they differ only by a permutation of model values. `SYMMETRY` in the cfg file does not need this option. */
+  /**
+   * Treats states as equal if they differ only by a permutation of model values. `SYMMETRY` in the cfg file does not need this option.
+   *
+   * The specification is assumed to be symmetric, and this is not verified. If it distinguishes the values of a permuted set, as
+   * `CHOOSE` over that set does, **the search can miss a violation** and report `holds`.
+   */
   readonly symmetry?: boolean | undefined;
   /** Reports in `unfairLoops` which fairness conditions each liveness property depends on. */
   readonly explainFairness?: boolean | undefined;
@@ -47,7 +52,8 @@ export interface CheckModelOptions {
     | undefined;
   /**
    * Searches for a state where this definition is TRUE or a non-empty set, *instead of* making the cfg file's checks. The verdict is
-   * `holds`, with a `witness`, if there is such a state, and `violated` if there is none.
+   * `holds`, with a `witness`, if there is such a state, and `violated` if there is none within the cfg file's constraints, view
+   * and symmetry. It is `inconclusive` if the model has no states.
    */
   readonly until?: string | undefined;
   /**

@@ -44,7 +44,8 @@ export interface InconclusiveResult extends ResultDetails {
  * - `aborted`, `timeout`, `max-states`, `memory`: the signal, `timeoutMs`, `maxStates` or a lack of memory stopped the search.
  * - `undecided`: the search ended, but a temporal property, a postcondition or `alwaysPossible` could not be decided, for example
  *   because a limit or the signal stopped that later phase.
- * - `no-initial-state`: the model has no states, so nothing was checked.
+ * - `no-initial-state`: the model has no states, so nothing was checked. The initial predicate is unsatisfiable, `CONSTRAINT` excludes
+ *   every initial state, or a check that needs states was requested for a module without variables.
  * - `simulated`: random walks found no violation.
  * - `exit`: the specification stopped the search with `TLCSet("exit", TRUE)`, and unexplored states remain.
  * - `skipped`: every enabled check passed, but the `check` option disabled others that the cfg file lists.
@@ -63,7 +64,7 @@ export type InconclusiveReason =
 
 /** The check that failed. `name` is the name of its definition. */
 export type Violation =
-  /** An `ASSUME` is false. */
+  /** An `ASSUME` is false. If it is unnamed, `name` is "the assumption on line N". */
   | { readonly kind: 'assumption'; readonly name: string }
   /** An `INVARIANT` is false in the last state. */
   | { readonly kind: 'invariant'; readonly name: string }
@@ -84,7 +85,10 @@ export type Violation =
   | { readonly kind: 'postcondition'; readonly name: string }
   /** With `alwaysPossible`: the goal is unreachable from the last state. */
   | { readonly kind: 'dead-end'; readonly name: string }
-  /** With `until`: no reachable state satisfies the definition. The counterexample is empty. */
+  /**
+   * With `until`: no explored state satisfies the definition. The counterexample is empty. If a constraint, a view or symmetry may
+   * have hidden such a state, `message` and `warnings` say so.
+   */
   | { readonly kind: 'unreachable'; readonly name: string };
 
 /** The fields that every result has. */
@@ -98,7 +102,7 @@ export interface ResultDetails {
   readonly passed: readonly Check[];
   /** The checks that were not made, or not completed. */
   readonly unchecked: readonly IncompleteCheck[];
-  /** Likely mistakes in the specification or the cfg file. They do not affect the verdict. */
+  /** Likely mistakes in the specification or the cfg file, and caveats about the result. They do not affect the verdict. */
   readonly warnings: readonly string[];
   /** The cfg sections that have no effect here, such as `_PERIODIC`. */
   readonly ignored: readonly string[];

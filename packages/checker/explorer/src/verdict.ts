@@ -1,7 +1,7 @@
 // Turns the findings of a check into its verdict and result.
 import { describe, thousands } from '@synod/tla';
 import { accountForChecks, accountForNoSearch } from './checks.js';
-import { type Findings, falsePostcondition, lacksInitialState } from './findings.js';
+import { type Findings, falsePostcondition, whyNoStates } from './findings.js';
 import { type Job, type Request, symmetryName } from './job.js';
 import type {
   CheckResult,
@@ -23,7 +23,7 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
     const counterexample = await counterexampleOf(job, findings, violation);
     return {
       verdict: 'violated',
-      message: say(violationMessage(violation)),
+      message: say(violationMessage(job, violation)),
       violation,
       counterexample,
       ...details,
@@ -50,7 +50,7 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
     return {
       verdict: 'inconclusive',
       reason,
-      message: say(inconclusiveMessage(reason, details.unchecked)),
+      message: say(inconclusiveMessage(reason, details.unchecked, whyNoStates(job, findings))),
       ...details,
     };
   return {
@@ -80,7 +80,8 @@ export function compileTimeoutResult(request: Request): CheckResult {
   };
 }
 
-function violationOf({ options: { until } }: Job, findings: Findings): Violation | undefined {
+function violationOf(job: Job, findings: Findings): Violation | undefined {
+  const { until } = job.options;
   const { ending, search, alwaysPossible } = findings;
   switch (ending.type) {
     case 'assumption':
@@ -95,8 +96,10 @@ function violationOf({ options: { until } }: Job, findings: Findings): Violation
       if (ending.assertion === undefined) return undefined;
       return { kind: 'assertion', message: ending.assertion, error: ending.error };
     case 'complete': {
-      if (until !== undefined)
-        return (search.left ?? 0) === 0 ? { kind: 'unreachable', name: until } : undefined;
+      if (until !== undefined) {
+        const isDecided = (search.left ?? 0) === 0 && whyNoStates(job, findings) === undefined;
+        return isDecided ? { kind: 'unreachable', name: until } : undefined;
+      }
       const postcondition = falsePostcondition(findings);
       if (postcondition !== undefined) return { kind: 'postcondition', name: postcondition.name };
       return alwaysPossible?.verdict === 'violated'
@@ -125,7 +128,7 @@ function inconclusiveReason(
   if (ending.type === 'limit') return 'max-states';
   if (ending.type === 'memory') return 'memory';
   if (unchecked.some(({ status }) => status === 'undecided')) return 'undecided';
-  if (lacksInitialState(job, findings)) return 'no-initial-state';
+  if (whyNoStates(job, findings) !== undefined) return 'no-initial-state';
   if (ending.type === 'walked') return 'simulated';
   if ((search.left ?? 0) > 0) return 'exit';
   return unchecked.length > 0 ? 'skipped' : undefined;
@@ -136,9 +139,8 @@ async function detailsOf(
   findings: Findings,
   violation: Violation | undefined,
 ): Promise<Omit<ResultDetails, 'message'>> {
-  const { search, liveness, alwaysPossible, durationMs } = findings;
+  const { search, alwaysPossible, durationMs } = findings;
   const { model, source } = job;
-  const isEmpty = search.walks === undefined && lacksInitialState(job, findings);
   return {
     model: source.root,
     stats: {
@@ -151,19 +153,43 @@ async function detailsOf(
       durationMs,
     },
     ...accountForChecks(job, findings, violation),
-    warnings: [
-      ...(isEmpty ? ['there is no initial state, so that nothing was checked'] : []),
-      ...model.warnings,
-      ...(search.warnings ?? []),
-      ...(liveness?.isConstrained === true
-        ? ['what properties say of whole behaviours was checked within the constraints only']
-        : []),
-    ],
+    warnings: warningsOf(job, findings, violation),
     ignored: model.ignored,
     symmetry: symmetryName(job),
     alwaysPossible,
     unfairLoops: await unfairLoopsOf(job, findings),
   };
+}
+
+function warningsOf(job: Job, findings: Findings, violation: Violation | undefined): readonly string[] {
+  const { search, liveness, postconditions } = findings;
+  const noStates = whyNoStates(job, findings);
+  const restrictions = searchRestrictions(job);
+  return [
+    ...(noStates === undefined ? [] : [`${noStates}, so that nothing was checked`]),
+    ...job.model.warnings,
+    ...(search.warnings ?? []),
+    ...(liveness?.isConstrained === true
+      ? ['what properties say of whole behaviours was checked within the constraints only']
+      : []),
+    ...(violation?.kind === 'unreachable' && restrictions !== undefined
+      ? [`${violation.name} may be reachable without ${restrictions}`]
+      : []),
+    ...((search.left ?? 0) > 0 && postconditions.length > 0
+      ? ['TLCSet("exit", TRUE) left states unexplored, so POSTCONDITION covers only part of the model']
+      : []),
+  ];
+}
+
+/** The cfg sections that can hide reachable states from a complete search. Undefined if there are none. */
+function searchRestrictions({ model: { engine } }: Job): string | undefined {
+  const sections = [
+    ...(engine.constraints.length > 0 ? ['CONSTRAINT'] : []),
+    ...(engine.actionConstraints.length > 0 ? ['ACTION_CONSTRAINT'] : []),
+    ...(engine.view === undefined ? [] : ['VIEW']),
+    ...(engine.representative === undefined ? [] : ['SYMMETRY']),
+  ];
+  return sections.length === 0 ? undefined : sections.join(' and ');
 }
 
 async function counterexampleOf(job: Job, findings: Findings, { kind }: Violation): Promise<Trace> {
@@ -188,7 +214,7 @@ async function unfairLoopsOf(job: Job, { liveness }: Findings): Promise<readonly
   }));
 }
 
-function violationMessage(violation: Violation): string {
+function violationMessage(job: Job, violation: Violation): string {
   switch (violation.kind) {
     case 'deadlock':
       return 'deadlock reached';
@@ -196,11 +222,15 @@ function violationMessage(violation: Violation): string {
       return `assertion failed: ${violation.message}`;
     case 'dead-end':
       return `${violation.name} can become unreachable`;
-    case 'unreachable':
-      return `${violation.name} is unreachable`;
+    case 'unreachable': {
+      const restrictions = searchRestrictions(job);
+      return `${violation.name} is unreachable${restrictions === undefined ? '' : ` under ${restrictions}`}`;
+    }
     case 'liveness':
       return `liveness property ${violation.name} is violated`;
     case 'assumption':
+      // An unnamed ASSUME is already called "the assumption on line N".
+      return `${violation.name.includes(' ') ? '' : 'assumption '}${violation.name} is violated`;
     case 'invariant':
     case 'property':
     case 'postcondition':
@@ -208,7 +238,11 @@ function violationMessage(violation: Violation): string {
   }
 }
 
-function inconclusiveMessage(reason: StopReason, unchecked: readonly IncompleteCheck[]): string {
+function inconclusiveMessage(
+  reason: StopReason,
+  unchecked: readonly IncompleteCheck[],
+  noStates: string | undefined,
+): string {
   const list = (status: IncompleteCheck['status']): string =>
     unchecked
       .filter((check) => check.status === status)
@@ -220,7 +254,7 @@ function inconclusiveMessage(reason: StopReason, unchecked: readonly IncompleteC
     'max-states': 'the model has more states than maxStates',
     memory: 'the search ran out of memory',
     undecided: `could not decide ${list('undecided')}`,
-    'no-initial-state': 'there is no initial state, so nothing was checked',
+    'no-initial-state': `${noStates}, so nothing was checked`,
     simulated: 'random walks found nothing, but they do not cover all states',
     exit: 'TLCSet("exit", TRUE) stopped the search before all states were explored',
     skipped: `did not check ${list('skipped')}`,

@@ -119,6 +119,41 @@ describe('violated', () => {
     expect(result).toMatchObject({ violation: { kind: 'assumption', name: 'Wrong' }, passed: [] });
   });
 
+  it.each([
+    ['ASSUME Wrong == 1 > 2', 'M: assumption Wrong is violated'],
+    ['ASSUME 1 > 2', 'M: the assumption on line 28 is violated'],
+  ])('describes %s, and does not pass alwaysPossible', async (assumption, message) => {
+    const spec = counter('SPECIFICATION Spec', assumption);
+    const result = await checkModel(spec, { alwaysPossible: { name: 'AtZero' } });
+    expect(result).toMatchObject({ message, passed: [] });
+    expect(unchecked(result)).toContain('AtZero partial');
+  });
+
+  it.each([
+    ['CONSTRAINT', 'Small'],
+    ['ACTION_CONSTRAINT', 'Reset'],
+    ['VIEW', 'Small'],
+  ])('says that %s may hide the until state', async (section, name) => {
+    expect(await check(`SPECIFICATION Spec ${section} ${name}`, { until: 'AtTop' })).toMatchObject({
+      violation: { kind: 'unreachable' },
+      message: `M: AtTop is unreachable under ${section}`,
+      warnings: [`AtTop may be reachable without ${section}`],
+    });
+  });
+
+  it('says that symmetry may hide the until state', async () => {
+    const extra = "CONSTANT S\nPick == x' \\in S\nOther == x \\in S \\ {CHOOSE s \\in S : TRUE}";
+    const spec = counter('CONSTANT S = {a, b} INIT Init NEXT Pick', extra);
+    expect((await checkModel(spec, { until: 'Other' })).verdict).toBe('holds');
+    const { warnings } = await checkModel(spec, { until: 'Other', symmetry: true });
+    expect(warnings).toEqual(['Other may be reachable without SYMMETRY']);
+  });
+
+  it('does not qualify an unreachable state in an unrestricted model', async () => {
+    const result = await check('SPECIFICATION Spec', { until: 'Negative' });
+    expect(result).toMatchObject({ message: 'M: Negative is unreachable', warnings: [] });
+  });
+
   it('names the actions and the false condition, applies ALIAS, and passes no other check', async () => {
     const result = await check('SPECIFICATION Spec INVARIANTS TypeOK Small ALIAS Doubled');
     expect(result.counterexample?.steps.map(({ action }) => action)).toEqual([undefined, 'Inc', 'Inc']);
@@ -166,6 +201,14 @@ describe('inconclusive', () => {
     ],
     ['no-initial-state', 'INIT Never NEXT Next INVARIANT TypeOK', {}, partial],
     ['no-initial-state', 'INIT Never NEXT Next INVARIANT TypeOK', { simulate: {} }, partial],
+    [
+      'no-initial-state',
+      'SPECIFICATION Spec CONSTRAINT Negative PROPERTY Settles',
+      {},
+      ['Settles partial', 'deadlock partial'],
+    ],
+    ['no-initial-state', 'SPECIFICATION Spec CONSTRAINT Negative', { until: 'AtTop' }, ['deadlock skipped']],
+    ['no-initial-state', 'INIT Never NEXT Next', { until: 'AtTop' }, ['deadlock skipped']],
     ['exit', 'INIT Init NEXT Exits INVARIANT TypeOK', {}, partial],
     ['skipped', 'SPECIFICATION Spec INVARIANT Small', { check: { invariants: false } }, ['Small skipped']],
     [
@@ -178,6 +221,24 @@ describe('inconclusive', () => {
     const result = await check(cfg, options);
     expect(result).toMatchObject({ verdict: 'inconclusive', reason });
     expect(unchecked(result)).toEqual(open);
+  });
+
+  it.each([
+    ['no-initial-state', 'INIT Never NEXT Next'],
+    ['exit', 'INIT Init NEXT Exits'],
+  ])('%s: does not pass a postcondition', async (reason, cfg) => {
+    const result = await checkModel(counter(`${cfg} POSTCONDITION Few`, 'Few == TLCGet("distinct") < 4'));
+    expect(result).toMatchObject({ reason, passed: [], warnings: [expect.any(String)] });
+    expect(unchecked(result)).toEqual(['Few partial', 'deadlock partial']);
+  });
+
+  it('can check only assumptions in a module without variables', async () => {
+    const text = '---- MODULE M ----\nASSUME TRUE\nYes == TRUE\nNo == FALSE\n====';
+    const spec = (cfg: string): string => writeModel('M', { M: text }, cfg);
+    const noStates = { reason: 'no-initial-state', passed: [] };
+    expect(await checkModel(spec(''))).toMatchObject({ verdict: 'holds', warnings: [] });
+    expect(await checkModel(spec(''), { until: 'Yes' })).toMatchObject(noStates);
+    expect(await checkModel(spec('INIT No NEXT Yes INVARIANT No'))).toMatchObject(noStates);
   });
 
   it('times out on an infinite model', async () => {
@@ -282,6 +343,11 @@ describe('invalid input', () => {
       expect(await rejection(checkModel(spec as string))).toMatchObject({ code: 'no-file' });
     },
   );
+
+  it('rejects symmetry without symmetric constants, and names no flag', async () => {
+    const error = await rejection(check('SPECIFICATION Spec', { symmetry: true }));
+    expect(error).toMatchObject({ code: 'symmetry', message: expect.not.stringContaining('--') });
+  });
 
   it('locates an error in the module', async () => {
     const file = counter('SPECIFICATION Spec', 'Bad == Undefined');

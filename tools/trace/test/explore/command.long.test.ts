@@ -147,7 +147,7 @@ Lift: does not hold
     expect(await lift('CONSTANTS Floors = {} Top = 2 SPECIFICATION Spec', '--symmetry')).toMatchObject({
       status: 2,
       stderr:
-        'synod: Lift has no constant that is a small set of model values which could stand for each other; leave --symmetry out\n',
+        'synod: Lift has no constant that is a small set of model values which could stand for each other; remove the symmetry option\n',
     });
   });
 

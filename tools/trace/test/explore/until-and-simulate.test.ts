@@ -37,6 +37,23 @@ describe('synod explore --until', () => {
     });
   });
 
+  it.each([
+    ['Low', 'Never may be reachable without CONSTRAINT'],
+    ['High', 'CONSTRAINT excludes every initial state, so that nothing was checked'],
+  ])('exits with 1 and warns under CONSTRAINT %s', async (constraint, warning) => {
+    const { stdout } = await explore(units, `${cfg} CONSTRAINT ${constraint}`, {
+      until: 'Never',
+      json: true,
+    });
+    expect(JSON.parse(stdout)).toMatchObject({
+      exitCode: 1,
+      verdict: 'done',
+      outcome: 'unreachable',
+      says: 'M: Never is TRUE in no state: all were explored',
+      warnings: [warning],
+    });
+  });
+
   it('rejects an unknown definition, one with parameters, and --always-possible', async () => {
     await expect(explore(units, cfg, { until: 'Nothing' })).rejects.toThrow(
       'has none that is called Nothing',
@@ -91,6 +108,12 @@ describe('synod explore --simulate', () => {
   ])('rejects incompatible flags: %j', async (options, message) => {
     await expect(explore(units, cfg, options)).rejects.toThrow(message);
   });
+});
+
+it('exits with 0 and warns if CONSTRAINT excludes every initial state', async () => {
+  const { status, stdout } = await explore(units, `${cfg} CONSTRAINT High`);
+  expect(status).toBe(0);
+  expect(stdout).toContain('warning  CONSTRAINT excludes every initial state');
 });
 
 it('suggests other commands if there are too many states', async () => {

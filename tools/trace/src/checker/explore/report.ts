@@ -43,10 +43,18 @@ const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
   'no-initial-state',
 ]);
 
+/**
+ * Whether a complete search found no `--until` state. Unlike the library's verdict, this includes a model without states, for which
+ * the command adds a warning.
+ */
+export function isUnreachable({ search, flags }: Report): boolean {
+  return flags.until !== undefined && search.ending.type === 'complete' && (search.left ?? 0) === 0;
+}
+
 /** 0: no violation, or the `--until` state was found. 1: violation. 2: inconclusive. 130: interrupted. */
 export function exitCodeOf(report: Report): 0 | 1 | 2 | 130 {
   const { result, flags } = report;
-  if (result.verdict === 'violated') return 1;
+  if (result.verdict === 'violated' || isUnreachable(report)) return 1;
   if (result.verdict === 'inconclusive') {
     if (result.reason === 'aborted') return 130;
     if (flags.until !== undefined || !acceptedReasons.has(result.reason)) return 2;

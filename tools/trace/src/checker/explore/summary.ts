@@ -1,7 +1,14 @@
 import type { Check } from '@synod/explorer';
 import { thousands } from '@synod/tla';
 import { alternatives } from './alternatives.js';
-import { countMismatch, evaluatedChecks, namesBySection, type Report, undecidedChecks } from './report.js';
+import {
+  countMismatch,
+  evaluatedChecks,
+  isUnreachable,
+  namesBySection,
+  type Report,
+  undecidedChecks,
+} from './report.js';
 
 /** Below this many states, fixed overhead dominates the memory per state. */
 const minStatesForSize = 10_000;
@@ -50,9 +57,9 @@ export function outcomeLine(report: Report): string {
 function outcomeText(report: Report): string {
   const { result, flags } = report;
   const { until } = flags;
+  if (isUnreachable(report)) return `${until} is TRUE in no state: all were explored`;
   if (result.verdict === 'violated') {
     const { kind, name } = result.violation;
-    if (kind === 'unreachable') return `${name} is TRUE in no state: all were explored`;
     return kind === 'dead-end' ? `${name} can become impossible` : 'does not hold';
   }
   if (result.witness !== undefined) return `found a state where ${until} is TRUE`;
