@@ -275,6 +275,9 @@ importers:
       '@synod/consensus':
         specifier: workspace:*
         version: link:../consensus
+      '@synod/liveness':
+        specifier: workspace:*
+        version: link:../checker/liveness
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../multipaxos

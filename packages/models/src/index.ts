@@ -4,10 +4,27 @@
  * @packageDocumentation
  */
 
+export {
+  type CheckedLiveModel,
+  cfgWithDropped,
+  checkLiveModel,
+  chooseLiveModels,
+  type LiveEntry,
+  type LiveModel,
+  openLiveModel,
+} from './live.js';
 export { configurationNumber } from './log-runs/configuration.js';
 export { validateLog, validateLogs } from './log-runs/validate.js';
-export { constantsOf, constantTexts, inFile, type Model, openModel, readCfg } from './model.js';
+export { constantTexts, type Model, openModel } from './model.js';
 export { folderOf, type ModelEntry, openProject, type Project } from './project.js';
+export { type Algorithm, readAlgorithms, readStoryModels, type StoryModel } from './study/algorithms.js';
+export {
+  type AlgorithmFailure,
+  type AlgorithmProperty,
+  algorithmProperties,
+  type CheckedAlgorithm,
+  checkAlgorithm,
+} from './study/check.js';
 export {
   isTranscribed,
   type Transcription,

@@ -42,16 +42,18 @@ describe('the CLI bundle', () => {
     expect(staticImports(chunkContaining('selfcheck/mutants/handler'))).not.toContain('acorn');
   });
 
-  it('does not load the transcribed specifications to validate a trace', () => {
+  it('does not load the transcribed specifications or the liveness checker to validate a trace', () => {
     const chunks = [...staticImports(chunkContaining('checker/validate/handler'))].filter((name) =>
       name.startsWith('./'),
     );
     const text = chunks.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
     const modules = text.match(/^\/\/ packages\/.*/gm);
     expect(modules).toContain('// packages/models/dist/project.js');
-    expect(modules?.filter((line) => /packages\/(?:consensus|voting|paxos|multipaxos)\//.test(line))).toEqual(
-      [],
-    );
+    expect(
+      modules?.filter((line) =>
+        /packages\/(?:consensus|voting|paxos|multipaxos|checker\/liveness)\//.test(line),
+      ),
+    ).toEqual([]);
   });
 
   it('contains no path of the build machine', () => {

@@ -26,7 +26,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/voting': 'tla spec consensus',
   'packages/paxos': 'tla spec voting',
   'packages/multipaxos': 'tla spec voting',
-  'packages/models': 'tla spec conformance consensus voting paxos multipaxos',
+  'packages/models': 'tla spec liveness conformance consensus voting paxos multipaxos',
   'packages/cluster/roles': '',
   'packages/cluster/replica': 'roles',
   'packages/cluster/simulator': 'options roles replica',

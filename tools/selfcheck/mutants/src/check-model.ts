@@ -44,7 +44,7 @@ export interface Catch {
  * transitions are compared first, because evaluating all operators takes most of the time. Whatever the mutation cannot
  * affect is skipped.
  */
-export async function checkModel(
+export async function checkMutantOnModel(
   model: HostedModel,
   mutant: Mutant,
   tree: MutatedTree,

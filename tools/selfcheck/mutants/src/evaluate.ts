@@ -1,4 +1,4 @@
-import { type Catch, checkModel } from './check-model.js';
+import { type Catch, checkMutantOnModel } from './check-model.js';
 import { type HostedModel } from './host.js';
 import type { Mutant } from './mutant.js';
 import { withTree } from './tree.js';
@@ -38,7 +38,7 @@ export function evaluateMutant(
 ): Promise<Judgement> {
   return withTree([mutant], scratch, async (tree): Promise<Judgement> => {
     for (const name of names) {
-      const by = await checkModel(await models(name), mutant, tree);
+      const by = await checkMutantOnModel(await models(name), mutant, tree);
       if (by !== undefined) return { type: witness === undefined ? 'caught' : 'stale', by };
     }
     if (witness === undefined) return { type: 'survived' };

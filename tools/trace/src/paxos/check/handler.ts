@@ -12,8 +12,8 @@ import { writeToFile } from '../../terminal/write-output.js';
 import {
   type CheckEvent,
   type CheckJob,
-  type CheckModelOptions,
-  checkModel,
+  type CheckJobOptions,
+  checkConformance,
   type Result,
   smallModelStates,
 } from './model.js';
@@ -73,16 +73,16 @@ export async function checkCommand(
 async function checkModels(
   project: Project,
   models: readonly ModelEntry[],
-  options: CheckModelOptions,
+  options: CheckJobOptions,
   onEvent: (model: string, event: CheckEvent) => void,
 ): Promise<readonly Result[]> {
   const results = new Map<ModelEntry, Result>();
-  const check = async (entry: ModelEntry, run: typeof checkModel): Promise<void> => {
+  const check = async (entry: ModelEntry, run: typeof checkConformance): Promise<void> => {
     results.set(entry, await run({ ...options, project, entry }, (event) => onEvent(entry.name, event)));
   };
   optimiseLate();
   if (options.live || models.every(({ distinct }) => distinct < smallModelStates)) {
-    for (const entry of models) await check(entry, checkModel);
+    for (const entry of models) await check(entry, checkConformance);
   } else {
     const pool = jobPool<CheckJob, Result, CheckEvent>({
       worker: new URL('./worker.js', import.meta.url),

@@ -52,7 +52,7 @@ export interface Result {
   }[];
 }
 
-export interface CheckModelOptions {
+export interface CheckJobOptions {
   /** Run TLC instead of reading its committed export. */
   readonly live: boolean;
   /** Ignore cached results. */
@@ -62,7 +62,7 @@ export interface CheckModelOptions {
 }
 
 /** A model to check. */
-export interface CheckJob extends CheckModelOptions {
+export interface CheckJob extends CheckJobOptions {
   readonly project: Project;
   readonly entry: ModelEntry;
 }
@@ -77,7 +77,7 @@ export const smallModelStates = 500;
  * Checks one model against its committed export or, with `live`, against a new TLC run. Invalid input is returned as a
  * result rather than thrown, so that the other models are still checked.
  */
-export async function checkModel(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Result> {
+export async function checkConformance(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Result> {
   const { entry, color } = job;
   const start = performance.now();
   const common = (): Pick<Result, 'model' | 'seconds'> => ({

@@ -1,4 +1,4 @@
 import { serveJobs } from '@synod/tla/node';
-import { type CheckEvent, type CheckJob, checkModel, type Result } from './model.js';
+import { type CheckEvent, type CheckJob, checkConformance, type Result } from './model.js';
 
-serveJobs<CheckJob, Result, CheckEvent>(checkModel);
+serveJobs<CheckJob, Result, CheckEvent>(checkConformance);

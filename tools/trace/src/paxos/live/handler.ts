@@ -1,19 +1,16 @@
-import { checkLiveness } from '@synod/liveness';
-import type { Project } from '@synod/models/internal';
+import {
+  checkLiveModel,
+  chooseLiveModels,
+  type LiveModel,
+  openLiveModel,
+  type Project,
+} from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import {
-  buildClaim,
-  chooseLiveModels,
-  type LiveModel,
-  type LiveResult,
-  type LiveRow,
-  liveExitCode,
-  openLiveModel,
-  tlcVerdict,
-} from './model.js';
 import { liveJson, liveText } from './report.js';
+import { type LiveResult, type LiveRow, liveExitCode } from './result.js';
+import { tlcVerdict } from './tlc.js';
 
 export interface LiveOptions {
   readonly tlc?: boolean;
@@ -45,17 +42,16 @@ async function check(project: Project, model: LiveModel, tlc: Tlc | undefined): 
   try {
     report('exploring');
     const start = performance.now();
-    const claim = buildClaim(model, (states) => report(`${thousands(states)} states`));
-    const checked = checkLiveness(claim);
+    const checked = checkLiveModel(model, (states) => report(`${thousands(states)} states`));
     const seconds = (performance.now() - start) / 1000;
     const rows: LiveRow[] = [];
-    for (const row of checked) {
+    for (const row of checked.rows) {
       report(`running TLC, ${row.dropped === undefined ? 'nothing dropped' : `${row.dropped.name} dropped`}`);
       const verdict =
         tlc === undefined ? undefined : await tlcVerdict(tlc, project, model, row.dropped?.name);
       rows.push({ ...row, tlc: verdict });
     }
-    return { model, graph: claim.graph, rows, seconds };
+    return { model, graph: checked.graph, rows, seconds };
   } finally {
     progress.done();
   }

@@ -6,7 +6,8 @@ import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
-import { asClaimed, type LiveResult, type LiveRow, liveExitCode, type TlcVerdict } from './model.js';
+import { asClaimed, type LiveResult, type LiveRow, liveExitCode } from './result.js';
+import type { TlcVerdict } from './tlc.js';
 
 /** Formats each model's table, followed by its lassos. */
 export function liveText(results: readonly LiveResult[], paint: Colours): string {

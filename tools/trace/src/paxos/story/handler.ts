@@ -1,5 +1,5 @@
 import { didYouMean } from '@synod/conformance/internal';
-import type { Project } from '@synod/models/internal';
+import { type Project, readAlgorithms, readStoryModels } from '@synod/models/internal';
 import {
   type LogStory,
   logScheduleText,
@@ -18,7 +18,6 @@ import { type Colours, colours, wrapToTerminal } from '../../terminal/display.js
 import { plainList } from '../../terminal/table.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { readScheduleFile } from '../schedule-file.js';
-import { readAlgorithms, readStoryModels } from '../study/algorithms.js';
 
 export interface StoryOptions {
   /** A branch name, or `true` if the flag has no value. */

@@ -4,12 +4,18 @@ import { evaluator, exploreEngine, type Modules, type PathState } from '@synod/c
 import { named, openEngine, type StateValues } from '@synod/conformance/internal';
 import { conjunctText } from '@synod/conformance/text';
 import { findAction, toFalseConditions } from '@synod/explorer/internal';
-import type { Project } from '@synod/models/internal';
+import {
+  type Algorithm,
+  type AlgorithmFailure,
+  type AlgorithmProperty,
+  algorithmProperties,
+  checkAlgorithm,
+  type Project,
+  type StoryModel,
+} from '@synod/models/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { difference, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
-import type { Algorithm, StoryModel } from '../study/algorithms.js';
-import { checkAlgorithm, type Failure, type Property, properties } from '../study/check-algorithm.js';
 
 /** The closing sentence for each kind of liveness failure. */
 const endings: { readonly [type in 'stuck' | 'endless']: string } = {
@@ -18,7 +24,12 @@ const endings: { readonly [type in 'stuck' | 'endless']: string } = {
 };
 
 /** The properties, ordered by how much a violation reveals about an algorithm. */
-const propertiesByPriority: readonly Property[] = ['Agreement', 'Validity', 'AlwaysPossible', ...properties];
+const propertiesByPriority: readonly AlgorithmProperty[] = [
+  'Agreement',
+  'Validity',
+  'AlwaysPossible',
+  ...algorithmProperties,
+];
 
 /** Narrates the shortest counterexample for an algorithm of the study. */
 export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): Promise<string> {
@@ -28,7 +39,7 @@ export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): 
   const introduction = wrap(moduleComment(opened.spec));
   if (property === undefined)
     return [...heading, ...introduction, '', 'No run was found in which it fails.', ''].join('\n');
-  const { type, start, steps, cycle } = failures[property] as Failure;
+  const { type, start, steps, cycle } = failures[property] as AlgorithmFailure;
   const run = resolveSteps(graph, { start, steps: [...steps, ...cycle] });
   const end =
     type === 'false' ? violationLines(opened, property, finalState(run), colours) : wrap(endings[type]);

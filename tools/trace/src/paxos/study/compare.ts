@@ -1,5 +1,11 @@
 import { stateValues } from '@synod/conformance/internal';
-import type { ModelEntry } from '@synod/models/internal';
+import {
+  type AlgorithmFailure,
+  type AlgorithmProperty,
+  algorithmProperties,
+  type CheckedAlgorithm,
+  type ModelEntry,
+} from '@synod/models/internal';
 import {
   answersIn,
   hasFailed,
@@ -11,7 +17,6 @@ import {
 } from '@synod/simulator';
 import type { Label, StateGraph } from '@synod/spec';
 import { key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
-import { type CheckedAlgorithm, type Failure, type Property, properties } from './check-algorithm.js';
 
 /** A checked algorithm, and how its results differ from the expected ones. */
 export interface StudyRow {
@@ -38,7 +43,7 @@ export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry
     ...(found === committed
       ? []
       : [`${model}: specs/models.json says ${committed ?? 'nothing of it'}, found are ${found}`]),
-    ...properties.flatMap((property) => {
+    ...algorithmProperties.flatMap((property) => {
       const failure = failures[property];
       const actual = failure && (failure.type === 'endless' ? 'endless' : failure.steps.length);
       if (actual !== fails[property]) {
@@ -81,7 +86,11 @@ function implementationOf({ algorithm, opened }: CheckedAlgorithm): StudySystem 
 }
 
 /** Whether the implementation can replay the specification's counterexample, and fails in the same way. */
-function implementationFails(checked: CheckedAlgorithm, property: Property, failure: Failure): boolean {
+function implementationFails(
+  checked: CheckedAlgorithm,
+  property: AlgorithmProperty,
+  failure: AlgorithmFailure,
+): boolean {
   const system = implementationOf(checked);
   if (system === undefined) return false;
   const { graph } = checked;
@@ -102,7 +111,7 @@ function implementationFails(checked: CheckedAlgorithm, property: Property, fail
   });
 }
 
-function expectedFailure(property: Property): StudyFailure {
+function expectedFailure(property: AlgorithmProperty): StudyFailure {
   if (property === 'Agreement') return 'two answers';
   return property === 'Validity' ? 'not proposed' : 'no answer';
 }

@@ -1,13 +1,11 @@
 import { didYouMean } from '@synod/conformance/internal';
-import type { Project } from '@synod/models/internal';
+import { type Algorithm, checkAlgorithm, type Project, readAlgorithms } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { type Algorithm, readAlgorithms } from './algorithms.js';
-import { checkAlgorithm } from './check-algorithm.js';
 import { compareWithExpected, type StudyRow } from './compare.js';
 import { studyJson, studyText } from './report.js';
-import { compareWithTlc } from './tlc.js';
+import { crossCheckAlgorithm } from './tlc.js';
 
 export interface StudyOptions {
   readonly tlc?: boolean;
@@ -38,7 +36,7 @@ export async function studyCommand(
       const checked = await checkAlgorithm(algorithm);
       const row = compareWithExpected(checked, entry);
       if (tlc !== undefined) progress(`running TLC on ${algorithm.model}`);
-      const tlcDifferences = tlc === undefined ? [] : await compareWithTlc(checked, tlc);
+      const tlcDifferences = tlc === undefined ? [] : await crossCheckAlgorithm(checked, tlc);
       rows.push({ checked, differences: [...row.differences, ...tlcDifferences] });
     }
   } finally {

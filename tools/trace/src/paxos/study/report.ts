@@ -1,13 +1,18 @@
 import { stateValues } from '@synod/conformance/internal';
+import {
+  type AlgorithmFailure,
+  type AlgorithmProperty,
+  algorithmProperties,
+  type CheckedAlgorithm,
+} from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { plainList, plainTable } from '../../terminal/table.js';
-import { type CheckedAlgorithm, type Failure, type Property, properties } from './check-algorithm.js';
 import { type StudyResult, stepLabels } from './compare.js';
 
-const headers: { readonly [property in Property]: string } = {
+const headers: { readonly [property in AlgorithmProperty]: string } = {
   Agreement: 'agreement',
   Validity: 'validity',
   DecidesWhenNobodyFails: 'nobody fails',
@@ -38,7 +43,7 @@ export function studyText({ rows, exitCode }: StudyResult, paint: Colours): stri
   const states = rows.reduce((sum, { checked }) => sum + checked.graph.size, 0);
   const allDifferences = rows.flatMap(({ differences }) => differences);
   return [
-    plainTable(['algorithm', ...properties.map((property) => headers[property])], cells, paint),
+    plainTable(['algorithm', ...algorithmProperties.map((property) => headers[property])], cells, paint),
     '',
     plainList(legend, paint),
     '',
@@ -53,7 +58,7 @@ export function studyText({ rows, exitCode }: StudyResult, paint: Colours): stri
 }
 
 function verdictCells(failures: CheckedAlgorithm['failures'], paint: Colours): readonly string[] {
-  return properties.map((property) => {
+  return algorithmProperties.map((property) => {
     const failure = failures[property];
     if (failure === undefined) return paint.green('yes');
     return paint.red(failure.type === 'endless' ? 'endless' : `no, ${failure.steps.length}`);
@@ -81,14 +86,14 @@ export function studyJson({ rows, exitCode, seconds }: StudyResult): string {
 }
 
 function verdictsJson(graph: CheckedAlgorithm['graph'], failures: CheckedAlgorithm['failures']): object {
-  const counterexample = ({ type, start, steps, cycle }: Failure): object => ({
+  const counterexample = ({ type, start, steps, cycle }: AlgorithmFailure): object => ({
     holds: false,
     failure: type,
     initial: stateJson(stateValues(graph, start)),
     steps: stepLabels(graph, steps).map((label) => label.key),
     loop: stepLabels(graph, cycle).map((label) => label.key),
   });
-  const verdict = (failure: Failure | undefined): object =>
+  const verdict = (failure: AlgorithmFailure | undefined): object =>
     failure === undefined ? { holds: true } : counterexample(failure);
-  return Object.fromEntries(properties.map((property) => [property, verdict(failures[property])]));
+  return Object.fromEntries(algorithmProperties.map((property) => [property, verdict(failures[property])]));
 }

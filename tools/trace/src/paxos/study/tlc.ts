@@ -1,22 +1,28 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import {
+  type AlgorithmFailure,
+  type AlgorithmProperty,
+  algorithmProperties,
+  type CheckedAlgorithm,
+} from '@synod/models/internal';
 import { isComplete, SynodError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { exitMeaning, type Tlc } from '@synod/tlc';
 import { checkWithTlc, withScratch } from '@synod/tlc/internal';
-import { type CheckedAlgorithm, type Failure, type Property, properties } from './check-algorithm.js';
 
 /** The properties that can be expressed in TLA+. */
-const formulas = properties.filter((property) => property !== 'AlwaysPossible');
+const formulas = algorithmProperties.filter((property) => property !== 'AlwaysPossible');
 
-const isInvariant = (property: Property): boolean => property === 'Agreement' || property === 'Validity';
+const isInvariant = (property: AlgorithmProperty): boolean =>
+  property === 'Agreement' || property === 'Validity';
 
 /**
  * Checks an algorithm with TLC: one run for all properties that hold, and one run per violated property.
  *
  * @returns one message per verdict or state count that differs from the explorer's
  */
-export async function compareWithTlc(checked: CheckedAlgorithm, tlc: Tlc): Promise<readonly string[]> {
+export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): Promise<readonly string[]> {
   const { failures, stableLeaderFailures, graph, algorithm } = checked;
   const { model } = algorithm;
   const differences: string[] = [];
@@ -47,7 +53,7 @@ export async function compareWithTlc(checked: CheckedAlgorithm, tlc: Tlc): Promi
   return differences;
 }
 
-const stateCount = ({ steps }: Failure): number => steps.length + 1;
+const stateCount = ({ steps }: AlgorithmFailure): number => steps.length + 1;
 
 interface TlcVerdict {
   readonly fails: boolean;
@@ -60,7 +66,7 @@ interface TlcVerdict {
 async function runTlc(
   { opened, algorithm }: CheckedAlgorithm,
   tlc: Tlc,
-  selected: readonly Property[],
+  selected: readonly AlgorithmProperty[],
   specification: string,
 ): Promise<TlcVerdict> {
   const { modules, root } = opened.spec;
@@ -83,7 +89,11 @@ async function runTlc(
 }
 
 /** Replaces the specification and the properties in a model's cfg text. */
-function cfgWithProperties(text: string, selected: readonly Property[], specification: string): string {
+function cfgWithProperties(
+  text: string,
+  selected: readonly AlgorithmProperty[],
+  specification: string,
+): string {
   const bare = text.replaceAll(/^(?:INVARIANTS?|PROPERT(?:Y|IES)|SPECIFICATION)\b.*\n/gm, '');
   const lines = selected.map((property) => `${isInvariant(property) ? 'INVARIANT' : 'PROPERTY'} ${property}`);
   return [`SPECIFICATION ${specification}`, ...lines, bare].join('\n');

@@ -7,11 +7,10 @@ import {
   type ValenceGraph,
   type ValenceOptions,
 } from '@synod/explorer/internal';
-import { folderOf, type Project } from '@synod/models/internal';
+import { folderOf, type Project, readAlgorithms } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import { type ResolvedModel, resolveModel } from '../../checker/explore/resolve-model.js';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { readAlgorithms } from '../study/algorithms.js';
 import { reportJson } from './json.js';
 import type { Report, Variant } from './report.js';
 import { reportText } from './text.js';

@@ -1,14 +1,12 @@
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { nearest } from '@synod/conformance/internal';
 import {
+  checkLiveness,
   consensusClaim,
   type LivenessClaim,
   type LivenessRow,
   multiPaxosClaim,
   paxosClaim,
 } from '@synod/liveness';
-import { constantsOf, inFile, type Project, readCfg, transcriptionOf } from '@synod/models/internal';
 import {
   type Constants,
   type Exploration,
@@ -17,12 +15,13 @@ import {
   type StateGraph,
   type TransitionSystem,
 } from '@synod/spec';
-import { type Config, InputError, isComplete, key, parseConfig, SynodError, TlaSet } from '@synod/tla';
-import { exitMeaning, type Tlc } from '@synod/tlc';
-import { checkWithTlc, withScratch } from '@synod/tlc/internal';
+import { type Config, InputError, key, parseConfig, TlaSet } from '@synod/tla';
+import { constantsOf, inFile, readCfg } from './model.js';
+import type { Project } from './project.js';
+import { transcriptionOf } from './transcriptions.js';
 
 /** A model whose `LiveSpec` is checked: `specs/<name>.tla` and its cfg file. */
-interface LiveEntry {
+export interface LiveEntry {
   readonly name: string;
   /** The module that it instantiates. */
   readonly module: string;
@@ -92,18 +91,26 @@ export async function openLiveModel(project: Project, entry: LiveEntry): Promise
   });
 }
 
+/** The result of checking a model's liveness claim. */
+export interface CheckedLiveModel {
+  readonly graph: StateGraph;
+  /** The verdict on the whole `LiveSpec`, and one for each dropped conjunct. */
+  readonly rows: readonly LivenessRow[];
+}
+
 /**
- * Explores a model exhaustively and builds its liveness claim.
+ * Explores a model exhaustively and checks its liveness claim.
  *
  * @param onProgress called periodically with the number of states found
  * @throws InputError if `LiveBallot` or `LiveQuorum` is invalid
  */
-export function buildClaim(model: LiveModel, onProgress: (states: number) => void): LivenessClaim {
+export function checkLiveModel(model: LiveModel, onProgress: (states: number) => void): CheckedLiveModel {
   const { entry, file, system } = model;
-  const claim = claims[entry.module];
-  if (claim === undefined) throw new Error(`nothing is claimed of ${entry.module}`);
+  const buildClaim = claims[entry.module];
+  if (buildClaim === undefined) throw new Error(`nothing is claimed of ${entry.module}`);
   const exploration = explore(system, { onProgress });
-  return inFile(file, () => claim(model, exploration));
+  const claim = inFile(file, () => buildClaim(model, exploration));
+  return { graph: claim.graph, rows: checkLiveness(claim) };
 }
 
 /**
@@ -111,7 +118,10 @@ export function buildClaim(model: LiveModel, onProgress: (states: number) => voi
  *
  * @param name the conjunct, or undefined to leave the text unchanged
  */
-function cfgWithDropped({ text, file }: Pick<LiveModel, 'text' | 'file'>, name: string | undefined): string {
+export function cfgWithDropped(
+  { text, file }: Pick<LiveModel, 'text' | 'file'>,
+  name: string | undefined,
+): string {
   if (name === undefined) return text;
   const changed = text.replace(
     /\bDropped(\s*)=(\s*)\{\s*\}/,
@@ -135,72 +145,4 @@ function splitConstants(config: Config): Pick<LiveModel, 'constants' | 'paramete
 function invalidDroppedError({ places }: Config): InputError {
   const message = 'must have the line Dropped = {}; what is dropped in each run is filled in there';
   return new InputError('dropped', message, places.get('Dropped'));
-}
-
-/** A row of a model's table: the explorer's verdict, and TLC's if it was run. */
-export interface LiveRow extends LivenessRow {
-  readonly tlc: TlcVerdict | undefined;
-}
-
-/** The result for one model. */
-export interface LiveResult {
-  readonly model: LiveModel;
-  readonly graph: StateGraph;
-  readonly rows: readonly LiveRow[];
-  /** The explorer's time for the exploration and the lasso search. */
-  readonly seconds: number;
-}
-
-/** Whether the row has the expected verdict, and TLC agrees if it was run. */
-export function asClaimed({ expected, verdict, tlc }: LiveRow): boolean {
-  if (tlc === undefined) return expected;
-  // TLC stops at the first lasso, so its state count is complete only if the property holds.
-  return expected && tlc.holds === verdict.holds && (!tlc.holds || tlc.states === verdict.states);
-}
-
-/** Returns 0 if every row of every model is as claimed, otherwise 1. */
-export function liveExitCode(results: readonly LiveResult[]): 0 | 1 {
-  return results.every(({ rows }) => rows.every(asClaimed)) ? 0 : 1;
-}
-
-/** TLC's verdict on a model's `Success`. */
-export type TlcVerdict = {
-  readonly exitCode: number;
-  readonly seconds: number;
-} & (
-  | { readonly holds: true; readonly states: number }
-  /** `length` is the number of states in the lasso. */
-  | { readonly holds: false; readonly length: number }
-);
-
-/**
- * Runs TLC on a model with at most one conjunct dropped.
- *
- * @throws SynodError if TLC reaches no verdict
- */
-export async function tlcVerdict(
-  tlc: Tlc,
-  project: Project,
-  model: LiveModel,
-  dropped: string | undefined,
-): Promise<TlcVerdict> {
-  const start = performance.now();
-  return withScratch(async (folder, signal) => {
-    const cfg = join(folder, `${model.entry.name}.cfg`);
-    await writeFile(cfg, cfgWithDropped(model, dropped));
-    const outcome = await checkWithTlc(tlc, model.entry.name, { cwd: project.specs, signal, cfg });
-    const { exitCode } = outcome;
-    const common = { exitCode, seconds: (performance.now() - start) / 1000 };
-    if (isComplete(outcome, exitCode)) {
-      return { ...common, holds: true, states: outcome.counts?.distinct ?? 0 };
-    }
-    if (exitCode !== 13) {
-      const reason = outcome.errors[0]?.replaceAll(/\s+/g, ' ') ?? '';
-      const summary = `TLC could not check ${model.entry.name} (${exitMeaning(exitCode)})`;
-      throw new SynodError('tlc-failed', reason === '' ? summary : `${summary}: ${reason}`);
-    }
-    // TLC prints the lasso's stuttering step or back edge as if it were another state.
-    const length = outcome.trace.filter((state) => !/^\d+: (Stuttering|Back to state)/.test(state)).length;
-    return { ...common, holds: false, length };
-  });
 }

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
+import type { Project } from '../project.js';
 
 /** An algorithm of the study: an entry of `specs/study/study.json`. */
 export interface Algorithm {

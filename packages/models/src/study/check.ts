@@ -7,7 +7,7 @@ import type { Algorithm } from './algorithms.js';
 /**
  * The properties checked for each algorithm. The first four are defined in `Study.tla`; TLA+ cannot express the last.
  */
-export const properties = [
+export const algorithmProperties = [
   'Agreement',
   'Validity',
   'DecidesWhenNobodyFails',
@@ -15,10 +15,10 @@ export const properties = [
   'AlwaysPossible',
 ] as const;
 
-export type Property = (typeof properties)[number];
+export type AlgorithmProperty = (typeof algorithmProperties)[number];
 
 /** A counterexample. */
-export interface Failure {
+export interface AlgorithmFailure {
   /**
    * `false`: it ends in a state that violates an invariant. `stuck`: it ends in a state from which no decision is
    * reachable. `endless`: it loops forever without a decision.
@@ -37,7 +37,7 @@ export interface CheckedAlgorithm {
   readonly graph: StateGraph;
   readonly depth: number;
   /** The violated properties, each with a shortest counterexample. For a lasso, the prefix is shortest. */
-  readonly failures: { readonly [property in Property]?: Failure };
+  readonly failures: { readonly [property in AlgorithmProperty]?: AlgorithmFailure };
   /** The violations under an eventually stable leader, if the algorithm has a leader. */
   readonly stableLeaderFailures: CheckedAlgorithm['failures'] | undefined;
 }
@@ -54,14 +54,14 @@ export async function checkAlgorithm(algorithm: Algorithm): Promise<CheckedAlgor
     return (state) => holds[numbers[state] as number] === true;
   };
   const isAnswered = predicate('Answers');
-  const findViolation = (name: string): Failure | undefined => {
+  const findViolation = (name: string): AlgorithmFailure | undefined => {
     const holds = predicate(name);
     const first = paths.order.find((state) => !holds(state));
     if (first === undefined) return undefined;
     return { type: 'false', start: paths.start(first), steps: paths.to(first), cycle: [] };
   };
   const stuck = findStuckRun(graph, isAnswered, crashFilters(opened, graph));
-  const found: { readonly [property in Property]: Failure | undefined } = {
+  const found: { readonly [property in AlgorithmProperty]: AlgorithmFailure | undefined } = {
     Agreement: findViolation('Agreement'),
     Validity: findViolation('Validity'),
     DecidesWhenNobodyFails: findUndecidedRun(algorithm, graph, isAnswered, withoutCrashes(graph)),
@@ -108,7 +108,7 @@ function findStuckRun(
   graph: StateGraph,
   isAnswered: (state: number) => boolean,
   filters: readonly StepFilter[],
-): Failure | undefined {
+): AlgorithmFailure | undefined {
   for (const allowed of filters) {
     const verdict = findDeadEnd({ graph, goal: isAnswered, allowed });
     if (!verdict.holds) return { type: 'stuck', start: verdict.start, steps: verdict.steps, cycle: [] };
@@ -122,7 +122,7 @@ function findUndecidedRun(
   graph: StateGraph,
   isAnswered: (state: number) => boolean,
   allowed: StepFilter,
-): Failure | undefined {
+): AlgorithmFailure | undefined {
   const nameOf = ({ action, key: text }: Label): string => (fair === 'steps' ? text : action);
   const names = new Set(graph.labels.filter((label) => !isCrash(label)).map(nameOf));
   const fairness = [...names].map((name) => weakFairness(graph, name, (label) => nameOf(label) === name));
@@ -130,7 +130,7 @@ function findUndecidedRun(
   return verdict.holds ? undefined : lassoToFailure(verdict.lasso);
 }
 
-function lassoToFailure({ start, prefix, cycle }: Lasso): Failure {
+function lassoToFailure({ start, prefix, cycle }: Lasso): AlgorithmFailure {
   return { type: cycle.length === 0 ? 'stuck' : 'endless', start, steps: prefix, cycle };
 }
 
@@ -144,7 +144,7 @@ function checkWithStableLeader(
   const startsRivalBallot = ({ action, parameters }: Label): boolean =>
     action === algorithm.calm && parameters.every((parameter) => key(parameter) !== leader);
   const fromAnyState = { ...graph, initial: Array.from({ length: graph.size }, (_, state) => state) };
-  const checkWithCrashed = (crashed: string | undefined): Failure | undefined => {
+  const checkWithCrashed = (crashed: string | undefined): AlgorithmFailure | undefined => {
     const isAllowed = (label: Label): boolean =>
       !startsRivalBallot(label) && label.parameters.every((parameter) => key(parameter) !== crashed);
     const allowedLabels = graph.labels.map(isAllowed);

@@ -1,0 +1,30 @@
+import type { LivenessRow } from '@synod/liveness';
+import type { LiveModel } from '@synod/models/internal';
+import type { StateGraph } from '@synod/spec';
+import type { TlcVerdict } from './tlc.js';
+
+/** A row of a model's table: the explorer's verdict, and TLC's if it was run. */
+export interface LiveRow extends LivenessRow {
+  readonly tlc: TlcVerdict | undefined;
+}
+
+/** The result for one model. */
+export interface LiveResult {
+  readonly model: LiveModel;
+  readonly graph: StateGraph;
+  readonly rows: readonly LiveRow[];
+  /** The explorer's time for the exploration and the lasso search. */
+  readonly seconds: number;
+}
+
+/** Whether the row has the expected verdict, and TLC agrees if it was run. */
+export function asClaimed({ expected, verdict, tlc }: LiveRow): boolean {
+  if (tlc === undefined) return expected;
+  // TLC stops at the first lasso, so its state count is complete only if the property holds.
+  return expected && tlc.holds === verdict.holds && (!tlc.holds || tlc.states === verdict.states);
+}
+
+/** Returns 0 if every row of every model is as claimed, otherwise 1. */
+export function liveExitCode(results: readonly LiveResult[]): 0 | 1 {
+  return results.every(({ rows }) => rows.every(asClaimed)) ? 0 : 1;
+}

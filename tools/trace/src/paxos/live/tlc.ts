@@ -1,0 +1,48 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { cfgWithDropped, type LiveModel, type Project } from '@synod/models/internal';
+import { isComplete, SynodError } from '@synod/tla';
+import { exitMeaning, type Tlc } from '@synod/tlc';
+import { checkWithTlc, withScratch } from '@synod/tlc/internal';
+
+/** TLC's verdict on a model's `Success`. */
+export type TlcVerdict = {
+  readonly exitCode: number;
+  readonly seconds: number;
+} & (
+  | { readonly holds: true; readonly states: number }
+  /** `length` is the number of states in the lasso. */
+  | { readonly holds: false; readonly length: number }
+);
+
+/**
+ * Runs TLC on a model with at most one conjunct dropped.
+ *
+ * @throws SynodError if TLC reaches no verdict
+ */
+export async function tlcVerdict(
+  tlc: Tlc,
+  project: Project,
+  model: LiveModel,
+  dropped: string | undefined,
+): Promise<TlcVerdict> {
+  const start = performance.now();
+  return withScratch(async (folder, signal) => {
+    const cfg = join(folder, `${model.entry.name}.cfg`);
+    await writeFile(cfg, cfgWithDropped(model, dropped));
+    const outcome = await checkWithTlc(tlc, model.entry.name, { cwd: project.specs, signal, cfg });
+    const { exitCode } = outcome;
+    const common = { exitCode, seconds: (performance.now() - start) / 1000 };
+    if (isComplete(outcome, exitCode)) {
+      return { ...common, holds: true, states: outcome.counts?.distinct ?? 0 };
+    }
+    if (exitCode !== 13) {
+      const reason = outcome.errors[0]?.replaceAll(/\s+/g, ' ') ?? '';
+      const summary = `TLC could not check ${model.entry.name} (${exitMeaning(exitCode)})`;
+      throw new SynodError('tlc-failed', reason === '' ? summary : `${summary}: ${reason}`);
+    }
+    // TLC prints the lasso's stuttering step or back edge as if it were another state.
+    const length = outcome.trace.filter((state) => !/^\d+: (Stuttering|Back to state)/.test(state)).length;
+    return { ...common, holds: false, length };
+  });
+}
