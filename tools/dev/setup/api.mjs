@@ -30,7 +30,7 @@ function write() {
   const file = join(root, 'package.json');
   const manifest = { ...JSON.parse(readFileSync(file, 'utf8')), ...rootManifest(root) };
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`);
-  for (const file of staleReports()) rmSync(join(root, file));
+  for (const report of staleReports()) rmSync(join(root, report));
   return printErrors(reports().flatMap((entry) => writeReport(entry, join(root, entry.folder, 'api'))));
 }
 

@@ -1,8 +1,9 @@
 // Installs and builds a clone that has nothing but Node and npm. Each step is skipped when it is up to date.
 // Plain JavaScript without dependencies, because it runs before any are installed.
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
+import { removeStaleOutputs } from './stale-outputs.mjs';
 import { beginBuild, isBuilt, isInstalled, markInstalled } from './stamps.mjs';
 
 export const root = resolve(import.meta.dirname, '../../..');
@@ -16,13 +17,14 @@ export function install(scope) {
   if (isInstalled(root, scope)) return;
   console.error('synod: installing dependencies …');
   const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  runQuietly('the installation', 'npm', [
-    ...['exec', '--yes', `--package=${packageManager}`, '--'],
-    ...['pnpm', 'install', '--frozen-lockfile', '--prefer-offline', '--ignore-scripts'],
-    ...(scope === 'cli' ? ['--filter', '@synod/trace...'] : []),
-    // npm creates its own node_modules first when it installs from a git URL.
-    '--config.confirmModulesPurge=false',
-  ]);
+  const pnpm = ['exec', '--yes', `--package=${packageManager}`, '--', 'pnpm'];
+  const options = ['--frozen-lockfile', '--prefer-offline', '--ignore-scripts'];
+  // npm may have created node_modules first, as it does when it installs from a git URL.
+  options.push('--config.confirmModulesPurge=false');
+  if (scope === 'cli') options.push('--filter', '@synod/trace...');
+  // Without this file, pnpm restores the links that npm has removed.
+  rmSync(join(root, 'node_modules/.pnpm/lock.yaml'), { force: true });
+  runQuietly('the installation', 'npm', [...pnpm, 'install', ...options]);
   markInstalled(root);
 }
 
@@ -33,6 +35,7 @@ export function build(scope) {
   console.error('synod: building …');
   const hasTurbo = isInstalled(root, 'workspace');
   const markBuilt = beginBuild(root, hasTurbo ? 'workspace' : 'cli');
+  removeStaleOutputs(root);
   if (hasTurbo) runQuietly('the build', 'turbo', ['run', 'build', '--output-logs=errors-only']);
   else buildCli();
   markBuilt();

@@ -5,11 +5,16 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { assemble } from './assemble.mjs';
 import { BootstrapError, build, install, root } from './bootstrap.mjs';
+import { removeStaleOutputs } from './stale-outputs.mjs';
 
 const cli = 'tools/trace/dist/bundle/main.js';
 
 const tasks = {
-  install: () => install('workspace'),
+  /** Prepares for a direct call of Turborepo. */
+  install() {
+    install('workspace');
+    removeStaleOutputs(root);
+  },
   build: () => build('workspace'),
   assemble() {
     build('cli');

@@ -12,6 +12,8 @@ import { packageFolders } from './packages.mjs';
  */
 
 export function isInstalled(root, scope) {
+  // `npm install` in the clone removes the links to the tools, but not pnpm's records.
+  if (!existsSync(join(root, 'node_modules', scope === 'cli' ? 'typescript' : 'turbo'))) return false;
   const lockfile = read(join(root, 'pnpm-lock.yaml'));
   // pnpm keeps a copy of the lockfile that lists what it has installed, whoever ran it.
   if (read(join(root, 'node_modules/.pnpm/lock.yaml')) === lockfile) return true;
@@ -60,14 +62,16 @@ const installFingerprint = (root) =>
 
 const buildFingerprint = (root) => `${sourceFingerprint(root)} ${outputFingerprint(root)}`;
 
-const notBuildInput = /^(?:node_modules|dist|api|test|fixtures|\..*)$|\.test\.ts$|\.md$/;
-
-/** Covers a superset of the inputs in turbo.json. A false alarm costs one run of Turborepo that hits its cache. */
+/** Covers the inputs in turbo.json. A false alarm costs one run of Turborepo that hits its cache. */
 function sourceFingerprint(root) {
-  const paths = ['package.json', 'pnpm-lock.yaml', 'tsconfig.base.json', 'specs', 'traces/executions'];
-  return statDigest(
-    [...paths, ...packageFolders(root)].flatMap((path) => filesUnder(join(root, path), notBuildInput)),
+  const inPackages = packageFolders(root).flatMap((folder) =>
+    readdirSync(join(root, folder))
+      .filter((name) => /^(?:src|library)$|\.(?:[cm]js|json)$/.test(name))
+      .map((name) => join(folder, name)),
   );
+  const shared = ['package.json', 'pnpm-lock.yaml', 'turbo.json', 'tsconfig.base.json'];
+  const paths = [...shared, 'specs', 'traces/executions', ...inPackages];
+  return statDigest(paths.flatMap((path) => filesUnder(join(root, path), /\.test\.ts$/)));
 }
 
 /** Changes when `dist` is deleted, or when `pnpm build` or `tsc` rebuilds it from other sources. */

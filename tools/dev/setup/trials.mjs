@@ -53,7 +53,7 @@ const rows = (seed) => {
     ['exports', `${synod} export --compare`],
     [
       'large models',
-      'SYNOD_MODELS=all npx vitest run --mode all values-models.long tiers.long graph-open.long state-graph-docs.long',
+      'SYNOD_MODELS=all npx vitest run --mode all compiler/test/models.long graph-open.long state-graph-docs.long',
     ],
     ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
     ['Node 22', '.ci/under-node 22'],

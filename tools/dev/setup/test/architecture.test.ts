@@ -191,24 +191,30 @@ describe.each<[string, Record<string, string>]>([
 
   it.each(Object.entries(layers))('%s imports only: %s', (layer, allowed) => {
     const found = importsIn(sourcesIn(`${folder}/src/${layer}`)).filter(({ target }) => {
-      const imported = layerOf(target) ?? layer;
+      if (!target.startsWith(`${folder}/src/`)) return false;
+      const imported = layerOf(target) ?? basename(target);
       return imported !== layer && !allowed.split(' ').includes(imported);
     });
     expect(listed(found)).toEqual([]);
   });
 });
 
-it('only the self-check commands load the self-check packages statically', () => {
-  const isSelfCheck = ({ target }: Import) => target.startsWith('tools/selfcheck/');
-  expect(importsIn(sourcesIn('tools/trace/src/selfcheck')).filter(isSelfCheck)).not.toEqual([]);
-  // The entry files, and the declaration and the handler of every other command.
-  const loaded = new Set([
-    ...repositoryFiles(/^tools\/trace\/src\/[^/]+(?<!\.test)\.ts$/),
-    ...repositoryFiles(/^tools\/trace\/src\/.*\/commands?\.ts$/),
-    ...repositoryFiles(/^tools\/trace\/src\/(?!selfcheck\/).*\/handler\.ts$/),
+it('the CLI loads the self-check packages only on demand', () => {
+  const staticImports = importsIn(sourcesIn('tools/trace/src')).filter(({ kind }) => kind === 'static');
+  // The files that load a self-check package when they are imported.
+  const eager = new Set<string>();
+  const visit = (isTarget: (target: string) => boolean): void => {
+    for (const { file } of staticImports.filter(({ target }) => isTarget(target))) {
+      if (eager.has(file)) continue;
+      eager.add(file);
+      visit((target) => target === file);
+    }
+  };
+  visit((target) => target.startsWith('tools/selfcheck/'));
+  // A command.ts is loaded for the help, so it may not be among them either.
+  const isSelfCheckHandler = (file: string) =>
+    /^tools\/trace\/src\/selfcheck\/.*(?<!\/command\.ts)$/.test(file);
+  expect([...eager].filter((file) => !isSelfCheckHandler(file))).toEqual([
+    'tools/trace/src/cluster/local/trial.ts',
   ]);
-  const staticImports = (files: readonly string[]) =>
-    importsIn(files).filter(({ kind }) => kind === 'static');
-  for (const file of loaded) for (const { target } of staticImports([file])) loaded.add(target);
-  expect(listed(staticImports([...loaded]).filter(isSelfCheck))).toEqual([]);
 });

@@ -1,9 +1,21 @@
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packageFolders } from '../packages.mjs';
+import { removeStaleOutputs } from '../stale-outputs.mjs';
 import { beginBuild, isBuilt, isInstalled } from '../stamps.mjs';
 import { repositoryFiles } from './repository-files.js';
 import { bin, root } from './run.js';
@@ -68,9 +80,34 @@ describe('in a copy of the clone', () => {
     expect(isBuilt(copy, 'cli')).toBe(expected === '');
   });
 
+  it('stale outputs are removed, and so is build info that would hide a change', () => {
+    const [src, dist] = [
+      join(copy, 'packages/shared/options/src'),
+      join(copy, 'packages/shared/options/dist'),
+    ];
+    const buildInfo = join(dist, '.tsbuildinfo');
+    mkdirSync(dist);
+    for (const file of ['index.js', 'index.d.ts', 'old.js', 'old.d.ts', 'bundle.js', '.tsbuildinfo'])
+      writeFileSync(join(dist, file), '');
+    removeStaleOutputs(copy);
+    expect(readdirSync(dist).toSorted()).toEqual(['.tsbuildinfo', 'bundle.js', 'index.d.ts', 'index.js']);
+
+    utimesSync(buildInfo, 2000, 2000);
+    utimesSync(join(src, 'index.ts'), 1000, 1000);
+    removeStaleOutputs(copy);
+    expect(existsSync(buildInfo), 'after a source was restored').toBe(false);
+
+    writeFileSync(buildInfo, '');
+    rmSync(join(dist, 'index.js'));
+    removeStaleOutputs(copy);
+    expect(existsSync(buildInfo), 'after an output was deleted').toBe(false);
+  });
+
   it('the bootstrap accepts an installation made by pnpm, until the lockfile changes', () => {
     expect(isInstalled(copy, 'cli')).toBe(false);
     cpSync(join(root, 'node_modules/.pnpm/lock.yaml'), join(copy, 'node_modules/.pnpm/lock.yaml'));
+    expect(isInstalled(copy, 'workspace'), 'without the links to the tools').toBe(false);
+    for (const tool of ['typescript', 'turbo']) mkdirSync(join(copy, 'node_modules', tool));
     expect(isInstalled(copy, 'workspace')).toBe(true);
     appendFileSync(join(copy, 'pnpm-lock.yaml'), '\n');
     expect(isInstalled(copy, 'cli')).toBe(false);

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
+import { repositoryFiles } from './repository-files.js';
 
 const script = resolve(import.meta.dirname, '../trials.mjs');
 
@@ -20,4 +21,13 @@ it('an unknown name, option or seed is rejected in one line', () => {
     expect({ status, stdout }, args.join(' ')).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^synod: [^\n]+\n$/);
   }
+});
+
+// Vitest passes if at least one of its filters matches.
+it('every test filter of a trial selects a file', () => {
+  const commands = trials('--list').stdout.matchAll(/vitest run --mode all (.*)/g);
+  const filters = [...commands].flatMap(([, names = '']) => names.split(' '));
+  const tests = repositoryFiles(/\.test\.ts$/);
+  expect(filters).not.toEqual([]);
+  expect(filters.filter((filter) => !tests.some((file) => file.includes(filter)))).toEqual([]);
 });

@@ -163,7 +163,7 @@ export interface World {
   readonly network: Map<string, PaxosMessage>;
 }
 
-export function startWorld(model: PaxosModel, roles: DrivenRoles = ours): World {
+function startWorld(model: PaxosModel, roles: DrivenRoles = ours): World {
   const cluster = clusterOfModel(model);
   return {
     acceptors: new Map(cluster.acceptors.map((id) => [id, startRole(roles.acceptor(id, cluster))])),
@@ -176,7 +176,7 @@ export function startWorld(model: PaxosModel, roles: DrivenRoles = ours): World 
  * Crashes and restarts all roles, except proposers in phase 1. Those would abandon their ballot, and Phase2a could
  * never happen.
  */
-export function restartAll(world: World): void {
+function restartAll(world: World): void {
   for (const [id, host] of world.acceptors) world.acceptors.set(id, restartRole(host));
   for (const [bal, host] of world.proposers.entries()) {
     const inPhase1 = messages(world, '1a', bal).length > 0 && messages(world, '2a', bal).length === 0;
@@ -185,18 +185,18 @@ export function restartAll(world: World): void {
 }
 
 /** Adds the messages of a step to the network. */
-export function send({ network }: World, { sent, actions }: Outcome<unknown>): void {
+function send({ network }: World, { sent, actions }: Outcome<unknown>): void {
   for (const message of [...sent, ...actions.map((action) => action.sent)])
     network.set(toKey(message), message);
 }
 
 /** Whether the list is non-empty and all its messages are already in the network. */
-export function wasSent({ network }: World, sent: readonly PaxosMessage[]): boolean {
+function wasSent({ network }: World, sent: readonly PaxosMessage[]): boolean {
   return sent.length > 0 && sent.every((message) => network.has(toKey(message)));
 }
 
 /** The messages in the network with the given type and, optionally, ballot. */
-export function messages(
+function messages(
   { network }: World,
   type: PaxosMessage['type'],
   bal?: number,
@@ -207,7 +207,7 @@ export function messages(
 }
 
 /** Whether the role reported this action. */
-export function hasTaken(
+function hasTaken(
   { actions }: Outcome<unknown>,
   { action, params }: Pick<Action, 'action' | 'params'>,
 ): boolean {
@@ -247,7 +247,7 @@ function restartRole<S>({ role, records }: Host<S>): Host<S> {
 }
 
 /** Applies inputs in order. Does not modify `host`. */
-export function applyInputs<S>(host: Host<S>, inputs: readonly Input[]): Outcome<S> {
+function applyInputs<S>(host: Host<S>, inputs: readonly Input[]): Outcome<S> {
   const { role } = host;
   let { state } = host;
   const records = [...host.records];

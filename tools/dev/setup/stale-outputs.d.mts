@@ -1,0 +1,1 @@
+export declare function removeStaleOutputs(root: string): void;
