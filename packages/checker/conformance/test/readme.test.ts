@@ -47,7 +47,7 @@ it('the trace example distinguishes a conforming trace from a diverging one', as
 
 it('each deprecated options type points to another options type', () => {
   const replaced = file('../src/deprecated.ts').matchAll(
-    /@deprecated Use `(\w+)`\. \*\/\n {2}(\w*(?:Options|Limits|Source)),/g,
+    /@deprecated Use `(\w+)`\. \*\/\n {2}type (\w*(?:Options|Limits|Source)),/g,
   );
   const pairs = Array.from(replaced, ([, by, name]) => `${name}: ${by}`);
   expect(pairs.length).toBeGreaterThan(5);
@@ -55,7 +55,7 @@ it('each deprecated options type points to another options type', () => {
 });
 
 it('the README lists exactly the functions that are not deprecated', () => {
-  const deprecated = new Set(file('../src/deprecated.ts').match(/(?<=^ {2})\w+(?=,$)/gm));
+  const deprecated = new Set(file('../src/deprecated.ts').match(/\w+(?=,$)/gm));
   const documented = new Set(Array.from(readme.matchAll(/^\| `(\w+)` \|/gm), ([, name]) => name));
   expect([...documented].toSorted()).toEqual(
     Object.keys(everything)

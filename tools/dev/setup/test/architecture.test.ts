@@ -65,6 +65,16 @@ interface Import {
   readonly kind: 'static' | 'dynamic' | 'type';
 }
 
+// Vitest wraps the module in a proxy, which is too slow to go through for every node.
+const {
+  forEachChild,
+  isCallExpression,
+  isExportDeclaration,
+  isImportDeclaration,
+  isImportTypeNode,
+  SyntaxKind,
+} = ts;
+
 /** The imports of workspace code in a file. */
 function importsOf(file: string): Import[] {
   const found: Import[] = [];
@@ -78,14 +88,14 @@ function importsOf(file: string): Import[] {
     if (name || specifier.startsWith('.')) found.push({ file, specifier, target, kind });
   };
   const visit = (node: ts.Node): void => {
-    if (ts.isImportDeclaration(node))
+    if (isImportDeclaration(node))
       add(node.moduleSpecifier, node.importClause?.phaseModifier === undefined ? 'static' : 'type');
-    else if (ts.isExportDeclaration(node)) add(node.moduleSpecifier, node.isTypeOnly ? 'type' : 'static');
-    else if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument))
+    else if (isExportDeclaration(node)) add(node.moduleSpecifier, node.isTypeOnly ? 'type' : 'static');
+    else if (isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument))
       add(node.argument.literal, 'type');
-    else if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
+    else if (isCallExpression(node) && node.expression.kind === SyntaxKind.ImportKeyword)
       add(node.arguments[0], 'dynamic');
-    ts.forEachChild(node, visit);
+    forEachChild(node, visit);
   };
   visit(ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest));
   return found;
