@@ -196,11 +196,7 @@ function wasSent({ network }: World, sent: readonly PaxosMessage[]): boolean {
 }
 
 /** The messages in the network with the given type and, optionally, ballot. */
-function messages(
-  { network }: World,
-  type: PaxosMessage['type'],
-  bal?: number,
-): readonly PaxosMessage[] {
+function messages({ network }: World, type: PaxosMessage['type'], bal?: number): readonly PaxosMessage[] {
   return [...network.values()].filter(
     (message) => message.type === type && (bal === undefined || message.bal === bal),
   );
