@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:http2';
-import { type AddressInfo, createServer } from 'node:net';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeLog } from '@synod/runtime';
@@ -11,12 +11,27 @@ import { frameMessage } from '../../src/etcd/wire/grpc.js';
 import { grpcMethods } from '../../src/etcd/wire/methods.js';
 import { decodeMessage } from '../../src/etcd/wire/protobuf.js';
 
+const portsPerWorker = 500;
+let nextOffset = process.pid;
+
+/**
+ * Returns a free address from this worker's own range of ports. The range is below the ephemeral ports, because an outgoing
+ * connection could take one of those before the member listens, or while it restarts.
+ */
 export async function freeAddress(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return `127.0.0.1:${port}`;
+  const firstPort = 20_000 + (Number(process.env['VITEST_POOL_ID'] ?? 0) % 24) * portsPerWorker;
+  for (let attempt = 1; ; attempt += 1) {
+    const port = firstPort + (nextOffset++ % portsPerWorker);
+    const server = createServer().listen(port, '127.0.0.1');
+    try {
+      await once(server, 'listening');
+    } catch (error) {
+      if (attempt === portsPerWorker) throw error;
+      continue;
+    }
+    await once(server.close(), 'close');
+    return `127.0.0.1:${port}`;
+  }
 }
 
 export type Served = ServedStore & { readonly call: ReturnType<typeof grpcClient> };
