@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { initCommand } from './checker/init/handler.js';
+import { summaries } from './command-table.js';
 import { program } from './program.js';
 
 const synod = program(() => {}, true);
@@ -50,7 +51,7 @@ describe('help', () => {
     'of $_name has a summary and valid examples',
     async (command) => {
       expect(command.summary()).toMatch(/^[a-z].*[^.]$/);
-      expect(command.helpGroup()).toMatch(/^(?:For |Help:)/);
+      expect(Object.keys(summaries)).toContain(command.helpGroup());
       const examples = findExamples(renderHelp(command, 80));
       expect(examples).not.toEqual([]);
       for (const example of examples) {
@@ -94,9 +95,11 @@ describe('help examples', () => {
   });
 });
 
-it('the usage of ledger shows both a directory and --trial', () => {
+it('the usage of ledger shows both a directory and --crash-test', () => {
   const help = visible.find((command) => command.name() === 'ledger')?.helpInformation();
-  expect(help).toMatch(/^Usage: synod ledger \[options\] <folder>\n {7}synod ledger --trial \[options\]\n\n/);
+  expect(help).toMatch(
+    /^Usage: synod ledger \[options\] <path>\n {7}synod ledger --crash-test \[options\]\n\n/,
+  );
 });
 
 describe('synod kv', () => {
@@ -129,6 +132,12 @@ describe('a renamed option', () => {
     ['certificate', '--tlc', '--live'],
     ['export', '--compare', '--check'],
     ['ledger x', '--verify', '--check'],
+    ['ledger', '--crash-test', '--trial'],
+    ['cluster', '--lifecycle 5', '--life 5'],
+    ['cluster', '--upgrade-from old', '--earlier old'],
+    ['cluster', '--decision-timeout 7', '--bound 7'],
+    ['story', '--narrate run.ndjson', '--tell run.ndjson'],
+    ['story', '--terminology parliament', '--words parliament'],
   ])('has the same value under both names in synod %s', async (call, current, former) => {
     const values: unknown[] = [];
     for (const option of [current, former]) {
@@ -137,7 +146,7 @@ describe('a renamed option', () => {
       await fresh.parseAsync(`${call} ${option}`.split(' '), { from: 'user' });
     }
     expect(values[0]).toEqual(values[1]);
-    expect(Object.values(values[0] as object)).toContain(current.split(' ')[1] ?? true);
+    expect(Object.values(values[0] as object).map(String)).toContain(current.split(' ')[1] ?? 'true');
     const help = renderHelp(visible.find((cmd) => cmd.name() === call.split(' ')[0]) as Command, 100);
     expect(help).toMatch(new RegExp(`^ {2}${current.split(' ')[0]} `, 'm'));
     expect(help).not.toMatch(new RegExp(`^ {2}.*${former.split(' ')[0]}[, ].*  `, 'm'));

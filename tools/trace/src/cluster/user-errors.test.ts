@@ -7,8 +7,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { readConfigFile } from './user-errors.js';
 
 it.each([
-  ['a comment', '{\n  // the shop\n  "cluster": "shop"\n}', 2, 'a comment begins with //'],
-  ['a comma too many', '{\n  "cluster": "shop",\n}', 3, 'a comma stands before }'],
+  ['a comment', '{\n  // the shop\n  "cluster": "shop"\n}', 2, 'comments are not allowed'],
+  ['a trailing comma', '{\n  "cluster": "shop",\n}', 3, 'trailing comma before }'],
 ])('reports the line number for a configuration with %s', async (_, text, line, message) => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-configured-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -38,7 +38,7 @@ function parseFile<T>(file: string, parse: (text: string) => T): T {
     }
     throw new InputError(
       'cannot-read',
-      `the schedule cannot be read: ${whyUnreadable(cause)}`,
+      `cannot read the schedule: ${whyUnreadable(cause)}`,
       { file },
       { cause },
     );
@@ -48,8 +48,8 @@ function parseFile<T>(file: string, parse: (text: string) => T): T {
 function readLimitedText(file: string): string {
   const stats = statSync(file);
   // A device may produce endless input.
-  if (!stats.isFile()) throw new InputError('cannot-read', 'this is not a file', { file });
+  if (!stats.isFile()) throw new InputError('cannot-read', 'not a regular file', { file });
   if (stats.size > maxFileBytes)
-    throw new InputError('limit', `the schedule has more than ${maxFileBytes} bytes`, { file });
+    throw new InputError('limit', `the schedule exceeds the limit of ${maxFileBytes} bytes`, { file });
   return readTextSync(file);
 }

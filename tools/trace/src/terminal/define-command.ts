@@ -17,7 +17,7 @@ export type CommandDefinition = (command: Command, run: CommandRunner) => void;
 /**
  * Defines a command's description, arguments, options and examples from its help text, one per line. An option's line
  * also determines its parsing: the value's placeholder selects the parser, "(required)" and "(hidden)" apply as they
- * say, and "(formerly --name)" keeps an old name working.
+ * say, and "(formerly --name)" keeps an old name working without showing it in the help.
  *
  * @param overrides adjustments by option name, for settings that the help text cannot express
  */
@@ -34,7 +34,7 @@ export function applyHelpText(
       command.addOption(overrides[option.name()]?.(option) ?? option);
       // TLC's name for this option.
       if (term === '--cfg <file>')
-        command.addOption(new Option('--config <file>', 'another name of --cfg').hideHelp());
+        command.addOption(new Option('--config <file>', 'alias of --cfg').hideHelp());
     } else if (/^[<[]/.test(term)) command.argument(term, description);
     else if (/^(?:synod|source) /.test(term)) examples.push(`  ${term}`);
     else command.description(term);
@@ -82,7 +82,7 @@ function createOption(flags: string, description: string): Option {
   const formerName = /\(formerly --(\w+)\)$/.exec(description)?.[1];
   const option = new Option(
     formerName === undefined ? flags : `--${formerName}, ${flags}`,
-    description.replace(/ \((?:required|hidden)\)$/, ''),
+    description.replace(/ \((?:required|hidden|formerly --\w+)\)$/, ''),
   )
     .makeOptionMandatory(description.endsWith(' (required)'))
     .hideHelp(description.endsWith(' (hidden)'));
@@ -95,18 +95,18 @@ function createOption(flags: string, description: string): Option {
 }
 
 const specificationHelp = `
---spec <file>        a specification of your own: its TLA+ module, NAME.tla
---model <name>       one that comes with synod: "synod models" lists them
---fresh              with --model: read it again, even if it has not changed since the last time
---cfg <file>         the constants of --spec, as TLC reads them (default: NAME.cfg beside NAME.tla; for a dump of TLC, name it)
---library <path>     a folder or jar with modules that are not beside the specification; may be given several times
---graph <file>       the states and steps that TLC has exported: a dump, a folder or a state graph
---tlc-output <file>  with --graph: a file with what TLC printed; it shows whether the graph is complete (formerly --log)
---variables <names>  with --graph: the variables in their order, separated by commas, if the graph does not name them`;
+--spec <file>        TLA+ module (NAME.tla)
+--model <name>       bundled model; "synod models" lists them
+--fresh              with --model: reload the model instead of using the cache
+--cfg <file>         TLC cfg file (default: NAME.cfg next to NAME.tla; no default for a TLC dump)
+--library <path>     additional directory or jar to search for modules; can be repeated
+--graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file
+--tlc-output <file>  with --graph: TLC's console output, used to determine whether the graph is complete (formerly --log)
+--variables <names>  with --graph: comma-separated variable names, in order, if the graph does not name them`;
 
 /** Adds the options that select a specification, which are the same for every command. */
 export function addSpecification(command: Command): Command {
-  return applyHelpText(command.optionsGroup('The specification:'), specificationHelp).optionsGroup(
+  return applyHelpText(command.optionsGroup('Specification options:'), specificationHelp).optionsGroup(
     'Options:',
   );
 }
@@ -117,7 +117,7 @@ function parseList(text: string): readonly string[] {
 
 function parseInteger(text: string): number {
   if (/^\d{1,9}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('it must be a whole number.');
+  throw new InvalidArgumentError('Expected a non-negative integer.');
 }
 
 function parseSeconds(text: string): number {
@@ -136,25 +136,25 @@ function parseMinutes(text: string): number {
 function parseDuration(text: string, unit: string): number {
   const time = Number(text);
   if (text.trim() !== '' && Number.isFinite(time) && time > 0) return time;
-  throw new InvalidArgumentError(`it must be a number of ${unit}.`);
+  throw new InvalidArgumentError(`Expected a positive number of ${unit}.`);
 }
 
 function parsePort(text: string): number {
   const number = Number(text);
   if (/^\d{1,5}$/.test(text) && number >= 1 && number <= 65_535) return number;
-  throw new InvalidArgumentError('it must be a port: a whole number from 1 to 65535.');
+  throw new InvalidArgumentError('Expected a port number from 1 to 65535.');
 }
 
 function parsePercentOption(text: string): number {
   const value = readPercent(text);
   if (value !== undefined) return value;
-  throw new InvalidArgumentError('it must be a percentage from 0 to 100, such as 95 or 99.5.');
+  throw new InvalidArgumentError('Expected a percentage from 0 to 100, such as 95 or 99.5.');
 }
 
 /** Parses a positive integer. */
 export function parsePositiveInteger(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('it must be a whole number from 1 up.');
+  throw new InvalidArgumentError('Expected a positive integer.');
 }
 
 /** Parses `95` or `99.5`. Returns undefined unless the text is a number from 0 to 100. */

@@ -4,8 +4,8 @@ import { addStoreOptions } from '../client/options.js';
 
 export const addBackup: CommandDefinition = defineCommand(
   `
-Writes all data of a running store, or of another replicated state, to a file. Every change that was acknowledged before is in it. The store goes on working meanwhile. Until the backup is complete, the file has another name. Exit code 2: there is no backup.
-<file>  the name of the backup; an older backup of that name is replaced
+Back up a running store, or any other replicated state machine, to a file. The backup includes every write acknowledged before it started, and the store stays available. It is written under a temporary name until it is complete. Exit codes: 0 success, 2 no backup was written.
+<file>  the file to write; an existing backup is replaced
 --json  print the result as JSON
 synod backup shop.backup --config synod.json`,
   async (_, file: string, options: StoreOptions) =>

@@ -12,7 +12,7 @@ import { type StoreOptions, withMembers } from '../client/connect.js';
 export function backupCommand(file: string, options: StoreOptions): Promise<0> {
   if (file === '-') {
     const message =
-      'a backup counts only when it is whole, which nobody can tell of what went into a pipe: give the name of a file.';
+      'cannot write a backup to standard output, because a truncated backup would go unnoticed. Specify a file name.';
     throw new InputError('options', message);
   }
   return withMembers(options, (addresses, channel) =>
@@ -20,7 +20,7 @@ export function backupCommand(file: string, options: StoreOptions): Promise<0> {
       const { backUp } = await import('@synod/services');
       const backup = await backUp(addresses, file, { ...channel, signal });
       const { cluster, member, index, bytes } = backup;
-      const text = `${file} has ${cluster} as it was after command ${thousands(index)}: ${thousands(bytes)} bytes, from ${member}`;
+      const text = `backed up ${cluster} at index ${thousands(index)} to ${file}: ${thousands(bytes)} bytes from ${member}`;
       return printResult(options.json, 0, backup, text);
     }),
   );

@@ -46,7 +46,7 @@ export function withMembers<T>(
       if (addresses !== defaultAddresses || !isUserError(error) || error.code !== 'cannot-connect')
         throw error;
       const message =
-        'no store runs on this machine: start one with "synod serve --dev", or say with --endpoints where it is.';
+        'no store is running on this machine. Start one with "synod serve --dev", or specify its address with --endpoints.';
       throw new InputError(error.code, message, undefined, { cause: error });
     }
   });
@@ -93,5 +93,5 @@ function tlsFilesFrom({
 }: Pick<StoreOptions, 'tlsCa' | 'tlsCert' | 'tlsKey'>): TlsFiles | undefined {
   if (ca !== undefined && cert !== undefined && key !== undefined) return { ca, cert, key };
   if (ca === undefined && cert === undefined && key === undefined) return undefined;
-  throw new InputError('options', 'certificates need all three of --tls-ca, --tls-cert and --tls-key.');
+  throw new InputError('options', '--tls-ca, --tls-cert and --tls-key must be used together.');
 }

@@ -2,12 +2,12 @@ import type { Command, Option } from 'commander';
 import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 
 const storeHelp = `
---endpoints <addresses>  the addresses of its members, separated by commas; one is enough (default: SYNOD_ENDPOINTS, or those of "synod serve --dev")
---config <file>          instead of --endpoints: the configuration file of its members
---tls-ca <file>          the certificates of the authorities that are trusted
---tls-cert <file>        the certificate of this client
---tls-key <file>         the key of that certificate
---timeout <seconds>      give up after this time`;
+--endpoints <addresses>  comma-separated member addresses; one is enough (default: SYNOD_ENDPOINTS, or the addresses of "synod serve --dev")
+--config <file>          read the addresses from the members' configuration file, instead of --endpoints
+--tls-ca <file>          trusted CA certificates
+--tls-cert <file>        client certificate
+--tls-key <file>         private key of the client certificate
+--timeout <seconds>      request timeout`;
 
 /**
  * Adds the options with which a client locates a store and authenticates.
@@ -16,7 +16,9 @@ const storeHelp = `
  */
 export function addStoreOptions(command: Command, defaultTimeoutSeconds = 10): Command {
   const timeout = { timeout: (option: Option) => option.default(defaultTimeoutSeconds) };
-  return applyHelpText(command.optionsGroup('The store:'), storeHelp, timeout).optionsGroup('Options:');
+  return applyHelpText(command.optionsGroup('Connection options:'), storeHelp, timeout).optionsGroup(
+    'Options:',
+  );
 }
 
 /** Subcommand handlers, by name. */
@@ -49,7 +51,7 @@ export function addStoreCommands(
     applyHelpText(addCommonOptions(withJson), lines.join('\n'), customize).action((...args: unknown[]) =>
       run(async () => {
         const handler = (await load())[name];
-        if (handler === undefined) throw new Error(`nothing does the work of ${usage}`);
+        if (handler === undefined) throw new Error(`no handler for ${usage}`);
         // Commander appends the options and the command to the arguments.
         return handler(command.opts<never>(), ...(args.slice(0, -2) as never[]));
       }),

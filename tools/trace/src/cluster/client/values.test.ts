@@ -8,7 +8,7 @@ it('accepts binary values as base64, and rejects invalid base64 and comments', (
   expect(read('{ "base64": "AP8=" }')).toEqual({ success });
   const place = { file: 'txn.json' };
   expect(() => read('{ "base64": "?" }')).toThrow(expect.objectContaining({ code: 'base64', place }));
-  const message = expect.stringContaining('a comment begins with //');
+  const message = expect.stringContaining('comments are not allowed');
   expect(() => read('// b')).toThrow(
     expect.objectContaining({ message, place: { ...place, line: 1, column: 53 } }),
   );

@@ -7,7 +7,7 @@ export function parseValue(text: string, isBase64: boolean | undefined): string 
   const bytes = Buffer.from(text, 'base64');
   // Node silently skips characters that are not valid base64.
   if (bytes.toString('base64').replace(/=+$/, '') === text.replace(/=+$/, '')) return bytes;
-  throw new InputError('base64', `"${text}" is not base64.`);
+  throw new InputError('base64', `"${text}" is not valid base64.`);
 }
 
 /** Decodes UTF-8, or returns undefined if the bytes are not valid UTF-8. */
@@ -35,7 +35,7 @@ export function formatBytes(bytes: Buffer, isBase64?: boolean): string {
 /** Parses a non-negative integer argument. @param name what the error message calls it */
 export function parseInteger(text: string, name: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
-  throw new InputError('options', `"${text}" is no ${name}: give a whole number.`);
+  throw new InputError('options', `invalid ${name} "${text}": expected a non-negative integer.`);
 }
 
 /** Parses a transaction, in which bytes may be written as `{ "base64": … }`. The store client validates its fields. */

@@ -3,57 +3,57 @@ import { applyHelpText, type CommandRunner } from '../../terminal/define-command
 import { addStoreCommands } from '../client/options.js';
 
 const help = `
-Reads and writes the keys of a store that "synod serve" runs. Exit code 0: it is done. 1: there is no such key, or a condition is false. 2: it could not be done, or nobody can tell.
+Read and write the keys of a store started with "synod serve". Exit codes: 0 success, 1 key not found or condition false, 2 error or unknown outcome.
 synod kv put greeting hello
 synod kv get greeting
 synod kv watch greeting`;
 
 const commands = `
-put <key> [value]  give a key a value: this one, or the bytes of standard input
+put <key> [value]  set a key to the given value, or to the contents of standard input
 synod kv put greeting hello
 
 get <key>  print the value of a key
---revision <n>  the state after this revision, which is the number of a change
---stale  ask only one member: the answer may be old
---raw  print the bytes alone, without a line end
+--revision <n>  read at this revision of the store
+--stale  read from one member without a quorum; the result may be stale
+--raw  print the raw bytes, without a trailing newline
 synod kv get greeting
 
-range [prefix]  print all keys, or those that begin with a prefix, and their values
---from <key>  instead of a prefix: the first key
---to <key>  with --from: the first key after the range
---limit <n>  print at most this many
---keys-only  leave out the values
---revision <n>  the state after this revision, which is the number of a change
---stale  ask only one member: the answer may be old
+range [prefix]  print all keys and values, or those with a prefix
+--from <key>  start of the range (inclusive), instead of a prefix
+--to <key>  with --from: end of the range (exclusive)
+--limit <n>  maximum number of keys to print
+--keys-only  omit the values
+--revision <n>  read at this revision of the store
+--stale  read from one member without a quorum; the result may be stale
 synod kv range users/
 
 delete <key>  delete a key
---prefix  delete all keys that begin with this one
+--prefix  delete all keys with this prefix
 synod kv delete greeting
 
-watch <key>  print each change of a key, until you press Ctrl-C
---prefix  watch all keys that begin with this one
---revision <n>  begin with the changes of this revision
---prev-kv  also print the value that each key had before
---once  end after the first revision that changes something
---progress  also print up to which revision all changes were shown, at the beginning and when many other keys have changed
+watch <key>  print each change to a key until you press Ctrl-C
+--prefix  watch all keys with this prefix
+--revision <n>  start watching at this revision
+--prev-kv  also print each key's previous value
+--once  exit after the first revision with a matching change
+--progress  also print progress notifications (the revision that the watch has reached), at the start and after many changes to other keys
 synod kv watch users/ --prefix
 
-txn [file]  take several steps at once if conditions are true, as a JSON file says
+txn [file]  run an atomic conditional transaction from a JSON file
 synod kv txn order.json
 
-compact <revision>  delete the history of the store before a revision
+compact <revision>  discard the history before a revision
 synod kv compact 1000
 
-quota [bytes]  print the size of the store and its limit, or set the limit
---history <bytes>  set a fixed limit for older revisions, or "auto" to return to automatic retention
+quota [bytes]  print the store's size and quota, or set the quota
+--history <bytes>  set a fixed quota for older revisions, or "auto" to return to automatic retention
 synod kv quota 4000000000`;
 
 /** The subcommands that neither take nor print a value. They accept `--base64` like the others, but ignore it. */
 const valuelessCommands: ReadonlySet<string> = new Set(['delete', 'compact', 'quota']);
 
 const addCommonOptions = (command: Command): Command =>
-  applyHelpText(command, '--wait-for-store <seconds>  wait so long for a store that is not up yet').addOption(
+  applyHelpText(command, '--wait-for-store <seconds>  how long to wait for the store to start').addOption(
     new Option('--base64', 'read and print values as base64').hideHelp(valuelessCommands.has(command.name())),
   );
 
@@ -67,5 +67,5 @@ export function addKv(kv: Command, run: CommandRunner): void {
 /** Parses a revision. It may have more digits than other counts, because a restore adds a billion to it. */
 function parseRevision(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('it must be a whole number.');
+  throw new InvalidArgumentError('Expected a non-negative integer.');
 }

@@ -52,7 +52,7 @@ export function get(options: KvOptions, key: string): Promise<0 | 1> {
       console.log(
         entry === undefined ? resultJson(1, { verdict: 'no such key' }) : doneJson(toJson(entry) as object),
       );
-    } else if (entry === undefined) console.error(`synod: there is no key ${key}`);
+    } else if (entry === undefined) console.error(`synod: key not found: ${key}`);
     else if (base64 === true) console.log(entry.value.toString('base64'));
     else {
       process.stdout.write(entry.value);
@@ -78,9 +78,9 @@ export function range(options: KvOptions, prefix?: string): Promise<0> {
 }
 
 function rangeKeys({ from, to }: KvOptions, prefix: string | undefined): Keys {
-  if (to !== undefined && from === undefined) throw new InputError('options', '--to needs --from.');
+  if (to !== undefined && from === undefined) throw new InputError('options', '--to requires --from.');
   if (from === undefined) return { prefix: prefix ?? '' };
-  if (prefix !== undefined) throw new InputError('options', 'give a prefix or --from, not both.');
+  if (prefix !== undefined) throw new InputError('options', 'specify either a prefix or --from, not both.');
   return { from, to };
 }
 
@@ -91,7 +91,7 @@ function remove(options: KvOptions, key: string): Promise<0 | 1> {
       console.log(
         deleted > 0 ? doneJson({ revision, deleted }) : resultJson(1, { verdict: 'no such key', deleted }),
       );
-    else console.log(deleted === 1 ? '1 key is deleted' : `${deleted} keys are deleted`);
+    else console.log(deleted === 1 ? 'deleted 1 key' : `deleted ${deleted} keys`);
     return deleted > 0 ? 0 : 1;
   });
 }
@@ -128,7 +128,7 @@ export async function txn(options: KvOptions, file = '-'): Promise<0 | 1> {
       console.log(resultJson(exitCode, { verdict, revision, succeeded, responses: toJson(responses) }));
       return exitCode;
     }
-    console.log(succeeded ? 'the conditions hold' : 'a condition is false');
+    console.log(succeeded ? 'all conditions are true' : 'a condition is false');
     for (const kv of rangeResults(responses)) console.log(formatEntry(kv, options.base64));
     return exitCode;
   });

@@ -2,11 +2,11 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addLedger: CommandDefinition = defineCommand(
   `
-Prints what a node, or a member of a store, has on its disk: its promises and its votes. Exit code 2: the files are damaged. With --verify, and for a backup, it prints only whether the files are whole. Then exit code 0 means that they are, 1 that something is damaged, and 2 that they could not be read.
-[folder]       the folder that was given to the node with --data; or a backup's file
---verify       check every byte that the node needs, and print no records (formerly --check)
---trial        a test instead: crash after every byte that is written, and damage every byte. Exit code 1: a promise was forgotten
---every-value  with --trial: change each byte to every other value, not to a few
+Print the promises and votes in the write-ahead log (WAL) of a node or member. Exit codes: 0 success, 2 corrupt or unreadable. With --verify, or for a backup, only check integrity: 0 intact, 1 corrupt, 2 unreadable.
+[path]         the node's data directory (its --data), or a backup file
+--verify       verify every byte needed for recovery, without printing records (formerly --check)
+--crash-test   test the storage layer instead: crash after each byte written, and corrupt each byte; exit code 1 if a promise is lost (formerly --trial)
+--every-value  with --crash-test: try all 255 corruptions of each byte instead of a sample
 --json         print the result as JSON
 synod ledger n1
 synod ledger shop.backup`,
@@ -14,7 +14,7 @@ synod ledger shop.backup`,
     (await import('./handler.js')).ledgerCommand(folder, { ...options, color }),
   {},
   // Commander cannot express an option that replaces an argument.
-  (command) => command.usage('[options] <folder>\n       synod ledger --trial [options]'),
+  (command) => command.usage('[options] <path>\n       synod ledger --crash-test [options]'),
 );
 
 export interface LedgerOptions {

@@ -12,18 +12,21 @@ import { isFile, verify } from './verify.js';
 /**
  * Runs `synod ledger`.
  *
- * @returns the exit code: 1 if `--trial` or `--verify` finds a problem, 2 if the printed ledger is corrupt
+ * @returns the exit code: 1 if `--crash-test` or `--verify` finds a problem, 2 if the printed ledger is corrupt
  * @throws InputError if there is no ledger
  */
 export async function ledgerCommand(folder: string | undefined, options: LedgerOptions): Promise<number> {
   const { trial = false, everyValue = false, check: shouldVerify = false, json = false } = options;
   if ((folder === undefined) !== trial) {
-    throw new InputError('options', "give the folder of a node's data, or --trial, and not both");
+    throw new InputError('options', 'specify either a data directory or --crash-test, but not both');
   }
-  if (everyValue && !trial) throw new InputError('options', '--every-value is for --trial');
+  if (everyValue && !trial) throw new InputError('options', '--every-value requires --crash-test');
   if (folder === undefined) {
     if (shouldVerify)
-      throw new InputError('options', '--verify is for a folder or a backup, and not for --trial');
+      throw new InputError(
+        'options',
+        '--verify checks a data directory or a backup, and cannot be used with --crash-test',
+      );
     return runStorageTrial(options);
   }
   return withUserErrors(async () =>
@@ -57,10 +60,8 @@ async function printRecords(folder: string, { json = false }: LedgerOptions): Pr
       : ledgerText(ledger),
   );
   if (isIntact) return 0;
-  const reason = reading.reason ?? 'it ends before the name of its node';
-  console.error(
-    `synod: ${file} is damaged at byte ${reading.at}: ${reason}. Its node will not start with it.`,
-  );
+  const reason = reading.reason ?? 'the header is incomplete';
+  console.error(`synod: ${file} is corrupt at byte ${reading.at}: ${reason}. The node will refuse to start.`);
   return 2;
 }
 

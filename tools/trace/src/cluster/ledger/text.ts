@@ -12,7 +12,7 @@ export function ledgerText({ file, length, reading }: Awaited<ReturnType<typeof 
   const owner =
     head === undefined
       ? file
-      : `${file}: ${formatName(head.node)} of the cluster ${formatName(head.cluster)}${head.configuration === undefined ? '' : ` (configuration ${formatName(head.configuration)})`}`;
+      : `${file}: node ${formatName(head.node)} of cluster ${formatName(head.cluster)}${head.configuration === undefined ? '' : ` (configuration ${formatName(head.configuration)})`}`;
   const lines = [`${owner}, ${counted(entries.length, 'record')}, ${counted(length, 'byte')}`];
   for (const [instance, numbered] of groupByInstance(entries)) {
     lines.push('', instance === undefined ? 'no instance' : `instance ${formatName(instance)}`);
@@ -24,11 +24,11 @@ export function ledgerText({ file, length, reading }: Awaited<ReturnType<typeof 
   if (rest === 'torn' && head !== undefined) {
     const torn =
       end > at
-        ? `byte ${at} lacks the line feed of the last record, which counts`
-        : `from byte ${at} on, ${counted(length - at, 'byte')} of a record that a crash has torn: nobody was told of it, and it will be cut`;
+        ? `the last record lacks its trailing newline at byte ${at}, but is valid`
+        : `torn write at byte ${at} (${counted(length - at, 'byte')}): the record was never acknowledged and will be truncated`;
     lines.push('', torn);
   }
-  if (rest === 'damaged') lines.push('', `damaged from byte ${at} on: ${reading.reason ?? ''}`);
+  if (rest === 'damaged') lines.push('', `corrupt at byte ${at}: ${reading.reason ?? ''}`);
   return lines.join('\n');
 }
 
@@ -49,11 +49,11 @@ function groupByInstance(
 function formatLedgerRecord(record: LedgerRecord): string {
   switch (record.type) {
     case 'promise':
-      return `promises to take part in no ballot below ${record.bal}`;
+      return `promised ballot ${record.bal}`;
     case 'vote':
-      return `votes for ${quote(record.val)} in ballot ${record.bal}`;
+      return `voted for ${quote(record.val)} in ballot ${record.bal}`;
     case 'ballot':
-      return `begins ballot ${record.bal}`;
+      return `started ballot ${record.bal}`;
   }
 }
 
@@ -75,15 +75,15 @@ export function logText(folder: string, log: LogIn): string {
   const { node, cluster, configuration, members, files, snapshot, records } = log;
   const length = files.reduce((sum, file) => sum + file.length, 0);
   const lines = [
-    `${folder}: ${formatName(node)} of the log ${formatName(cluster)} (configuration ${configuration}, ${members}), ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,
+    `${folder}: member ${formatName(node)} of cluster ${formatName(cluster)} (configuration ${configuration}, ${members}), ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,
   ];
   if (snapshot !== undefined) {
     const { slot, index, size } = snapshot;
     // Command indexes continue from the previous configuration.
     const summary =
       log.beginning === undefined
-        ? `a snapshot of ${counted(slot, 'slot')} with ${counted(index, 'command')}`
-        : `a snapshot of ${counted(slot, 'slot')}, after command ${thousands(index)}`;
+        ? `snapshot of ${counted(slot, 'slot')} with ${counted(index, 'command')}`
+        : `snapshot of ${counted(slot, 'slot')} at index ${thousands(index)}`;
     lines.push('', `${summary}: ${counted(size, 'byte')}`);
   }
   if (records.length > 0) lines.push('');
@@ -100,24 +100,22 @@ export function tornText({ torn, files }: LogIn): string | undefined {
   const last = files.at(-1);
   if (torn === undefined || last === undefined) return undefined;
   const length = counted(last.length - torn, 'byte');
-  return `from byte ${torn} of ${last.file} on, ${length} that a crash has torn: nobody was told of them`;
+  return `torn write at byte ${torn} of ${last.file} (${length}): the data was never acknowledged`;
 }
 
 function formatLogRecord(record: LogRecord): string {
   switch (record.type) {
     case 'promise':
-      return record.bal < 0
-        ? 'has taken part in no ballot'
-        : `promises to take part in no ballot below ${record.bal}`;
+      return record.bal < 0 ? 'no promise yet' : `promised ballot ${record.bal}`;
     case 'vote':
-      return `votes for ${formatBatch(record.batch)} for slot ${record.slot} in ballot ${record.bal}`;
+      return `voted for ${formatBatch(record.batch)} for slot ${record.slot} in ballot ${record.bal}`;
     case 'learned':
-      return `learns that ${formatBatch(record.batch)} was chosen for slot ${record.slot}`;
+      return `learned that ${formatBatch(record.batch)} was chosen for slot ${record.slot}`;
   }
 }
 
 function formatBatch({ bal, slot, commands }: Batch): string {
-  if (slot === 0) return 'the no-op';
+  if (slot === 0) return 'a no-op';
   const bytes = commands.reduce((sum, { length }) => sum + length, 0);
   return `${bal}.${slot} (${counted(commands.length, 'command')}, ${counted(bytes, 'byte')})`;
 }

@@ -33,8 +33,8 @@ export async function verify(path: string, json: boolean): Promise<0 | 1> {
   const exitCode = damage.length === 0 ? 0 : 1;
   const verdict = exitCode === 0 ? 'whole' : 'damaged';
   if (json) console.log(resultJson(exitCode, { verdict, ...fields, damage }));
-  else for (const line of [...lines, ...damage.map((message) => `damaged: ${message}`)]) console.log(line);
-  if (!json && exitCode === 0) console.log('whole: every checksum is right, and nothing is missing');
+  else for (const line of [...lines, ...damage.map((message) => `corrupt: ${message}`)]) console.log(line);
+  if (!json && exitCode === 0) console.log('intact: all checksums match and no data is missing');
   return exitCode;
 }
 
@@ -53,8 +53,8 @@ async function verifyBackup(file: string): Promise<Verification> {
     const json = { backup: { file, cluster, node, configuration, index, taken, size, length } };
     const when = taken === undefined ? '' : `, taken at ${taken}`;
     const lines = [
-      `${file}: a backup of ${formatName(cluster)}, from ${formatName(node)}${when}`,
-      `the state after command ${thousands(index)}: ${counted(size, 'byte')}`,
+      `${file}: backup of ${formatName(cluster)} from ${formatName(node)}${when}`,
+      `state at index ${thousands(index)}: ${counted(size, 'byte')}`,
     ];
     const damage = await collectCorruption(async () => {
       for (let offset = 0; offset < size; offset += chunkBytes) await backup?.read(offset, chunkBytes);
@@ -110,11 +110,11 @@ function summarizeLog(folder: string, log: LogIn): readonly string[] {
     beginning === undefined ? members : Object.keys(beginning.configuration.members).join(', ');
   const state =
     executed === undefined
-      ? 'no state yet: it gets one from the other members'
-      : `everything up to command ${thousands(executed.index)}`;
+      ? 'no state yet (it will be fetched from the other members)'
+      : `complete up to index ${thousands(executed.index)}`;
   const torn = tornText(log);
   return [
-    `${folder}: ${formatName(node)} of the log ${formatName(cluster)}, configuration ${configuration} (${memberList})${hasEnded === true ? ', which has ended' : ''}`,
+    `${folder}: member ${formatName(node)} of cluster ${formatName(cluster)}, configuration ${configuration} (${memberList})${hasEnded === true ? ', superseded' : ''}`,
     `  ${state}; ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,
     ...(torn === undefined ? [] : [`  ${torn}`]),
   ];
@@ -122,17 +122,17 @@ function summarizeLog(folder: string, log: LogIn): readonly string[] {
 
 async function verifyLedger(folder: string): Promise<Verification> {
   const { file, length, reading } = await readLedgerIn(folder);
-  const { head, entries, rest, at, reason = 'it ends before the name of its node' } = reading;
+  const { head, entries, rest, at, reason = 'the header is incomplete' } = reading;
   const isIntact = rest !== 'damaged' && head !== undefined;
   const owner =
-    head === undefined ? '' : `${formatName(head.node)} of the cluster ${formatName(head.cluster)}, `;
+    head === undefined ? '' : `node ${formatName(head.node)} of cluster ${formatName(head.cluster)}, `;
   return {
     lines: [`${file}: ${owner}${counted(entries.length, 'record')}, ${counted(length, 'byte')}`],
     json: { ledger: { file, length, head, records: entries.length } },
     damage: isIntact
       ? []
       : [
-          `${file} is damaged at byte ${at}: ${reason}. What the node has promised may be lost: it will not start with it.`,
+          `${file} is corrupt at byte ${at}: ${reason}. The node may have lost promises and will refuse to start.`,
         ],
   };
 }

@@ -4,19 +4,19 @@ import type { ClusterCommandOptions } from './handler.js';
 
 export const addCluster: CommandDefinition = defineCommand(
   `
-Starts a cluster of Paxos nodes on this machine, and shows what they do until you press Ctrl-C. It also says how to propose a value from another terminal.
---nodes <n>         how many nodes
---data <folder>     keep their files there (default: a temporary folder, removed at the end)
---propose <values>  propose these values, separated by commas; end when one is chosen
---rounds <n>        a test: choose this many values while nodes are killed and started again, and check all that they did
---log               a test of the replicated log: clients propose commands while members are killed and started again, and all that they did is checked
---commands <n>      with --log: how many commands are to be executed (default: 10000)
---services          a test of the services; --rounds says how many rounds (default: 20): clients use the store, locks and names while members are killed, stopped and cut off, and disks and clocks go wrong; all answers are checked
---life <minutes>    a test of what happens to a store in years, within this time: clients use it while each member is upgraded, killed, stopped and replaced, a disk fills, and a backup is restored; it shows how long a write had to wait each time
---earlier <folder>  with --life: a built clone of an earlier version, from which members are upgraded
---soak <n>          run a soak test: fill three members to a quota of n MiB and overwrite every key twice, with large and then with small values, while the leader is killed and restarted; check that no member exits, loses a write or uses too much memory
---seed <n>          with --rounds, --log, --services, --life or --soak: the seed of all random choices
---bound <seconds>   with --rounds: how long a choice may take once all nodes are up
+Start a local Paxos cluster and print each node's steps until you press Ctrl-C, or run a fault-injection test. The output shows how to propose a value from another terminal.
+--nodes <n>            number of nodes
+--data <dir>           data directory (default: a temporary directory, removed on exit)
+--propose <values>     propose these comma-separated values, and exit when one is chosen
+--rounds <n>           test single-decree Paxos: choose this many values while nodes are killed and restarted, then validate their traces
+--log                  test the replicated log: clients propose commands while members are killed and restarted, then validate their traces
+--commands <n>         with --log: number of commands to execute (default: 10000)
+--services             test the store, locks and names for --rounds rounds (default: 20) under kills, pauses, partitions, disk faults and clock faults, and check every response
+--lifecycle <minutes>  run a lifecycle test of this length: upgrade, kill, pause and replace each member, fill a disk and restore a backup, all under client load; report the write latency during each event (formerly --life)
+--upgrade-from <dir>   with --lifecycle: a built clone of the earlier version to upgrade from (formerly --earlier)
+--soak <n>             run a soak test: fill three members to a quota of n MiB and overwrite every key twice, with large and then with small values, while the leader is killed and restarted; check that no member exits, loses a write or uses too much memory
+--seed <n>             with --rounds, --log, --services, --lifecycle or --soak: the random seed
+--decision-timeout <seconds>  with --rounds: time allowed for choosing a value once all nodes are up (formerly --bound)
 synod cluster
 synod cluster --propose A,B
 synod cluster --log --commands 100000
@@ -24,11 +24,11 @@ synod cluster --services --rounds 200`,
   async (_, options: ClusterCommandOptions) => (await import('./handler.js')).clusterCommand(options),
   {
     nodes: (option) => option.argParser(parseNodeCount).default(3),
-    bound: (option) => option.default(10),
+    'decision-timeout': (option) => option.default(10),
   },
 );
 
 function parseNodeCount(text: string): number {
   if (/^[1-9]$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('it must be a whole number from 1 to 9.');
+  throw new InvalidArgumentError('Expected an integer from 1 to 9.');
 }

@@ -53,34 +53,39 @@ function isTrial({ rounds, log, services, life, soak }: ClusterCommandOptions): 
 function parseProposals(text: string): readonly string[] {
   const values = text.split(',');
   if (values.includes(''))
-    throw new InputError('options', 'a value of --propose is empty: give --propose A,B');
+    throw new InputError('options', '--propose contains an empty value; expected a list such as A,B');
   return values;
 }
 
 function validateOptions(options: ClusterCommandOptions): void {
   const { nodes, propose, rounds, seed, log, commands, services, life, earlier } = options;
   if (life !== undefined && (services ?? log ?? propose ?? rounds) !== undefined)
-    throw new InputError('options', 'give --life alone, or with --earlier: it is a trial of its own');
+    throw new InputError(
+      'options',
+      '--lifecycle is a separate test and cannot be used with --services, --log, --propose or --rounds',
+    );
   if (life === undefined && earlier !== undefined)
-    throw new InputError('options', '--earlier is for --life: give both');
+    throw new InputError('options', '--upgrade-from requires --lifecycle');
   if (services === true && (log === true || propose !== undefined))
     throw new InputError(
       'options',
-      'give --services without --log and --propose: each is a trial of its own',
+      '--services is a separate test and cannot be used with --log or --propose',
     );
   if (services === true && nodes !== 3)
-    throw new InputError('options', 'the trial of the services has 3 nodes: leave out --nodes');
+    throw new InputError('options', '--services always uses 3 nodes: omit --nodes');
   if (propose !== undefined && rounds !== undefined)
-    throw new InputError('options', 'give either --propose or --rounds, not both');
+    throw new InputError('options', 'specify either --propose or --rounds, not both');
   if (log === true && (propose ?? rounds) !== undefined)
-    throw new InputError('options', 'give --log alone: --propose and --rounds choose single values');
-  if (log !== true && commands !== undefined)
-    throw new InputError('options', '--commands is for --log: give both');
+    throw new InputError(
+      'options',
+      '--log cannot be used with --propose or --rounds, which run single-decree Paxos',
+    );
+  if (log !== true && commands !== undefined) throw new InputError('options', '--commands requires --log');
   if (commands === 0) throw new InputError('options', '--commands must be at least 1');
   if (seed !== undefined && !isTrial(options))
     throw new InputError(
       'options',
-      '--seed is for --rounds, --log, --services, --life and --soak: nothing else is drawn by chance',
+      '--seed requires --rounds, --log, --services, --lifecycle or --soak: the other modes are not randomized',
     );
   if (rounds === 0) throw new InputError('options', '--rounds must be at least 1');
 }
@@ -126,10 +131,10 @@ function runUntilInterrupted(cluster: LocalCluster, signal: AbortSignal): Promis
     (line) => printStep(line),
     async (children) => {
       const { ids, config } = cluster;
-      print(`${ids.join(', ')}: up. From another terminal:`);
+      print(`Started ${ids.join(', ')}. From another terminal:`);
       print(`  synod propose VALUE --instance ${defaultInstance} --config ${config}`);
       print(`  synod query --instance ${defaultInstance} --config ${config}`);
-      print('Ctrl-C stops them.');
+      print('Press Ctrl-C to stop the cluster.');
       const interrupted = new Promise<0>((resolve) => {
         if (signal.aborted) resolve(0);
         signal.addEventListener('abort', () => resolve(0), { once: true });
@@ -138,7 +143,7 @@ function runUntilInterrupted(cluster: LocalCluster, signal: AbortSignal): Promis
         children.map(async (child) => {
           await child.exited;
           if (signal.aborted) return 0;
-          console.error(`synod: ${child.id} ended: ${child.lastWords().replace(/^synod: /, '')}`);
+          console.error(`synod: ${child.id} exited: ${child.lastWords().replace(/^synod: /, '')}`);
           return 2;
         }),
       );
@@ -170,7 +175,7 @@ async function runOnce(cluster: LocalCluster, values: readonly string[]): Promis
       await Promise.all(
         values.map((value, i) => {
           const queried = rotatedFrom(i % nodes.length);
-          print(`a client proposes ${JSON.stringify(value)} at ${queried[0]?.id}`);
+          print(`a client proposes ${JSON.stringify(value)} to ${queried[0]?.id}`);
           return askNodes({ cluster: name, nodes: queried, timeout: requestTimeoutMs }, (client) =>
             client.propose(defaultInstance, value),
           );
@@ -190,8 +195,8 @@ async function runOnce(cluster: LocalCluster, values: readonly string[]): Promis
       const agree = val !== undefined && chosenValues.every((other) => other === val);
       print(
         agree
-          ? `all ${nodes.length} nodes say that ${JSON.stringify(val)} is chosen`
-          : `the nodes do not agree: ${JSON.stringify(chosenValues)}`,
+          ? `all ${nodes.length} nodes report that ${JSON.stringify(val)} is chosen`
+          : `the nodes disagree: ${JSON.stringify(chosenValues)}`,
       );
       return agree;
     },

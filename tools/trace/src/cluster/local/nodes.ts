@@ -85,13 +85,13 @@ export async function writeClusterConfig(
     const { makeFolder } = await import('@synod/runtime');
     makeFolder(folder);
     if (existsSync(config) && parseClusterName(readFileSync(config, 'utf8')) !== content.cluster) {
-      const message = `${config} is there already, and ${command} did not write it: give another folder with --data.`;
+      const message = `${config} already exists and was not written by ${command}. Specify another directory with --data.`;
       throw new InputError('folder', message);
     }
     writeFileSync(config, `${JSON.stringify(content, undefined, 2)}\n`);
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
-    const message = `a cluster cannot keep its files in ${folder} (${(cause as Error).message}): give another folder with --data.`;
+    const message = `cannot use ${folder} as the data directory (${(cause as Error).message}). Specify another directory with --data.`;
     throw new InputError('folder', message, undefined, { cause });
   }
 }

@@ -75,8 +75,8 @@ function waitUntilReady(
   });
   const failed = async (): Promise<never> => {
     const { code, signal } = await exited;
-    const reason = lastError() === '' ? `it ended with ${signal ?? `exit code ${code}`}` : lastError();
-    throw new InputError('node-ended', `${id} did not start: ${reason.replace(/^synod: /, '')}`);
+    const reason = lastError() === '' ? `it exited with ${signal ?? `code ${code}`}` : lastError();
+    throw new InputError('node-ended', `${id} failed to start: ${reason.replace(/^synod: /, '')}`);
   };
   const ready = Promise.race([firstLine, failed()]);
   // Not every caller awaits it.

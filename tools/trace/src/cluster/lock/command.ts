@@ -4,13 +4,13 @@ import type { LockCommandOptions } from './handler.js';
 
 export const addLock: CommandDefinition = defineCommand(
   `
-Waits for a lock, runs a command while it holds it, and ends with the exit code of the command. The variable SYNOD_LOCK_TOKEN has a number that grows with each holder. The lock is kept until everything has ended that the command has begun. If it is lost, all of that is told to end (SIGTERM). Exit code 2: the lock was lost, or was not obtained.
-<name>                      the name of the lock
-<command...>                after --: the command and its arguments
---wait-for-store <seconds>  wait so long for a store that is not up yet
---ttl <seconds>             the lock is free again after this time, if its holder gives no sign of life
---wait <seconds>            wait no longer than this, or not at all: 0 (default: as long as it takes)
---holder <text>             what "synod locks" shows of this holder, such as its address (default: its process id and host)
+Acquire a lock, run a command while holding it, and exit with the command's exit code. SYNOD_LOCK_TOKEN is set to a fencing token, which increases with each holder. The lock is held until the command and all its descendants have exited. If the lock is lost, they are sent SIGTERM. The exit code is 2 if the lock was lost or not acquired.
+<name>                      the lock name
+<command...>                the command and its arguments, after --
+--wait-for-store <seconds>  how long to wait for the store to start
+--ttl <seconds>             release the lock if its holder sends no keep-alive for this long
+--wait <seconds>            how long to wait for the lock; 0 fails immediately if it is held (default: no limit)
+--holder <text>             holder description shown by "synod locks", such as an address (default: process ID and host name)
 synod lock backup -- sh backup.sh
 synod lock shop --holder 10.0.0.1:8080 -- node server.js`,
   async (_, name: string, command: string[], options: LockCommandOptions) =>

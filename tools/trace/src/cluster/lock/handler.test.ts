@@ -40,16 +40,14 @@ describe('a command run under a lock', () => {
     const script = join(folder, 'backup.sh');
     writeFileSync(script, 'true');
     const run = (program: string): Promise<unknown> => runUnder(lock, 'job', [program]);
-    await expect(run('no-such-program')).rejects.toThrow(
-      'no-such-program cannot be run: there is no such program.',
-    );
-    await expect(run(script)).rejects.toThrow(`${script} cannot be run: it is no program, or may not be run`);
+    await expect(run('no-such-program')).rejects.toThrow('cannot run no-such-program: command not found.');
+    await expect(run(script)).rejects.toThrow(`cannot run ${script}: not executable`);
   });
 
   it('is terminated if the lock was lost before it started', async () => {
     const forever = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
     expect(await runUnder({ token: 7, lost: AbortSignal.abort() }, 'job', forever)).toBe(2);
-    expect(stderr).toEqual(['synod: the lock job is lost: the command is told to end']);
+    expect(stderr).toEqual([expect.stringContaining('lost lock job')]);
   });
 
   it('finishes only when all its descendants have exited, and keeps its exit code', async () => {

@@ -72,7 +72,7 @@ export async function runUnder(
     if (lock.lost.aborted) return;
     const stragglers = `${pids.length === 1 ? 'process' : 'processes'} ${pids.join(', ')}`;
     console.error(
-      `synod: the command has ended, but not all that it has begun: the lock ${name} is kept for ${stragglers}`,
+      `synod: the command exited but left processes running; holding lock ${name} for ${stragglers}`,
     );
   });
   const forward = async (signal: NodeJS.Signals): Promise<void> => {
@@ -85,7 +85,7 @@ export async function runUnder(
     timer = setTimeout(forceKill, pollIntervalMs);
   };
   const onLockLost = (): void => {
-    console.error(`synod: the lock ${name} is lost: the command is told to end`);
+    console.error(`synod: lost lock ${name}; terminating the command`);
     command.kill('SIGTERM');
     timer = setTimeout(forceKill, killTimeoutMs);
   };
@@ -160,8 +160,8 @@ async function waitForAll(
 }
 
 const spawnErrors: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such program',
-  EACCES: 'it is no program, or may not be run: try it behind "sh"',
+  ENOENT: 'command not found',
+  EACCES: 'not executable, or permission denied; if it is a script, run it with "sh"',
 };
 
 function waitForExit(child: ChildProcess, program: string): Promise<number> {
@@ -169,7 +169,7 @@ function waitForExit(child: ChildProcess, program: string): Promise<number> {
     child.once('exit', (code, signal) => resolve(code ?? 128 + constants.signals[signal as NodeJS.Signals]));
     child.once('error', (cause: NodeJS.ErrnoException) => {
       const reason = spawnErrors[cause.code ?? ''] ?? cause.message;
-      reject(new InputError('command', `${program} cannot be run: ${reason}.`, undefined, { cause }));
+      reject(new InputError('command', `cannot run ${program}: ${reason}.`, undefined, { cause }));
     });
   });
 }

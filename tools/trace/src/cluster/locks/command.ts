@@ -3,20 +3,20 @@ import { applyHelpText, type CommandRunner } from '../../terminal/define-command
 import { addStoreCommands } from '../client/options.js';
 
 const help = `
-Shows the locks of "synod lock" and of programs, and breaks them. An election is a lock, too: whoever holds it leads. Exit code 0: it is done. 1: nobody holds the lock. 2: it could not be done, or nobody can tell.
+List or break the locks held by "synod lock" and by client programs. An election is also a lock, whose holder is the leader. Exit codes: 0 success, 1 lock not held, 2 error or unknown outcome.
 synod locks list
 synod locks leader shop --follow
 synod locks break backup`;
 
 const commands = `
-list [name]  print who holds each lock, or one of them, and who waits for it
+list [name]  print the holder and the waiters of every lock, or of one lock
 synod locks list backup
 
-leader <name>  print what the holder of a lock says of itself, such as its address
---follow  also print each later one, until you press Ctrl-C; an empty line if there is none
+leader <name>  print the holder's description, such as its address
+--follow  also print each new holder, or an empty line if there is none, until you press Ctrl-C
 synod locks leader shop
 
-break <name> [token]  take a lock away from its holder, or only from the one with this token
+break <name> [token]  force the release of a lock; with a token, only if the holder has that token
 synod locks break backup`;
 
 export function addLocks(locks: Command, run: CommandRunner): void {

@@ -15,12 +15,12 @@ export function list(options: StoreOptions, name?: string): Promise<0> {
   return withStore<0>(options, async (store) => {
     const locks = await store.locks(name);
     const rows = locks.flatMap((lock) => [
-      tableRow(lock.name, 'holds it', lock),
-      ...lock.waiting.map((waiter) => tableRow(lock.name, 'waits', waiter)),
+      tableRow(lock.name, 'holding', lock),
+      ...lock.waiting.map((waiter) => tableRow(lock.name, 'waiting', waiter)),
     ]);
     if (rows.length === 0 && options.json !== true)
-      console.error(`synod: ${name === undefined ? 'nobody holds a lock' : notHeldMessage(name)}`);
-    const table = plainTable(['lock', 'token', '', 'since', 'who'], rows, colours(true));
+      console.error(`synod: ${name === undefined ? 'no locks are held' : notHeldMessage(name)}`);
+    const table = plainTable(['lock', 'token', 'state', 'since', 'client'], rows, colours(true));
     return printResult(options.json, 0, { locks }, rows.length === 0 ? undefined : table);
   });
 }
@@ -55,13 +55,13 @@ function breakLock(options: StoreOptions, name: string, token?: string): Promise
       const text = `${notHeldMessage(name)}${expectedToken === undefined ? '' : ` with token ${expectedToken}`}`;
       return printResult(options.json, 1, { verdict: 'not held' }, text);
     }
-    const text = `the lock ${name} is taken from ${broken.holder || 'its holder'}, which had token ${broken.token}`;
+    const text = `broke lock ${name}, held${broken.holder ? ` by ${broken.holder}` : ''} with token ${broken.token}`;
     return printResult(options.json, 0, broken, text);
   });
 }
 
 function notHeldMessage(name: string): string {
-  return `nobody holds the lock ${name}`;
+  return `lock ${name} is not held`;
 }
 
 export { breakLock as break };

@@ -95,11 +95,11 @@ function timeoutError(membership: Membership | undefined, isOutcomeUnknown: bool
   if (isOutcomeUnknown)
     return new InputError(
       'outcome-unknown',
-      'nobody can tell yet whether the members have changed: look with "synod member list".',
+      'the outcome of the membership change is unknown. Check it with "synod member list".',
     );
   return new InputError(
     'no-leader',
-    `nobody leads, and ${responding} of ${all.length} members answer: start the others. If a majority is lost for good, "synod member force --config FILE" goes on with one that is left, on its machine.`,
+    `no leader: ${responding} of ${all.length} members ${responding === 1 ? 'is' : 'are'} reachable. Start the other members. If a majority is permanently lost, run "synod member force --config FILE" on a surviving member.`,
   );
 }
 
@@ -130,7 +130,7 @@ export async function waitUntilJoined(
     if (performance.now() - lastProgressAt > timeoutMs)
       throw new InputError(
         'no-progress',
-        `${id} is a member, but it gets no state: see its log, and then "synod member list".`,
+        `${id} is now a member, but is not receiving the state. Check its log, then run "synod member list".`,
       );
     await sleep(retryDelayMs);
   }
@@ -218,7 +218,7 @@ function noMemberError(all: readonly (LogStatus | undefined)[]): InputError | un
   if (found === undefined) return undefined;
   const message =
     found.joining === undefined
-      ? `the program of ${found.member} is too old to know of changes: upgrade it first.`
-      : `${found.member} waits to be added: name a member of the cluster with --endpoints.`;
+      ? `${found.member} runs a version that does not support membership changes. Upgrade it first.`
+      : `${found.member} is waiting to be added. Specify a current member with --endpoints.`;
   return new InputError('no-member', message);
 }

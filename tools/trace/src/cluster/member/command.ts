@@ -4,29 +4,29 @@ import { addStoreCommands } from '../client/options.js';
 import type { ForceOptions } from './force.js';
 
 const help = `
-Shows and changes the members of a store, or of any replicated log, while it runs. Exit code 0: it is done. 1: it is refused, and the members stay as they are. 2: it could not be done, or nobody can tell.
+List or change the members of a running store, or of any replicated log. Exit codes: 0 success, 1 change rejected (membership unchanged), 2 error or unknown outcome.
 synod member list
 synod member add a4 10.0.0.4:7501
 synod member replace a3`;
 
 const commands = `
-list  print the members, and whether each of them is well
+list  list the members and the state of each
 synod member list --json
 
-add <id> <address>  add a member: a server that was started with an empty folder, and waits at this address
+add <id> <address>  add a server that is running at this address with an empty data directory
 synod member add a4 10.0.0.4:7501
 
-remove <id>  take a member away; its server ends
+remove <id>  remove a member and shut down its server
 synod member remove a3
 
-replace <id> [address]  replace a member whose disk is lost by a server with an empty folder, or change its address
+replace <id> [address]  replace a member that lost its disk with a server that has an empty data directory, or change its address
 synod member replace a3`;
 
 const forceHelp = `
-Lets one member go on alone, as a new cluster, after a majority was lost for good. It says first what may be lost, and asks. Run it on the machine of that member, while its server does not run.
---config <file>  the configuration with which the server was started (required)
---id <name>      the member that is left (default: the one with an address of this machine)
---yes            do it without a question
+Force a new single-member cluster after a majority is permanently lost. The command reports what may be lost and asks for confirmation. Run it on the surviving member's machine, with its server stopped.
+--config <file>  the server's configuration file (required)
+--id <name>      the surviving member (default: the member with a local address)
+--yes            skip the confirmation prompt
 --json           print the result as JSON
 synod member force --config synod.json --id a1`;
 
@@ -35,7 +35,7 @@ export function addMember(member: Command, run: CommandRunner): void {
   addStoreCommands(member, run, () => import('./handler.js'), commands);
   const force = member
     .command('force')
-    .summary('after a majority is lost for good: go on with one member that is left');
+    .summary('force a new cluster from one surviving member after a majority is permanently lost');
   applyHelpText(force, forceHelp).action((options: ForceOptions) =>
     run(async () => (await import('./force.js')).force(options)),
   );

@@ -26,12 +26,12 @@ export function force({ config, id, yes, json }: ForceOptions): Promise<0 | 1> {
     const { known, voted } = dryRun;
     if (json !== true) console.log(dataLossWarning(node, dryRun));
     if (yes !== true && !(json !== true && (await confirm()))) {
-      const reason = 'nothing is changed: --yes does it.';
+      const reason = 'nothing was changed. Use --yes to proceed.';
       return printResult(json, 1, { verdict: 'not done', known, voted, reason }, reason);
     }
     const { number, identity, members: remaining } = (await forceLog(survivor)).configuration;
     const next = [
-      `${node} is the only member of a new cluster. Start it:`,
+      `${node} is now the only member of a new cluster. Start it:`,
       ...startInstructions(config, node, members),
     ];
     return printResult(
@@ -54,7 +54,7 @@ export function startInstructions(
     `  synod serve --config ${config} --id ${id}`,
     ...(others.length === 0
       ? []
-      : ['Then start the others with empty folders, and add one after the other:']),
+      : ['Then start the other members with empty data directories, and add them one at a time:']),
     ...others.map(([other, address]) => `  synod member add ${other} ${address} --config ${config}`),
   ];
 }
@@ -63,12 +63,12 @@ function dataLossWarning(node: string, { known, voted }: Survivor): string {
   const uncertain =
     voted === 0
       ? ''
-      : `, and ${thousands(voted)} more of which it cannot tell whether a majority had them: they count from now on`;
+      : `, and ${thousands(voted)} more that may not have reached a majority and will be treated as committed`;
   return [
-    `${node} knows ${counted(known, 'command')}${uncertain}.`,
-    `Whatever only the other members had is lost, although clients were told that it is done.`,
-    `If the disk of another member is left, run this there, too, and go on with the one that knows most.`,
-    `The new cluster has an identity of its own: no member and no client of the old one comes in.`,
+    `${node} has ${counted(known, 'committed command')}${uncertain}.`,
+    'Commands stored only on the other members will be lost, even if they were acknowledged to clients.',
+    "If another member's disk survived, run this command there too, and confirm on the member with the most commands.",
+    'The new cluster gets a new identity, and rejects the members and clients of the old one.',
   ].join('\n');
 }
 
@@ -77,7 +77,7 @@ async function confirm(): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stdout.isTTY) return false;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   try {
-    return /^y(es)?$/i.test((await terminal.question('Go on with this member alone? [y/N] ')).trim());
+    return /^y(es)?$/i.test((await terminal.question('Force a new cluster from this member? [y/N] ')).trim());
   } finally {
     terminal.close();
   }

@@ -17,7 +17,7 @@ export function list(options: StoreOptions): Promise<0> {
       const status = statuses.get(id);
       return [id, address, stateText(status), status === undefined ? '–' : thousands(status.index)];
     });
-    const table = plainTable(['member', 'address', 'state', 'commands'], rows, colours(true));
+    const table = plainTable(['member', 'address', 'state', 'index'], rows, colours(true));
     return printResult(options.json, 0, { configuration: number, identity, members: entries }, table);
   });
 }
@@ -44,12 +44,12 @@ function change(options: StoreOptions, request: MemberChange): Promise<0 | 1> {
     const { number, members } = configuration;
     if (request.type !== 'remove') {
       const progress = terminalProgress();
-      const onProgress = (status: LogStatus): void => progress(`${request.id} ${stateText(status)}`);
+      const onProgress = (status: LogStatus): void => progress(`${request.id}: ${stateText(status)}`);
       await waitUntilJoined(target, request.id, configuration, timeout, onProgress).finally(() =>
         progress.done(),
       );
     }
-    const text = `The members are ${Object.keys(members).toSorted().join(', ')} now.`;
+    const text = `The members are now ${Object.keys(members).toSorted().join(', ')}.`;
     return printResult(json, 0, { configuration: number, members }, text);
   });
 }

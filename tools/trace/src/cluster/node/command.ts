@@ -5,16 +5,16 @@ import { logLevels } from '../log-levels.js';
 
 export const addNode: CommandDefinition = defineCommand(
   `
-Runs one node of a cluster until it is told to stop. Exit code 2: it cannot start, or cannot go on.
---config <file>       which nodes the cluster has: a JSON file, the same on every node (required)
---id <name>           which of these nodes this is (required)
---data <folder>       where it stores its data: a folder that no other node uses (required)
---listen <host:port>  where it listens, if that is not the address in the configuration
---trace <folder>      log its steps in this folder, for "synod validate"
---metrics <port>      serve metrics for Prometheus at http://127.0.0.1:PORT/metrics
---log-level <level>   how much to log; debug has every step
---die-after <moment:n>  for trials: kill itself (hidden)
---with-parent  stop when standard input ends (hidden)
+Run one node of a single-decree Paxos cluster until it is stopped. The exit code is 2 if the node fails to start or hits a fatal error.
+--config <file>       JSON cluster configuration, identical on every node (required)
+--id <name>           this node's ID in the configuration (required)
+--data <dir>          data directory, not shared with any other node (required)
+--listen <host:port>  listen address, if different from the address in the configuration
+--trace <dir>         write a trace to this directory, for "synod validate"
+--metrics <port>      serve Prometheus metrics at http://127.0.0.1:PORT/metrics
+--log-level <level>   log level; debug logs every step
+--die-after <moment:n>  for fault injection: crash the nth time that this point is reached (hidden)
+--with-parent  exit when standard input closes (hidden)
 synod node --config cluster.json --id n1 --data n1`,
   async (_, options: NodeCommandOptions) => (await import('./handler.js')).runNode(options),
   {
@@ -45,6 +45,6 @@ export interface DieAfter {
 /** Parses a value such as `ledger:3`. */
 export function parseDieAfter(text: string): DieAfter {
   const [, moment, times] = /^(ledger|trace|send):([1-9]\d{0,8})$/.exec(text) ?? [];
-  if (moment === undefined) throw new InvalidArgumentError('it must be ledger:N, trace:N or send:N.');
+  if (moment === undefined) throw new InvalidArgumentError('Expected ledger:N, trace:N or send:N.');
   return { moment: moment as Moment, times: Number(times) };
 }

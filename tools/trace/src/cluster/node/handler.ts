@@ -29,17 +29,20 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
   const runtime = await import('@synod/runtime');
   const { filesFor } = await import('@synod/runtime/internal');
   const { config, id, data, trace, dieAfter } = options;
-  if (data === '') throw new InputError('options', '--data is empty: give the folder of its ledger.');
-  if (trace === '') throw new InputError('options', '--trace is empty: give a folder.');
+  if (data === '') throw new InputError('options', '--data is empty: specify a data directory.');
+  if (trace === '') throw new InputError('options', '--trace is empty: specify a directory.');
   const { cluster, addresses, listen, tls } = await readConfigFile(runtime.readConfiguration, config);
   const address = addresses[id];
   if (address === undefined) {
-    const message = `the configuration ${config} has no node ${id}: it has ${Object.keys(addresses).join(', ')}.`;
+    const message = `node ${id} is not in ${config}, which lists ${Object.keys(addresses).join(', ')}.`;
     throw new InputError('unknown-node', message);
   }
   const listenAddress = options.listen === undefined ? listen?.[id] : runtime.parseAddress(options.listen);
   if (options.listen !== undefined && listenAddress === undefined) {
-    throw new InputError('options', `--listen ${options.listen} is not HOST:PORT, such as 0.0.0.0:7001.`);
+    throw new InputError(
+      'options',
+      `invalid --listen ${options.listen}: expected HOST:PORT, such as 0.0.0.0:7001.`,
+    );
   }
   const log = await runtime.pinoLog(id, options.logLevel ?? 'info');
   const traces = trace === undefined ? undefined : runtime.fileTraces(trace, id, cluster);
@@ -78,7 +81,7 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
   );
   defer(() => clearInterval(compactionTimer));
   const listenNote =
-    listenAddress === undefined ? '' : `, and listens at ${runtime.addressText(transport.address)}`;
+    listenAddress === undefined ? '' : `, listening on ${runtime.addressText(transport.address)}`;
   console.log(`${id} of ${cluster.name} is ready at ${runtime.addressText(address)}${listenNote}`);
   await untilStopped(node, options.withParent === true);
   return 0;
@@ -93,14 +96,14 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
 async function serveMetrics(port: number, prometheus: Prometheus): Promise<() => void> {
   const server = createServer((request, response) => {
     if (request.url !== '/metrics') {
-      response.writeHead(404).end('The metrics are at /metrics.\n');
+      response.writeHead(404).end('Not found. Metrics are served at /metrics.\n');
       return;
     }
     void respondWithMetrics(prometheus, response);
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', (cause) => {
-      const message = `metrics cannot be served at 127.0.0.1:${port} (${cause.message}): give another port with --metrics.`;
+      const message = `cannot serve metrics on 127.0.0.1:${port} (${cause.message}). Specify another port with --metrics.`;
       reject(new InputError('address-in-use', message, undefined, { cause }));
     });
     server.listen(port, '127.0.0.1', resolve);

@@ -14,5 +14,5 @@ it('reports on a timeout which peers a node of a new cluster is waiting for', as
   const result = await askNodes({ cluster: cluster.name, nodes, timeout: 2000 }, (client) =>
     client.propose('law', 'A'),
   );
-  expect(result).toEqual({ type: 'time-out', waits: 'a1 waits for a2, a3' });
+  expect(result).toEqual({ type: 'time-out', waits: 'a1 is waiting for a2, a3' });
 });

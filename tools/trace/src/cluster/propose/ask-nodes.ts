@@ -73,7 +73,7 @@ export async function askNodes<T>(
     try {
       const client = await connectTo(target, node, nodeTimeoutMs);
       reached = true;
-      const onWaiting = (peers: string): void => void waits.push(`${node.id} waits for ${peers}`);
+      const onWaiting = (peers: string): void => void waits.push(`${node.id} is waiting for ${peers}`);
       return { type: 'answer', node: node.id, answer: await requestAndClose(client, request, onWaiting) };
     } catch (error) {
       if (!isUserError(error) || !retryableCodes.has(error.code)) throw error;
@@ -86,7 +86,7 @@ export async function askNodes<T>(
   if (failed) return { type: 'time-out', why, failed };
   if (waits.length > 0) return { type: 'time-out', waits: waits.join('; ') };
   if (reached) return timedOut ? { type: 'time-out' } : { type: 'time-out', why };
-  throw new InputError('no-node', `no node could be asked: ${why}.`);
+  throw new InputError('no-node', `the request failed on every node: ${why}.`);
 }
 
 async function connectTo(

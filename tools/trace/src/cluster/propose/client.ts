@@ -4,7 +4,7 @@ import { readConfigFile } from '../user-errors.js';
 import type { RequestTarget } from './ask-nodes.js';
 
 export function bootstrapPendingMessage(waits: string): string {
-  return `${waits}, and a new cluster chooses nothing until all its acceptors have met once`;
+  return `${waits}; a new cluster cannot choose a value until all its acceptors have completed their first handshake`;
 }
 
 export async function resolveTarget(
@@ -15,7 +15,7 @@ export async function resolveTarget(
   const { filesFor } = await import('@synod/runtime/internal');
   const { cluster, addresses, tls } = await readConfigFile(readConfiguration, config);
   if (node !== undefined && addresses[node] === undefined) {
-    const message = `the configuration ${config} has no node ${node}: it has ${Object.keys(addresses).join(', ')}.`;
+    const message = `node ${node} is not in ${config}, which lists ${Object.keys(addresses).join(', ')}.`;
     throw new InputError('unknown-node', message);
   }
   const ids = node === undefined ? cluster[role] : [node];

@@ -3,10 +3,10 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 /** The help for the options that both commands share. */
 const clientHelp = `
---config <file>      which nodes the cluster has: the JSON file that they were started with (required)
---instance <name>    which decision is meant; a cluster makes one for each name
---node <name>        ask only this node (default: one after the other)
---timeout <seconds>  give up after this time
+--config <file>      the JSON cluster configuration that the nodes were started with (required)
+--instance <name>    Paxos instance; each name is a separate decision
+--node <name>        contact only this node (default: try each in turn)
+--timeout <seconds>  request timeout
 --json               print the result as JSON`;
 
 const defaults = {
@@ -16,8 +16,8 @@ const defaults = {
 
 export const addPropose: CommandDefinition = defineCommand(
   `
-Proposes a value to a running cluster, and prints the value that was chosen: this one, or one that somebody else proposed. Exit code 2: no node could say.
-<value>  the value
+Propose a value to a running cluster and print the chosen value, which may be another client's proposal. Exit codes: 0 value chosen, 2 error or unknown outcome.
+<value>  the value to propose
 synod propose --config cluster.json blue${clientHelp}`,
   async (_, value: string, options: ClientCommandOptions) =>
     (await import('./propose.js')).proposeCommand(value, options),
@@ -26,7 +26,7 @@ synod propose --config cluster.json blue${clientHelp}`,
 
 export const addQuery: CommandDefinition = defineCommand(
   `
-Asks a running cluster which value was chosen. Exit code 0: the value is printed. 1: no choice is known yet. 2: no node answers.
+Print the value that a running cluster has chosen. Exit codes: 0 value chosen, 1 no value known to be chosen yet, 2 no node reachable or error.
 synod query --config cluster.json${clientHelp}`,
   async (_, options: ClientCommandOptions) => (await import('./query.js')).queryCommand(options),
   defaults,

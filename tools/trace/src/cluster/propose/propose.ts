@@ -22,13 +22,13 @@ export function proposeCommand(value: string, options: ClientCommandOptions): Pr
         throw new InputError('time-out', `${bootstrapPendingMessage(result.waits)}.`);
       const reason =
         result.why === undefined
-          ? `no node knew of a choice in ${instance} after ${timeout} s: is a majority of the nodes up?`
-          : `could not find out what was chosen in ${instance}: ${result.why}.`;
-      const message = `${reason} Your value may still be chosen: ask with synod query.`;
+          ? `timed out after ${timeout} s waiting for a chosen value in instance ${instance}. Is a majority of the nodes running?`
+          : `could not determine the chosen value of instance ${instance}: ${result.why}.`;
+      const message = `${reason} Your value may still be chosen; check with "synod query".`;
       throw new InputError('time-out', message);
     }
     const { val } = result.answer;
-    const note = val === value ? '' : `, and not ${JSON.stringify(value)}`;
+    const note = val === value ? '' : `, not ${JSON.stringify(value)}`;
     print(
       json,
       doneJson({ instance, chosen: val, node: result.node }, 0),

@@ -18,7 +18,7 @@ export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
       client.query(instance),
     );
     if (result.type === 'time-out' && result.failed === true) {
-      const message = `could not find out what was chosen in ${instance}: ${result.why}.`;
+      const message = `could not determine the chosen value of instance ${instance}: ${result.why}.`;
       throw new InputError('instance-failed', message);
     }
     const chosen = chosenValue(result);

@@ -23,11 +23,11 @@ export function restoreCommand(file: string, { config, id, json }: RestoreComman
       .restoreBackup(services.store, file, { id: memberId, data, address: members[memberId] ?? '', cluster })
       .catch((error: unknown) => {
         if (!(error instanceof Error) || !('code' in error) || error.code !== 'not-restored') throw error;
-        const message = `${file} is no backup of a store that synod serve runs: the program that it is from restores it with "restoreBackup".`;
+        const message = `${file} is not a backup of a "synod serve" store. Restore it with "restoreBackup" in the program that created it.`;
         throw new InputError('not-restored', message, undefined, { cause: error });
       });
     const text = [
-      `${data} begins a cluster of its own, with ${restored.from.cluster} as it was after command ${thousands(restored.from.index)}.`,
+      `Restored ${restored.from.cluster} at index ${thousands(restored.from.index)} into ${data}, as a new cluster.`,
       'Start its first member:',
       ...startInstructions(config, memberId, members),
     ].join('\n');

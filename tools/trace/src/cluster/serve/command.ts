@@ -6,21 +6,21 @@ import { logLevels } from '../log-levels.js';
 import { parseBytes, parseMilliseconds, parseRetention, type SettingsFlags } from './settings.js';
 
 const help = `
-Runs one member of a replicated key-value store, with locks and variables, until it is told to stop. "synod kv" talks to it. Exit code 2: it cannot start, or cannot go on.
---config <file>        the members, and their data: a JSON file, the same on every machine
---id <name>            which member this is (default: the one with an address of this machine)
---etcd <address>       also answer etcd's clients there, such as 127.0.0.1:2379; with --dev, at the next two ports, too
---etcd-progress <seconds>  tell quiet watches of etcd's clients so often how far the store is (default: 3)
---heartbeat-interval <ms>  the interval between the leader's heartbeats, in milliseconds (default: 50)
---election-timeout <ms>    the time without a heartbeat before an election, in milliseconds (default: 6 heartbeat intervals)
---quota-backend-bytes <bytes>  the size limit of the store (default: 1073741824)
---max-request-bytes <bytes>    the size limit of a request (default: 1572864)
---max-txn-ops <n>      the maximum number of operations in a transaction (default: 128)
+Run one member of a replicated key-value store with locks and variables, until it is stopped. Use "synod kv" as a client. The exit code is 2 if the member fails to start or hits a fatal error.
+--config <file>        JSON configuration with the members and their data directories, identical on every machine
+--id <name>            this member's ID (default: the member with a local address)
+--etcd <address>       also serve the etcd API on this address, such as 127.0.0.1:2379; --dev also uses the next two ports
+--etcd-progress <seconds>  interval between progress notifications on idle etcd watches (default: 3)
+--heartbeat-interval <ms>  interval between the leader's heartbeats, in milliseconds (default: 50)
+--election-timeout <ms>    time without a heartbeat before an election, in milliseconds (default: 6 heartbeat intervals)
+--quota-backend-bytes <bytes>  maximum size of the store (default: 1073741824)
+--max-request-bytes <bytes>    maximum size of a request (default: 1572864)
+--max-txn-ops <n>      maximum number of operations in a transaction (default: 128)
 --auto-compaction-retention <time>  how long to keep history, such as 30m; 0 leaves compaction to clients (default: at least 10m)
---dev                  run three members on this machine, to try things
---data <folder>        with --dev: keep their data there (default: it is removed at the end)
---log-level <level>    how much to log (default: info; with --dev only who leads)
---log-format <format>  text: sentences for people; json: lines for programs (default: text on a terminal, otherwise json)
+--dev                  run a local three-member cluster for development
+--data <dir>           with --dev: data directory (default: a temporary directory, removed on exit)
+--log-level <level>    log level (default: info; --dev prints only leader changes)
+--log-format <format>  human-readable text, or JSON lines (default: text on a terminal, otherwise json)
 synod serve --dev
 synod serve --dev --etcd 127.0.0.1:2379
 synod serve --config synod.json --id a1`;

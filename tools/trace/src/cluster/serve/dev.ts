@@ -94,7 +94,7 @@ function etcdAddresses(
   if (address === undefined || address.port + ids.length > 65_536)
     throw new InputError(
       'options',
-      `--etcd ${first} is not HOST:PORT with two more ports after it, such as 127.0.0.1:2379.`,
+      `invalid --etcd ${first}: expected HOST:PORT with room for the next two ports, such as 127.0.0.1:2379.`,
     );
   return ids.map((_, index) => addressText({ ...address, port: address.port + index }));
 }
@@ -110,14 +110,14 @@ function introduction(
   const configFlag = isDefault ? '' : ` --config ${config}`;
   const [, second] = children;
   return [
-    'Three members of a store run on this machine:',
+    'Started a local three-member cluster:',
     ...children.map(({ id, pid }) => `  ${id} at ${members[id]}, process ${pid}`),
     'From another terminal:',
     `  ${synodCommand} kv put greeting hello${configFlag}`,
     `  ${synodCommand} kv get greeting${configFlag}`,
     ...(etcdEndpoints.length === 0 ? [] : [`  etcdctl --endpoints ${etcdEndpoints.join(',')} get greeting`]),
     `  kill -9 ${second?.pid}`,
-    'Ctrl-C stops them.',
+    'Press Ctrl-C to stop the cluster.',
   ];
 }
 
@@ -135,7 +135,7 @@ async function reportExit(child: Child, options: string, signal: AbortSignal): P
   if (signal.aborted) return;
   const message = child.lastWords().replace(/^synod: /, '');
   const cause = exitSignal === null ? `exit code ${code}` : exitSignal;
-  console.log(`${child.id} has ended (${message === '' ? cause : message}). To start it again:`);
+  console.log(`${child.id} exited (${message === '' ? cause : message}). To restart it:`);
   console.log(`  ${synodCommand} serve ${options}`);
 }
 
@@ -148,7 +148,7 @@ function leaderAnnouncer(show: ((line: JsonLogLine) => void) | undefined): (line
     if (event !== 'leader' || typeof ballot !== 'number' || ballot <= lastBallot || leader === 'nobody')
       return;
     lastBallot = ballot;
-    console.log(`${String(leader)} leads.`);
+    console.log(`${String(leader)} is the leader.`);
   };
 }
 
@@ -225,7 +225,7 @@ async function findFreePorts(): Promise<number> {
   const last = firstPort + 10 * (maxAttempts - 1);
   throw new InputError(
     'address-in-use',
-    `other programs listen at the ports from ${firstPort} to ${last}: end some of them.`,
+    `not enough free ports from ${firstPort} to ${last}. Stop some of the programs that use them.`,
   );
 }
 

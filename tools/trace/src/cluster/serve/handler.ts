@@ -15,11 +15,8 @@ export async function serveCommand(options: ServeCommandOptions): Promise<0> {
   const settings = settingsFrom(options);
   if (dev === true) {
     if (config !== undefined || id !== undefined)
-      throw new InputError(
-        'options',
-        '--dev writes a configuration of its own: leave out --config and --id.',
-      );
-    if (data === '') throw new InputError('options', '--data is empty: give a folder.');
+      throw new InputError('options', '--dev generates its own configuration: omit --config and --id.');
+    if (data === '') throw new InputError('options', '--data is empty: specify a directory.');
     const { runDev } = await import('./dev.js');
     return runDev({
       ...common,
@@ -29,11 +26,14 @@ export async function serveCommand(options: ServeCommandOptions): Promise<0> {
     });
   }
   if (config === undefined) {
-    const message = 'give --config FILE to run a member, or --dev to run three on this machine.';
+    const message = 'specify --config FILE to run a member, or --dev to run a local three-member cluster.';
     throw new InputError('options', message);
   }
   if (data !== undefined)
-    throw new InputError('options', '--data is for --dev: otherwise the configuration names the folder.');
+    throw new InputError(
+      'options',
+      '--data requires --dev; otherwise, set the data directory in the configuration file.',
+    );
   const { runServer } = await import('./server.js');
   return runServer({
     ...common,

@@ -44,9 +44,9 @@ export function runServer({
     });
     const member = await untilStarted(starting, withParent === true);
     const address = members[configuration.id];
-    const etcdNote = member.etcd === undefined ? '' : `, and for etcd's clients at ${member.etcd}`;
+    const etcdNote = member.etcd === undefined ? '' : `; etcd API at ${member.etcd}`;
     console.log(
-      `${configuration.id} of ${cluster} is ready at ${address}${etcdNote}; http://${http} has /health, /ready and /metrics`,
+      `${configuration.id} of ${cluster} is ready at ${address}${etcdNote}; http://${http} serves /health, /ready and /metrics`,
     );
     try {
       await untilStopped(member, withParent === true);

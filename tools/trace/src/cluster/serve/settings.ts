@@ -32,18 +32,18 @@ export function settingsFrom(flags: SettingsFlags): StoreSettings & ElectionSett
 
 export function parseBytes(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('it must be a whole number of bytes.');
+  throw new InvalidArgumentError('Expected an integer number of bytes.');
 }
 
 export function parseMilliseconds(text: string): number {
   if (/^\d{1,9}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('it must be a whole number of milliseconds.');
+  throw new InvalidArgumentError('Expected an integer number of milliseconds.');
 }
 
 /** Parses a duration into seconds. As in etcd, a number without a unit means hours. */
 export function parseRetention(text: string): number {
   const match = /^(?=.)(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(/^\d+$/.test(text) ? `${text}h` : text);
-  if (match === null) throw new InvalidArgumentError('it must be a duration such as 30m or 1h30m, or 0.');
+  if (match === null) throw new InvalidArgumentError('Expected a duration such as 30m or 1h30m, or 0.');
   const [, hours = 0, minutes = 0, seconds = 0] = match;
   return 3600 * Number(hours) + 60 * Number(minutes) + Number(seconds);
 }

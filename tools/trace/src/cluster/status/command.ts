@@ -4,9 +4,9 @@ import type { StatusOptions } from './handler.js';
 
 export const addStatus: CommandDefinition = defineCommand(
   `
-Shows the members of a store: who leads, how many commands each of them has executed, the room on its disk, and what is wrong. Exit code 0: all is well. 1: something is wrong, and it is named. 2: no member answers.
---watch  look again each second, until you press Ctrl-C
---json   print everything that the members say as JSON
+Show the health of a store: the leader, each member's applied index and free disk space, and any problems. Exit codes: 0 healthy, 1 unhealthy (the problems are listed), 2 no member reachable.
+--watch  refresh every second until you press Ctrl-C
+--json   print the members' full reports as JSON
 synod status --config synod.json
 synod status --endpoints 10.0.0.1:7501 --watch`,
   async ({ color }, options: StatusOptions) => (await import('./handler.js')).statusCommand(options, color),

@@ -32,7 +32,7 @@ function member(id: string, overrides: Partial<ServiceStatus> = {}, problem?: st
   return { id, address: `${id}:7501`, status, ...(problem !== undefined && { problem }) };
 }
 
-const unreachable: MemberReport = { id: 'a3', address: 'a3:7501', problem: 'nobody listens at a3:7501' };
+const unreachable: MemberReport = { id: 'a3', address: 'a3:7501', problem: 'connection refused' };
 const plain = pc.createColors(false);
 const problemTexts = (reports: readonly MemberReport[]): readonly string[] =>
   assessHealth(reports).problems.map(({ text }) => text);
@@ -40,14 +40,14 @@ const problemTexts = (reports: readonly MemberReport[]): readonly string[] =>
 it('shows the leader, the progress of each member and the problems in 80 columns', () => {
   const health = assessHealth([member('a1', { applied: 12_000 }), member('a2'), unreachable]);
   expect(health.exitCode).toBe(1);
-  expect(statusText(health, plain, now)).toBe(`shop: a2 leads since 10:23:05.
+  expect(statusText(health, plain, now)).toBe(`shop: a2 is the leader (since 10:23:05).
 
-member  state      commands  behind  data    free     program
-a1      follows      12,000     345  3.4 MB  12.9 GB    1.2.0
-a2      leads        12,345       –  3.4 MB  12.9 GB    1.2.0
-a3      no answer         –       –  –       –              –
+member  state        applied  lag  data    free     version
+a1      follower      12,000  345  3.4 MB  12.9 GB    1.2.0
+a2      leader        12,345    –  3.4 MB  12.9 GB    1.2.0
+a3      unreachable        –    –  –       –              –
 
-a3 does not answer: nobody listens at a3:7501.`);
+a3 is unreachable: connection refused.`);
   expect(JSON.parse(statusJson(health))).toMatchObject({
     format: 1,
     exitCode: 1,
@@ -67,7 +67,7 @@ it('reports each alarm once, with its remedy, until the healthy members have cle
     alarms: ['NOSPACE'],
     problems: [expect.stringMatching(/^alarm NOSPACE .*kv quota BYTES --config synod.json.*alarm disarm/)],
   });
-  const partitioned = member('a1', { alarms: ['CORRUPT'] }, 'it knows no leader');
+  const partitioned = member('a1', { alarms: ['CORRUPT'] }, 'no leader');
   expect(problemTexts([partitioned, member('a2')]).at(-1)).toMatch(/^alarm CORRUPT .*synod member replace/);
   expect(assessHealth([partitioned, member('a2', { alarms: [] })]).alarms).toEqual([]);
   expect(describeChanges(full, assessHealth([member('a1'), member('a2')]))).toContain(
@@ -86,18 +86,18 @@ it('has a short label for each state', () => {
     label({ joining: { size: 200, here: 50 } }),
     label({ configuration: 0, joining: {} }),
     label({ waitsFor: 'a2' }),
-    label({}, 'no majority of the members answers'),
+    label({}, 'no quorum'),
     stateText(undefined),
   ]).toEqual([
-    'follows',
-    'leads',
-    'elects',
+    'follower',
+    'leader',
+    'candidate',
     'no leader',
-    'joins: 25 %',
-    'waits',
-    'waits',
-    'waits',
-    'no answer',
+    'joining (25%)',
+    'waiting',
+    'waiting',
+    'waiting',
+    'unreachable',
   ]);
 });
 
@@ -105,7 +105,7 @@ it('shows versions only if they differ from that of a clone, but always in JSON'
   const showsVersions = (...programs: readonly string[]): boolean => {
     const health = assessHealth(programs.map((program, i) => member(`a${i + 1}`, { program })));
     expect(JSON.parse(statusJson(health)).members[0].status.program).toBe(programs[0]);
-    return statusText(health, plain, now).includes('program');
+    return statusText(health, plain, now).includes('version');
   };
   expect([
     showsVersions('0.0.0', '0.0.0'),
@@ -121,54 +121,48 @@ it('is healthy only if every member can serve linearizable reads and there is no
     leader: 'a2',
   });
   expect(assessHealth([unreachable])).toMatchObject({ exitCode: 2 });
-  const partitioned = member('a1', {}, 'no majority of the members answers');
-  expect(problemTexts([partitioned, member('a2')])).toEqual([
-    'a1 can answer no clients: no majority of the members answers',
-  ]);
+  const partitioned = member('a1', {}, 'no quorum');
+  expect(problemTexts([partitioned, member('a2')])).toEqual(['a1 cannot serve clients: no quorum']);
   const lost = { role: 'follower', leader: undefined } as const;
-  expect(problemTexts([member('a1', lost)])).toEqual(['nobody leads']);
+  expect(problemTexts([member('a1', lost)])).toEqual(['no leader']);
   expect(problemTexts([member('a1', { troubles: ['disk-slow', 'far-behind'] }), member('a2')])).toEqual([
-    'a1 has a slow disk: commands wait for it',
+    'a1 has a slow disk, which is delaying commands',
     'a1 is far behind the leader',
   ]);
   const different = { in: 'answers', index: 7000, members: ['a3'] } as const;
   expect(problemTexts([member('a1', { different }), member('a2')])).toEqual([
-    'members have come to different states: a3, since command 7,000',
+    'the state of a3 diverged at index 7,000',
   ]);
   expect(problemTexts([member('a1', { different: { ...different, isFirst: false } })])).toEqual([
-    'members have come to different states: a3, at or before command 7,000',
+    'the state of a3 diverged at or before index 7,000',
   ]);
   expect(problemTexts([member('a1'), member('b1', { cluster: 'bank' })])).toEqual([
-    'these are members of several clusters: shop and bank',
+    'the members belong to different clusters: shop and bank',
   ]);
   const paused = member('a1', { full: true, paused: true }, 'its disk is nearly full');
-  expect(problemTexts([paused, member('a2')])).toEqual(['a1 can answer no clients: its disk is nearly full']);
+  expect(problemTexts([paused, member('a2')])).toEqual(['a1 cannot serve clients: its disk is nearly full']);
   expect(problemTexts([member('a1', { full: true, short: true }), member('a2')])).toEqual([
-    'a1 has a disk that is nearly full',
-    'too few members have room on their disks: the store takes only what makes it no larger',
+    'a1 is low on disk space',
+    expect.stringContaining('too few members have free disk space'),
   ]);
   const waiting = { configuration: 0, leader: undefined, ballot: -1 };
   const some = member('a2', { addresses: { a2: 'a2:7501', a3: 'a3:7501', a5: 'old:7501' } });
   // A waiting node lists the members in its configuration file, which may be out of date.
   const all = { ...waiting, addresses: { a2: 'a2:7501', a3: 'a3:7501', a4: 'a4:7501' } };
   expect(problemTexts([some, member('a3', all), member('a4', all), member('a5', waiting)])).toEqual([
-    'a3 waits to be added to the store: "synod member replace a3"',
-    'a4 waits to be added to the store: "synod member add a4 a4:7501"',
-    'a5 waits to be added to the store: "synod member replace a5 a5:7501"',
+    'a3 is waiting to be added: run "synod member replace a3"',
+    'a4 is waiting to be added: run "synod member add a4 a4:7501"',
+    'a5 is waiting to be added: run "synod member replace a5 a5:7501"',
   ]);
   const [waits] = assessHealth([some, member('a3', all)], ' --config synod.json').problems;
   expect(waits?.text).toMatch(/"synod member replace a3 --config synod.json"$/);
   const size = { revision: 1, compacted: 0, keys: 1, history: 0, historyQuota: 1 };
   const full = { ...member('a2'), store: { ...size, bytes: 0.95 * gib, quota: gib } };
-  expect(problemTexts([full])).toEqual(['the store is nearly full: it has 1.0 GB of 1.1 GB']);
+  expect(problemTexts([full])).toEqual(['the store is nearly full: 1.0 GB of 1.1 GB used']);
 });
 
 it('trusts the higher ballot if two members claim to be the leader', () => {
-  const formerLeader = member(
-    'a1',
-    { role: 'leading', leader: 'a1', ballot: 3 },
-    'no majority of the members answers',
-  );
+  const formerLeader = member('a1', { role: 'leading', leader: 'a1', ballot: 3 }, 'no quorum');
   expect(assessHealth([formerLeader, member('a2')]).leader).toBe('a2');
 });
 
@@ -176,19 +170,22 @@ it('reports each change once in watch mode', () => {
   const healthy = assessHealth([member('a1'), member('a2'), member('a3')]);
   const degraded = assessHealth([member('a1'), member('a2'), unreachable]);
   expect(describeChanges(undefined, healthy)).toEqual([
-    expect.stringContaining('a2 leads since'),
-    'all members are well',
+    expect.stringContaining('a2 is the leader'),
+    'all members are healthy',
   ]);
-  expect(describeChanges(healthy, degraded)).toEqual(['a3 does not answer: nobody listens at a3:7501']);
+  expect(describeChanges(healthy, degraded)).toEqual(['a3 is unreachable: connection refused']);
   expect(
     describeChanges(
       degraded,
       assessHealth([member('a1'), member('a2'), { ...unreachable, problem: 'late' }]),
     ),
   ).toEqual([]);
-  expect(describeChanges(degraded, healthy)).toEqual(['a3 answers again', 'all members are well']);
+  expect(describeChanges(degraded, healthy)).toEqual(['a3 is reachable again', 'all members are healthy']);
   const replaced = assessHealth([member('a1'), member('a2'), member('a4')]);
-  expect(describeChanges(healthy, replaced)).toEqual(['a4 is a member now', 'a3 is no member any more']);
+  expect(describeChanges(healthy, replaced)).toEqual([
+    'a4 was added to the cluster',
+    'a3 was removed from the cluster',
+  ]);
 });
 
 it('redraws over all terminal rows of the previous text', () => {

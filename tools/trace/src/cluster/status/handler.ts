@@ -64,17 +64,17 @@ export function describeChanges(before: ClusterHealth | undefined, now: ClusterH
     ...(now.leader !== undefined && now.leader !== before?.leader ? [leaderText(now)] : []),
     ...(oldIds.length === 0
       ? []
-      : newIds.filter((id) => !oldIds.includes(id)).map((id) => `${id} is a member now`)),
+      : newIds.filter((id) => !oldIds.includes(id)).map((id) => `${id} was added to the cluster`)),
     ...(newIds.length === 0
       ? []
-      : oldIds.filter((id) => !newIds.includes(id)).map((id) => `${id} is no member any more`)),
+      : oldIds.filter((id) => !newIds.includes(id)).map((id) => `${id} was removed from the cluster`)),
     ...(before?.problems ?? []).flatMap(({ key, resolved }) =>
       resolved === undefined || newProblems.has(key) ? [] : [resolved],
     ),
     ...now.problems.filter(({ key }) => !oldProblems.has(key)).map(({ text }) => text),
   ];
   const becameHealthy = now.problems.length === 0 && (before === undefined || oldProblems.size > 0);
-  return becameHealthy ? [...changes, 'all members are well'] : changes;
+  return becameHealthy ? [...changes, 'all members are healthy'] : changes;
 }
 
 function memberIds(health: ClusterHealth | undefined): readonly string[] {

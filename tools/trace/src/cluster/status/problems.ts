@@ -34,8 +34,8 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
     const reasons = members.map(({ address, problem = '' }) =>
       problem.includes(address) ? problem : `${address}: ${problem}`,
     );
-    const text = `no member answers: ${reasons.join('; ')}`;
-    const noResponse = { key: 'nobody', text, over: 'members answer again' };
+    const text = `no member is reachable: ${reasons.join('; ')}`;
+    const noResponse = { key: 'nobody', text, over: 'members are reachable again' };
     return { exitCode: 2, problems: [noResponse], members };
   }
   // A deposed leader may not know yet that it was replaced, so prefer the highest ballot.
@@ -50,7 +50,7 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
     byBallot.find(({ configuration }) => configuration > 0);
   const alarms = activeAlarms(members);
   const problems = [
-    ...(leader === undefined ? [{ key: 'leader', text: 'nobody leads' }] : []),
+    ...(leader === undefined ? [{ key: 'leader', text: 'no leader' }] : []),
     ...members.flatMap((member) => memberProblems(member, authoritative?.addresses ?? {}, flags)),
     ...clusterProblems(members),
     ...alarms.map((alarm) => alarmProblem(alarm, flags)),
@@ -88,7 +88,7 @@ function alarmProblem(alarm: AlarmType, flags: string): Problem {
 }
 
 const troubleTexts: Readonly<Record<Trouble, readonly [begun: string, over: string]>> = {
-  'disk-slow': ['has a slow disk: commands wait for it', 'has a disk that is fast enough again'],
+  'disk-slow': ['has a slow disk, which is delaying commands', 'no longer has a slow disk'],
   'far-behind': ['is far behind the leader', 'has caught up with the leader'],
 };
 
@@ -104,7 +104,7 @@ function memberProblems(
     text: `${name} ${text}`,
     resolved: `${name} ${resolved}`,
   });
-  if (status === undefined) return [make('answer', `does not answer: ${problem ?? ''}`, 'answers again')];
+  if (status === undefined) return [make('answer', `is unreachable: ${problem ?? ''}`, 'is reachable again')];
   if (status.configuration === 0) {
     const knownAddress = addresses[name];
     const change =
@@ -112,18 +112,24 @@ function memberProblems(
         ? `add ${name} ${address}`
         : `replace ${name}${knownAddress === address ? '' : ` ${address}`}`;
     return [
-      make('waiting', `waits to be added to the store: "synod member ${change}${flags}"`, 'is a member'),
+      make('waiting', `is waiting to be added: run "synod member ${change}${flags}"`, 'is now a member'),
     ];
   }
   if (status.joining !== undefined)
-    return [make('joining', 'has no state yet, and takes no part: it is on its way', 'has the state')];
+    return [
+      make(
+        'joining',
+        'is joining, and cannot participate until it has received the state',
+        'has received the state',
+      ),
+    ];
   return [
     ...(problem === undefined
       ? []
-      : [make('clients', `can answer no clients: ${problem}`, 'answers clients again')]),
+      : [make('clients', `cannot serve clients: ${problem}`, 'is serving clients again')]),
     // A paused member is already reported as unable to serve clients.
     ...(status.full === true && status.paused !== true
-      ? [make('disk-full', 'has a disk that is nearly full', 'has room on its disk again')]
+      ? [make('disk-full', 'is low on disk space', 'has enough disk space again')]
       : []),
     ...(status.troubles ?? []).map((trouble) => make(trouble, ...troubleTexts[trouble])),
   ];
@@ -138,26 +144,26 @@ function clusterProblems(members: readonly MemberReport[]): readonly Problem[] {
     const names = [...clusters].join(' and ');
     problems.push({
       key: 'clusters',
-      text: `these are members of several clusters: ${names}`,
-      resolved: 'all members are of one cluster',
+      text: `the members belong to different clusters: ${names}`,
+      resolved: 'all members belong to the same cluster',
     });
   }
   if (statuses.some(({ short }) => short === true)) {
-    const text = 'too few members have room on their disks: the store takes only what makes it no larger';
-    problems.push({ key: 'room', text, resolved: 'enough members have room on their disks again' });
+    const text = 'too few members have free disk space: writes that would grow the store are rejected';
+    problems.push({ key: 'room', text, resolved: 'enough members have free disk space again' });
   }
   const different = statuses.find((status) => status.different !== undefined)?.different;
   if (different !== undefined) {
     const names = different.members.join(' and ');
     // States are compared only periodically, so the exact point of divergence is unknown.
     const isFirst = different.isFirst !== false && different.in !== 'state';
-    const text = `members have come to different states: ${names}, ${isFirst ? 'since' : 'at or before'} command ${thousands(different.index)}`;
-    problems.push({ key: 'different', text, resolved: 'no member knows of different states any more' });
+    const text = `the state of ${names} diverged ${isFirst ? 'at' : 'at or before'} index ${thousands(different.index)}`;
+    problems.push({ key: 'different', text, resolved: 'no member reports diverged states any more' });
   }
   const store = members.find((member) => member.store !== undefined)?.store;
   if (store !== undefined && store.bytes > nearlyFullRatio * store.quota) {
-    const text = `the store is nearly full: it has ${sizeText(store.bytes)} of ${sizeText(store.quota)}`;
-    problems.push({ key: 'store', text, resolved: 'the store has room again' });
+    const text = `the store is nearly full: ${sizeText(store.bytes)} of ${sizeText(store.quota)} used`;
+    problems.push({ key: 'store', text, resolved: 'the store is no longer nearly full' });
   }
   return problems;
 }

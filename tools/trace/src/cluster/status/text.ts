@@ -6,7 +6,7 @@ import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { type ClusterHealth, sizeText } from './problems.js';
 
-const headers = ['member', 'state', 'commands', 'behind', 'data', 'free', 'program'];
+const headers = ['member', 'state', 'applied', 'lag', 'data', 'free', 'version'];
 
 /** Formats a store's health: the leader, a table of the members, and the problems. */
 export function statusText(health: ClusterHealth, paint: Colours, now: Date = new Date()): string {
@@ -14,7 +14,7 @@ export function statusText(health: ClusterHealth, paint: Colours, now: Date = ne
   const columns = shouldShowVersions(members) ? headers.length : headers.length - 1;
   const rows = members.map((member) => tableRow(member, health).slice(0, columns));
   const healthyText =
-    members.length === 1 ? 'the member is well.' : `all ${members.length} members are well.`;
+    members.length === 1 ? 'the member is healthy.' : `all ${members.length} members are healthy.`;
   const summary =
     problems.length === 0
       ? paint.green(healthyText)
@@ -35,13 +35,15 @@ function shouldShowVersions(members: readonly MemberReport[]): boolean {
   return versions.size > 1 || !versions.has('0.0.0');
 }
 
-/** Formats the leader, such as `a2 leads since 10:23:05`. */
+/** Formats the leader, such as `a2 is the leader (since 10:23:05)`. */
 export function leaderText(
   { leader, since }: Pick<ClusterHealth, 'leader' | 'since'>,
   now: Date = new Date(),
 ): string {
-  if (leader === undefined) return 'nobody leads';
-  return since === undefined ? `${leader} leads` : `${leader} leads since ${timeText(new Date(since), now)}`;
+  if (leader === undefined) return 'no leader';
+  return since === undefined
+    ? `${leader} is the leader`
+    : `${leader} is the leader (since ${timeText(new Date(since), now)})`;
 }
 
 function tableRow(
@@ -80,18 +82,18 @@ export function statusJson({ exitCode, problems, ...health }: ClusterHealth, ind
  * @param problem the reason why it cannot serve clients, if that was checked
  */
 export function stateText(status: LogStatus | undefined, problem?: string): string {
-  if (status === undefined) return 'no answer';
+  if (status === undefined) return 'unreachable';
   const { role, leader, joining, configuration, waitsFor, paused = false } = status;
-  if (configuration === 0 || waitsFor !== undefined) return 'waits';
+  if (configuration === 0 || waitsFor !== undefined) return 'waiting';
   if (joining !== undefined) return joiningText(joining);
-  if (role === 'preparing') return 'elects';
+  if (role === 'preparing') return 'candidate';
   if (role !== 'leading' && leader === undefined) return 'no leader';
-  if (problem !== undefined || paused) return 'waits';
-  return role === 'leading' ? 'leads' : 'follows';
+  if (problem !== undefined || paused) return 'waiting';
+  return role === 'leading' ? 'leader' : 'follower';
 }
 
 function joiningText({ size = 0, here = 0 }: NonNullable<LogStatus['joining']>): string {
-  return size === 0 ? 'joins' : `joins: ${Math.floor((100 * here) / size)} %`;
+  return size === 0 ? 'joining' : `joining (${Math.floor((100 * here) / size)}%)`;
 }
 
 /** Formats a local time, with the date unless it is today. */

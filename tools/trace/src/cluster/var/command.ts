@@ -3,7 +3,7 @@ import { applyHelpText, type CommandRunner } from '../../terminal/define-command
 import { addStoreCommands } from '../client/options.js';
 
 const help = `
-Reads and sets a variable that all machines see alike. Exit code 0: it is done. 1: it has no value, or not the expected one. 2: it could not be done, or nobody can tell.
+Read and write a replicated variable. Exit codes: 0 success, 1 variable unset or comparison failed, 2 error or unknown outcome.
 synod var set color blue
 synod var get color`;
 
@@ -12,16 +12,16 @@ get <name>  print the value
 synod var get color
 
 set <name> <value>  set the value
---absent  only if it has no value yet
+--absent  only if the variable is unset
 synod var set color blue
 
-compare-and-set <name> <expected> <value>  set the value if it is the expected one
+compare-and-set <name> <expected> <value>  set the value if it currently equals the expected value
 synod var compare-and-set color blue green
 
-propose <name> <value>  decide a value for ever, and print it: this one, or one that was proposed before
+propose <name> <value>  propose a write-once value and print the decided value, which may be an earlier proposal
 synod var propose captain ann
 
-query <name>  print the value that was decided
+query <name>  print the decided value
 synod var query captain`;
 
 export function addVar(variable: Command, run: CommandRunner): void {
@@ -32,6 +32,6 @@ export function addVar(variable: Command, run: CommandRunner): void {
     () => import('./handler.js'),
     commands,
     (command) =>
-      applyHelpText(command, '--wait-for-store <seconds>  wait so long for a store that is not up yet'),
+      applyHelpText(command, '--wait-for-store <seconds>  how long to wait for the store to start'),
   );
 }

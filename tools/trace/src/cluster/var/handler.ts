@@ -40,10 +40,15 @@ export function compareAndSet(
 
 function done({ json }: VarOptions, isSet: boolean): 0 | 1 {
   if (isSet) return printResult(json, 0, {});
-  return printResult(json, 1, { verdict: 'other value' }, 'it has another value or none, and stays as it is');
+  return printResult(
+    json,
+    1,
+    { verdict: 'other value' },
+    'the comparison failed; the variable was not changed',
+  );
 }
 
 function show({ json }: StoreOptions, value: string | undefined): 0 | 1 {
-  if (value === undefined) return printResult(json, 1, { verdict: 'no value' }, 'it has no value yet');
+  if (value === undefined) return printResult(json, 1, { verdict: 'no value' }, 'the variable is not set');
   return printResult(json, 0, { value }, value);
 }

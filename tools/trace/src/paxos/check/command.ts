@@ -3,12 +3,12 @@ import type { CheckOptions } from './handler.js';
 
 export const addCheck: CommandDefinition = defineCommand(
   `
-Compares the specifications of Paxos with the TypeScript code written from them. Both must have the same states and the same steps, and so must the results of TLC. Exit code 0: they are the same. 1: they differ, and the first difference is shown. 2: it could not find out, and says why.
-[model...]      the models to check; "synod models" lists them (default: those of Paxos, except the largest)
---tlc           run TLC now, instead of reading the results that come with synod (needs Java) (formerly --live)
---fresh         check everything again, also what has not changed since the last time
+Check that the TypeScript transcriptions conform to the Paxos specifications: both must have the same states and transitions as TLC's state graph. Exit codes: 0 conforms, 1 diverges (the first divergence is printed), 2 inconclusive or error.
+[model...]      the models to check; see "synod models" (default: the Paxos models, except the largest)
+--tlc           run TLC instead of using its bundled results (requires Java) (formerly --live)
+--fresh         ignore cached results and check everything again
 --json          print the result as JSON
---junit <file>  write a report for CI servers (JUnit XML)
+--junit <file>  write a JUnit XML report
 synod check
 synod check MCPaxosTiny --json`,
   async ({ project, color }, models: string[], options: CheckOptions) => {

@@ -44,7 +44,7 @@ export async function checkCommand(
     names,
     (model) => !model.byName && (model.committed || options.live === true),
   );
-  if (models.length === 0) throw new InputError('no-models', 'there is no model to check');
+  if (models.length === 0) throw new InputError('no-models', 'no models to check');
   const progress = terminalProgress();
   const cachedSides: Side[] = [];
   let results: readonly Result[];
@@ -126,7 +126,7 @@ function cacheNotice(cachedSides: readonly Side[]): string {
     ...countPhrase(exports, 'export'),
     ...countPhrase(cachedSides.length - exports, 'specification'),
   ].join(' and ');
-  return `synod: ${subject} not read again, unchanged since an earlier check; --fresh reads everything`;
+  return `synod: used cached results for ${subject} unchanged since an earlier check; --fresh ignores the cache`;
 }
 
 function print(results: readonly Result[], options: CheckOptions): void {
@@ -149,7 +149,7 @@ function print(results: readonly Result[], options: CheckOptions): void {
 /** A plain-language summary, for readers who do not know what the columns mean. */
 function conformsText(models: number): string {
   const which = models === 1 ? '1 model conforms' : `${models} models conform`;
-  return `${which}: the code takes exactly the steps that its specification allows, and TLC found the same.`;
+  return `${which}: the TypeScript has exactly the transitions that its specification allows, and TLC agrees.`;
 }
 
 /** A JUnit XML report with one test case per model. */

@@ -172,8 +172,8 @@ async function checkWithTypeScript(
 /** Only two sides are compared, so the compiled specification takes the place of the TypeScript. */
 const compiledOnlyNames: SideNames = {
   expected: ['TLC', 'TLC:     '],
-  compiled: ['the compiled text', 'the text:'],
-  actual: ['the compiled text', 'the text:'],
+  compiled: ['the compiled specification', 'compiled:'],
+  actual: ['the compiled specification', 'compiled:'],
 };
 
 /**
@@ -187,7 +187,7 @@ async function checkCompiledOnly(
 ): Promise<Comparison> {
   const { entry } = job;
   const onProgress = (activity: string): void => onEvent({ activity });
-  onProgress('compiling the text');
+  onProgress('compiling the specification');
   const { engine } = await openEngine({ spec: modelFile(job, 'tla'), cfg: modelFile(job, 'cfg') });
   const compiled: FoundInText = lookAtText(engine, {
     expected: entry.distinct,
@@ -203,7 +203,7 @@ async function checkCompiledOnly(
   }));
   return {
     verdict: differences.length === 0 ? 'conforms' : 'diverges',
-    note: `there is no TypeScript for ${entry.module}: only its text, compiled, was compared with what TLC found`,
+    note: `${entry.module} has no TypeScript transcription; only the compiled specification was compared with TLC's result`,
     compared: {
       module: entry.module,
       sides: ['expected', 'compiled'],

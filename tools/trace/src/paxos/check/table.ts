@@ -6,9 +6,9 @@ import type { Result } from './model.js';
 const headers = [
   'model',
   'states',
-  'steps',
+  'transitions',
   'operators',
-  'refinement steps',
+  'refinement transitions',
   'invariants',
   'time',
   'verdict',
@@ -32,13 +32,13 @@ function countCells({ model, compared }: Result): readonly string[] {
     model,
     thousands(states),
     thousands(steps),
-    `${operators.count} in ${thousands(operators.values)} values`,
-    refined.join(', ') || 'none above',
+    `${operators.count} (${thousands(operators.values)} values)`,
+    refined.join(', ') || 'none',
     `${invariants.length}`,
   ];
 }
 
 function verdictText({ verdict }: Result, colours: Colours): string {
   const paint = { conforms: colours.green, diverges: colours.red, 'could not tell': colours.yellow }[verdict];
-  return paint(verdict);
+  return paint(verdict === 'could not tell' ? 'inconclusive' : verdict);
 }

@@ -3,9 +3,9 @@ import type { LiveOptions } from './handler.js';
 
 export const addLive: CommandDefinition = defineCommand(
   `
-Checks that Paxos chooses a value in the end, if no possible step waits for ever and nobody begins a higher ballot (round of voting). Then it leaves out one of these conditions after the other, and shows for each a run that never decides. Exit code 1: a check fails.
-[model...]  the models to check (default: all that there are)
---tlc       let TLC check the same (needs Java)
+Check liveness: Paxos eventually chooses a value if its actions are weakly fair and no higher ballot is started. Then drop each of these assumptions in turn, and show a counterexample that never chooses a value. The exit code is 1 if a check fails.
+[model...]  the models to check (default: all)
+--tlc       cross-check with TLC (requires Java)
 --json      print the result as JSON
 synod live`,
   async ({ project, color }, models: string[], options: LiveOptions) =>

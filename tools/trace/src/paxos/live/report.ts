@@ -22,41 +22,34 @@ function heading({ model, graph, seconds }: LiveResult, paint: Colours): string 
     LiveBallot === undefined || LiveQuorum === undefined
       ? 'LiveSpec => Success'
       : `LiveSpec(b, Q) => Success, for b = ${key(LiveBallot)} and Q = ${key(LiveQuorum)}`;
-  const size = `${thousands(graph.size)} states and ${thousands(graph.targets.length)} steps of Spec`;
-  return `${paint.bold(model.entry.name)}: ${claim}\n${size}, explored and searched in ${seconds.toFixed(1)} s`;
+  const size = `${thousands(graph.size)} states and ${thousands(graph.targets.length)} transitions of Spec`;
+  return `${paint.bold(model.entry.name)}: ${claim}\n${size}, checked in ${seconds.toFixed(1)} s`;
 }
 
 function table({ rows }: LiveResult, paint: Colours): string {
   const withTlc = rows.some(({ tlc }) => tlc !== undefined);
-  const headers = [
-    'dropped',
-    'its text',
-    'states',
-    'explorer',
-    ...(withTlc ? ['TLC', "TLC's time"] : []),
-    '',
-  ];
+  const headers = ['dropped', 'formula', 'states', 'Synod', ...(withTlc ? ['TLC', 'TLC time'] : []), ''];
   const cells = rows.map((row) => [
     row.dropped?.name ?? 'nothing',
     row.dropped?.text ?? '',
     thousands(row.verdict.states),
-    row.verdict.holds ? 'confirmed' : `refuted, lasso of ${counted(lassoLength(row.verdict.lasso), 'state')}`,
+    row.verdict.holds ? 'holds' : `violated, lasso of ${counted(lassoLength(row.verdict.lasso), 'state')}`,
     ...(row.tlc === undefined ? [] : [tlcText(row.tlc), `${row.tlc.seconds.toFixed(1)} s`]),
-    asClaimed(row) ? paint.green('as claimed') : paint.red(mismatchText(row)),
+    asClaimed(row) ? paint.green('as expected') : paint.red(mismatchText(row)),
   ]);
   return plainTable(headers, cells, paint);
 }
 
 function mismatchText({ dropped, expected, verdict, tlc }: LiveRow): string {
-  if (tlc !== undefined && tlc.holds !== verdict.holds) return 'the two disagree';
+  if (tlc !== undefined && tlc.holds !== verdict.holds) return 'Synod and TLC disagree';
   if (!expected) return dropped === undefined ? 'Success does not follow' : 'this conjunct is not needed';
-  return 'the two count different states';
+  return 'the state counts differ';
 }
 
 function tlcText(verdict: TlcVerdict): string {
   return verdict.holds
-    ? `confirmed, ${counted(verdict.states, 'state')}`
-    : `refuted, lasso of ${counted(verdict.length, 'state')}`;
+    ? `holds, ${counted(verdict.states, 'state')}`
+    : `violated, lasso of ${counted(verdict.length, 'state')}`;
 }
 
 const lassoLength = (lasso: Lasso): number => 1 + lasso.prefix.length + Math.max(0, lasso.cycle.length - 1);
@@ -66,8 +59,8 @@ function lassos({ graph, rows }: LiveResult, paint: Colours): readonly string[] 
     if (verdict.holds) return [];
     const title =
       dropped === undefined
-        ? 'With every conjunct, a behaviour that never reaches Success:'
-        : `Without ${dropped.name}, a behaviour that never reaches Success:`;
+        ? 'Counterexample with all conjuncts (Success is never reached):'
+        : `Counterexample without ${dropped.name} (Success is never reached):`;
     return [[paint.bold(title), ...lassoText(graph, verdict.lasso)].join('\n')];
   });
 }
@@ -83,8 +76,11 @@ function lassoText(graph: StateGraph, lasso: Lasso): readonly string[] {
     backTo === 0 ? '  in the initial state' : '  in the state',
     ...Object.entries(values).map(([variable, value]) => `    /\\ ${variable} = ${value}`),
     ...(stutters
-      ? ['  it stays for ever']
-      : ['  again and again', ...labels.slice(backTo).map((label, i) => stepLine(label, backTo + i))]),
+      ? ['  the behaviour stutters forever']
+      : [
+          '  these steps repeat forever',
+          ...labels.slice(backTo).map((label, i) => stepLine(label, backTo + i)),
+        ]),
   ];
 }
 

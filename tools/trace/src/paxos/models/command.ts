@@ -2,7 +2,7 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addModels: CommandDefinition = defineCommand(
   `
-Lists the models that come with synod: of which specification each is, with which constants, and how many states it has.
+List the bundled models with their specifications, constants and state counts.
 --json  print the list as JSON
 synod models`,
   async ({ project, color }, options: { json?: boolean }) =>

@@ -18,14 +18,14 @@ export async function modelsCommand(
       return { ...entry, transcribed: isTranscribed(entry), exported, constants };
     }),
   );
-  const headers = ['model', 'of', 'states', 'generated', 'depth', 'export', 'constants'];
+  const headers = ['model', 'module', 'states', 'generated', 'depth', 'export', 'constants'];
   const cells = rows.map((row) => [
     row.name,
     row.module,
     thousands(row.distinct),
     thousands(row.generated),
     `${row.depth}`,
-    row.explored ? 'none' : row.exported ? 'committed' : 'live',
+    row.explored ? 'none' : row.exported ? 'bundled' : 'on demand',
     Object.entries(row.constants)
       .map(([name, value]) => `${name} = ${value}`)
       .join('; '),

@@ -2,10 +2,10 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addShow: CommandDefinition = defineCommand(
   `
-Shows one state of a model: the values of its variables, the steps that lead to it and away from it, and the value of every definition there.
-<model>  the model
-<state>  the number of the state, or values of variables that it must have
---json   print it as JSON
+Show one state of a model: its variables, its incoming and outgoing transitions, and the value of every definition.
+<model>  the model name
+<state>  a state number, or variable values that identify the state
+--json   print the result as JSON
 synod show MCPaxosTiny 4
 synod show MCPaxosTiny 'msgs = {}'`,
   async ({ project }, model: string, state: string, options: { json?: boolean }) =>

@@ -82,11 +82,11 @@ function viewText(view: StateView): string {
   return [
     `state ${view.numbers[view.state]} of ${thousands(graph.size)}${graph.initial.includes(view.state) ? ', initial' : ''}`,
     ...stateText(stateValues(graph, view.state)),
-    `  ${counted(out.length, 'step')} out`,
+    `  ${counted(out.length, 'outgoing transition')}`,
     ...edgeLines(out, 'to'),
-    `  ${counted(into.length, 'step')} in`,
+    `  ${counted(into.length, 'incoming transition')}`,
     ...edgeLines(into, 'from'),
-    '  definitions; for one with parameters, the arguments that make it TRUE',
+    '  definitions (for those with parameters, the arguments that make them TRUE)',
     ...operatorValues(view).map(([name, value]) => `    ${name}: ${value}`),
   ].join('\n');
 }

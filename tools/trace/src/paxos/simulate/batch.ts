@@ -67,7 +67,7 @@ export function writeTrace(folder: string, seed: number, text: string): void {
   try {
     writeFileSync(file, text);
   } catch (cause) {
-    const message = `the trace cannot be written: ${(cause as Error).message}`;
+    const message = `cannot write the trace: ${(cause as Error).message}`;
     throw new InputError('record', message, { file }, { cause });
   }
 }
@@ -167,7 +167,7 @@ export async function shrinkFailure(context: RunContext, seed: number): Promise<
   const { plan, protocol, check } = context;
   const run = simulateSeed(context, seed);
   const { failure } = check(run);
-  if (failure === undefined) throw new Error(`seed ${seed} failed, and does not fail again`);
+  if (failure === undefined) throw new Error(`the failure of seed ${seed} is not reproducible`);
   // A candidate that cannot be checked does not count as the same failure.
   const fails = (candidate: Run): boolean => {
     try {
@@ -207,7 +207,7 @@ export function saveSchedule(text: string, file: string): void {
   try {
     writeFileSync(file, text);
   } catch (cause) {
-    const message = `the schedule cannot be written: ${(cause as Error).message}`;
+    const message = `cannot write the schedule: ${(cause as Error).message}`;
     throw new InputError('save', message, { file }, { cause });
   }
 }

@@ -3,21 +3,21 @@ import { applyHelpText, type CommandRunner } from '../../terminal/define-command
 import type { SimulateOptions } from './options.js';
 
 const help = `
-Runs a simulated cluster of Paxos nodes with random faults, many times, and checks each run against the specification. A run that fails is made shorter, and saved. Exit code 0: all runs conform. 1: one does not. 2: it could not find out, and says why.
---seeds <range>         which runs: each number is one run, the same each time. A range A..B, or one number
---faults <names>        which faults may happen: names separated by commas, all or none
---log                   simulate nodes that keep a replicated log, and not nodes that choose one value
---nodes <n>             how many nodes (default: 3)
---learning <way>        which nodes are told of votes: all, one (distinguished), or some (set) (default: all)
---model <name>          stay within the bounds of this model, and check against what TLC found for it
---coverage              with --model: count which of its states and steps the runs reach
---min-states <percent>  with --coverage: exit code 1 if fewer states were reached
---mapping               compare the whole state of the cluster with the specification after each step
---record <folder>       write the log of each run into this folder
---replay <file>         repeat a run that was saved
---save <file>           where to save a run that fails (default: simulate-SEED.schedule.ndjson)
---savings               measure the messages and message delays that each optimisation of Paxos saves
---workers <n>           how many threads (default: one for each processor)
+Run deterministic simulations of a Paxos cluster with random faults, and check each run against the specification. A failing run is shrunk and saved. Exit codes: 0 all runs conform, 1 a run fails, 2 inconclusive or error.
+--seeds <range>         a seed, or a range A..B; each seed is one reproducible run
+--faults <names>        faults to inject: comma-separated names, all or none
+--log                   simulate a replicated log instead of single-decree Paxos
+--nodes <n>             number of nodes (default: 3)
+--learning <mode>       which learners receive the votes: all, one (distinguished) or a subset (set) (default: all)
+--model <name>          stay within this model's bounds, and check against its TLC state graph
+--coverage              with --model: report the state and transition coverage of the runs
+--min-states <percent>  with --coverage: exit with code 1 if state coverage is below this threshold
+--mapping               check the refinement mapping: compare the full cluster state with the specification after each step
+--record <dir>          write each run's trace to this directory
+--replay <file>         replay a saved schedule
+--save <file>           where to save a failing run's schedule (default: simulate-SEED.schedule.ndjson)
+--savings               measure the messages and message delays that each Paxos optimisation saves
+--workers <n>           number of threads (default: one per CPU)
 --json                  print the result as JSON
 synod simulate --seeds 1..100 --nodes 5
 synod simulate --log --seeds 1..10000

@@ -36,7 +36,7 @@ describe('synod simulate --log', () => {
   it('prints statistics and writes traces', async () => {
     const [exitCode, text] = await runSimulate({ record: folder, nodes: 5 });
     expect(exitCode).toBe(0);
-    expect(text).toMatch(/^runs {5}5 of 5 nodes that keep a log; faults: all\n/u);
+    expect(text).toMatch(/^runs {5}5, replicated log with 5 nodes; faults: all\n/u);
     expect(text).toMatch(/\nconforms: every run is a behaviour of ReplicatedLog; [^\n]+$/u);
     expect(readdirSync(folder)).toHaveLength(5);
     const [header] = readFileSync(join(folder, 'seed-1.ndjson'), 'utf8').split('\n');
@@ -50,23 +50,21 @@ describe('synod simulate --log', () => {
       losesPromises,
     );
     expect(exitCode).toBe(1);
-    expect(text).toContain('durability, after move ');
-    expect(text).toContain(`To run it again: synod simulate --log --replay ${save}`);
-    expect(text).toMatch(
-      /\nTo make the whole run again: synod simulate --log --seeds \d+ --faults crash,loss$/u,
-    );
+    expect(text).toContain('violation (durability) after move ');
+    expect(text).toContain(`To replay it: synod simulate --log --replay ${save}`);
+    expect(text).toMatch(/\nTo repeat the full run: synod simulate --log --seeds \d+ --faults crash,loss$/u);
     const [replayExitCode, report] = await runSimulate({ replay: save, json: true }, losesPromises);
     expect(replayExitCode).toBe(1);
     expect(JSON.parse(report)).toMatchObject({ exitCode: 1, verdict: 'fails', failure: 'durability' });
   });
 
   it.each([
-    [{ learning: 'set' }, '--learning is not for --log'],
-    [{ model: 'MCPaxosTiny' }, '--model is not for --log'],
-    [{ minStates: 0 }, '--min-states is not for --log'],
-    [{ mapping: true }, '--mapping is not for --log'],
+    [{ learning: 'set' }, '--learning cannot be used with --log'],
+    [{ model: 'MCPaxosTiny' }, '--model cannot be used with --log'],
+    [{ minStates: 0 }, '--min-states cannot be used with --log'],
+    [{ mapping: true }, '--mapping cannot be used with --log'],
     [{ nodes: 10 }, '--nodes must be from 1 to 9.'],
-    [{ seeds: '' }, '--seeds takes whole numbers'],
+    [{ seeds: '' }, '--seeds: expected an integer'],
   ] as const)('rejects %j with a one-line error', async (options, message) => {
     await expect(runSimulate(options)).rejects.toThrow(message);
   });

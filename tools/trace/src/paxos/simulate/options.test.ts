@@ -42,34 +42,25 @@ describe('the simulation plan', () => {
   it.each(['', 'x', '5..1', '1..', '-1', '1.5', '1..99999999999999999', '9007199254740992'])(
     'rejects the seeds %j',
     (seeds) => {
-      expect(() => parseSeeds(seeds)).toThrow(/^--seeds [^\n]+\.$/u);
+      expect(() => parseSeeds(seeds)).toThrow(/^--seeds:? [^\n]+\.$/u);
     },
   );
 
   it('rejects options other than --json with --savings', () => {
     expect(() => savingsCommand(['--savings', '--json', '--nodes'], false)).toThrow(
-      '--nodes is not for --savings, which always makes the same runs.',
+      '--nodes cannot be used with --savings',
     );
   });
 
   it.each([
-    [
-      { faults: 'los' },
-      '--faults: there is no fault "los" (did you mean loss?); there are loss, duplication,',
-    ],
-    [{ faults: '' }, '--faults: there is no fault ""'],
+    [{ faults: 'los' }, '--faults: unknown fault "los" (did you mean loss?); expected loss, duplication,'],
+    [{ faults: '' }, '--faults: unknown fault ""'],
     [{ nodes: 0 }, '--nodes must be from 1 to 9.'],
     [{ nodes: 10 }, '--nodes must be from 1 to 9.'],
-    [{ coverage: true }, '--coverage counts in the graph of a model: name it with --model.'],
-    [
-      { model: 'MCPaxosTiny', nodes: 3 },
-      '--nodes and --learning are not for --model: a model has its acceptors.',
-    ],
-    [
-      { model: 'MCVoting' },
-      '--model: MCVoting is a model of Voting; a run is checked against a model of Paxos.',
-    ],
-    [{ record: '/dev/null/folder' }, 'the folder cannot be made: '],
+    [{ coverage: true }, '--coverage requires --model.'],
+    [{ model: 'MCPaxosTiny', nodes: 3 }, '--nodes and --learning cannot be used with --model'],
+    [{ model: 'MCVoting' }, 'MCVoting is a model of Voting'],
+    [{ record: '/dev/null/folder' }, 'cannot create the directory: '],
   ])('rejects %j', async (options, message) => {
     await expect(readPlan(project, { ...defaults, ...options })).rejects.toThrow(message);
   });

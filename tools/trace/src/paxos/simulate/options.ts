@@ -58,12 +58,10 @@ const defaultValues = ['v1', 'v2', 'v3'];
 /** Builds the simulation plan from the options. @throws InputError if they are invalid */
 export async function readPlan(project: Project, options: SimulateOptions): Promise<Plan> {
   const { model, coverage = false, minStates, nodes, learning, mapping } = options;
-  if (minStates !== undefined && !coverage)
-    rejectOptions('--min-states is about what --coverage counts: give both');
-  if (coverage && model === undefined)
-    rejectOptions('--coverage counts in the graph of a model: name it with --model');
+  if (minStates !== undefined && !coverage) rejectOptions('--min-states requires --coverage');
+  if (coverage && model === undefined) rejectOptions('--coverage requires --model');
   if (model !== undefined && (nodes ?? learning) !== undefined) {
-    rejectOptions('--nodes and --learning are not for --model: a model has its acceptors');
+    rejectOptions('--nodes and --learning cannot be used with --model, which defines its own acceptors');
   }
   const common = {
     project,
@@ -87,9 +85,9 @@ export function parseSeeds(text: string): Seeds {
   const [, first, last = first] = /^(\d{1,16})(?:\.\.(\d{1,16}))?$/.exec(text) ?? [];
   const [from, to] = [Number(first), Number(last)];
   if (first === undefined || !Number.isSafeInteger(to) || !Number.isSafeInteger(from)) {
-    rejectOptions(`--seeds takes whole numbers, such as 1..1000, and not "${text}"`);
+    rejectOptions(`--seeds: expected an integer or a range such as 1..1000, got "${text}"`);
   }
-  if (from > to) rejectOptions(`--seeds ${text} has no seeds: the first one must not be above the last`);
+  if (from > to) rejectOptions(`--seeds ${text} is an empty range: the first seed must not exceed the last`);
   return { from, to };
 }
 
@@ -102,7 +100,7 @@ export function parseFaults(text: string): readonly FaultName[] {
     if (found !== undefined) return found;
     const suggestion = didYouMean(name, faultNames);
     return rejectOptions(
-      `--faults: there is no fault "${name}"${suggestion}; there are ${faultNames.join(', ')}, all and none`,
+      `--faults: unknown fault "${name}"${suggestion}; expected ${faultNames.join(', ')}, all or none`,
     );
   });
 }
@@ -123,7 +121,7 @@ export function createRecordDir(folder: string | undefined): string | undefined 
   try {
     makeFolder(folder);
   } catch (cause) {
-    const message = `the folder cannot be made: ${(cause as Error).message}`;
+    const message = `cannot create the directory: ${(cause as Error).message}`;
     throw new InputError('record', message, { file: folder }, { cause });
   }
   return folder;
@@ -154,14 +152,14 @@ async function modelBounds(
   if (entry.module !== 'Paxos') {
     throw new InputError(
       'options',
-      `--model: ${name} is a model of ${entry.module}; a run is checked against a model of Paxos.`,
+      `--model: expected a model of Paxos, but ${name} is a model of ${entry.module}.`,
     );
   }
   const { constants } = await openModel(project, entry);
   const acceptors = names(constants['Acceptor']);
   const ballots = elements(constants['Ballot']);
   if (ballots.some((ballot, index) => ballot !== index)) {
-    throw new InputError('options', `--model: the ballots of ${name} are not 0 to a last one.`);
+    throw new InputError('options', `--model: the ballots of ${name} must be a range 0..N.`);
   }
   const uniqueName = nameAvoiding(acceptors);
   const proposers = ballots.map((ballot) => uniqueName(`p${key(ballot)}`));

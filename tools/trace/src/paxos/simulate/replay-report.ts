@@ -18,8 +18,8 @@ export function shrunkText(
   outcome: readonly string[],
   paint: Colours,
 ): string {
-  const summary = `${schedule.moves.length} of ${moves} moves, found with ${counted(replays, 'replay')}`;
-  const title = `seed ${seed} fails. A shortest schedule that fails in the same way (${summary}):`;
+  const summary = `${schedule.moves.length} of ${moves} moves, after ${counted(replays, 'replay')}`;
+  const title = `seed ${seed} failed. Shrunk schedule with the same failure (${summary}):`;
   return [paint.bold(title), scheduleLines(schedule), ...outcome].join('\n');
 }
 
@@ -51,7 +51,7 @@ export function printReplay(
   const paint = colours(color);
   console.log(scheduleLines(schedule));
   if (applied < moves.length)
-    console.log(`${moves.length - applied} of ${moves.length} moves were not possible, and passed over.`);
+    console.log(`Skipped ${moves.length - applied} of ${moves.length} moves that were not enabled.`);
   for (const line of result.lines(paint)) console.log(line);
   if (exitCode === 0)
     console.log(`${paint.green('conforms')}: the run is a behaviour of ${result.specification}.`);
@@ -62,7 +62,9 @@ export function violationLines(
   violations: readonly (Violation | LogViolation)[],
   paint: Colours,
 ): readonly string[] {
-  return violations.map(({ type, message, moves }) => `${paint.red(type)}, after move ${moves}: ${message}`);
+  return violations.map(
+    ({ type, message, moves }) => `${paint.red(`violation (${type})`)} after move ${moves}: ${message}`,
+  );
 }
 
 type AnyMove = Move | LogMove;
@@ -74,22 +76,22 @@ const moveFormatters: { readonly [M in AnyMove['move']]: (move: AnyMove & { read
       'commands' in move
         ? `clients propose ${move.commands.join(', ')} to ${move.node}`
         : `a client proposes ${move.value} to ${move.node}`,
-    read: ({ node }) => `a client of ${node} wants to read`,
-    tick: ({ node }) => `a tick of ${node}`,
+    read: ({ node }) => `a client requests a read from ${node}`,
+    tick: ({ node }) => `${node} ticks`,
     snapshot({ node, behind = 0 }) {
-      const lagNote = behind === 0 ? '' : `, as it was ${counted(behind, 'slot')} before`;
-      return `${node} writes down its state${lagNote}`;
+      const lagNote = behind === 0 ? '' : `, ${counted(behind, 'slot')} behind`;
+      return `${node} takes a snapshot${lagNote}`;
     },
-    query: ({ node }) => `a client asks ${node}`,
+    query: ({ node }) => `a client queries ${node}`,
     deliver: (move) => `${messageText(move)} arrives`,
     lose: (move) => `${messageText(move)} is lost`,
-    duplicate: (move) => `${messageText(move)} is there twice`,
-    timeout: ({ node, of }) => `the time of ${node}'s ${of} is up`,
-    sync: ({ node }) => `${node}'s disk has it all`,
+    duplicate: (move) => `${messageText(move)} is duplicated`,
+    timeout: ({ node, of }) => `${node}'s ${of} times out`,
+    sync: ({ node }) => `${node} syncs its disk`,
     crash: (move) => `${move.node} crashes${crashText(move)}`,
-    restart: ({ node }) => `${node} starts again`,
-    empty: ({ node }) => `${node} loses its ledger`,
-    greet: ({ from, to }) => `${to} hears of ledgers from ${from}`,
+    restart: ({ node }) => `${node} restarts`,
+    empty: ({ node }) => `${node} loses its WAL`,
+    greet: ({ from, to }) => `${to} receives an identity handshake from ${from}`,
   };
 
 function moveText(move: AnyMove): string {
@@ -102,8 +104,8 @@ function messageText({ from, to, type, bal, slot }: MessageName & { readonly slo
 }
 
 function crashText({ kept, between, sync }: Extract<Move, { readonly move: 'crash' }>): string {
-  if (sync === 'failed') return ', for a sync failed: what it wrote can be read, and is not on the disk';
-  if (between === 'ledger') return ', its ledger synced and nothing in its trace yet';
-  if (between === 'trace') return ', its trace written and nothing sent yet';
-  return kept === undefined ? '' : `, with ${kept} bytes of what was not synced`;
+  if (sync === 'failed') return ' after a failed sync: its writes are readable but not durable';
+  if (between === 'ledger') return ' after syncing its WAL, before writing its trace';
+  if (between === 'trace') return ' after writing its trace, before sending';
+  return kept === undefined ? '' : `, keeping ${counted(kept, 'unsynced byte')}`;
 }

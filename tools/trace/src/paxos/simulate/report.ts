@@ -2,7 +2,7 @@ import type { CoverageReport, TraceReport } from '@synod/conformance';
 import { divergenceText } from '@synod/conformance/text';
 import type { Cluster } from '@synod/roles';
 import { allFaults, type FaultName, type Run, scheduleText } from '@synod/simulator';
-import { thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla';
 import { percentText } from '../../checker/coverage/summary.js';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
@@ -63,25 +63,25 @@ export function timeText({
 }: TimedOutcome<{ readonly runs: number }>): string {
   const rate = thousands(Math.round(tally.runs / Math.max(seconds, 0.001)));
   const threads = `${workers} ${workers === 1 ? 'thread' : 'threads'}`;
-  return `${'time'.padEnd(9)}${seconds.toFixed(1)} s with ${threads}, ${rate} runs a second`;
+  return `${'time'.padEnd(9)}${seconds.toFixed(1)} s with ${threads}, ${rate} runs/s`;
 }
 
 function verdictText({ plan, outcome, seeds }: SimulationResult, colours: Colours): string {
   if (outcome.stopped) return stoppedText(outcome.tally, seeds, colours);
   const claim = plan.observe === 'all' ? 'every run maps to a behaviour' : 'every run is a behaviour';
   return wrapToTerminal(
-    `${colours.green('conforms')}: ${claim} of ${plan.model ?? 'Paxos'}; nobody learned two values, or one that nobody proposed.`,
+    `${colours.green('conforms')}: ${claim} of ${plan.model ?? 'Paxos'}; agreement and validity hold.`,
   );
 }
 
 export function stoppedText({ runs }: { readonly runs: number }, seeds: Seeds, colours: Colours): string {
   const all = thousands(seeds.to - seeds.from + 1);
-  return `${colours.yellow('stopped')}: ${thousands(runs)} of ${all} runs were made, and none failed.`;
+  return `${colours.yellow('stopped')}: ${thousands(runs)} of ${all} runs completed, and none failed.`;
 }
 
 function replayHint({ model, observe }: Plan, file: string): string {
   const flags = `${model === undefined ? '' : ` --model ${model}`}${observe === 'all' ? ' --mapping' : ''}`;
-  return `The schedule is in ${file}. To run it again: synod simulate --replay ${file}${flags}`;
+  return `Saved the schedule to ${file}. To replay it: synod simulate --replay ${file}${flags}`;
 }
 
 function jsonText(result: SimulationResult, file: string | undefined): string {
@@ -105,28 +105,28 @@ function jsonText(result: SimulationResult, file: string | undefined): string {
 /** The singular and plural label of each fault. */
 const faultLabels: Readonly<Record<FaultName, readonly [one: string, several: string]>> = {
   loss: ['message lost', 'messages lost'],
-  duplication: ['message doubled', 'messages doubled'],
-  delay: ['message late', 'messages late'],
-  reordering: ['message overtaken', 'messages overtaken'],
-  partition: ['message stopped by a partition', 'messages stopped by partitions'],
-  'one-way': ['message stopped by a one-way partition', 'messages stopped by one-way partitions'],
+  duplication: ['message duplicated', 'messages duplicated'],
+  delay: ['message delayed', 'messages delayed'],
+  reordering: ['message reordered', 'messages reordered'],
+  partition: ['message dropped by a partition', 'messages dropped by partitions'],
+  'one-way': ['message dropped by a one-way partition', 'messages dropped by one-way partitions'],
   crash: ['crash', 'crashes'],
   torn: ['torn write', 'torn writes'],
   'slow-disk': ['slow write', 'slow writes'],
-  'failed-sync': ['sync that failed', 'syncs that failed'],
-  skew: ['timer that went wrong', 'timers that went wrong'],
-  'lost-ledger': ['ledger lost', 'ledgers lost'],
+  'failed-sync': ['failed sync', 'failed syncs'],
+  skew: ['skewed timer', 'skewed timers'],
+  'lost-ledger': ['lost WAL', 'lost WALs'],
 };
 
 /** Formats the statistics of the runs as a table. */
 function tallyText(plan: Plan, tally: Tally): string {
   const { runs, moves, events, learned, ballots, highest, faults } = tally;
   return tableText([
-    ['runs', `${thousands(runs)} of ${clusterText(plan.cluster)}; faults: ${faultNamesText(plan)}`],
+    ['runs', `${thousands(runs)} with ${clusterText(plan.cluster)}; faults: ${faultNamesText(plan)}`],
     ['moves', thousands(moves)],
     ['events', `${thousands(events)}, each run checked against ${plan.model ?? 'Paxos in TypeScript'}`],
-    ['learned', `in ${thousands(learned)} runs somebody knows what was chosen`],
-    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} begun, the highest ${thousands(highest)}`],
+    ['learned', `a chosen value in ${counted(learned, 'run')}`],
+    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} started, highest ${thousands(highest)}`],
     ['faults', faultCountsText(faults)],
   ]);
 }
@@ -166,7 +166,7 @@ function coveredText(count: CoverageReport['states']): string {
 /** Formats the runs' coverage of the model's graph. */
 function coverageText({ against, states, steps }: CoverageReport): string {
   return tableText([
-    ['coverage', `of ${against}: ${coveredText(states)} states, ${coveredText(steps)} steps`],
+    ['coverage', `${against}: ${coveredText(states)} states, ${coveredText(steps)} transitions`],
   ]);
 }
 
@@ -180,6 +180,6 @@ export function outcomeLines(
   return [
     ...violationLines(violations, colours),
     ...(divergence === undefined ? [] : [divergence]),
-    ...(report?.verdict === 'could not tell' ? [`could not tell: ${report.reason ?? ''}`] : []),
+    ...(report?.verdict === 'could not tell' ? [`inconclusive: ${report.reason ?? ''}`] : []),
   ];
 }

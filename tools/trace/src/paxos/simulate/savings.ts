@@ -7,12 +7,12 @@ import { rejectOptions } from './options.js';
 /** More runs do not change the first decimal place. */
 const runs = 200;
 
-const headers = ['optimisation', 'messages', 'with it', 'delays', 'with it', 'situation'];
+const headers = ['optimisation', 'messages', 'optimised', 'delays', 'optimised', 'scenario'];
 
 const notes = `\
-Five nodes. A delay is the time that a message takes, here 10 ms; disks write at once.
-Messages between nodes are counted until all know the chosen value.
-In a log, they are counted until the client of a command has its answer.`;
+Five nodes. One message delay is 10 ms; disk writes are instantaneous.
+Messages between nodes are counted until every node has learned the chosen value.
+For a replicated log, they are counted until the client receives its response.`;
 
 /**
  * Runs `synod simulate --savings`, which measures what each Paxos optimisation saves.
@@ -22,7 +22,7 @@ In a log, they are counted until the client of a command has its answer.`;
 export function savingsCommand(flags: readonly string[], color: boolean): 0 {
   const unsupported = flags.find((flag) => flag !== '--savings' && flag !== '--json');
   if (unsupported !== undefined)
-    rejectOptions(`${unsupported} is not for --savings, which always makes the same runs`);
+    rejectOptions(`${unsupported} cannot be used with --savings, which uses a fixed set of runs`);
   const measured = savings({ runs });
   const rows = measured.map(({ optimisation, situation, without, with: used }) => {
     const numbers = [without.messages, used.messages, without.delays, used.delays];

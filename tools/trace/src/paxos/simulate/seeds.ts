@@ -145,7 +145,7 @@ export async function simulateSeeds<T extends { readonly runs: number }>(
   const total = seeds.to - seeds.from + 1;
   const progress = terminalProgress();
   const onRuns = (runs: number): void =>
-    progress(`${runs} of ${total} runs, ${Math.round(runs / seconds())} a second`);
+    progress(`${runs} of ${total} runs, ${Math.round(runs / seconds())} runs/s`);
   const outcome = await withInterrupt(async (stopped) => {
     const pool = await openPool();
     return runSeeds(seeds, pool, { stopped, onRuns }, emptyTally).finally(pool.end);

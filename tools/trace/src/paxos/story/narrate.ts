@@ -19,8 +19,9 @@ import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 
 /** The closing sentence for each kind of liveness failure. */
 const endings: { readonly [type in 'stuck' | 'endless']: string } = {
-  stuck: 'From here on, no steps lead to an answer: all who ask wait for ever.',
-  endless: 'Now all is as it was before these steps. So this may go on for ever, and nobody gets an answer.',
+  stuck: 'No decision is reachable from this state, so every client waits forever.',
+  endless:
+    'The system is back in the state before these steps, so they can repeat forever without a decision (livelock).',
 };
 
 /** The properties, ordered by how much a violation reveals about an algorithm. */
@@ -38,7 +39,7 @@ export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): 
   const heading = title(algorithm.alone ?? algorithm.title, colours);
   const introduction = wrap(moduleComment(opened.spec));
   if (property === undefined)
-    return [...heading, ...introduction, '', 'No run was found in which it fails.', ''].join('\n');
+    return [...heading, ...introduction, '', 'No counterexample was found.', ''].join('\n');
   const { type, start, steps, cycle } = failures[property] as AlgorithmFailure;
   const run = resolveSteps(graph, { start, steps: [...steps, ...cycle] });
   const end =
@@ -53,7 +54,9 @@ export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): 
     '',
     ...end,
     '',
-    ...(algorithm.repaired === undefined ? [] : [`Who decides here: synod valence ${algorithm.model}`, '']),
+    ...(algorithm.repaired === undefined
+      ? []
+      : [`To see which step determines the outcome: synod valence ${algorithm.model}`, '']),
   ].join('\n');
 }
 
@@ -64,7 +67,7 @@ export async function narrateModel({ specs }: Project, model: StoryModel, colour
   const heading = [...title(model.title, colours), ...wrap(moduleComment(spec)), ''];
   // The search stops at the first violation, and may merge states that are equivalent under SYMMETRY.
   const { ending } = await exploreEngine(engine);
-  if (ending.type !== 'invariant') return [...heading, 'No run was found in which it fails.', ''].join('\n');
+  if (ending.type !== 'invariant') return [...heading, 'No counterexample was found.', ''].join('\n');
   const { name, path } = ending;
   const states = path.map((state) => named(engine.variables, state));
   const steps = path.slice(1).map(
@@ -82,7 +85,7 @@ export async function narrateModel({ specs }: Project, model: StoryModel, colour
 function markCycle(lines: readonly string[], prefixLength: number, cycleLength: number): readonly string[] {
   if (cycleLength === 0) return lines;
   const first = lines.findIndex((line) => stripVTControlCharacters(line).startsWith(`${prefixLength + 1}. `));
-  return [...lines.slice(0, first), '', 'These steps can be repeated:', '', ...lines.slice(first)];
+  return [...lines.slice(0, first), '', 'The following steps form a cycle:', '', ...lines.slice(first)];
 }
 
 type Opened = Awaited<ReturnType<typeof openEngine>>;
@@ -140,7 +143,7 @@ function violationLines(
   const { description, location } = findDefinition(spec.modules, name);
   return [
     colours.red(
-      `${name} is false now${location === '' ? '' : ` (${location})`}:${description === '' ? '' : ` ${description}`}`,
+      `${name} is violated${location === '' ? '' : ` (${location})`}:${description === '' ? '' : ` ${description}`}`,
     ),
     ...toFalseConditions(text.explainValue(name, state).conjuncts).map(
       (item) => `  ${conjunctText({ ...item, file: basename(item.file) })}`,
@@ -239,8 +242,8 @@ function describeChange(name: string, before: TlaValue, after: TlaValue): readon
   if (before instanceof TlaSet && after instanceof TlaSet) {
     const [added, removed] = [difference(after, before), difference(before, after)];
     return [
-      ...(added.size === 0 ? [] : [`${name} has ${added.keys.join(', ')} now`]),
-      ...(removed.size === 0 ? [] : [`${name} has ${removed.keys.join(', ')} no more`]),
+      ...(added.size === 0 ? [] : [`${name} gains ${added.keys.join(', ')}`]),
+      ...(removed.size === 0 ? [] : [`${name} loses ${removed.keys.join(', ')}`]),
     ];
   }
   if (before instanceof TlaFunction && after instanceof TlaFunction) {
@@ -248,10 +251,10 @@ function describeChange(name: string, before: TlaValue, after: TlaValue): readon
       const index = before.indexOf(argument);
       const value = after.valueAt(i);
       if (index >= 0 && key(before.valueAt(index)) === key(value)) return [];
-      return [`${name}[${key(argument)}] is ${key(value)} now`];
+      return [`${name}[${key(argument)}] becomes ${key(value)}`];
     });
   }
-  return [`${name} is ${key(after)} now`];
+  return [`${name} becomes ${key(after)}`];
 }
 
 /** Wraps text, leaving room for indentation. */

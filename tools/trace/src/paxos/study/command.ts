@@ -3,10 +3,10 @@ import type { StudyOptions } from './handler.js';
 
 export const addStudy: CommandDefinition = defineCommand(
   `
-Compares algorithms by which nodes try to agree on a value, the simplest first and Paxos last. For each, it searches for runs that go wrong. It prints a table. Exit code 1: a result differs from the expected one.
-[algorithm...]  the names of their models (default: all)
---tlc           let TLC judge the same (needs Java, and some minutes)
---json          print the result as JSON, with the runs
+Compare consensus algorithms, from the simplest to Paxos: model-check each one and print a table of the properties that it satisfies or violates. The exit code is 1 if a result differs from the expected one.
+[algorithm...]  the algorithms' model names (default: all)
+--tlc           cross-check with TLC (requires Java; takes a few minutes)
+--json          print the result as JSON, including the counterexamples
 synod study
 synod study Majority --json`,
   async ({ project, color }, models: string[], options: Omit<StudyOptions, 'color'>) =>

@@ -42,20 +42,18 @@ export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry
   const differences = [
     ...(found === committed
       ? []
-      : [`${model}: specs/models.json says ${committed ?? 'nothing of it'}, found are ${found}`]),
+      : [`${model}: expected ${committed ?? 'an entry'} in specs/models.json, got ${found}`]),
     ...algorithmProperties.flatMap((property) => {
       const failure = failures[property];
       const actual = failure && (failure.type === 'endless' ? 'endless' : failure.steps.length);
       if (actual !== fails[property]) {
-        const expected = fails[property] ?? 'that it holds';
-        return [
-          `${model}: of ${property}, study.json says ${expected}, found is ${actual ?? 'that it holds'}`,
-        ];
+        const expected = fails[property] ?? 'no violation';
+        return [`${model}: ${property}: expected ${expected} (study.json), got ${actual ?? 'no violation'}`];
       }
       const isReproduced = failure === undefined || implementationFails(checked, property, failure);
       return isReproduced
         ? []
-        : [`${model}: the program does not fail ${property} as the specification does`];
+        : [`${model}: the implementation does not reproduce the specification's violation of ${property}`];
     }),
   ];
   return { checked, differences };

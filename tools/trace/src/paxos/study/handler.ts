@@ -53,7 +53,7 @@ function selectAlgorithms(all: readonly Algorithm[], names: readonly string[]): 
   const known = all.map(({ model }) => model);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    const message = `the study has no algorithm ${unknown}${didYouMean(unknown, known)}: there are ${known.join(', ')}`;
+    const message = `unknown algorithm ${unknown}${didYouMean(unknown, known)}; expected one of ${known.join(', ')}`;
     throw new InputError('unknown-model', message);
   }
   return names.length === 0 ? all : all.filter(({ model }) => names.includes(model));

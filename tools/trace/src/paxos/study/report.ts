@@ -15,19 +15,19 @@ import { type StudyResult, stepLabels } from './compare.js';
 const headers: { readonly [property in AlgorithmProperty]: string } = {
   Agreement: 'agreement',
   Validity: 'validity',
-  DecidesWhenNobodyFails: 'nobody fails',
-  DecidesAlthoughOneFails: 'one fails',
-  AlwaysPossible: 'possible',
+  DecidesWhenNobodyFails: 'no crash',
+  DecidesAlthoughOneFails: 'one crash',
+  AlwaysPossible: 'can decide',
 };
 
 const legend = [
-  ['agreement   ', 'two clients never get different answers'],
-  ['validity    ', 'nobody gets a value that no client has proposed'],
-  ['nobody fails', 'somebody gets an answer in the end, if no node crashes'],
-  ['one fails   ', 'the same, although one node crashes'],
-  ['possible    ', 'whatever has happened, an answer can still be reached'],
-  ['no, 4       ', 'it fails after four steps at the earliest'],
-  ['endless     ', 'nobody is stuck, but a run may go on for ever without an answer'],
+  ['agreement ', 'no two clients receive different values'],
+  ['validity  ', 'only a proposed value is decided'],
+  ['no crash  ', 'a value is eventually decided if no node crashes'],
+  ['one crash ', 'a value is eventually decided even if one node crashes'],
+  ['can decide', 'a decision is reachable from every state'],
+  ['no, 4     ', 'violated; the shortest counterexample has 4 steps'],
+  ['livelock  ', 'no deadlock, but a run can continue forever without a decision'],
 ];
 
 /** Formats a table of the algorithms and the properties that each satisfies. */
@@ -38,7 +38,7 @@ export function studyText({ rows, exitCode }: StudyResult, paint: Colours): stri
     const first = [`${algorithm.title}${mark}`, ...verdictCells(failures, paint)];
     return stableLeaderFailures === undefined
       ? [first]
-      : [first, ['… once one leader is left undisturbed', ...verdictCells(stableLeaderFailures, paint)]];
+      : [first, ['… with a stable leader', ...verdictCells(stableLeaderFailures, paint)]];
   });
   const states = rows.reduce((sum, { checked }) => sum + checked.graph.size, 0);
   const allDifferences = rows.flatMap(({ differences }) => differences);
@@ -49,9 +49,9 @@ export function studyText({ rows, exitCode }: StudyResult, paint: Colours): stri
     '',
     ...(exitCode === 0
       ? [
-          `Found by searching ${thousands(states)} states.`,
-          'Each failing run fails in the program, too.',
-          '"synod story" lists the stories that tell these runs.',
+          `Explored ${thousands(states)} distinct states.`,
+          'Each counterexample was reproduced in the implementation.',
+          'Run "synod story" to list the narrated counterexamples.',
         ]
       : allDifferences),
   ].join('\n');
@@ -61,7 +61,7 @@ function verdictCells(failures: CheckedAlgorithm['failures'], paint: Colours): r
   return algorithmProperties.map((property) => {
     const failure = failures[property];
     if (failure === undefined) return paint.green('yes');
-    return paint.red(failure.type === 'endless' ? 'endless' : `no, ${failure.steps.length}`);
+    return paint.red(failure.type === 'endless' ? 'livelock' : `no, ${failure.steps.length}`);
   });
 }
 

@@ -29,17 +29,17 @@ export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): 
   const holding = formulas.filter((property) => failures[property] === undefined);
   const held = await runTlc(checked, tlc, holding, 'Spec');
   const counted = `${graph.size} states, ${graph.generated} generated`;
-  if (held.fails) differences.push(`${model}: TLC says that one of ${holding.join(', ')} fails`);
+  if (held.fails) differences.push(`${model}: TLC reports a violation of one of ${holding.join(', ')}`);
   else if (held.counted !== counted)
-    differences.push(`${model}: TLC counts ${held.counted}, and the search ${counted}`);
+    differences.push(`${model}: TLC reports ${held.counted}, but Synod reports ${counted}`);
   for (const property of formulas) {
     const failure = failures[property];
     if (failure === undefined) continue;
     const verdict = await runTlc(checked, tlc, [property], 'Spec');
-    if (!verdict.fails) differences.push(`${model}: TLC says that ${property} holds`);
+    if (!verdict.fails) differences.push(`${model}: TLC reports that ${property} holds`);
     else if (isInvariant(property) && verdict.length !== stateCount(failure))
       differences.push(
-        `${model}: TLC needs ${verdict.length} states to ${property}, the search ${stateCount(failure)}`,
+        `${model}: TLC's counterexample to ${property} has ${verdict.length} states, but Synod's has ${stateCount(failure)}`,
       );
   }
   if (stableLeaderFailures !== undefined) {
@@ -48,7 +48,9 @@ export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): 
     );
     const verdict = await runTlc(checked, tlc, holdingWithLeader, 'CalmSpec');
     if (verdict.fails)
-      differences.push(`${model}: TLC says that one of ${holdingWithLeader.join(', ')} fails with CalmSpec`);
+      differences.push(
+        `${model}: TLC reports a violation of one of ${holdingWithLeader.join(', ')} under CalmSpec`,
+      );
   }
   return differences;
 }

@@ -2,13 +2,13 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addValence: CommandDefinition = defineCommand(
   `
-For an algorithm that should decide one value: finds the states in which several values can still be decided, and those in which the next step of one process determines the value. If that process has crashed, the others wait for ever.
-<model>                a specification of your own (NAME.tla), or a model that comes with synod
---cfg <file>           the cfg file with the constants (default: NAME.cfg beside NAME.tla)
---decided <name>       a definition: the set of the decisions made so far (default: Answers, chosen or V!chosen)
---process <constants>  the constants that are sets of processes, or the parameters that name a process (default: Acceptor, Ballot, Node, Process, Proposer and Server, if there are any)
---crash <actions>      the steps that are crashes (default: Crash)
---limit <n>            give up when there are more states than this (default: 3000000)
+Analyse the valence of a consensus algorithm: find the bivalent states, from which several values can still be decided, and the critical states, in which one process's next step determines the value. If that process crashes, the others wait forever.
+<model>                a specification (NAME.tla) or a bundled model
+--cfg <file>           the cfg file with the constants (default: NAME.cfg next to NAME.tla)
+--decided <name>       the definition that gives the set of decided values (default: Answers, chosen or V!chosen)
+--process <constants>  the constants that are sets of processes, or the parameters that identify a process (default: Acceptor, Ballot, Node, Process, Proposer and Server, where defined)
+--crash <actions>      the actions that model crashes (default: Crash)
+--limit <n>            stop after this many states (default: 3000000)
 --json                 print the result as JSON
 synod valence Majority
 synod valence Majority --decided Answers --process Node`,

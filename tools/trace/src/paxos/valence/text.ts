@@ -13,13 +13,13 @@ import { describeChanges, wrap } from '../story/narrate.js';
 import { type Report, stepLabels, type Variant } from './report.js';
 
 const headlines: Readonly<Record<ValenceOutcome, string>> = {
-  'two-answers': 'two answers are possible',
-  undecided: 'it can stay undecided for ever',
-  'last-ballot': 'it stays open as long as ballots go on',
-  critical: 'the next step of one process can settle the outcome',
-  unfair: 'it decides, unless a step waits for ever',
-  settled: 'the outcome is settled from the start',
-  none: 'no decision can ever be made',
+  'two-answers': 'two different values can be decided',
+  undecided: 'it can remain undecided forever',
+  'last-ballot': 'it remains bivalent as long as new ballots start',
+  critical: "one process's next step can determine the outcome",
+  unfair: 'it decides in every fair run',
+  settled: 'the initial state determines the outcome',
+  none: 'no decision is reachable',
 };
 
 /** The text output of `synod valence`. */
@@ -34,12 +34,14 @@ export function reportText(report: Report, paint: Colours): string {
           livelock && livelockLines(annotated, livelock, paint),
           critical && criticalLines(annotated, critical, paint),
         ]
-      : [[paint.bold('The shortest run with two answers:'), ...runLines(annotated, conflict)]];
+      : [[paint.bold('Shortest run with two different decisions:'), ...runLines(annotated, conflict)]];
   const sections = [
     [paint.bold(`${model.engine.name}: ${headlines[outcome]}`)],
     countLines(annotated),
     hasCutSteps
-      ? ['The constraints of the cfg file cut off steps. What lies behind them is not seen.']
+      ? [
+          'The constraints in the cfg file exclude some transitions; the states beyond them were not explored.',
+        ]
       : undefined,
     ...evidence,
     bound && wrap(boundText(bound, valence.critical.length)),
@@ -53,12 +55,12 @@ function countLines({
   hasCrashes,
 }: ValenceGraph): readonly string[] {
   return [
-    countLine('states', states, hasCrashes ? 'reached without a crash' : 'reached; no action is a crash'),
-    countLine('open', open.length, 'of them can still lead to different decisions'),
-    countLine('critical', critical.length, 'of these are settled by the next step, whichever it is'),
+    countLine('states', states, hasCrashes ? 'reachable without a crash' : 'reachable (no crash actions)'),
+    countLine('bivalent', open.length, 'can still lead to different decisions'),
+    countLine('critical', critical.length, 'are bivalent, but any next step determines the outcome'),
     ...(answered.length === 0
       ? []
-      : [countLine('answered', answered.length, 'have a decision, and can get another one')]),
+      : [countLine('decided', answered.length, 'have a decision, but can reach another')]),
   ];
 }
 
@@ -69,24 +71,24 @@ function countLine(label: string, count: number, description: string): string {
 function livelockLines(annotated: ValenceGraph, { prefix, cycle }: Lasso, paint: Colours): readonly string[] {
   const list = (steps: readonly number[]): string => stepLabels(annotated, steps).join(', ');
   return [
-    paint.bold('A run that never decides, though no step waits for ever:'),
-    ...wrap(`first ${list(prefix) || 'nothing'};`).map((line) => `  ${line}`),
-    ...wrap(`then again and again ${list(cycle)}`).map((line) => `  ${line}`),
+    paint.bold('A fair run that never decides:'),
+    ...wrap(`prefix: ${list(prefix) || 'none'}`).map((line) => `  ${line}`),
+    ...wrap(`cycle: ${list(cycle)}`).map((line) => `  ${line}`),
   ];
 }
 
 function criticalLines(annotated: ValenceGraph, critical: CriticalState, paint: Colours): readonly string[] {
   const { path, processes, steps } = critical;
-  const subject = processes.length === 0 ? 'This next step' : `The next step of ${processes.join(' or ')}`;
+  const subject = processes.length === 0 ? 'The next step' : `The next step of ${processes.join(' or ')}`;
   const width = Math.max(...steps.map(({ transition }) => transition.label.key.length));
   return [
-    paint.bold('The nearest critical state:'),
+    paint.bold('Nearest critical state:'),
     ...runLines(annotated, path),
     '',
-    paint.bold(`${subject} settles the outcome:`),
+    paint.bold(`${subject} determines the outcome:`),
     ...steps.map(
       ({ transition, decision }) =>
-        `  ${transition.label.key.padEnd(width)}  then only ${decision ?? 'no answer'}`,
+        `  ${transition.label.key.padEnd(width)}  leads to ${decision ?? 'no decision'}`,
     ),
     '',
     ...withoutProcessLines(annotated, critical, paint),
@@ -99,11 +101,11 @@ function withoutProcessLines(
   paint: Colours,
 ): readonly string[] {
   if (process === undefined)
-    return ['The specification does not say whose step this is: name the processes with --process.'];
+    return ['Cannot tell which process takes this step. Specify the processes with --process.'];
   if (withoutProcess === undefined)
-    return [paint.bold(`Without ${process}, the others wait for ever: nobody can get an answer.`)];
+    return [paint.bold(`Without ${process}, the others wait forever: no decision is reachable.`)];
   return [
-    paint.bold(`Without ${process}, the others can still answer ${withoutProcess.decisions.join(' or ')}:`),
+    paint.bold(`Without ${process}, the others can still decide ${withoutProcess.decisions.join(' or ')}:`),
     ...pathLines(annotated, withoutProcess.path),
   ];
 }
@@ -111,9 +113,9 @@ function withoutProcessLines(
 function boundText({ constant, last, stillCritical }: BallotBound, criticalCount: number): string {
   const cause = `Each critical state waits for the leader of ${last}, the last ballot in ${constant}.`;
   if (stillCritical === undefined)
-    return `${cause} That the model ends there may be the cause: that was not checked.`;
+    return `${cause} This may be an artefact of the model's bound; that was not checked.`;
   if (stillCritical === 0)
-    return `${cause} That the model ends there is the cause: with one more ballot, none of them is critical.`;
+    return `${cause} This is an artefact of the model's bound: with one more ballot, none of them is critical.`;
   return `${cause} With one more ballot, ${stillCritical} of ${criticalCount} are still critical.`;
 }
 
@@ -123,9 +125,9 @@ function variantLines(
   paint: Colours,
 ): readonly string[] {
   return [
-    paint.bold(`${name} does not wait for ${slow}. It answers after the same steps:`),
+    paint.bold(`${name} does not wait for ${slow}, and decides after the same steps:`),
     ...pathLines(annotated, firstDecision),
-    paint.bold(`But ${slow} was only slow, and goes on. Now there are two answers:`),
+    paint.bold(`But ${slow} was only slow. It resumes, and a second value is decided:`),
     ...pathLines(annotated, secondDecision, firstDecision.transitions.length),
   ];
 }
@@ -145,7 +147,7 @@ function pathLines(
   { start, transitions }: Path,
   stepsBefore = 0,
 ): readonly string[] {
-  if (transitions.length === 0 && stepsBefore === 0) return ['     nothing has happened yet'];
+  if (transitions.length === 0 && stepsBefore === 0) return ['     (the initial state)'];
   const width = Math.max(0, ...transitions.map(({ label }) => label.key.length));
   return transitions.map(({ label, to }, index) => {
     const from = transitions[index - 1]?.to ?? start;

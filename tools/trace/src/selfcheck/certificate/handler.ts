@@ -46,7 +46,9 @@ export async function certificateCommand(
       const difference = await compare(project, model, options, progress);
       progress.done();
       if (difference !== undefined) exitCode = 1;
-      console.log(`${entry.name}: ${difference ?? `${thousands(entry.distinct)} states, as certified`}`);
+      console.log(
+        `${entry.name}: ${difference ?? `${thousands(entry.distinct)} states, matches the certificate`}`,
+      );
     } finally {
       progress.done();
     }
@@ -59,7 +61,7 @@ function selectModels(project: Project, names: readonly string[]): readonly Mode
   const entries = chooseModels(project, names, (model) => !model.committed);
   if (names.length > 0) return entries;
   for (const { name, module } of entries.filter((entry) => !isTranscribed(entry)))
-    console.error(`synod: ${name} is left out: there is no TypeScript for ${module}`);
+    console.error(`synod: skipping ${name}: ${module} has no TypeScript transcription`);
   return entries.filter(isTranscribed);
 }
 
@@ -77,7 +79,7 @@ async function compare(
     write === true ? await liveCertificate(project, model, report) : await readCertificate(project, entry);
   if (live === true && write !== true) {
     const difference = certificateDifference(expected, await liveCertificate(project, model, report));
-    if (difference !== undefined) return `TLC finds ${difference}`;
+    if (difference !== undefined) return `TLC found ${difference}`;
   }
   const { graph } = explore(system, {
     onProgress: (count) => report(`exploring: ${count} states`),
@@ -91,10 +93,10 @@ async function compare(
   );
   if (codeDifference !== undefined || compiledDifference !== undefined) {
     const differences = [
-      ...(codeDifference === undefined ? [] : [`the code has ${codeDifference}`]),
-      ...(compiledDifference === undefined ? [] : [`the compiled text has ${compiledDifference}`]),
+      ...(codeDifference === undefined ? [] : [`the TypeScript has ${codeDifference}`]),
+      ...(compiledDifference === undefined ? [] : [`the compiled specification has ${compiledDifference}`]),
     ];
-    return `${differences.join('; ')}; synod check ${entry.name} --tlc shows where`;
+    return `${differences.join('; ')}; run "synod check ${entry.name} --tlc" for details`;
   }
   if (write === true) await writeCertificate(project, await withMetadata(project, entry, expected));
   return undefined;
@@ -111,7 +113,7 @@ async function certifyCompiledSpec(
   const { engine } = await openEngine({ spec: file('tla'), config: file('cfg') });
   return certifyEngine(engine, {
     limit: stateLimit(expected),
-    onProgress: (count) => report(`exploring the compiled text: ${count} states`),
+    onProgress: (count) => report(`exploring the compiled specification: ${count} states`),
   });
 }
 
@@ -168,14 +170,18 @@ async function readCertificate(project: Project, entry: ModelEntry): Promise<Com
   });
   const certificate = parse(text, file);
   if (certificate.model !== entry.name) {
-    throw new InputError('other-model', `this is the certificate of ${certificate.model}: ${advice}`, {
-      file,
-    });
+    throw new InputError(
+      'other-model',
+      `this certificate is for a different model, ${certificate.model}: ${advice}`,
+      {
+        file,
+      },
+    );
   }
   const specs = folderOf(project, entry);
   for (const { name, sha256 } of await sourcesOf(entry.name, specs)) {
     if (certificate.sources[name] === sha256) continue;
-    const message = `has changed since the certificate of ${entry.name} was made: ${advice}, or undo the change`;
+    const message = `modified since the certificate of ${entry.name} was written: ${advice}, or revert the change`;
     throw new InputError('stale-export', message, { file: specFile(specs, name) });
   }
   return certificate;
@@ -186,7 +192,7 @@ function parse(text: string, file: string): CommittedCertificate {
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw new InputError('bad-certificate', `is not JSON: ${(cause as Error).message}`, { file }, { cause });
+    throw new InputError('bad-certificate', `invalid JSON: ${(cause as Error).message}`, { file }, { cause });
   }
   const { format, model, module, sources, initial, states, steps } = (value ??
     {}) as Partial<CommittedCertificate>;
@@ -198,6 +204,7 @@ function parse(text: string, file: string): CommittedCertificate {
     [initial, states, steps].every(
       (tally) => Number.isSafeInteger(tally?.count) && /^[0-9a-f]{64}$/.test(tally?.digest ?? ''),
     );
-  if (!isValid) throw new InputError('bad-certificate', 'is not a certificate of format 1', { file });
+  if (!isValid)
+    throw new InputError('bad-certificate', 'not a valid certificate (expected format 1)', { file });
   return value as CommittedCertificate;
 }

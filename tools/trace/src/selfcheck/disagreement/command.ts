@@ -2,8 +2,8 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addDisagreement: CommandDefinition = defineCommand(
   `
-Paxos is safe because any two of its quorums (majorities) share a node. This command takes that assumption away, and shows the shortest way to two different decisions.
---no-tlc  do not let TLC find the same (it needs Java)
+Show why quorums must intersect: remove that assumption from Paxos, and print the shortest counterexample in which two different values are chosen.
+--no-tlc  skip the cross-check with TLC, which requires Java
 synod disagreement --no-tlc`,
   async ({ project }, options: { tlc: boolean }) =>
     (await import('./handler.js')).disagreementCommand(await project(), options),

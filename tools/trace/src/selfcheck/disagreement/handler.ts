@@ -22,23 +22,25 @@ export async function disagreementCommand(
   const system = paxosWithoutAssumption();
   const explorerPath = findPathWithExplorer(system);
   if (explorerPath === undefined) {
-    console.log('the explorer finds no disagreement');
+    console.log('Synod found no violation of agreement');
     return 1;
   }
-  console.log(pathText('the explorer', explorerPath));
+  console.log(pathText('Synod', explorerPath));
   if (!options.tlc) return 0;
   const tlcPath = await findPathWithTlc(project, system, (line) => console.error(`synod: ${line}`));
   console.log(`\n${pathText('TLC', tlcPath)}\n`);
   const same = explorerPath.steps.length === tlcPath.steps.length;
-  console.log(same ? 'the two paths have the same length' : 'the two paths differ in length');
+  console.log(
+    same ? 'the two counterexamples have the same length' : 'the two counterexamples differ in length',
+  );
   return same ? 0 : 1;
 }
 
 function pathText(finder: string, path: Path): string {
   return [
-    `${finder} finds two chosen values after ${path.steps.length} steps:`,
+    `${finder} found two chosen values after ${path.steps.length} steps:`,
     ...path.steps.map(({ label }, index) => `    ${index + 1}. ${label.key}`),
-    '  in the state',
+    '  final state:',
     ...stateText(lastState(path)),
   ].join('\n');
 }
@@ -109,7 +111,10 @@ export async function findPathWithTlc(
     const { exitCode, trace, errors } = await checkWithTlc(tlc, 'Disagreement', { cwd: folder, signal });
     if (!isViolation(exitCode)) {
       const firstError = errors[0] ?? 'no error';
-      throw new InputError('no-violation', `TLC ends with ${exitCode} and no disagreement: ${firstError}`);
+      throw new InputError(
+        'no-violation',
+        `TLC exited with code ${exitCode} without finding a violation of agreement: ${firstError}`,
+      );
     }
     return labelTrace(system, trace);
   });
@@ -137,11 +142,11 @@ function labelTrace(system: TransitionSystem, trace: readonly string[]): Path {
     Object.fromEntries(system.decode(state).map((value, index) => [system.variables[index] ?? '', value]));
   const [first = [], ...rest] = states;
   const initial = [...system.init()].find((state) => same(state, first));
-  if (initial === undefined) throw mismatchError('starts in no initial state');
+  if (initial === undefined) throw mismatchError('starts in an initial state');
   let current: unknown = initial;
   const steps = rest.map((keys) => {
     const step = Array.from(system.next(current)).find(({ state }) => same(state, keys));
-    if (step === undefined) throw mismatchError('takes a step');
+    if (step === undefined) throw mismatchError('takes a transition');
     current = step.state;
     const { action, parameters } = step;
     const label = { action, parameters, key: labelKey(action, parameters) };
@@ -151,5 +156,8 @@ function labelTrace(system: TransitionSystem, trace: readonly string[]): Path {
 }
 
 function mismatchError(description: string): SynodError {
-  return new SynodError('strange-trace', `TLC's counterexample ${description} that the code does not have`);
+  return new SynodError(
+    'strange-trace',
+    `TLC's counterexample ${description} that the TypeScript does not have`,
+  );
 }

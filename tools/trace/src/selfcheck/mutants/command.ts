@@ -2,11 +2,11 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addMutants: CommandDefinition = defineCommand(
   `
-Puts mistakes into copies of the code, one at a time, and shows which check notices each of them. Exit code 1: a mistake goes unnoticed.
---only <text...>  only mistakes whose name contains this text, or one of several
---list            list the mistakes, and try none
---protocol        mistakes in the Paxos implementation, tried in simulated clusters, instead of those in the code of the specifications
---seeds <number>  with --protocol: how many runs to try for each mistake (default: 2000)
+Run mutation tests: seed one bug at a time into a copy of the source, and report which check detects it. The exit code is 1 if a mutant survives.
+--only <text...>  run only the mutants whose ID contains one of these strings
+--list            list the mutants without running them
+--protocol        seed bugs in the Paxos implementation and test it in simulated clusters, instead of mutating the transcriptions
+--seeds <number>  with --protocol: maximum number of runs per seeded bug (default: 2000)
 --markdown        with --protocol and --list: print the list as Markdown
 --json            print the result as JSON
 synod mutants --only Phase2b

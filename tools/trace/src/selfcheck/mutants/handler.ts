@@ -17,10 +17,7 @@ export async function mutantsCommand(project: Project, options: MutantsOptions):
   if (options.protocol === true) return protocolMutantsCommand(project, options);
   for (const option of ['seeds', 'markdown'] as const) {
     if (options[option] === undefined) continue;
-    throw new InputError(
-      'needs-protocol',
-      `--${option} is for mistakes in the protocol: give --protocol, too`,
-    );
+    throw new InputError('needs-protocol', `--${option} requires --protocol`);
   }
   // Loaded lazily, because it imports a parser that no other command needs.
   const { catalogue, exitCode, runMutants, witnesses } = await import('@synod/mutants');
@@ -58,7 +55,7 @@ function matchMutants(all: readonly Mutant[], only: string): readonly Mutant[] {
     ({ id }) => id.startsWith(only) || /\W/.test(id[id.indexOf(only) - 1] ?? ''),
   );
   if (matches.length > 0) return atWordStart.length > 0 ? atWordStart : matches;
-  throw new InputError('no-mutant', `no mutant's id contains "${only}"; synod mutants --list lists them`);
+  throw new InputError('no-mutant', `no mutant ID contains "${only}"; run "synod mutants --list" for a list`);
 }
 
 function reportJson(report: Report): object {
@@ -92,32 +89,29 @@ function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): read
     case 'equivalent': {
       const { call, why, test } = witness ?? { call: '', why: '', test: undefined };
       return [
-        `  no model: ${why}`,
-        `  ${call} in a state of its own: ${truncate(outcome.specified)} as specified, ${truncate(outcome.damaged)} as damaged`,
+        `  survives every model: ${why}`,
+        `  killed by ${call} in a witness state: expected ${truncate(outcome.specified)}, got ${truncate(outcome.damaged)}`,
         ...(test === undefined ? [] : [`  test: ${test.title} (${test.file})`]),
       ];
     }
     case 'stale':
-      return [
-        `  ${paint.red('is caught by a model')}, and needs no witness any more:`,
-        ...catchText(outcome.by),
-      ];
+      return [`  ${paint.red('killed by a model')}, so its witness is obsolete:`, ...catchText(outcome.by)];
     case 'survived':
-      return [`  ${paint.red('survives')}: ${mutant.original} → ${mutant.mutated}`];
+      return [`  ${paint.red('survived')}: ${mutant.original} → ${mutant.mutated}`];
     case 'undecided':
-      return [`  ${paint.yellow('could not be judged')}: ${outcome.reason}`];
+      return [`  ${paint.yellow('inconclusive')}: ${outcome.reason}`];
   }
 }
 
 function catchText(caught: Catch): readonly string[] {
   const { model, kind, what, onlyIn, depth, state, decides } = caught;
-  const side = onlyIn === undefined ? '' : ` only in ${onlyIn}`;
+  const side = onlyIn === undefined ? '' : ` only in ${onlyIn === 'the code' ? 'the TypeScript' : onlyIn}`;
   const depthNote = depth === undefined ? '' : ` after ${counted(depth, 'step')}`;
   const values = Object.entries(state ?? {}).map(([variable, value]) => `${variable} = ${value}`);
   return [
     `  ${model}: ${kind} ${what}${side}${depthNote}`,
-    ...(values.length === 0 ? [] : [`  in ${truncate(values.join(', '))}`]),
-    ...decides.map(({ text, file, line }) => `  decided by: ${text} (${file}:${line})`),
+    ...(values.length === 0 ? [] : [`  state: ${truncate(values.join(', '))}`]),
+    ...decides.map(({ text, file, line }) => `  conjunct: ${text} (${file}:${line})`),
   ];
 }
 
@@ -132,10 +126,10 @@ export function mutantsSummary({ results, unknown, seconds }: Report, paint: Col
   const rows = [...counts].map(([by, count]) => [by, thousands(count)]);
   const failures = results.filter(({ outcome }) => !['caught', 'equivalent'].includes(outcome.type));
   const verdict = [
-    `${counted(results.length, 'mutant')}, ${thousands(failures.length)} of them not caught, in ${seconds.toFixed(0)} s`,
-    ...unknown.map((id) => `a witness names ${id}, and there is no such mutant`),
+    `${counted(results.length, 'mutant')}, ${thousands(failures.length)} not killed, in ${seconds.toFixed(0)} s`,
+    ...unknown.map((id) => `a witness refers to the unknown mutant ${id}`),
   ];
-  return [plainTable(['caught by', 'mutants'], rows, paint), ...verdict].join('\n');
+  return [plainTable(['killed by', 'mutants'], rows, paint), ...verdict].join('\n');
 }
 
 function killedBy({ outcome }: Result): string {
@@ -143,12 +137,12 @@ function killedBy({ outcome }: Result): string {
     case 'caught':
       return `${outcome.by.model}, ${outcome.by.kind}`;
     case 'equivalent':
-      return 'its witness, and no model';
+      return 'witness only';
     case 'stale':
-      return 'a model, though it has a witness';
+      return 'a model (obsolete witness)';
     case 'survived':
-      return 'nothing';
+      return 'nothing (survived)';
     case 'undecided':
-      return 'could not be judged';
+      return 'inconclusive';
   }
 }

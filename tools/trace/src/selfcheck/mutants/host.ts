@@ -9,7 +9,7 @@ export const host: Host = {
   async model(folder, name) {
     const project = await openProject(folder);
     const [entry] = chooseModels(project, [name], () => false);
-    if (entry === undefined) throw new Error(`no model was chosen for ${name}`);
+    if (entry === undefined) throw new Error(`no model was selected for ${name}`);
     return {
       name,
       module: entry.module,

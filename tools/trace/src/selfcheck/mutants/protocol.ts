@@ -23,7 +23,7 @@ export async function protocolMutantsCommand(project: Project, options: MutantsO
   const all = [...selected.mistakes, ...selected.hidden];
   const unknown = filters.find((text) => !all.some(({ id }) => id.includes(text)));
   if (unknown !== undefined) {
-    const message = `no mistake's id contains "${unknown}"; synod mutants --protocol --list lists them`;
+    const message = `no seeded bug ID contains "${unknown}"; run "synod mutants --protocol --list" for a list`;
     throw new InputError('no-mutant', message);
   }
   if (options.list === true) {
@@ -43,7 +43,7 @@ export async function protocolMutantsCommand(project: Project, options: MutantsO
     seeds,
     host: new URL('./protocol-host.js', import.meta.url).href,
     project: project.root,
-    onResult: ({ mistake }, done) => progress(`${done} of ${all.length} mistakes: ${mistake.id}`),
+    onResult: ({ mistake }, done) => progress(`${done} of ${all.length} seeded bugs: ${mistake.id}`),
   }).finally(() => progress.done());
   const exitCode = protocolExitCode(report);
   if (options.json === true) console.log(resultJson(exitCode, reportJson(report)));
@@ -59,7 +59,7 @@ function parseSeedCount(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const seeds = Number(text);
   if (/^\d+$/.test(text) && seeds >= 1 && seeds <= 1_000_000) return seeds;
-  throw new InputError('seeds', `--seeds takes a number from 1 to 1,000,000, and this is "${text}"`);
+  throw new InputError('seeds', `--seeds: expected an integer from 1 to 1,000,000, got "${text}"`);
 }
 
 function mutantJson(mistake: Mistake | HiddenMistake): object {
@@ -78,10 +78,10 @@ function reportJson({ results, deployed, seconds }: ProtocolReport): object {
 
 /** A label for each way in which an event can fail to match. */
 const mismatchLabels: Readonly<Record<NonNullable<Trial['validation']>['kind'], string>> = {
-  init: 'initial state not possible',
-  action: 'action not possible',
-  parameters: 'parameters not possible',
-  observation: 'logged state not possible',
+  init: 'invalid initial state',
+  action: 'action not enabled',
+  parameters: 'parameter mismatch',
+  observation: 'state mismatch',
 };
 
 /** Formats one seeded bug: its description, the checks that detected it, and after how many runs. */
@@ -100,20 +100,20 @@ function outcomeText(
       // A check of the services runs once and has no trace.
       return mistake.scenario.check === undefined
         ? checksText(trial)
-        : visibleViolations(trial).map(([, { sentence }]) => `  noticed: ${sentence}`);
+        : visibleViolations(trial).map(([, { sentence }]) => `  detected: ${sentence}`);
     case 'survived':
-      return [`  ${paint.red('survives')} ${runsText(trial.runs)}`];
+      return [`  ${paint.red('survived')} ${runsText(trial.runs)}`];
     case 'stale':
-      return [`  ${paint.red('is caught, and there is a proof that it is not')}:`, ...checksText(trial)];
+      return [`  ${paint.red('detected, despite a proof that it is undetectable')}:`, ...checksText(trial)];
     case 'refuted':
       return [`  ${paint.red('its witness refutes its proof')}: ${witness?.difference ?? ''}`];
     case 'hidden': {
       const compared =
-        witness === undefined ? '' : `; the same as deployed in ${thousands(witness.tried)} cases`;
+        witness === undefined ? '' : `; matches the unmodified code in ${thousands(witness.tried)} cases`;
       const proof = 'proof' in mistake ? mistake.proof : '';
       return [
-        `  cannot be caught: ${proof}`,
-        `  accepted in ${runsText(trial.runs)}${compared}`,
+        `  undetectable: ${proof}`,
+        `  passed ${runsText(trial.runs)}${compared}`,
         ...simulatorCheckLines(trial),
       ];
     }
@@ -124,13 +124,13 @@ function checksText(trial: Trial): readonly string[] {
   const { validation, runs } = trial;
   const byTrace =
     validation === undefined
-      ? [`  validation: accepts ${runsText(runs)}`]
+      ? [`  validation: no divergence in ${runsText(runs)}`]
       : [
           `  validation, run ${validation.seed}: ${mismatchLabels[validation.kind]}: ${validation.sentence}`,
           ...validation.decides.map(({ text, file, line }) => `    false: ${text} (${file}:${line})`),
         ];
   const visible = visibleViolations(trial);
-  const silent = visible.length === 0 ? [`  agreement alone: nothing in ${runsText(runs)}`] : [];
+  const silent = visible.length === 0 ? [`  agreement check alone: no violation in ${runsText(runs)}`] : [];
   return [
     ...byTrace,
     ...visible.map(([name, { seed, sentence }]) => `  ${name}, run ${seed}: ${sentence}`),
@@ -171,11 +171,11 @@ function protocolSummary({ results, deployed, seconds }: ProtocolReport, paint: 
   const runs = deployed.reduce((sum, { trial }) => sum + trial.runs, 0);
   const rejected = deployed.filter(({ isAccepted }) => !isAccepted);
   return [
-    plainTable(['caught by', 'mistakes'], rows, paint),
-    `what clients and programs notice, such as two values, would alone have caught ${thousands(visibleToClients.length)} of ${thousands(caught.length)}, in as many runs as are shown`,
-    `the protocol without mistakes: ${runsText(runs)} in ${counted(deployed.length, 'cluster')}, ${rejected.length === 0 ? 'all accepted' : 'not all accepted'}`,
+    plainTable(['detected by', 'seeded bugs'], rows, paint),
+    `client-visible failures alone, such as two chosen values, detected ${thousands(visibleToClients.length)} of ${thousands(caught.length)} within the runs shown`,
+    `unmodified protocol: ${runsText(runs)} in ${counted(deployed.length, 'cluster')}, ${rejected.length === 0 ? 'all passed' : 'some failed'}`,
     ...rejected.flatMap(({ scenario, trial }) => [`  ${paint.red(scenario.name)}:`, ...checksText(trial)]),
-    `${counted(results.length, 'mistake')}, ${thousands(failures.length)} of them not caught, the others within ${runsText(maxRuns)}, in ${seconds.toFixed(0)} s`,
+    `${counted(results.length, 'seeded bug')}, ${thousands(failures.length)} missed, the rest detected within ${runsText(maxRuns)}, in ${seconds.toFixed(0)} s`,
   ].join('\n');
 }
 
@@ -183,15 +183,15 @@ function killedBy({ outcome, trial: { validation } }: ProtocolResult): string {
   switch (outcome) {
     case 'caught':
       return validation === undefined
-        ? 'what clients and programs notice'
+        ? 'client-visible failure'
         : `validation: ${mismatchLabels[validation.kind]}`;
     case 'hidden':
-      return 'nothing, as is proved';
+      return 'nothing (proved undetectable)';
     case 'survived':
-      return 'nothing';
+      return 'nothing (survived)';
     case 'stale':
-      return 'a check, though there is a proof that none can';
+      return 'a check (despite a proof of undetectability)';
     case 'refuted':
-      return 'nothing, and the proof is wrong';
+      return 'nothing (proof refuted)';
   }
 }

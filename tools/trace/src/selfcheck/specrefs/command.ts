@@ -3,9 +3,9 @@ import type { SpecrefsOptions } from './handler.js';
 
 export const addSpecrefs: CommandDefinition = defineCommand(
   `
-Each line of code that was written from a specification has the line of the specification as its comment. This command checks that the comments are still word for word the same, and that no definition is missing. It needs a clone of synod: an installed package has no sources. Exit code 1: something differs.
---table  print which code belongs to which definition, as Markdown
---write  write this table into the documentation
+Check that the transcriptions' comments still quote their specifications verbatim, and that no definition is missing. Each transcribed line has its TLA+ source line as a comment. This requires a clone of synod, because the installed package has no sources. The exit code is 1 if there is a mismatch.
+--table  print a Markdown table that maps definitions to code
+--write  write that table into the documentation
 --json   print the result as JSON
 synod specrefs`,
   async ({ project }, options: SpecrefsOptions) =>

@@ -42,7 +42,7 @@ async function write(file: string, text: string): Promise<void> {
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text);
   } catch (cause) {
-    const message = `cannot be written: ${(cause as Error).message}`;
+    const message = `cannot write the file: ${(cause as Error).message}`;
     throw new InputError('not-written', message, { file: displayPath(file) }, { cause });
   }
 }

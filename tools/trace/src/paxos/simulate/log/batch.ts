@@ -116,13 +116,13 @@ export function rejectedStepLines({
   problem,
 }: NonNullable<LogRunVerdict['refused']>): readonly string[] {
   const step = `${event.action}(${Object.values(event.params).join(', ')})`;
-  const prefix = `event ${at}, of ${event.process}: `;
+  const prefix = `event ${at} (${event.process}): `;
   if (problem.type === 'unjudged')
-    return [`${prefix}could not tell whether ${step} is allowed: ${problem.because}`];
+    return [`${prefix}could not determine whether ${step} is enabled: ${problem.because}`];
   if (problem.type === 'violated')
-    return [`${prefix}${step} breaks ${problem.invariant} of ReplicatedLog: ${problem.because}`];
+    return [`${prefix}${step} violates ${problem.invariant} of ReplicatedLog: ${problem.because}`];
   return [
-    `${prefix}ReplicatedLog does not allow ${step} here`,
+    `${prefix}${step} is not enabled in ReplicatedLog`,
     ...problem.guards.flatMap(({ guard, because }) => [`  false: ${guard}`, `      ${because}`]),
   ];
 }

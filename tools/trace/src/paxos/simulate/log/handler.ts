@@ -16,11 +16,11 @@ import { type LogFailure, printLogReplay, printLogResult } from './report.js';
 
 /** The options that apply only to single-decree Paxos, each with the reason. */
 const singleDecreeOptions = {
-  learning: 'the leader counts the votes of a log',
-  model: 'runs of a log are checked without a model',
-  coverage: 'it counts in the graph of a model, and a log has none',
-  minStates: 'it is about what --coverage counts',
-  mapping: 'every step of a log is compared with the specification anyway',
+  learning: 'in a replicated log, the leader counts the votes',
+  model: 'log runs are checked without a model',
+  coverage: 'coverage requires a model, and log runs have none',
+  minStates: 'it requires --coverage',
+  mapping: 'log runs always compare every step with the specification',
 } as const satisfies Partial<Record<keyof SimulateOptions, string>>;
 
 /**
@@ -58,7 +58,7 @@ function rejectSingleDecreeOptions(options: SimulateOptions): void {
   for (const [name, reason] of Object.entries(singleDecreeOptions)) {
     const value = options[name as keyof typeof singleDecreeOptions];
     if (value === undefined || value === false) continue;
-    rejectOptions(`--${name === 'minStates' ? 'min-states' : name} is not for --log: ${reason}`);
+    rejectOptions(`--${name === 'minStates' ? 'min-states' : name} cannot be used with --log: ${reason}`);
   }
 }
 
@@ -71,7 +71,7 @@ function shrinkAndSave(
 ): LogFailure {
   const run = simulateLog(seed, { cluster, faults: new Set(faults), protocol });
   const { failure } = checkLogRun(run);
-  if (failure === undefined) throw new Error(`seed ${seed} failed, and does not fail again`);
+  if (failure === undefined) throw new Error(`the failure of seed ${seed} is not reproducible`);
   // A progress failure shows only in the complete run, so it is not shrunk.
   const shrunk =
     failure === 'progress'

@@ -43,7 +43,7 @@ function plainText(result: LogSimulationResult, paint: Colours): string {
 
 function tallyText(plan: LogPlan, tally: LogTally): string {
   const { runs, moves, events, commands, snapshots, installed, ballots, highest, answers, faults } = tally;
-  const nodes = `${thousands(runs)} of ${plan.cluster.acceptors.length} nodes that keep a log`;
+  const nodes = `${thousands(runs)}, replicated log with ${plan.cluster.acceptors.length} nodes`;
   const { executed, unknown, none } = answers;
   const outcomes = `${thousands(executed)} executed, ${thousands(answers['not-executed'])} not executed`;
   return tableText([
@@ -52,17 +52,17 @@ function tallyText(plan: LogPlan, tally: LogTally): string {
     ['events', `${thousands(events)}, each run checked against ReplicatedLog`],
     [
       'log',
-      `${thousands(commands)} commands; ${thousands(snapshots)} snapshots, ${thousands(installed)} taken over`,
+      `${thousands(commands)} commands; ${thousands(snapshots)} snapshots taken, ${thousands(installed)} installed`,
     ],
-    ['clients', `${outcomes}, ${thousands(unknown)} unknown, ${thousands(none)} whose node crashed`],
-    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} begun, the highest ${thousands(highest)}`],
+    ['clients', `${outcomes}, ${thousands(unknown)} unknown, ${thousands(none)} unanswered after a crash`],
+    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} started, highest ${thousands(highest)}`],
     ['faults', faultCountsText(faults)],
   ]);
 }
 
 function verdictText(paint: Colours): string {
   return wrapToTerminal(
-    `${paint.green('conforms')}: every run is a behaviour of ReplicatedLog; all nodes executed one log, and clients were told the truth.`,
+    `${paint.green('conforms')}: every run is a behaviour of ReplicatedLog; all nodes executed the same log, and every client response was correct.`,
   );
 }
 
@@ -70,13 +70,13 @@ function failureText(shrunk: LogFailure, plan: LogPlan, paint: Colours): string 
   const { seed, failure, run, file } = shrunk;
   const nodes = plan.cluster.acceptors.length;
   const options = `${nodes === 3 ? '' : ` --nodes ${nodes}`}${faultNamesText(plan) === 'all' ? '' : ` --faults ${plan.faults.join(',') || 'none'}`}`;
-  const rerunHint = `To make the whole run again: synod simulate --log --seeds ${seed}${options}`;
+  const rerunHint = `To repeat the full run: synod simulate --log --seeds ${seed}${options}`;
   const lines = outcomeLines(run, paint);
-  if (failure === 'progress') return [paint.bold(`seed ${seed} fails.`), ...lines, '', rerunHint].join('\n');
+  if (failure === 'progress') return [paint.bold(`seed ${seed} failed.`), ...lines, '', rerunHint].join('\n');
   return [
     shrunkText(shrunk, lines, paint),
     '',
-    `The schedule is in ${file}. To run it again: synod simulate --log --replay ${file}`,
+    `Saved the schedule to ${file}. To replay it: synod simulate --log --replay ${file}`,
     rerunHint,
   ].join('\n');
 }
