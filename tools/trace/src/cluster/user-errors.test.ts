@@ -20,7 +20,5 @@ it.each([
       message: expect.stringContaining(message),
     });
   writeFileSync(file, '{}');
-  await expect(readConfigFile(readConfiguration, file)).rejects.toThrow(
-    `the configuration ${file} cannot be used`,
-  );
+  await expect(readConfigFile(readConfiguration, file)).rejects.toThrow(`invalid configuration in ${file}`);
 });

@@ -8,7 +8,7 @@ it.each([
   [{ services: true, propose: 'A' }, /--services .* cannot be used with --log or --propose/],
   [{ services: true, nodes: 5 }, /3 nodes: omit --nodes/],
   [{ services: true, rounds: 0 }, /--rounds must be at least 1/],
-  [{ life: 1, earlier: '/nowhere' }, /nowhere has no built clone of synod/],
+  [{ life: 1, earlier: '/nowhere' }, /nowhere is not a built clone of synod/],
   [{ seed: 1 }, /--seed requires --rounds, --log, --services, --lifecycle or --soak/],
 ])('synod cluster rejects %j and says what to do', async (options, message) => {
   await expect(clusterCommand({ ...defaults, ...options })).rejects.toThrow(message);

@@ -41,7 +41,7 @@ it('a text log line has the time, the level and the message', () => {
   log({ level: 'warn', event: 'unreachable', fields });
   log({ level: 'error', event: 'news', fields: { index: 7 } });
   expect(lines.map((line) => String(line).replace(/^[\d-]{10} [\d:]{8} {2}/, ''))).toEqual([
-    'warning: a1 cannot reach a3 at h:7501: refused (4 times by now)',
+    'warning: a1 cannot reach a3 at h:7501: refused (4 times so far)',
     'error: a1: news, index 7',
   ]);
 });
