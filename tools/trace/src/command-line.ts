@@ -6,9 +6,9 @@ import { advancedCommands, summaries } from './command-table.js';
 import type { CommandDefinition, CommandRunner } from './terminal/define-command.js';
 
 /** The introduction of the help, written for readers who know neither this project nor TLA+. */
-const description = `Checks that programs do what their TLA+ specifications say.
+const description = `Check programs against TLA+ specifications, and run a replicated store built on Paxos.
 
-A specification (NAME.tla) says which steps a system may take. A cfg file (NAME.cfg) gives it small constants, so that all of its states can be tried: together they are a model. A trace is a program's log of the steps that it took. TLC is the checker that most people use for TLA+; it needs Java, and few commands need it.`;
+A specification (NAME.tla) defines the steps that a system may take. A cfg file (NAME.cfg) gives its constants small values, so that every state can be explored; together they form a model. A trace is a recorded execution of a program. TLC is the standard TLA+ model checker; it requires Java, and only a few commands use it.`;
 
 /** The root command. Initially its subcommands have only a name and a summary. */
 export interface CommandLine {
@@ -29,12 +29,9 @@ export function commandLine(
 ): CommandLine {
   const synod = new Command('synod')
     .description(description)
-    .option(
-      '--project <folder>',
-      'use the models of this clone of synod instead of those that come with the program',
-    )
+    .option('--project <dir>', 'use the models in this clone of synod instead of the bundled ones')
     .version(version(), '-v, --version', 'print the version')
-    .option('--no-color', 'no colours, even on a terminal')
+    .option('--no-color', 'disable coloured output')
     .showSuggestionAfterError()
     .exitOverride()
     .configureOutput({ outputError: () => {} })
@@ -51,13 +48,13 @@ export function commandLine(
     for (const [name, summary] of Object.entries(group))
       synod.command(name, { hidden: summary === '' }).summary(summary);
   }
-  if (withHelpCommands) synod.helpCommand('help [command]', 'explain a command, with an example');
+  if (withHelpCommands) synod.helpCommand('help [command]', 'show the help for a command');
   synod.addHelpText(
     'after',
     () =>
-      `${listAll ? '' : '\nThere are more commands: "synod help --all" lists them.\n'}
-In a project where synod is installed, write "npx synod".
-In a clone of synod, write "./synod".
+      `${listAll ? '' : '\nRun "synod help --all" to list all commands.\n'}
+In a project that has synod installed, run "npx synod".
+In a clone of synod, run "./synod".
 
 Example:
   synod validate synod/trace.ndjson --spec synod/Tickets.tla${manualHint()}`,
@@ -85,7 +82,7 @@ const optionDescription = (option: Option): string =>
 /** Adds a hint to the error for `synod kv --config FILE get KEY`. Other programs accept options in that position. */
 function addOptionOrderHint({ commands: subcommands }: Command): (error: CommanderError) => never {
   return ({ exitCode, code, message }) => {
-    const hint = `: options stand behind a command, which is ${subcommands.map((subcommand) => subcommand.name()).join(', ')}`;
+    const hint = `; options must follow a subcommand (${subcommands.map((subcommand) => subcommand.name()).join(', ')})`;
     throw new CommanderError(exitCode, code, code === 'commander.unknownOption' ? message + hint : message);
   };
 }

@@ -5,13 +5,13 @@ import { applyHelpText, type CommandRunner } from './terminal/define-command.js'
 const shells = ['bash', 'zsh', 'fish', 'powershell'];
 
 const completionHelp = `
-Prints a script with which your shell completes the names of commands and options when you press Tab. Run it at the start of the shell. It completes synod, but not npx synod: in a project, add node_modules/.bin to the PATH first. For bash, the package bash-completion must be installed.
+Print a script that enables tab completion of commands and options. Source it in your shell's startup file. It completes "synod" but not "npx synod", so in a project, add node_modules/.bin to PATH first. Bash requires the bash-completion package.
 source <(synod completion bash)
 synod completion fish | source`;
 
 export function addCompletion(completion: Command, run: CommandRunner): void {
   applyHelpText(completion, completionHelp)
-    .addArgument(completion.createArgument('<shell>', 'the shell that you use').choices(shells))
+    .addArgument(completion.createArgument('<shell>', 'target shell').choices(shells))
     .action((shell: string) =>
       run(async () => {
         const { script } = await import('@bomb.sh/tab');

@@ -13,7 +13,7 @@ export async function run(onPrint?: () => void): Promise<void> {
   // A reader that closes the pipe early, such as `head`, is not an error.
   stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(0);
-    console.error(`synod: standard output cannot be written: ${error.message}`);
+    console.error(`synod: cannot write to standard output: ${error.message}`);
     process.exit(2);
   });
   let isPrinted = false;

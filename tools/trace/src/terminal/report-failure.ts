@@ -26,15 +26,15 @@ export function reportFailure(error: unknown, isPrinted: boolean): number {
   const { code, path, syscall } = error as NodeJS.ErrnoException;
   if (code === 'ERR_WORKER_OUT_OF_MEMORY') return fail(outOfMemoryMessage());
   if (isOutOfMemory(error)) {
-    return fail(`this is too much for the memory (${(error as Error).message}): take a smaller input`);
+    return fail(`out of memory (${(error as Error).message}); use a smaller input`);
   }
   if (path !== undefined && syscall !== undefined) return fail(`${path}: ${whyUnreadable(error)}`);
   console.error(error);
-  return fail('this is a defect of synod: please report it, with the lines above');
+  return fail('internal error: please report this bug, and include the output above');
 }
 
 /** All threads have the same heap limit, so this thread's limit also applies to workers. */
 function outOfMemoryMessage(): string {
   const megabytes = Math.round(getHeapStatistics().heap_size_limit / 2 ** 20);
-  return `memory ran out at ${megabytes} MB: take a smaller input, or give Node more with NODE_OPTIONS=--max-old-space-size=${megabytes * 2}`;
+  return `out of memory at ${megabytes} MB; use a smaller input, or raise the heap limit with NODE_OPTIONS=--max-old-space-size=${megabytes * 2}`;
 }

@@ -50,18 +50,18 @@ it('a cell wider than the terminal wraps between words', () => {
 
 it('a list is printed as is, and in a narrow terminal each first cell gets its own line', () => {
   const list = [
-    ['no, 4  ', 'it fails after four steps'],
-    ['endless', 'a run may go on for ever without an answer'],
+    ['no, 4  ', 'violated after four steps'],
+    ['endless', 'a run can continue forever with no outcome'],
   ];
   const printed = (columns: number): string => plainList(list, pc.createColors(false), columns);
-  const unwrapped = 'no, 4    it fails after four steps\nendless  a run may go on for ever without an answer';
+  const unwrapped = 'no, 4    violated after four steps\nendless  a run can continue forever with no outcome';
   expect([printed(100), printed(51)]).toEqual([unwrapped, unwrapped]);
   expect(printed(40)).toBe(`\
 no, 4
-  it fails after four steps
+  violated after four steps
 endless
-  a run may go on for ever without an
-  answer`);
+  a run can continue forever with no
+  outcome`);
 });
 
 it('a name wider than the terminal wraps between words, after punctuation, or else anywhere', () => {

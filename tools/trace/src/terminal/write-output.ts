@@ -29,12 +29,7 @@ export async function writeToFile(file: string, chunks: Iterable<string>): Promi
     else await replaceAtomically(target.path, chunks);
   } catch (cause) {
     if (!(cause instanceof Error) || !('syscall' in cause)) throw cause;
-    throw new InputError(
-      'cannot-write',
-      `The file cannot be written: ${cause.message}.`,
-      { file },
-      { cause },
-    );
+    throw new InputError('cannot-write', `Cannot write the file: ${cause.message}.`, { file }, { cause });
   }
 }
 

@@ -34,20 +34,20 @@ export interface CoverageOptions
 
 export const addCoverage: CommandDefinition = defineCommand(
   `
-Counts how many actions, steps and states of a specification the logs of a program show. Exit code 1: a log diverges, or less was covered than you ask for. 2: it could not find out, and says why.
-[trace...]               the logs, as "synod validate" takes them
---map <file>             for logs in another format: a mapping file, which says which lines are which steps
---together               all files are logs of one run, such as one for each process
---max-frontier <n>       give up on a log when more than n states are possible at once
---timeout <seconds>      give up after this time
---merge <report...>      add the reports of earlier runs, written with --out
---min-actions <percent>  exit code 1 if fewer actions were taken
---min-steps <percent>    exit code 1 if fewer steps were taken
---min-states <percent>   exit code 1 if fewer states were visited
---all                    show a way to each step that was not taken, not only to the first ones
+Measure how many of a specification's actions, transitions and states a set of traces covers. Exit codes: 0 all traces conform and all thresholds are met, 1 a trace diverges or coverage is below a threshold, 2 inconclusive or error.
+[trace...]               trace files or directories, as for "synod validate"
+--map <file>             mapping file that converts log lines in another format to events
+--together               treat the files as the traces of a single run, such as one per process
+--max-frontier <n>       give up on a trace when it has more than n candidate states at once
+--timeout <seconds>      stop after this many seconds
+--merge <report...>      merge in reports that earlier runs wrote with --out
+--min-actions <percent>  exit with 1 if action coverage is below this threshold
+--min-steps <percent>    exit with 1 if transition coverage is below this threshold
+--min-states <percent>   exit with 1 if state coverage is below this threshold
+--all                    show all paths to uncovered transitions, not only the first few
 --json                   print the report as JSON
---out <file>             write the report into this file as JSON
---html <file>            write a page that shows the report
+--out <file>             write the JSON report to this file
+--html <file>            write an HTML report to this file
 synod coverage synod/trace.ndjson --spec synod/Tickets.tla --min-actions 100`,
   async ({ project, color }, files: string[], options: Omit<CoverageOptions, 'color'>) =>
     (await import('./handler.js')).coverageCommand(project, files, { ...options, color }),

@@ -50,7 +50,7 @@ export async function coverageCommand(
   const progress = terminalProgress();
   let report: CoverageReport;
   try {
-    progress('reading the graph');
+    progress('loading the state graph');
     const model = await openFromOptions(openProject, options);
     report = await countTraces(inputs, earlier, { model, options, progress });
   } finally {
@@ -59,7 +59,7 @@ export async function coverageCommand(
   for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
   for (const line of uncountedLines(report, options)) console.error(`synod: ${line}`);
   if (report.traces.length === 0) {
-    const message = 'the reports have no traces: a suite without traces covers nothing';
+    const message = 'the reports contain no traces, so there is no coverage to measure';
     throw new InputError('no-traces', message);
   }
   // The problem with each trace has been reported already.
@@ -92,11 +92,11 @@ async function writeReport(report: CoverageReport, code: number, options: Covera
 function assertValidOptions(paths: readonly string[], options: CoverageOptions): void {
   const { merge = [], out, html } = options;
   if (paths.length === 0 && merge.length === 0)
-    rejectOptions('name the traces: a suite without traces covers nothing');
+    rejectOptions('no traces given: specify trace files, or reports with --merge');
   assertSpecificationOptions(options);
   if (paths.filter((file) => file === '-').length > 1)
     rejectOptions('standard input (-) can be read only once');
-  if (out !== undefined && out === html) rejectOptions('--out and --html name the same file');
+  if (out !== undefined && out === html) rejectOptions('--out and --html must be different files');
 }
 
 function rejectOptions(message: string): never {
@@ -111,11 +111,13 @@ function uncountedLines(
   return traces.flatMap((rawTrace) => {
     const trace = visible(rawTrace);
     if (trace.verdict === 'conforms') return [];
-    const { verdict, files, reason = 'it could not be told' } = trace;
-    const message = verdict === 'diverges' && reason === '' ? 'it diverges' : reason;
+    const { verdict, files, reason = 'inconclusive' } = trace;
+    const message = verdict === 'diverges' && reason === '' ? 'the trace diverges' : reason;
     const line = withLocation(message, files);
     if (trace.verdict === 'could not tell') return [line];
-    return [`${line}, and counts nothing; to see why: ${validateCommandLine(trace.files, options)}`];
+    return [
+      `${line}; excluded from coverage. For details, run: ${validateCommandLine(trace.files, options)}`,
+    ];
   });
 }
 
@@ -224,13 +226,13 @@ interface EarlierReport {
 
 /** @throws InputError if the file cannot be read or is not JSON */
 async function readEarlierReport(file: string): Promise<EarlierReport> {
-  const text = await readOptionFile(file, 'coverage-report', 'The report');
+  const text = await readOptionFile(file, 'coverage-report', 'Cannot read the report');
   try {
     return { file, json: JSON.parse(text) };
   } catch (cause) {
     const why = jsonFault(text)?.cause;
     const reason = why === undefined ? '' : ` (${why})`;
-    const message = `--merge takes reports of "synod coverage --json", and this is not a JSON object${reason}: traces stand before --merge.`;
+    const message = `--merge expects reports from "synod coverage --json", but this file is not a JSON object${reason}. List traces before --merge.`;
     throw new InputError('coverage-report', message, { file }, { cause });
   }
 }

@@ -3,8 +3,8 @@ import { thousands } from '@synod/tla';
 
 /** Returns a note for an action whose count of covered steps needs an explanation, or else ''. */
 export function actionNote({ action, steps, taken }: ActionCoverage, { sets }: CoverageReport): string {
-  if (taken) return steps.taken === 0 && steps.total > 0 ? 'taken, not known which step' : '';
-  return steps.perhaps > 0 || sets.actionsPerhaps.includes(action) ? 'perhaps taken' : 'never taken';
+  if (taken) return steps.taken === 0 && steps.total > 0 ? 'covered, transition unknown' : '';
+  return steps.perhaps > 0 || sets.actionsPerhaps.includes(action) ? 'possibly covered' : 'not covered';
 }
 
 /** Whether a trace conforms but covers no step that earlier traces had not covered. */
@@ -12,7 +12,7 @@ function isRedundant({ verdict, fresh }: CoveredTrace): boolean {
   return verdict === 'conforms' && fresh === 0;
 }
 
-/** Formats `12 traces: 9 conform, 2 diverge, 1 could not be judged; 3 of those that conform add no new step`. */
+/** Formats `12 traces: 9 conform, 2 diverge, 1 inconclusive; 3 conforming traces add no coverage`. */
 export function tracesText(traces: readonly CoveredTrace[]): string {
   const count = (verdict: CoveredTrace['verdict']): number =>
     traces.filter((trace) => trace.verdict === verdict).length;
@@ -23,12 +23,12 @@ export function tracesText(traces: readonly CoveredTrace[]): string {
   ];
   const parts = [`${thousands(conforming)} ${conforming === 1 ? 'conforms' : 'conform'}`];
   if (diverging > 0) parts.push(`${thousands(diverging)} ${diverging === 1 ? 'diverges' : 'diverge'}`);
-  if (inconclusive > 0) parts.push(`${thousands(inconclusive)} could not be judged`);
+  if (inconclusive > 0) parts.push(`${thousands(inconclusive)} inconclusive`);
   const redundant = traces.filter(isRedundant).length;
   const redundantNote =
     redundant === 0
       ? ''
-      : `; ${thousands(redundant)} of those that conform ${redundant === 1 ? 'adds' : 'add'} no new step`;
+      : `; ${thousands(redundant)} conforming ${redundant === 1 ? 'trace adds' : 'traces add'} no coverage`;
   return `${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}: ${parts.join(', ')}${redundantNote}`;
 }
 

@@ -17,36 +17,36 @@ export function coverageText(rawReport: CoverageReport, all: boolean, colours: C
 }
 
 function totalsTable({ actions, steps, states, against }: CoverageReport, colours: Colours): string {
-  const rows = Object.entries({ actions, steps, states }).map(([kind, count]) => [
+  const rows = Object.entries({ actions, transitions: steps, states }).map(([kind, count]) => [
     kind,
     thousands(count.total),
     thousands(count.taken),
     percentText(count),
     thousands(count.perhaps),
   ]);
-  return plainTable([against, 'total', 'taken', '%', 'perhaps'], rows, colours);
+  return plainTable([against, 'total', 'covered', '%', 'possibly'], rows, colours);
 }
 
 function uncoveredActionLines(report: CoverageReport, colours: Colours): readonly string[] {
   const actionsWithNote = (note: string): readonly string[] =>
     report.byAction.filter((action) => actionNote(action, report) === note).map(({ action }) => action);
-  const [never, perhaps] = [actionsWithNote('never taken'), actionsWithNote('perhaps taken')];
+  const [never, perhaps] = [actionsWithNote('not covered'), actionsWithNote('possibly covered')];
   return [
-    ...(never.length === 0 ? [] : [`${colours.red('actions never taken:')} ${never.join(', ')}`]),
-    ...(perhaps.length === 0 ? [] : [`${colours.yellow('actions perhaps taken:')} ${perhaps.join(', ')}`]),
+    ...(never.length === 0 ? [] : [`${colours.red('actions not covered:')} ${never.join(', ')}`]),
+    ...(perhaps.length === 0 ? [] : [`${colours.yellow('actions possibly covered:')} ${perhaps.join(', ')}`]),
   ];
 }
 
 function actionTable(report: CoverageReport, colours: Colours): string {
   const rows = report.byAction.map((action) => [
-    action.action === '' ? '(no name)' : action.action,
+    action.action === '' ? '(unnamed)' : action.action,
     thousands(action.steps.total),
     thousands(action.steps.taken),
     percentText(action.steps),
     thousands(action.steps.perhaps),
     actionNote(action, report),
   ]);
-  return plainTable(['action', 'steps', 'taken', '%', 'perhaps', ''], rows, colours);
+  return plainTable(['action', 'transitions', 'covered', '%', 'possibly', ''], rows, colours);
 }
 
 /** The line limit is approximate, and `--all` lifts it. */
@@ -54,11 +54,11 @@ const [maxColumns, maxLines] = [100, 10];
 
 /** Formats the shortest behaviours that reach uncovered steps. */
 function missingText(missing: readonly MissingStep[], all: boolean, colours: Colours): string {
-  const lines = [colours.bold('for each action, the shortest way to a step not yet taken')];
+  const lines = [colours.bold('shortest path to an uncovered transition of each action')];
   for (const [index, step] of missing.entries()) {
     const stepLines = behaviourLines(step, all, colours);
     if (!all && index > 0 && lines.length - 1 + stepLines.length > maxLines) {
-      lines.push(`  and ${thousands(missing.length - index)} more: --all shows them`);
+      lines.push(`  and ${thousands(missing.length - index)} more (use --all to show them)`);
       break;
     }
     lines.push(...stepLines);
@@ -73,7 +73,7 @@ function behaviourLines({ behaviour, perhaps }: MissingStep, all: boolean, colou
   for (const [index, label] of behaviour.entries()) {
     const isLast = index === behaviour.length - 1;
     const text = all ? label : shorten(label, maxColumns - 8);
-    const suffix = isLast ? (perhaps ? '  (perhaps taken)' : '') : ' →';
+    const suffix = isLast ? (perhaps ? '  (possibly covered)' : '') : ' →';
     const labelWidth = text.length + suffix.length;
     if (length > 0 && length + 1 + labelWidth > maxColumns) {
       lines.push(line);

@@ -13,18 +13,18 @@ const positiveInteger = (option: Option): Option => option.argParser(parsePositi
 
 export const addDrive: CommandDefinition = defineCommand(
   `
-Leads a program through the steps of a specification. It must take each step that is allowed, and refuse each that is not. Exit code 0: it does. 1: it does not, and the shortest way there is shown. 2: it could not find out, and says why.
-[command...]         after --: the program and its arguments. It reads requests from standard input and answers each, in lines of JSON
---roles              instead of a program: the Paxos implementation that comes with synod
---restart            with --roles: crash its nodes before each step, and start them again
---cover <what>       lead the program through all actions, all states or all steps (default: steps)
---max-length <n>     let the program begin anew after n steps at most
---random <n>         take n random sequences of steps instead
---seed <n>           with --random: a number; the same number gives the same sequences
---length <n>         with --random: how many steps a sequence has (default: 40)
---no-refusals        do not ask for steps that are not allowed
---no-shrink          do not look for a shorter way to a failure
---timeout <seconds>  give up when an answer takes longer (default: 10)
+Test a program against a specification (model-based testing): the program must perform every enabled action and reject every disabled one. Exit codes: 0 the program conforms, 1 it diverges (a shrunk counterexample is printed), 2 inconclusive or error.
+[command...]         the program and its arguments, after --; it reads JSON requests from standard input and responds to each, one per line
+--roles              test the bundled Paxos implementation instead of a program
+--restart            with --roles: crash and restart the nodes before each step
+--cover <what>       cover all actions, states or steps (transitions) (default: steps)
+--max-length <n>     reset the program after at most n steps
+--random <n>         run n random behaviours instead of covering the state graph
+--seed <n>           with --random: random seed; the same seed gives the same behaviours
+--length <n>         with --random: steps per behaviour (default: 40)
+--no-refusals        do not test that disabled actions are rejected
+--no-shrink          do not shrink the counterexample
+--timeout <seconds>  timeout for each response (default: 10)
 --json               print the result as JSON
 synod drive --spec synod/Tickets.tla -- ./your-program
 synod drive --model MCPaxosTiny --roles --restart`,

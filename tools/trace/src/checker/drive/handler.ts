@@ -11,6 +11,7 @@ import type { Project } from '@synod/models/internal';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
+import { coverNoun } from '../generate/options.js';
 import { assertSpecificationOptions, openFromOptions, rejectOptions } from '../open/specification.js';
 import type { DriveCommandOptions } from './command.js';
 import { type Implementation, openImplementation } from './implementation.js';
@@ -32,9 +33,9 @@ export async function driveCommand(
   assertValidOptions(command, options);
   const progress = terminalProgress();
   try {
-    progress('reading the graph');
+    progress('loading the state graph');
     const model = await openFromOptions(openProject, options);
-    progress('finding behaviours');
+    progress('generating behaviours');
     const selection = chooseBehaviours(model, options);
     const coveredSteps = new Set<string>();
     const implementation = await openImplementation(openProject, command, options);
@@ -69,7 +70,7 @@ async function run(
       refusals,
       shrink,
       onProgress: (soFar) => progress(`behaviour ${soFar.behaviours} of ${count}, ${soFar.steps} steps`),
-      onFailure: (message) => progress(`making it shorter: ${message}`),
+      onFailure: (message) => progress(`shrinking: ${message}`),
       onStep: (from, { label, to }) => void coveredSteps.add(`${from} ${to} ${label.key}`),
     });
   } finally {
@@ -82,24 +83,24 @@ function assertValidOptions(command: readonly string[], options: DriveCommandOpt
   const { cover, maxLength, random, seed, length } = options;
   assertSpecificationOptions(options);
   if (random !== undefined && (cover ?? maxLength) !== undefined)
-    rejectOptions(
-      '--cover and --max-length are for behaviours that cover the graph, --random for those by chance',
-    );
+    rejectOptions('--cover and --max-length cannot be used with --random');
   if (random === undefined && (seed ?? length) !== undefined)
-    rejectOptions('--seed and --length are for behaviours by chance: say how many with --random');
+    rejectOptions('--seed and --length require --random');
 }
 
 function assertValidImplementation(command: readonly string[], options: DriveCommandOptions): void {
   const { roles, restart, model, graph, timeout } = options;
   if (roles !== true) {
-    if (restart === true) rejectOptions('--restart is for --roles: a program must restart itself');
-    if (command.length === 0) rejectOptions('name the program to test after --, or give --roles');
+    if (restart === true)
+      rejectOptions('--restart requires --roles: an external program must restart itself');
+    if (command.length === 0) rejectOptions('specify the program to test after --, or use --roles');
     return;
   }
-  if (command.length > 0) rejectOptions('give either a program or --roles, not both');
+  if (command.length > 0) rejectOptions('specify either a program or --roles, not both');
   if (graph !== undefined || model === undefined)
-    rejectOptions('--roles needs a model of Paxos, such as --model MCPaxosTiny');
-  if (timeout !== undefined) rejectOptions('--timeout is for a program: the roles answer at once');
+    rejectOptions('--roles requires a Paxos model, such as --model MCPaxosTiny');
+  if (timeout !== undefined)
+    rejectOptions('--timeout cannot be used with --roles: it applies only to an external program');
 }
 
 const defaultRandomLength = 40;
@@ -119,12 +120,12 @@ function chooseBehaviours(model: Model, options: DriveCommandOptions): Behaviour
   if (random === undefined) {
     const generated = generateBehaviours(model.graph(), { cover, maxLength });
     const { behaviours, covered, total } = generated;
-    const missing = covered < total ? `, ${covered} of ${total} of them` : '';
-    return { behaviours, count: behaviours.length, description: `that cover the ${cover}${missing}` };
+    const extent = covered < total ? `${covered} of ${total}` : 'all';
+    return { behaviours, count: behaviours.length, description: `covering ${extent} ${coverNoun(cover)}` };
   }
   const seed = options.seed ?? randomInt(2 ** 31);
   const length = options.length ?? defaultRandomLength;
-  const description = `by chance: to have them again, give --random ${random} --seed ${seed} --length ${length}`;
+  const description = `at random; reproduce with --random ${random} --seed ${seed} --length ${length}`;
   return { behaviours: randomBehaviours(model, random, seed, length), count: random, description, seed };
 }
 

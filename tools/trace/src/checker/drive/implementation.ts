@@ -29,7 +29,7 @@ export async function openImplementation(
   const project = await openProject();
   const [entry] = chooseModels(project, [model], () => false) as [ModelEntry];
   if (entry.module !== 'Paxos' && entry.module !== 'MultiPaxosLeader') {
-    const message = `the roles are those of Paxos and MultiPaxosLeader, and ${entry.name} is a model of ${entry.module}: give --model MCPaxosTiny, say`;
+    const message = `--roles supports only Paxos and MultiPaxosLeader, but ${entry.name} is a model of ${entry.module}; try --model MCPaxosTiny`;
     throw new InputError('options', message);
   }
   const { constants } = await openModel(project, entry);

@@ -21,11 +21,13 @@ export function driveText(
   const lines = [
     `${spec === '' ? against : spec} (${against}): ${verdict}`,
     `  behaviours  ${thousands(behaviours)} ${description}`,
-    `  steps       ${thousands(steps)} taken; ${thousands(reached.reached)} of the ${thousands(reached.total)} steps of the graph (${percent} %)`,
-    `  refusals    ${thousands(refusals)} steps that are not allowed were asked for and refused`,
+    `  steps       ${thousands(steps)} executed, covering ${thousands(reached.reached)} of ${thousands(reached.total)} transitions (${percent} %)`,
+    `  rejected    ${thousands(refusals)} disabled actions, as expected`,
     ...(left === 0
       ? []
-      : [`  left        ${thousands(left)} behaviours, where another step with the same label was taken`]),
+      : [
+          `  abandoned   ${thousands(left)} behaviours, in which the program took another transition with the same label`,
+        ]),
   ];
   return failure === undefined ? lines.join('\n') : `${failureText(failure, colours)}\n\n${lines.join('\n')}`;
 }
@@ -36,12 +38,12 @@ function failureText(failure: DriveFailure, colours: Colours): string {
   const divergence = report && divergenceText(report, colours);
   const counterexample =
     labels.length === 0
-      ? ['  at the very beginning']
+      ? ['  in the initial state']
       : labels.map((label, i) => `  ${String(i + 1).padStart(String(labels.length).length)}  ${label}`);
   return [
     colours.bold(message),
     '',
-    `The shortest way there (found in a behaviour of ${thousands(foundIn)} ${foundIn === 1 ? 'step' : 'steps'}):`,
+    `Counterexample (found in a behaviour of ${thousands(foundIn)} ${foundIn === 1 ? 'step' : 'steps'}):`,
     ...counterexample,
     ...(divergence === undefined ? [] : ['', divergence]),
   ].join('\n');

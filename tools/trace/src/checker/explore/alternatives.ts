@@ -16,19 +16,19 @@ export function alternatives({ result: { reason }, source, flags }: Report): rea
   const explore = `synod explore ${file}${cfg === file.replace(/\.tla$/, '.cfg') ? '' : ` --cfg ${cfg}`}`;
   const java = 'java -cp tla2tools.jar tlc2.tool.distributed';
   return [
-    { command: `${explore} --simulate`, does: 'looks for mistakes on random walks' },
+    { command: `${explore} --simulate`, does: 'searches for violations on random walks' },
     {
       command: `${explore} --until NAME`,
-      does: 'ends at the first state where a definition is TRUE',
+      does: 'stops at the first state in which a definition is TRUE',
     },
     {
       command: `apalache-mc check --config=${cfg} --length=10 ${file}`,
-      does: 'checks all behaviours of up to 10 steps without listing their states, once variables and constants have type annotations',
+      does: 'checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants',
     },
     {
       command: `${java}.TLCServer -config ${cfg} ${file}`,
-      does: 'begins to explore it with TLC on several machines',
+      does: 'starts a distributed TLC run',
     },
-    { command: `${java}.TLCWorker HOST`, does: 'has another machine help the one that is called HOST' },
+    { command: `${java}.TLCWorker HOST`, does: 'adds a worker machine to the TLC server on HOST' },
   ];
 }

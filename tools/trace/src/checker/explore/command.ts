@@ -4,27 +4,27 @@ import type { ExploreFlags } from './flags.js';
 
 export const addExplore: CommandDefinition = defineCommand(
   `
-Finds every state that a specification can reach, and checks there what its cfg file asks for. Exit code 0: all of it holds. 1: something does not, and the shortest way there is shown. 2: it could not find out, and says why.
-<model>                   a specification of your own (NAME.tla), or a model that comes with synod
---cfg <file>              the cfg file: constants, and what is to be checked (default: NAME.cfg beside NAME.tla)
---library <path>          a folder or jar with modules that are not beside the specification; may be given several times
---check <what>            what to check: invariants, refinement (properties), both with a comma between them, or none
---tier <tier>             changes nothing any more (hidden)
---workers <n>             how many threads (default: one at first, and one for each processor after three seconds)
---no-memo                 use the plain evaluator, in one thread and without memoization: slower, for cross-checking a result
---symmetry                count states as one if they differ only by swapped model values; SYMMETRY in the cfg file works without this option
---always-possible <name>  check that a definition can become TRUE again from every state; a set counts as TRUE when it has elements
---without <actions>       with --always-possible: actions that may happen, but are not needed on the way, such as crashes
---unfair                  for properties with <>, ~> or fairness: show a loop that would violate each, and the fairness condition that rules it out
---until <name>            look for the shortest way to a state where a definition is TRUE, and check nothing. Exit code 0: there is one. 1: there is none
---limit <n>               give up when there are more states than this
---timeout <seconds>       give up after this time
+Model-check a TLA+ specification: explore all reachable states, and check the invariants and properties listed in its cfg file. Exit codes: 0 no violation, 1 violation found (the shortest counterexample is printed), 2 inconclusive or error.
+<model>                   a TLA+ module (NAME.tla), or the name of a bundled model
+--cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla)
+--library <path>          additional directory or jar to search for modules; can be repeated
+--check <what>            what to check: invariants, refinement (properties), both separated by a comma, or none
+--tier <tier>             deprecated; has no effect (hidden)
+--workers <n>             number of threads (default: one, then one per processor after three seconds)
+--no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
+--symmetry                treat states that differ only by a permutation of model values as one; SYMMETRY in the cfg file works without this option
+--always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE
+--without <actions>       with --always-possible: actions that may occur but must not be needed to reach that state, such as crashes
+--unfair                  for each property with <>, ~> or fairness: show a cycle that would violate it, and the fairness condition that excludes the cycle
+--until <name>            instead of checking, find the shortest path to a state in which this definition is TRUE; exit with 0 if there is one, 1 if not
+--limit <n>               stop after this many distinct states
+--timeout <seconds>       stop after this many seconds
 --json                    print the result as JSON
---html <file>             write a page that shows the specification, and how it fails if it does
---simulate                walk at random instead of finding all states: finds mistakes in models that are too large, and never says that there are none
---walks <n>               with --simulate: how many walks (default: 1000)
---depth <n>               with --simulate: how many states each has at the most (default: 100)
---seed <n>                with --simulate: another number gives other walks (default: 0)
+--html <file>             write an HTML report with the specification and any counterexample
+--simulate                run random walks instead of an exhaustive search; can find violations in very large models, but cannot prove their absence
+--walks <n>               with --simulate: number of walks (default: 1000)
+--depth <n>               with --simulate: maximum number of states per walk (default: 100)
+--seed <n>                with --simulate: random seed (default: 0)
 synod explore synod/Tickets.tla
 synod explore MCPaxosTiny
 synod explore MCPaxosOne --until 'V!chosen'`,
@@ -47,6 +47,6 @@ type ParsedFlags = Omit<ExploreFlags, 'color'> & { readonly cfg?: string };
 function parseCheck(text: string): ExploreFlags['check'] {
   const names = text === 'none' ? [] : text.split(',').map((name) => name.trim());
   if (names.some((name) => name !== 'invariants' && name !== 'refinement'))
-    throw new InvalidArgumentError('it must be invariants, refinement, both, or none.');
+    throw new InvalidArgumentError('Expected invariants, refinement, both separated by a comma, or none.');
   return { invariants: names.includes('invariants'), refinement: names.includes('refinement') };
 }

@@ -45,9 +45,9 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
   const stray = simulate
     ? undefined
     : (['seed', 'walks', 'depth'] as const).find((name) => flags[name] !== undefined);
-  if (stray !== undefined) throw new InputError('options', `--${stray} is for random walks: add --simulate`);
+  if (stray !== undefined) throw new InputError('options', `--${stray} requires --simulate`);
   if (alwaysPossible === undefined && without.length > 0)
-    throw new InputError('options', '--without is for --always-possible: name that too');
+    throw new InputError('options', '--without requires --always-possible');
   return {
     cfg: flags.config,
     libraries: flags.library,

@@ -33,7 +33,7 @@ function checkInTerminal(file: string, options: CheckModelOptions): Promise<Chec
   const progress = terminalProgress();
   const onProgress: CheckModelOptions['onProgress'] = ({ states, depth, queued }) => {
     if (queued !== undefined)
-      progress(`level ${depth}: ${thousands(states)} states, ${thousands(queued)} of them to be expanded`);
+      progress(`depth ${depth}: ${thousands(states)} distinct states, ${thousands(queued)} queued`);
   };
   return runCheck(
     file,

@@ -20,14 +20,11 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
   if (search === undefined)
     throw new InputError(
       'timeout',
-      `${result.model}: could not tell: not done after ${flags.timeout} seconds`,
+      `${result.model}: inconclusive: timed out after ${flags.timeout} seconds`,
     );
   if (search.ending.type === 'walked' && flags.until === undefined) {
     if (result.stats.states === 0)
-      throw new InputError(
-        'options',
-        '--simulate checked nothing: the model has no initial state to start from',
-      );
+      throw new InputError('options', '--simulate checked nothing: the model has no initial state');
     const [first] = undecidedChecks(result);
     if (first !== undefined)
       throw new InputError('options', `--simulate could not check property ${first.name}: ${first.reason}`);
@@ -67,7 +64,7 @@ export function countMismatch({ result: { stats, symmetry }, search, expected }:
   if (expected === undefined || symmetry !== undefined || search.ending.type !== 'complete') return undefined;
   const { distinct, generated, depth } = expected;
   if (stats.states === distinct && search.generated === generated && stats.depth === depth) return undefined;
-  return `specs/models.json says ${distinct} states, ${generated} generated and depth ${depth}, found are ${stats.states}, ${search.generated} and ${stats.depth}`;
+  return `expected ${distinct} distinct states, ${generated} generated and depth ${depth} (specs/models.json), got ${stats.states}, ${search.generated} and ${stats.depth}`;
 }
 
 /** The trace that is printed before the summary. A dead end is printed after it, with the result of `--always-possible`. */

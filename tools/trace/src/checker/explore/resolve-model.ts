@@ -33,7 +33,7 @@ async function rejectUnknownModel(project: Project, name: string): Promise<never
     if (!(error instanceof InputError)) throw error;
     throw new InputError(
       error.code,
-      `${error.message.replace(/[^?]$/, '$&.')} A module is named by its file: FILE.tla`,
+      `${error.message.replace(/[^?]$/, '$&.')} To check your own module, specify its file: FILE.tla`,
     );
   }
   throw new Error(`chooseModels accepted the unknown model ${name}`);

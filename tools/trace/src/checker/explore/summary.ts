@@ -18,24 +18,22 @@ export function summaryText(report: Report): string {
   const { result, search, flags, peakBytes } = report;
   const { states, generated, depth, walks, workers, stateBytes, durationMs } = result.stats;
   const seconds = durationMs / 1000;
-  const generatedText = generated === undefined ? 'generated not known' : `${thousands(generated)} generated`;
-  const size = states < minStatesForSize ? '' : `${Math.round(stateBytes / states)} bytes a state, `;
+  const generatedText =
+    generated === undefined ? 'generated count unknown' : `${thousands(generated)} generated`;
+  const size = states < minStatesForSize ? '' : `${Math.round(stateBytes / states)} bytes per state, `;
   const rate = seconds === 0 ? 0 : Math.round(states / seconds);
   const skipped =
     flags.until === undefined ? result.unchecked.filter(({ status }) => status === 'skipped') : [];
   const rows: readonly (readonly [string, string])[] = [
     walks === undefined
-      ? ['states', `${thousands(states)}, ${generatedText}, depth ${depth}`]
-      : [
-          'walks',
-          `${thousands(walks)}, the longest of ${depth} states; --seed ${flags.seed ?? 0} repeats them`,
-        ],
+      ? ['states', `${thousands(states)} distinct, ${generatedText}, depth ${depth}`]
+      : ['walks', `${thousands(walks)}, longest ${depth} states; reproduce with --seed ${flags.seed ?? 0}`],
     ...(search.uncounted ?? []).map((reason) => ['unknown', `generated states: ${reason}`] as const),
-    [walks === undefined ? 'checked' : 'judged', checkedText(evaluatedChecks(report))],
+    [walks === undefined ? 'checked' : 'sampled', checkedText(evaluatedChecks(report))],
     ...sectionTexts(skipped).map((text) => ['skipped', `${text} (--check)`] as const),
-    ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states a second`],
-    ['engine', workers === 1 ? 'one thread' : `${workers} threads`],
-    ['memory', `${size}${thousands(Math.round(peakBytes / 1e6))} MB in all`],
+    ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states/s`],
+    ['engine', workers === 1 ? '1 thread' : `${workers} threads`],
+    ['memory', `${size}${thousands(Math.round(peakBytes / 1e6))} MB total`],
     ...result.ignored.map((text) => ['ignored', text] as const),
     ...result.warnings.map((text) => ['warning', text] as const),
   ];
@@ -44,7 +42,7 @@ export function summaryText(report: Report): string {
     outcomeLine(report),
     ...rows.map(([label, text]) => `  ${label.padEnd(9)}${text}`),
     ...undecidedChecks(result).map(({ kind, name, reason }) => `not checked: ${kind} ${name}: ${reason}`),
-    ...(suggestions.length === 0 ? [] : ['what else can be done:', ...suggestions]),
+    ...(suggestions.length === 0 ? [] : ['alternatives:', ...suggestions]),
   ].join('\n');
 }
 
@@ -57,23 +55,23 @@ export function outcomeLine(report: Report): string {
 function outcomeText(report: Report): string {
   const { result, flags } = report;
   const { until } = flags;
-  if (isUnreachable(report)) return `${until} is TRUE in no state: all were explored`;
+  if (isUnreachable(report)) return `${until} is FALSE in every reachable state`;
   if (result.verdict === 'violated') {
     const { kind, name } = result.violation;
-    return kind === 'dead-end' ? `${name} can become impossible` : 'does not hold';
+    return kind === 'dead-end' ? `${name} can become unreachable` : 'violation found';
   }
   if (result.witness !== undefined) return `found a state where ${until} is TRUE`;
-  if (result.reason === 'max-states') return 'could not tell: there are more states than --limit';
-  if (result.reason === 'memory') return 'could not tell: there is no memory for more states';
-  if (result.reason === 'aborted') return 'could not tell: interrupted';
-  if (result.reason === 'timeout') return `could not tell: not done after ${flags.timeout} seconds`;
-  if (result.reason === 'error') return 'could not tell: a rule of TLA+ is broken';
+  if (result.reason === 'max-states') return 'inconclusive: the number of states exceeds --limit';
+  if (result.reason === 'memory') return 'inconclusive: out of memory';
+  if (result.reason === 'aborted') return 'inconclusive: interrupted';
+  if (result.reason === 'timeout') return `inconclusive: timed out after ${flags.timeout} seconds`;
+  if (result.reason === 'error') return 'inconclusive: evaluation error';
   if (flags.simulate === true)
     return until === undefined
-      ? 'met nothing wrong on random walks; the model was not checked'
-      : `could not tell: ${until} is TRUE in no state of these random walks`;
+      ? 'no violation found on random walks; the search was not exhaustive'
+      : `inconclusive: no random walk reached a state where ${until} is TRUE`;
   if (until !== undefined)
-    return `could not tell: TLCSet("exit", TRUE) ended the search before ${until} was TRUE`;
+    return `inconclusive: TLCSet("exit", TRUE) stopped the search before ${until} was TRUE`;
   return noViolationText(report);
 }
 
@@ -82,14 +80,14 @@ function noViolationText(report: Report): string {
   const { result, search } = report;
   const { alwaysPossible } = result;
   if (alwaysPossible?.verdict === 'inconclusive')
-    return `could not tell whether ${alwaysPossible.name} is always possible: ${alwaysPossible.reason}`;
-  if (!search.hasVariables) return 'all assumptions hold; there are no variables';
+    return `inconclusive: cannot determine whether ${alwaysPossible.name} is always possible: ${alwaysPossible.reason}`;
+  if (!search.hasVariables) return 'all assumptions hold; the specification has no variables';
   const undecided = undecidedChecks(result).map(({ kind, name }) => `${kind} ${name}`);
   const text =
     undecided.length === 0
-      ? 'nothing wrong'
-      : `nothing wrong in what was checked; not checked: ${undecided.join(', ')}`;
-  if (search.left !== undefined) return `ended by TLCSet("exit", TRUE), ${text}`;
+      ? 'no violation found'
+      : `no violation found; not checked: ${undecided.join(', ')}`;
+  if (search.left !== undefined) return `stopped by TLCSet("exit", TRUE), ${text}`;
   return countMismatch(report) ?? `all states explored, ${text}`;
 }
 

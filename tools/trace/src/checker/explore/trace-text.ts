@@ -26,30 +26,30 @@ export function withTraces(report: Report, summary: string): string {
 }
 
 function headline({ result, search: { ending }, flags }: Report): string {
-  if (result.verdict === 'holds') return `${flags.until} is TRUE in the last of these states`;
+  if (result.verdict === 'holds') return `${flags.until} is TRUE in the last state of this behaviour`;
   if (result.verdict === 'inconclusive') {
     if (ending.type === 'error' && ending.assumption !== undefined)
       return `ASSUME ${ending.assumption} cannot be evaluated`;
     if (result.errorTrace?.steps.length === 0) return 'the initial states cannot be computed';
-    return 'the last of these states, or a step from it, cannot be evaluated';
+    return 'evaluation failed in the last state of this behaviour, or in a step from it';
   }
   const { violation, counterexample } = result;
   const { name } = violation;
   switch (violation.kind) {
     case 'invariant':
-      return `the invariant ${name} does not hold in the last of these states`;
+      return `invariant ${name} is violated in the last state of this behaviour`;
     case 'property':
       return {
-        initial: `the property ${name} does not allow this initial state`,
-        always: `the property ${name} does not hold in the last of these states`,
-        step: `the property ${name} does not allow the last of these steps`,
+        initial: `property ${name} is violated by this initial state`,
+        always: `property ${name} is violated in the last state of this behaviour`,
+        step: `property ${name} is violated by the last step of this behaviour`,
       }[violation.part];
     case 'liveness':
-      return `the property ${name} does not hold if things go on like this for ever`;
+      return `property ${name} is violated by this infinite behaviour`;
     case 'deadlock':
-      return 'the last of these states has no next one: deadlock';
+      return 'deadlock: the last state of this behaviour has no successor';
     case 'assertion':
-      return `an assertion fails${counterexample.steps.length === 0 ? '' : ' in the last of these states, or in a step from it'}: ${violation.message}`;
+      return `assertion failed${counterexample.steps.length === 0 ? '' : ' in the last state of this behaviour, or in a step from it'}: ${violation.message}`;
     case 'assumption':
       return `ASSUME ${name} is false`;
     case 'postcondition':
@@ -63,7 +63,7 @@ function headline({ result, search: { ending }, flags }: Report): string {
 function traceLines({ steps, unmatched, loop, falseConditions }: Trace, paint: Colours): readonly string[] {
   return [
     ...steps.flatMap((step, index) => [
-      `  ${index + 1}. ${index === 0 ? 'in the initial state' : (step.action ?? 'a step')}`,
+      `  ${index + 1}. ${index === 0 ? 'initial state' : (step.action ?? 'unnamed action')}`,
       ...stateLines(step, steps[index - 1]),
     ]),
     ...(unmatched === undefined ? [] : unmatchedLines(unmatched)),
@@ -76,13 +76,14 @@ function traceLines({ steps, unmatched, loop, falseConditions }: Trace, paint: C
 function stateLines({ state, alias }: TraceStep, previous: TraceStep | undefined): readonly string[] {
   if (alias === undefined)
     return previous === undefined ? stateText(state) : changesText(previous.state, state);
-  const error = alias.error === undefined ? [] : [`    ALIAS cannot be evaluated here: ${alias.error}`];
+  const error =
+    alias.error === undefined ? [] : [`    ALIAS cannot be evaluated in this state: ${alias.error}`];
   return [...stateText(alias.state), ...error];
 }
 
 function unmatchedLines({ log, line, lines, event }: UnmatchedLine): readonly string[] {
   return [
-    `the log is matched up to line ${line - 1} of ${lines}: no step takes ${log}[${line}]`,
+    `the trace matches up to line ${line - 1} of ${lines}: no step matches ${log}[${line}]`,
     `    ${event}`,
   ];
 }
@@ -90,8 +91,8 @@ function unmatchedLines({ log, line, lines, event }: UnmatchedLine): readonly st
 function loopLines({ start, stuttering, action, reasons }: Loop, paint: Colours): readonly string[] {
   return [
     stuttering
-      ? '  and stays there for ever'
-      : `  and back to state ${start + 1}${action === undefined ? '' : ` by ${action}`}`,
+      ? '  stuttering forever'
+      : `  back to state ${start + 1}${action === undefined ? '' : ` via ${action}`}`,
     ...reasons.map((reason) => `  ${paint.bold('because')} ${reason}`),
   ];
 }
@@ -101,24 +102,27 @@ function unfairLoopLines(
   paint: Colours,
 ): readonly string[] {
   return [
-    paint.bold(`${name} holds because of fairness: without it, things could go on like this for ever`),
+    paint.bold(`${name} holds only under fairness: this infinite behaviour would otherwise violate it`),
     ...traceLines(trace, paint),
-    ...excludedBy.map((condition) => `  ${paint.bold('unfair:')} ${condition} rules it out`),
-    ...alsoNeeded.map((condition) => `  ${paint.bold('needed, too:')} ${condition}`),
+    ...excludedBy.map((condition) => `  ${paint.bold('excluded by:')} ${condition}`),
+    ...alsoNeeded.map((condition) => `  ${paint.bold('also required:')} ${condition}`),
   ];
 }
 
 function alwaysPossibleLines(result: AlwaysPossibleResult, paint: Colours): readonly string[] {
   const { name, without, verdict, reason, deadEnds, counterexample } = result;
   const excluding = without.length === 0 ? '' : ` without ${without.join(' or ')}`;
-  if (verdict === 'holds') return [`always possible: from each state, steps${excluding} lead to ${name}`];
-  if (counterexample === undefined) return [`always possible: could not tell whether ${name} is: ${reason}`];
-  const others = deadEnds === 1 ? '' : ` The same is true of ${thousands(deadEnds - 1)} other states.`;
+  if (verdict === 'holds') return [`always possible: ${name} is reachable from every state${excluding}`];
+  if (counterexample === undefined) return [`always possible: inconclusive for ${name}: ${reason}`];
+  const others =
+    deadEnds === 1
+      ? ''
+      : ` It is also unreachable from ${thousands(deadEnds - 1)} other ${deadEnds === 2 ? 'state' : 'states'}.`;
   return [
     paint.bold(
-      `${name} can become impossible: no steps${excluding} lead to it from the last of these states`,
+      `${name} can become unreachable: no path${excluding} leads to it from the last state of this behaviour`,
     ),
     ...traceLines(counterexample, paint),
-    `  ${paint.bold('out of reach:')} ${name}.${others}`,
+    `  ${paint.bold('unreachable:')} ${name}.${others}`,
   ];
 }

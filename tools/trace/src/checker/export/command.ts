@@ -5,21 +5,21 @@ import type { ExportSpecOptions } from './user-spec.js';
 
 export const addExport: CommandDefinition = defineCommand(
   `
-Lets TLC find all states and steps of a specification, and writes them into a folder that the other commands read with --graph (needs Java).
-[model...]      without --spec: models that come with synod (default: all but the largest)
---spec <file>   a specification of your own: its TLA+ module, NAME.tla; needs --out
---out <folder>  write into this folder
---cfg <file>    the constants of --spec, as TLC reads them (default: NAME.cfg beside NAME.tla)
---plain         with --spec: leave the files as TLC wrote them, uncompressed
---compare       write nothing, but compare with the last export: exit code 1 if it differs (formerly --check)
---or-manifests  where there is no TLC, check the checksums of the last export instead of failing
+Export the state graph of a specification with TLC, to a directory that other commands read with --graph. Requires Java.
+[model...]      without --spec: bundled models to export (default: all but the largest)
+--spec <file>   TLA+ module to export (NAME.tla); requires --out
+--out <dir>     output directory
+--cfg <file>    TLC cfg file for --spec (default: NAME.cfg next to NAME.tla)
+--plain         with --spec: keep TLC's output files uncompressed
+--compare       compare with the previous export instead of writing; exit with 1 if they differ (formerly --check)
+--or-manifests  if TLC is unavailable, verify the checksums of the previous export instead of failing
 synod export --spec synod/Tickets.tla --out tickets-export`,
   async ({ project }, models: string[], options: ExportOptions & Partial<ExportSpecOptions>) => {
     const { spec } = options;
     if (spec !== undefined)
       return (await import('./user-spec.js')).exportSpecCommand(models, { ...options, spec });
     if ((options.cfg ?? options.config) !== undefined)
-      throw new InputError('options', '--cfg is for --spec: name that too');
+      throw new InputError('options', '--cfg requires --spec');
     return (await import('./handler.js')).exportCommand(await project(), models, options);
   },
 );

@@ -47,7 +47,7 @@ async function tryFindTlc(optional: boolean): Promise<Tlc | undefined> {
     if (!optional || !(error instanceof InputError) || !['no-tlc', 'no-java'].includes(error.code))
       throw error;
     console.log(
-      `TLC cannot be had here, so the committed exports are held to their manifests: ${error.message}`,
+      `TLC is unavailable, so the committed exports are verified against their manifests: ${error.message}`,
     );
     return undefined;
   }
@@ -57,7 +57,7 @@ async function verifyCommitted(project: Project, models: readonly ModelEntry[]):
   for (const entry of models) {
     const { name } = entry;
     const { counts } = await verifyManifest(join(project.traces, name), folderOf(project, entry));
-    console.log(`${name}: ${thousands(counts.distinct)} states, as its manifest says`);
+    console.log(`${name}: ${thousands(counts.distinct)} states, matches its manifest`);
   }
   return 0;
 }
@@ -77,7 +77,7 @@ async function compareWithNewExport(project: Project, entry: ModelEntry, tlc: Tl
     const fresh = join(folder, name);
     await exportWithProgress(await planExport(project, entry), fresh, { tlc, signal });
     const difference = await compareExports(join(project.traces, name), fresh, entry);
-    console.log(`${name}: ${difference ?? 'exported anew, the same'}`);
+    console.log(`${name}: ${difference ?? 'matches a fresh export'}`);
     return difference === undefined ? 0 : 1;
   });
 }
@@ -98,14 +98,15 @@ async function compareExports(
     const file = (['steps.dot', 'states.txt'] as const).find(
       (name) => committedManifest.files[name].sha256 !== freshManifest.files[name].sha256,
     );
-    if (file !== undefined) return `${file} is not what TLC writes now; run "synod export ${entry.name}"`;
+    if (file !== undefined)
+      return `${file} differs from a fresh TLC export; run "synod export ${entry.name}"`;
   }
   const [expected, actual] = [
     await readExport(committed, committedManifest, entry),
     await readExport(fresh, freshManifest, entry),
   ];
   const { divergences, paths, same } = compareGraphs(expected.graph, actual.graph);
-  if (divergences.length > 0) return 'TLC finds other states or steps now than those committed';
+  if (divergences.length > 0) return 'the committed states or transitions differ from a fresh TLC export';
   const [first] = compareOperators(expected.graph, paths, same, expected.operators, actual.operators);
-  return first && `TLC finds another value of ${first.operator} now than the one committed`;
+  return first && `the committed value of ${first.operator} differs from a fresh TLC export`;
 }

@@ -23,7 +23,7 @@ export interface ExportSpecOptions {
 }
 
 /**
- * `synod export --spec FILE.tla --out FOLDER`: runs TLC on a user's specification and exports its state graph, with
+ * `synod export --spec FILE.tla --out DIR`: runs TLC on a user's specification and exports its state graph, with
  * each transition labelled by its action and arguments.
  *
  * @param models names of bundled models; must be empty
@@ -34,17 +34,16 @@ export async function exportSpecCommand(
   options: ExportSpecOptions,
 ): Promise<number> {
   const { spec, out, plain, check, orManifests } = options;
-  if (models.length > 0)
-    rejectOptions('--spec exports a specification of your own: leave out the name of the model');
+  if (models.length > 0) rejectOptions('specify either --spec or a model name, not both');
   if (check === true || orManifests === true)
-    rejectOptions('--compare and --or-manifests are for the bundled models');
-  if (out === undefined) return rejectOptions('--spec needs a folder to write to: name it with --out');
+    rejectOptions('--compare and --or-manifests apply only to bundled models');
+  if (out === undefined) return rejectOptions('--spec requires an output directory: specify it with --out');
   const model = basename(spec, '.tla');
   const cfg = cfgOf(options);
   const opened = await openModule(spec, cfg ?? join(dirname(spec), `${model}.cfg`));
   const { plan, stateDependent } = await planUserExport(opened, dirname(spec), cfg);
   for (const action of stateDependent) {
-    const message = `what the parameters of ${action} can be depends on the state: its steps are exported without them`;
+    const message = `the parameter domains of ${action} depend on the state, so its transitions are exported without parameters`;
     console.error(`synod: warning: ${spec}: ${message}`);
   }
   const tlc = await findTlc({ log: (text) => console.error(`synod: ${text}`) });

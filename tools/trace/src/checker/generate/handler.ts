@@ -30,10 +30,10 @@ export async function generateCommand(
   if (out !== undefined) await assertEmptyOrMissing(out);
   const progress = terminalProgress();
   try {
-    progress('reading the graph');
+    progress('loading the state graph');
     const source = withModuleName(await openFromOptions(openProject, options));
     for (const warning of source.warnings) console.error(`synod: warning: ${source.name}: ${warning}`);
-    progress('finding behaviours');
+    progress('generating behaviours');
     const generated = generateForModel(source, { cover, maxLength });
     const statistics = toStatistics(source, generated, options);
     if (out !== undefined) {
@@ -88,5 +88,5 @@ function assertValidOptions(options: GenerateCommandOptions): void {
   const { out, observe } = options;
   assertSpecificationOptions(options);
   if (observe !== undefined && out === undefined)
-    rejectOptions('--observe says what traces have: name the folder for them with --out');
+    rejectOptions('--observe requires --out: it selects the variables in the written traces');
 }

@@ -14,3 +14,8 @@ export interface GenerateCommandOptions extends SpecificationOptions {
 /** Duplicated from @synod/conformance so that parsing the options does not load that package. */
 export const covers: readonly Cover[] = ['actions', 'states', 'steps'];
 export const observations: readonly Observe[] = ['all', 'changed', 'none'];
+
+/** The term that reports use for a `--cover` value. */
+export function coverNoun(cover: Cover): string {
+  return cover === 'steps' ? 'transitions' : cover;
+}

@@ -18,11 +18,11 @@ export interface NewFile {
 export async function assertEmptyOrMissing(folder: string): Promise<boolean> {
   try {
     if (!(await stat(folder)).isDirectory()) {
-      throw new InputError('out', '--out takes a folder, and this is a file', { file: folder });
+      throw new InputError('out', '--out must be a directory, but this is a file', { file: folder });
     }
     const [firstEntry] = await readdir(folder);
     if (firstEntry === undefined) return true;
-    const message = `the folder must be new or empty, and ${firstEntry} is in it: name another one with --out, or remove it`;
+    const message = `the directory must be new or empty, but it contains ${firstEntry}; remove it, or choose another with --out`;
     throw new InputError('out', message, { file: folder });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
@@ -75,6 +75,6 @@ export async function writeNewFolder(folder: string, files: Iterable<NewFile>): 
 /** Converts a file system error to an InputError. Other errors are returned unchanged. */
 function toWriteError(error: unknown, folder: string): unknown {
   if (!(error instanceof Error) || !('syscall' in error)) return error;
-  const message = `The folder cannot be written: ${error.message}.`;
+  const message = `Cannot write to the directory: ${error.message}.`;
   return new InputError('cannot-write', message, { file: folder }, { cause: error });
 }

@@ -2,7 +2,7 @@ import type { Cover, Generated, Model, SpaceBehaviour, Uncovered } from '@synod/
 import { counted, thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { doneJson } from '../../terminal/json-frame.js';
-import type { GenerateCommandOptions } from './options.js';
+import { coverNoun, type GenerateCommandOptions } from './options.js';
 
 /** Limits for the terminal report. Behaviours are shown only without `--out`. */
 const maxBehavioursShown = 3;
@@ -25,10 +25,12 @@ export function generatedText(
 function statisticsText(statistics: GenerationStatistics, colours: Colours): string {
   const { against, cover, covered, total, behaviours, events, longest, bound, ratio } = statistics;
   const minBehaviours = bound.behaviours === undefined ? '' : ` in ${counted(bound.behaviours, 'behaviour')}`;
-  const comparison = bound.exact ? 'nothing shorter exists' : `these are ${ratio.toFixed(3)} times as many`;
+  const comparison = bound.exact
+    ? 'the event count is optimal'
+    : `the result has ${ratio.toFixed(3)} times as many`;
   const rows = [
-    ['covered', `${thousands(covered)} of ${thousands(total)} ${cover}`],
-    ['behaviours', `${thousands(behaviours)}, the longest with ${counted(longest, 'step')}`],
+    ['covered', `${thousands(covered)} of ${thousands(total)} ${coverNoun(cover)}`],
+    ['behaviours', `${thousands(behaviours)}, longest ${counted(longest, 'step')}`],
     ['events', thousands(events)],
     ['lower bound', `${counted(bound.events, 'event')}${minBehaviours}: ${comparison}`],
   ];
@@ -44,11 +46,10 @@ function uncoveredText({ uncovered, maxLength, cover }: GenerationStatistics): s
   const parts: string[] = [];
   if (tooDeep.length > 0)
     parts.push(
-      `no behaviour with ${counted(maxLength ?? 0, 'step')} reaches these ${cover}:`,
+      `${coverNoun(cover)} not reachable within ${counted(maxLength ?? 0, 'step')}:`,
       ...uncoveredLines(tooDeep),
     );
-  if (unreachable.length > 0)
-    parts.push(`no behaviour reaches these ${cover}:`, ...uncoveredLines(unreachable));
+  if (unreachable.length > 0) parts.push(`unreachable ${coverNoun(cover)}:`, ...uncoveredLines(unreachable));
   return parts.join('\n');
 }
 
@@ -61,7 +62,7 @@ function uncoveredLines(items: readonly Uncovered[]): readonly string[] {
 }
 
 function uncoveredLine(item: Uncovered): string {
-  const needs = item.needs === undefined ? '' : `, which needs ${item.needs}`;
+  const needs = item.needs === undefined ? '' : ` (needs ${counted(item.needs, 'step')})`;
   switch (item.type) {
     case 'action':
       return `${displayLabel(item.action)}${needs}`;
@@ -82,8 +83,8 @@ function behavioursText(behaviours: readonly SpaceBehaviour[], colours: Colours)
     behaviours.length > maxBehavioursShown
       ? [`  and ${thousands(behaviours.length - maxBehavioursShown)} more`]
       : [];
-  const heading = colours.bold('those that add most come first');
-  return [heading, ...shown, ...rest, '', '--out FOLDER writes all of them as traces.'].join('\n');
+  const heading = colours.bold('behaviours, ordered by added coverage');
+  return [heading, ...shown, ...rest, '', 'Use --out DIR to write all behaviours as traces.'].join('\n');
 }
 
 function fileRange(behaviours: number): string {
@@ -93,7 +94,7 @@ function fileRange(behaviours: number): string {
 }
 
 function displayLabel(label: string): string {
-  return label === '' ? '(no name)' : label;
+  return label === '' ? '(unnamed)' : label;
 }
 
 /** Statistics of the generated behaviours. The field names appear in the JSON output. */

@@ -3,16 +3,16 @@ import type { GraphOptions } from './handler.js';
 
 export const addGraph: CommandDefinition = defineCommand(
   `
-Converts the states and steps that TLC wrote down, of any specification, into a format that other programs read, or prints figures of them.
-<file>               what TLC wrote: a dump, an error trace, the folder of an export, or - for standard input
---to <format>        ndjson (default), json, itf or dot
---out <file>         write into this file
---path <state>       with --to itf: write the steps to this state (its number, or values)
---stats              print figures: how many states, steps and levels there are
---json               with --stats: print them as JSON
---tlc-output <file>  a file with what TLC printed; it shows whether the graph is complete (formerly --log)
---variables <names>  the variables in their order, separated by commas, if the file lacks them
---cfg <file>         the cfg file that TLC ran with; it says whether SYMMETRY or VIEW merged states
+Convert a TLC state graph of any specification to another format, or print its statistics.
+<file>               a TLC dump, an error trace, an export directory, or - for standard input
+--to <format>        output format: ndjson (default), json, itf or dot
+--out <file>         write to this file
+--path <state>       with --to itf: write the path to this state, given by number or by variable values
+--stats              print statistics, such as the number of states and transitions, and the depth
+--json               with --stats: print the statistics as JSON
+--tlc-output <file>  TLC's console output, used to determine whether the graph is complete (formerly --log)
+--variables <names>  comma-separated variable names, in order, if the file does not name them
+--cfg <file>         cfg file of the TLC run, used to determine whether SYMMETRY or VIEW merged states
 synod graph states.dot --stats
 synod graph states.dot --to json --out states.json`,
   async ({ color }, file: string, options: Omit<GraphOptions, 'color'> & { readonly config?: string }) => {

@@ -8,7 +8,7 @@ export function findState(graph: StateGraph, order: Int32Array, selector: string
     if (index < order.length) return index;
     throw new InputError(
       'no-state',
-      `there is no state ${selector}; states are numbered from 0 to ${order.length - 1}`,
+      `state ${selector} does not exist; states are numbered from 0 to ${order.length - 1}`,
     );
   }
   const conditions = parseState(selector).map(({ name, text }) => {
@@ -16,7 +16,7 @@ export function findState(graph: StateGraph, order: Int32Array, selector: string
     if (variable < 0) {
       throw new InputError(
         'no-variable',
-        `${name} is not a variable; the variables are ${graph.variables.join(', ')}`,
+        `unknown variable ${name}; the variables are ${graph.variables.join(', ')}`,
       );
     }
     return { variable, value: key(parseValue(text)) };

@@ -78,18 +78,18 @@ function outputFormat({ to, stats, json, out, path }: GraphOptions): Format | un
   if (to !== undefined && format === undefined) {
     const suggestion = nearest(to, formats);
     const hint = suggestion === undefined ? '' : `, did you mean ${suggestion}?`;
-    const message = `there is no format ${to}${hint} (${formats.join(', ')})`;
+    const message = `unknown format ${to}${hint} (${formats.join(', ')})`;
     throw new InputError('unknown-format', message);
   }
   if (json === true && stats !== true) {
-    throw new InputError('options', '--json is for the figures of --stats; the graph as JSON is --to json');
+    throw new InputError('options', '--json requires --stats; to convert the graph to JSON, use --to json');
   }
   if (path !== undefined && format !== 'itf') {
-    throw new InputError('options', '--path goes with --to itf: it is the state that the trace ends in');
+    throw new InputError('options', '--path requires --to itf: it selects the last state of the trace');
   }
   if (stats !== true) return format ?? 'ndjson';
   if (format !== undefined && out === undefined) {
-    const message = '--to and --stats both write to standard output: give the graph a file with --out';
+    const message = '--to and --stats both write to standard output; use --out to write the graph to a file';
     throw new InputError('options', message);
   }
   return out === undefined ? undefined : (format ?? 'ndjson');
@@ -124,22 +124,20 @@ function selectBehaviour(
   if (path === undefined) {
     if (first === undefined) {
       const message =
-        'A graph is not a trace, and an ITF file is one: name the state that it is to end in with --path, or use another format.';
+        'An ITF file holds a single trace, not a graph. Select the last state with --path, or use another format.';
       throw new InputError('no-trace', message, { file });
     }
     if (behaviours.length > 1) {
-      console.error(
-        `synod: warning: ${file}: there are ${behaviours.length} error traces; this is the first`,
-      );
+      console.error(`synod: warning: ${file}: found ${behaviours.length} error traces; using the first`);
     }
     return first;
   }
   if (!known.initial || !known.steps) {
-    const missing = known.steps ? 'say which states are initial' : 'have the steps';
-    throw new InputError('no-path', `There is no path to a state: the file does not ${missing}.`, { file });
+    const missing = known.steps ? 'identify the initial states' : 'contain transitions';
+    throw new InputError('no-path', `Cannot compute a path: the file does not ${missing}.`, { file });
   }
   const state = order[findState(graph, order, path)] as number;
   const behaviour = behaviourTo(graph, state);
   if (behaviour !== undefined) return behaviour;
-  throw new InputError('no-path', 'No step leads to this state.', { file });
+  throw new InputError('no-path', 'This state is unreachable.', { file });
 }

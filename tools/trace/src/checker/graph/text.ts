@@ -11,25 +11,24 @@ export function statisticsText(statistics: GraphStatistics, colours: Colours): s
   const rows: [string, string][] = [
     ['states', formatCount(statistics.states)],
     ['initial states', formatCount(statistics.initial)],
-    ['distinct labelled steps', formatCount(statistics.steps)],
-    ['steps that change nothing', formatCount(statistics.selfLoops)],
-    ['states without a step', formatCount(statistics.terminal)],
+    ['distinct labelled transitions', formatCount(statistics.steps)],
+    ['stuttering transitions', formatCount(statistics.selfLoops)],
+    ['states without successors', formatCount(statistics.terminal)],
     ['depth', formatCount(statistics.depth)],
     ['strongly connected components', formatCount(statistics.components)],
-    ['steps out of a state, at most', formatCount(outDegree && outDegree.max)],
-    ['steps into a state, at most', formatCount(inDegree && inDegree.max)],
-    ['steps of a state, on average', outDegree === null ? '–' : outDegree.mean.toFixed(2)],
+    ['maximum out-degree', formatCount(outDegree && outDegree.max)],
+    ['maximum in-degree', formatCount(inDegree && inDegree.max)],
+    ['mean out-degree', outDegree === null ? '–' : outDegree.mean.toFixed(2)],
   ];
-  if ((statistics.unreached ?? 0) > 0)
-    rows.push(['states that no step leads to', formatCount(statistics.unreached)]);
+  if ((statistics.unreached ?? 0) > 0) rows.push(['unreachable states', formatCount(statistics.unreached)]);
   const parts = [plainTable(['graph', ''], rows, colours)];
   if (levels !== null) parts.push(levelsText(levels, colours));
   if (actions !== null && actions.length > 0) {
     const actionRows = actions.map(({ action, steps }) => [
-      action === '' ? '(no name)' : action,
+      action === '' ? '(unnamed)' : action,
       formatCount(steps),
     ]);
-    parts.push(plainTable(['action', 'steps'], actionRows, colours));
+    parts.push(plainTable(['action', 'transitions'], actionRows, colours));
   }
   const values = variables.map((variable) => [variable.variable, formatCount(variable.values)]);
   parts.push(plainTable(['variable', 'values'], values, colours));
@@ -46,7 +45,7 @@ function levelsText(levels: readonly number[], colours: Colours): string {
         .join('  ')}`,
     );
   }
-  return [colours.bold('states on each level, from the initial ones'), ...lines].join('\n');
+  return [colours.bold('states per depth, starting with the initial states'), ...lines].join('\n');
 }
 
 function formatCount(value: number | null): string {

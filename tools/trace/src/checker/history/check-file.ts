@@ -58,7 +58,7 @@ export function checkHistoryFile(
     return { file, history, model: model.name, verdict };
   } catch (error) {
     if (error instanceof RangeError && error.message.includes('call stack')) {
-      throw new InputError('syntax', 'its values are nested too deeply', { file }, { cause: error });
+      throw new InputError('syntax', 'values are nested too deeply', { file }, { cause: error });
     }
     if (!(error instanceof HistoryError)) throw error;
     const { line } = error;
@@ -88,7 +88,7 @@ function parseInitialValue(text: string): unknown {
 export async function loadCustomModel(name: string | undefined): Promise<CustomModel> {
   if (name === undefined || modelNamed(name) !== undefined) return undefined;
   if (!/\.[cm]?js$/.test(name)) {
-    const message = `there is no model "${name}": take ${modelNames.join(', ')}, or a file .js or .mjs that exports one`;
+    const message = `unknown model "${name}"; expected ${modelNames.join(', ')}, or a .js or .mjs file that exports a model`;
     throw new InputError('model', message);
   }
   let loaded: { readonly default?: Partial<Model> };
@@ -96,13 +96,17 @@ export async function loadCustomModel(name: string | undefined): Promise<CustomM
     loaded = (await import(pathToFileURL(resolve(name)).href)) as typeof loaded;
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message.split('\n', 1)[0] : String(cause);
-    throw new InputError('model', `the model cannot be loaded: ${reason}`, { file: name }, { cause });
+    throw new InputError('model', `cannot load the model: ${reason}`, { file: name }, { cause });
   }
   const model = loaded.default;
   if (typeof model?.step !== 'function' || model.init === undefined) {
-    throw new InputError('model', 'its default export is no model: that has "init" and "step"', {
-      file: name,
-    });
+    throw new InputError(
+      'model',
+      'the default export is not a model; expected an object with "init" and "step"',
+      {
+        file: name,
+      },
+    );
   }
   return { name, ...model } as Model;
 }

@@ -43,9 +43,9 @@ it('reports and draws the offending response in a UTF-16 file with CRLF line end
   const utf16 = file('stale.txt', Buffer.from(`\uFEFF${stale.replaceAll('\n', '\r\n')}`, 'utf16le'));
   const picture = join(folder, 'wrong.svg');
   expect(await run([utf16], { picture })).toBe(
-    `stale.txt:5: not linearizable: process 1: read → "<b>" fits into no order of the operations
-  possible: 7
-  these 2 operations cannot all be right, whatever the others did:
+    `stale.txt:5: not linearizable: process 1: read → "<b>" cannot be linearized
+  valid results: 7
+  these 2 operations cannot be linearized, regardless of the others:
   process 2  ├ write 7 ┤
   process 1              ╞ read → "<b>" ╡
 exit code 1`,
@@ -55,12 +55,14 @@ exit code 1`,
 
 it('notes that the counterexample may not be minimal if minimization times out', async () => {
   const hurried = file('hurried.txt', stale);
-  expect(await run([hurried])).toContain('these 2 operations cannot all be right, whatever the others did:');
+  expect(await run([hurried])).toContain(
+    'these 2 operations cannot be linearized, regardless of the others:',
+  );
   let now = 0;
   // Every reading of the clock advances it by an hour.
   vi.spyOn(Date, 'now').mockImplementation(() => (now += 3_600_000));
   expect(await run([hurried])).toContain(
-    'these 3 operations cannot all be right, whatever the others did (perhaps',
+    'these 3 operations cannot be linearized, regardless of the others (may not',
   );
 });
 
@@ -68,9 +70,9 @@ it('checks the remaining files if one is unreadable, and reports inconclusive re
   const good = file('good.txt', stale.replace(/<b>\n$/, '7\n'));
   const zero = file('zero.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
   expect(await run([join(folder, 'none.edn'), good, zero])).toBe(
-    `synod: none.edn: There is no such file.
+    `synod: none.edn: No such file.
 good.txt: linearizable (3 operations on a register)
-zero.txt: could not tell: each register would have to be 0 at first: say --initial 0 if it is, or --initial nil
+zero.txt: inconclusive: the history is linearizable only if each register is initially 0; specify --initial 0 if so, or else --initial nil
 exit code 2`,
   );
   expect(await run([zero], { initial: '0' })).toContain('exit code 0');
@@ -106,11 +108,11 @@ it('warns about concatenated client histories that are not sorted by time', asyn
     operation(2, 'read', 1, 5),
   ];
   expect(await run([file('clients.jsonl', first + second)])).toContain(
-    'synod: clients.jsonl:5: by its time, this came before what stands above it',
+    "synod: clients.jsonl:5: this operation's timestamps are earlier",
   );
   // Concurrent operations may appear in any order.
   const concurrent = operation(1, 'write', 2, 4) + second.replaceAll(':1,', ':2,');
-  expect(await run([file('near.jsonl', concurrent)])).not.toContain('by its time');
+  expect(await run([file('near.jsonl', concurrent)])).not.toContain('timestamps');
 });
 
 it('accepts a user-defined model', async () => {
@@ -123,7 +125,7 @@ it('accepts a user-defined model', async () => {
     { process: 0, type: 'ok', f: 'next', value },
   ]);
   const twice = file('twice.json', JSON.stringify(events));
-  expect(await run([twice], { model })).toContain('process 0: next → 2 fits into no order');
-  await expect(run([twice])).rejects.toThrow('no model has the operations "next"');
-  await expect(run([twice], { model: 'counter' })).rejects.toThrow('there is no model "counter"');
+  expect(await run([twice], { model })).toContain('process 0: next → 2 cannot be linearized');
+  await expect(run([twice])).rejects.toThrow('supports the operations "next"');
+  await expect(run([twice], { model: 'counter' })).rejects.toThrow('unknown model "counter"');
 });

@@ -20,7 +20,7 @@ import { exitCodeOf, findOutOfOrder, formatResult, resultToJson, verdictName } f
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<number> {
   const { json = false, picture, color } = options;
   if (picture !== undefined && files.length > 1) {
-    throw new InputError('options', '--picture draws one history: name one file');
+    throw new InputError('options', '--picture requires exactly one history file');
   }
   const customModel = await loadCustomModel(options.model);
   const results: object[] = [];
@@ -40,7 +40,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
       if (misplaced !== undefined) {
         const location = misplaced.line === undefined ? file : `${file}:${misplaced.line}`;
         console.error(
-          `synod: ${location}: by its time, this came before what stands above it: if these are logs of many clients, sort them by time first`,
+          `synod: ${location}: this operation's timestamps are earlier than those of preceding lines; if the file combines the logs of several clients, sort it by time first`,
         );
       }
       results.push(resultToJson(result));
@@ -69,5 +69,5 @@ function tryCheckFile(
 
 async function draw({ verdict }: HistoryResult, picture: string): Promise<void> {
   if (verdict.type === 'not-linearizable') await writeToFile(picture, [drawSvg(verdict)]);
-  else console.error(`synod: ${picture} is not written: there is nothing wrong to draw`);
+  else console.error(`synod: ${picture} was not written: there is no counterexample to draw`);
 }

@@ -48,7 +48,7 @@ export function findOutOfOrder(events: readonly HistoryEvent[]): HistoryEvent | 
   return undefined;
 }
 
-/** The verdict for an exit code, in both text and JSON output. */
+/** The verdict for an exit code, as it appears in JSON output. */
 export function verdictName(exitCode: 0 | 1 | 2): string {
   return (['linearizable', 'not linearizable', 'could not tell'] as const)[exitCode];
 }
@@ -56,26 +56,25 @@ export function verdictName(exitCode: 0 | 1 | 2): string {
 /** Explains an inconclusive result and what to do about it. */
 function inconclusiveReason({ verdict, model }: HistoryResult): string | undefined {
   if (verdict.type === 'initial') {
-    return `each ${model === 'store' ? 'key' : 'register'} would have to be 0 at first: say --initial 0 if it is, or --initial nil`;
+    return `the history is linearizable only if each ${model === 'store' ? 'key' : 'register'} is initially 0; specify --initial 0 if so, or else --initial nil`;
   }
   if (verdict.type !== 'unknown') return undefined;
-  const subject = verdict.key === undefined ? 'it' : `key ${JSON.stringify(verdict.key)}`;
+  const subject = verdict.key === undefined ? 'the history' : `key ${JSON.stringify(verdict.key)}`;
   return verdict.reason === 'time'
-    ? `${subject} takes more time: allow it with --timeout`
-    : `${subject} takes more memory: allow it with --max-configurations`;
+    ? `checking ${subject} timed out; increase --timeout`
+    : `checking ${subject} exceeded the configuration limit; increase --max-configurations`;
 }
 
 /** Formats a result for the terminal. */
 export function formatResult(result: HistoryResult, colours: Colours): string {
   const { file, history, model, verdict } = result;
-  const verdictText = verdictName(exitCodeOf(result));
   if (verdict.type === 'linearizable') {
     const objects = verdict.objects === 1 ? `a ${model}` : `${thousands(verdict.objects)} objects`;
     const count = `${counted(verdict.operations, 'operation')} on ${objects}`;
-    return `${file}: ${colours.green(verdictText)} (${count}${unknownOutcomesNote(verdict)}${parsingNotes(history)})`;
+    return `${file}: ${colours.green('linearizable')} (${count}${unknownOutcomesNote(verdict)}${parsingNotes(history)})`;
   }
   if (verdict.type !== 'not-linearizable')
-    return `${file}: ${colours.yellow(verdictText)}: ${inconclusiveReason(result) ?? ''}`;
+    return `${file}: ${colours.yellow('inconclusive')}: ${inconclusiveReason(result) ?? ''}`;
   return formatViolation(file, verdict, colours);
 }
 
@@ -87,11 +86,11 @@ function formatViolation(file: string, verdict: NotLinearizable, colours: Colour
   const picture = drawText(verdict, { columns: columns - 2, mark: colours.red });
   const count = verdict.part.length;
   // `isShortest` is false if minimization timed out.
-  const caveat = verdict.isShortest ? '' : ' (perhaps fewer are enough)';
+  const caveat = verdict.isShortest ? '' : ' (may not be minimal)';
   const heading =
     count === 1
-      ? 'nothing that the others did explains this operation:'
-      : `these ${count} operations cannot all be right, whatever the others did${caveat}:`;
+      ? 'no ordering of the other operations explains this operation:'
+      : `these ${count} operations cannot be linearized, regardless of the others${caveat}:`;
   return [
     `${location}: ${colours.red('not linearizable')}: ${summary}`,
     ...[...details, heading, ...picture.split('\n')].map((text) => `  ${text}`),
@@ -99,17 +98,17 @@ function formatViolation(file: string, verdict: NotLinearizable, colours: Colour
 }
 
 function unknownOutcomesNote({ operations, unknown }: Linearizable): string {
-  if (unknown === 0) return operations > 0 ? '' : '; nothing in it has an answer that could be wrong';
+  if (unknown === 0) return operations > 0 ? '' : '; no responses to check';
   const isAll = unknown === operations;
-  return isAll ? '; the outcome of none is known' : `; the outcome of ${thousands(unknown)} is unknown`;
+  return isAll ? '; all outcomes unknown' : `; ${thousands(unknown)} with unknown outcome`;
 }
 
 /** Formats notes on how the file was interpreted. */
 function parsingNotes({ otherLines, isIndependent }: HistoryText): string {
   const notes = [
-    ...(isIndependent ? ['values taken as [key value]'] : []),
+    ...(isIndependent ? ['values read as [key value]'] : []),
     ...(otherLines > 0
-      ? [otherLines === 1 ? '1 line is no event' : `${thousands(otherLines)} lines are no events`]
+      ? [otherLines === 1 ? '1 non-event line skipped' : `${thousands(otherLines)} non-event lines skipped`]
       : []),
   ];
   return notes.map((note) => `; ${note}`).join('');

@@ -2,8 +2,8 @@ import type { Command } from 'commander';
 import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 
 const help = `
-Writes a small example into your repository: a specification, a program, a test and a CI workflow. All of it is green at first, and red when you break the program as the printed text suggests.
-[folder]  where the files go; existing files are never overwritten
+Create a small example in your repository: a specification, a program, a test and a CI workflow. The checks pass at first, and the output explains how to add a bug that makes them fail.
+[dir]  target directory; existing files are never overwritten
 synod init
 synod init checks/tickets`;
 

@@ -6,7 +6,7 @@
 
 /** `Tickets.tla`: a 30-line specification that a newcomer can read quickly. */
 export const specification: string = String.raw`------------------------------- MODULE Tickets -------------------------------
-\* Seats sold online: a buyer holds a seat for a few minutes, and pays meanwhile.
+\* An online ticket shop: a buyer holds a seat, and must pay before the hold expires.
 CONSTANTS Buyer, Seat
 VARIABLES held,   \* for each seat, the buyer who holds it, or "nobody"
           paid    \* for each seat, the set of buyers who have paid for it
@@ -21,7 +21,7 @@ Hold(b, s) ==      \* A buyer chooses a free seat.
    /\ held' = [held EXCEPT ![s] = b]
    /\ UNCHANGED paid
 
-Expire(s) ==       \* The buyer took too long. The seat is free again.
+Expire(s) ==       \* The hold expires, and the seat is free again.
    /\ held[s] # "nobody"
    /\ held' = [held EXCEPT ![s] = "nobody"]
    /\ UNCHANGED paid
@@ -33,26 +33,26 @@ Pay(b, s) ==       \* A payment arrives, and the buyer still holds the seat.
 
 Next == \E s \in Seat : Expire(s) \/ (\E b \in Buyer : Hold(b, s) \/ Pay(b, s))
 
-\* What must be true in every state. No seat is sold twice, and nobody can hold a sold seat.
+\* Invariants: no seat is sold twice, and a sold seat cannot be held.
 SoldOnce == \A s \in Seat : \A b, c \in paid[s] : b = c
 SoldIsGone == \A s \in Seat : paid[s] # {} => held[s] = "nobody"
 =============================================================================
 `;
 
 /** `Tickets.cfg`: a model with 25 states. */
-export const config: string = String.raw`\* Two buyers and two seats: enough for every mistake, and few enough to try all states.
+export const config: string = String.raw`\* Two buyers and two seats: enough to expose bugs, and small enough to explore every state.
 CONSTANTS
    Buyer = {"alice", "bob"}
    Seat = {"A1", "A2"}
 INIT Init
 NEXT Next
 INVARIANTS SoldOnce SoldIsGone
-\* When all seats are sold, nothing more happens. That is not a mistake.
+\* No action is enabled once all seats are sold. That is expected, so do not report a deadlock.
 CHECK_DEADLOCK FALSE
 `;
 
 /** `tickets.mjs`: plain JavaScript, which runs wherever synod does. */
-export const program: string = String.raw`// Sells seats, and logs each step that it takes under the names of Tickets.tla.
+export const program: string = String.raw`// Sells seats, and records each step with the action and variable names of Tickets.tla.
 export class Tickets {
   held = {};
   paid = {};
@@ -68,29 +68,29 @@ export class Tickets {
   hold(buyer, seat) {
     if (this.held[seat] !== 'nobody' || this.paid[seat].length > 0) return false;
     this.held[seat] = buyer;
-    return this.took('Hold', { b: buyer, s: seat });
+    return this.record('Hold', { b: buyer, s: seat });
   }
 
   expire(seat) {
     if (this.held[seat] === 'nobody') return false;
     this.held[seat] = 'nobody';
-    return this.took('Expire', { s: seat });
+    return this.record('Expire', { s: seat });
   }
 
   pay(buyer, seat) {
-    // Delete the next line to see red: a late payment then buys a seat that somebody else holds.
+    // Delete the next line to make the checks fail: a late payment then buys a seat that another buyer holds.
     if (this.held[seat] !== buyer) return false;
     this.held[seat] = 'nobody';
     this.paid[seat].push(buyer);
-    return this.took('Pay', { b: buyer, s: seat });
+    return this.record('Pay', { b: buyer, s: seat });
   }
 
-  took(action, params) {
+  record(action, params) {
     this.log({ action, params, state: this.state() });
     return true;
   }
 
-  // The variables of Tickets.tla. A set is written { "#set": [...] }.
+  // The variables of Tickets.tla. A set is encoded as { "#set": [...] }.
   state() {
     const paid = Object.entries(this.paid).map(([seat, buyers]) => [seat, { '#set': buyers }]);
     return { held: this.held, paid: Object.fromEntries(paid) };
@@ -99,8 +99,8 @@ export class Tickets {
 `;
 
 /** `tickets-test.mjs`, for `node --test`. The name is chosen so that vitest and jest ignore it. */
-export const test: string = String.raw`// Takes the program through every step that Tickets.tla allows. In each state it also asks for every step that is not
-// allowed there, and the program must refuse it. Nobody writes these cases: they follow from the specification.
+export const test: string = String.raw`// Drives the program through every transition of Tickets.tla. In each state it also attempts every disabled action,
+// which the program must reject. The test cases are generated from the specification.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -117,7 +117,7 @@ const adapter = {
   reset() {
     tickets = new Tickets(['A1', 'A2']);
   },
-  // Answers false when the program refuses the step.
+  // Returns false if the program rejects the action.
   step(action, { b, s }) {
     if (action === 'Hold') return tickets.hold(b, s);
     if (action === 'Expire') return tickets.expire(s);
@@ -126,15 +126,15 @@ const adapter = {
   observe: () => tickets.state(),
 };
 
-test('the program does what Tickets.tla says', async () => {
+test('the program conforms to Tickets.tla', async () => {
   const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
   const { failure } = await driveBehaviours(model, adapter, behaviours);
-  assert.ok(!failure, failure && failure.message + '\nThe shortest way to see it: ' + failure.labels.join(', '));
+  assert.ok(!failure, failure && failure.message + '\nCounterexample: ' + failure.labels.join(', '));
 });
 `;
 
 /** `run.mjs` runs the program. Its late payment is what exposes the suggested bug. */
-export const run: string = String.raw`// An evening at the box office. What happens is written to trace.ndjson, one line a step.
+export const run: string = String.raw`// Runs a sample scenario and records it in trace.ndjson, one event per line.
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Tickets } from './tickets.mjs';

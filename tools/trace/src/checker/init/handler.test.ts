@@ -64,16 +64,16 @@ it('writes a program and its trace, and the suggested bug shows up in the trace'
 it.each(['synod/tickets.mjs', '.github/workflows/synod.yml'])('writes nothing if %s exists', (file) => {
   put(file, 'mine');
   const before = files();
-  expect(() => initCommand('synod', repository)).toThrow(`${file} exists, and init overwrites nothing`);
+  expect(() => initCommand('synod', repository)).toThrow(`${file} already exists`);
   expect(files()).toEqual(before);
   expect(read(file)).toBe('mine');
   expect(initCommand('other', repository)).toBe(0);
 });
 
 it('leaves nothing behind when a file cannot be written', () => {
-  put('.github/workflows', 'a file where a folder must be');
+  put('.github/workflows', 'a file in place of a directory');
   const before = files();
-  expect(() => initCommand('synod', repository)).toThrow('cannot be written, so no file was');
+  expect(() => initCommand('synod', repository)).toThrow('no files were written');
   expect(files()).toEqual(before);
 });
 
@@ -116,7 +116,7 @@ it.each([
 );
 
 it.each(['.', '..', 'two words', '../elsewhere', "it's"])('rejects the directory %j', (folder) => {
-  expect(() => initCommand(folder, repository)).toThrow('cannot be used: name a folder in this repository');
+  expect(() => initCommand(folder, repository)).toThrow('expected a directory inside this repository');
   expect(files()).toEqual(['.git']);
 });
 

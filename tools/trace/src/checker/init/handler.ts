@@ -22,7 +22,7 @@ export function initCommand(folder: string, cwd: string = process.cwd()): number
   const root = repositoryRoot(start);
   const target = relative(root, resolve(start, folder));
   if (!/^\w[\w.+@-]*(?:[/\\]\w[\w.+@-]*)*$/.test(target)) {
-    const message = `${folder} cannot be used: name a folder in this repository, with neither blanks nor quotes in its path`;
+    const message = `invalid directory ${folder}: expected a directory inside this repository, with no spaces or quotes in its path`;
     throw new InputError('init', message);
   }
   const source = findInstallSource(start, root);
@@ -34,7 +34,7 @@ export function initCommand(folder: string, cwd: string = process.cwd()): number
   console.log(formatInstructions(files, source, hasSynod(join(root, target))));
   if (needsAllowGit(source, start, root))
     console.log(
-      '\nnpm 12 and later install synod from git only if .npmrc says so: echo allow-git=root >>.npmrc',
+      '\nnpm 12 and later install synod from git only if .npmrc allows it: echo allow-git=root >>.npmrc',
     );
   return 0;
 }
@@ -47,16 +47,16 @@ function exampleFiles(folder: string, source: string): readonly NewFile[] {
     purpose,
   });
   return [
-    file('Tickets.tla', specification, 'the specification: how seats are sold'),
-    file('Tickets.cfg', config, 'the buyers and seats that are tried'),
-    file('tickets.mjs', program, 'the program'),
-    file('tickets-test.mjs', test, 'its test: every step of the specification'),
-    file('run.mjs', run, 'runs it once, and writes trace.ndjson'),
-    file('trace.ndjson', trace, 'what the program did, step by step'),
+    file('Tickets.tla', specification, 'specification of a ticket shop'),
+    file('Tickets.cfg', config, 'model: two buyers and two seats'),
+    file('tickets.mjs', program, 'implementation'),
+    file('tickets-test.mjs', test, 'model-based test of every transition'),
+    file('run.mjs', run, 'runs the program and writes trace.ndjson'),
+    file('trace.ndjson', trace, 'trace of that run'),
     {
       path: `.github/workflows/${basename(folder)}.yml`,
       text: workflow({ name: basename(folder), folder, source }),
-      purpose: 'the same in GitHub Actions',
+      purpose: 'GitHub Actions workflow for these checks',
     },
   ];
 }
@@ -64,7 +64,7 @@ function exampleFiles(folder: string, source: string): readonly NewFile[] {
 function writeAllOrNone(files: readonly NewFile[], cwd: string): void {
   const existing = files.find(({ path }) => exists(join(cwd, path)));
   if (existing !== undefined) {
-    const message = `${existing.path} exists, and init overwrites nothing: no file was written. Name another folder: synod init FOLDER`;
+    const message = `${existing.path} already exists, so no files were written. Choose another directory: synod init DIR`;
     throw new InputError('init', message);
   }
   // The files and directories created so far, to remove on failure.
@@ -78,7 +78,7 @@ function writeAllOrNone(files: readonly NewFile[], cwd: string): void {
       created.push(file);
     } catch (cause) {
       for (const createdPath of created) rmSync(createdPath, { recursive: true, force: true });
-      const message = `cannot be written, so no file was: ${(cause as Error).message}`;
+      const message = `cannot write this file, so no files were written: ${(cause as Error).message}`;
       throw new InputError('init', message, { file: path }, { cause });
     }
   }
@@ -102,16 +102,16 @@ function formatInstructions(files: readonly NewFile[], source: string, installed
   return [
     ...files.map((file) => `${file.path.padEnd(width)}  ${file.purpose}`),
     '',
-    ...(installed ? [] : ['First install synod here, from where you have it: npm install --save-dev …', '']),
-    'Three commands, all green:',
+    ...(installed ? [] : ['First, install synod in this project: npm install --save-dev …', '']),
+    'Run these three commands, which should all pass:',
     `  node --test ${path('tickets-test.mjs')}`,
     `  node ${path('run.mjs')}`,
     `  npx synod validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')} --invariants`,
     '',
-    `Now break the program: delete the line that ${path('tickets.mjs')} marks, and run them again.`,
-    'A late payment then buys a seat that somebody else holds. The first and the last command say so.',
+    `Then add a bug: delete the marked line in ${path('tickets.mjs')}, and run them again.`,
+    'A late payment can now buy a seat that another buyer holds, so the first and last commands fail.',
     ...(source === ''
-      ? ['', `Before you push: say in ${yml}, in the line marked <-, where npm gets synod from.`]
+      ? ['', `Before you push, set SYNOD in ${yml} to the source that npm installs synod from.`]
       : []),
   ].join('\n');
 }
@@ -129,7 +129,7 @@ interface WorkflowOptions {
  * next to the specification, so it works with any package manager or none.
  */
 export function workflow({ name, folder, source }: WorkflowOptions): string {
-  return `# Does the program still do what its specification says? Written by "synod init".
+  return `# Checks that the program conforms to its specification. Generated by "synod init".
 name: ${name}
 
 on: [push, pull_request]
@@ -138,7 +138,7 @@ permissions:
   contents: read
 
 env:
-  SYNOD: ${JSON.stringify(source)} # <- where npm gets synod from: a git URL, a tarball, or a name in a registry
+  SYNOD: ${JSON.stringify(source)} # <- the source to install synod from: a git URL, a tarball or a package name
 
 jobs:
   synod:
@@ -151,21 +151,21 @@ jobs:
           node-version: 24
 
       - name: Install synod
-        run: npm install --prefix ${folder} --no-save --allow-git=root "\${SYNOD:?say in the line marked <- where npm gets synod from}"
+        run: npm install --prefix ${folder} --no-save --allow-git=root "\${SYNOD:?set SYNOD in this workflow to the source to install synod from}"
 
-      - name: Run the program, which logs what it does
+      - name: Run the program and record a trace
         run: node ${folder}/run.mjs
 
-      # GitHub shows a mistake at its line of the log. --strict: what could not be compared is not a pass.
-      - name: Check the log against the specification
+      # GitHub annotates the line at which the trace diverges. --strict also fails if anything could not be compared.
+      - name: Validate the trace against the specification
         run: >-
           ${folder}/node_modules/.bin/synod validate ${folder}/trace.ndjson --spec ${folder}/Tickets.tla
           --strict --invariants --junit ${folder}/report.xml --html ${folder}/report.html
 
-      - name: Take the program through every step of its specification
+      - name: Run the model-based test
         run: node --test ${folder}/tickets-test.mjs
 
-      - name: Keep the report, and the page that shows what went wrong
+      - name: Upload the JUnit and HTML reports
         if: \${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:

@@ -35,7 +35,7 @@ it('a trace that cannot be validated is reported as inconclusive, without throwi
   const model = await openSpecification({ spec: file('specs/MCConsensus.tla') });
   const other = readExecutionSync('{"trace":1,"spec":"Stack"}\n{"action":"Push"}\n', 'other');
   const { verdict, reason } = reportTrace(other, model, ['other']);
-  expect([verdict, reason]).toEqual(['could not tell', expect.stringContaining('is one of Stack')]);
+  expect([verdict, reason]).toEqual(['could not tell', expect.stringContaining('is for Stack')]);
 });
 
 it('skipped lines make the result inconclusive if they could affect the verdict', async () => {
@@ -51,6 +51,6 @@ it('skipped lines make the result inconclusive if they could affect the verdict'
   expect([strict.verdict, strict.reason]).toEqual(['could not tell', expect.stringContaining('run: line 2')]);
   expect([damaged.verdict, damaged.reason]).toEqual([
     'could not tell',
-    expect.stringContaining('run:2 was left out'),
+    expect.stringContaining('run:2 was skipped'),
   ]);
 });

@@ -42,7 +42,7 @@ export async function openFromOptions(
     return openSpecification({ graph, spec, cfg, library, log, variables: order });
   }
   if (spec !== undefined) return openSpecification({ spec, cfg, library });
-  throw noSpecificationError('is meant');
+  throw noSpecificationError('given');
 }
 
 /**
@@ -51,7 +51,7 @@ export async function openFromOptions(
  * @param file the trace being validated
  */
 export function noSpecificationError(which: string, file?: string): InputError {
-  const message = `say which specification ${which}: give --model NAME for a bundled model ("synod models" lists them), --graph FILE for an export of TLC, or --spec FILE.tla for a specification of your own`;
+  const message = `no specification ${which}: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them)`;
   return new InputError('options', message, { file });
 }
 
@@ -64,7 +64,7 @@ export async function openBundled(project: Project, name: string, cache?: Keep):
   const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
   const graph = join(project.traces, name);
   if (!existsSync(join(graph, 'manifest.json'))) {
-    const message = `the export of ${name} does not come with synod: let TLC write it with "synod export ${name} --out DIR", then give --graph DIR/${name} instead of --model`;
+    const message = `the export of ${name} is not bundled; create it with "synod export ${name} --out DIR", then use --graph DIR/${name} instead of --model`;
     throw new InputError('no-export', message);
   }
   await verifyFreshness(await readManifest(graph), project);
@@ -99,7 +99,7 @@ export function restrictToBundled(model: Model, { name, module }: ModelEntry): M
     admit(trace) {
       const { spec = module, place } = trace.header;
       if (spec !== module && spec !== name) {
-        const message = `spec: this trace is one of ${spec}, but is checked against ${module}: name the model or the graph of ${spec}.`;
+        const message = `spec: this is a trace of ${spec}, but it is being checked against ${module}. Specify a model or state graph of ${spec}.`;
         throw new InputError('other-spec', message, place);
       }
       if (model.constants !== undefined) refuseOtherConstants(trace, model.constants, name);
@@ -111,7 +111,7 @@ export function restrictToBundled(model: Model, { name, module }: ModelEntry): M
 /** Returns the cfg file from `--cfg` or its alias `--config`. */
 export function cfgOf({ cfg, config }: Pick<SpecificationOptions, 'cfg' | 'config'>): string | undefined {
   if (cfg !== undefined && config !== undefined && cfg !== config) {
-    throw new InputError('options', '--cfg and --config are the same: give one of them');
+    throw new InputError('options', '--config is an alias of --cfg: specify only one');
   }
   return cfg ?? config;
 }
@@ -124,13 +124,14 @@ export function cfgOf({ cfg, config }: Pick<SpecificationOptions, 'cfg' | 'confi
 export function assertSpecificationOptions(options: SpecificationOptions): void {
   const { model, graph, spec, log, variables } = options;
   const cfg = cfgOf(options);
-  if (model !== undefined && graph !== undefined) rejectOptions('give either --model or --graph, not both');
+  if (model !== undefined && graph !== undefined)
+    rejectOptions('specify either --model or --graph, not both');
   if (model !== undefined && (spec ?? cfg) !== undefined)
-    rejectOptions('--spec and --cfg are for a specification of your own: a bundled model has its module');
+    rejectOptions('--spec and --cfg cannot be used with --model: a bundled model has its own module');
   if (graph === undefined && spec === undefined && cfg !== undefined)
-    rejectOptions('--cfg is for --spec or --graph: name that too');
+    rejectOptions('--cfg requires --spec or --graph');
   if (graph === undefined && (log ?? variables) !== undefined)
-    rejectOptions('--tlc-output and --variables are for --graph');
+    rejectOptions('--tlc-output and --variables require --graph');
 }
 
 /** @throws InputError with the code `options` */
@@ -153,7 +154,7 @@ export function chooseModels(
   return names.map((name) => {
     const model = models.find((candidate) => candidate.name === name);
     if (model?.explored === true) {
-      const message = `the model ${name} is too large for this; synod explore ${name} finds and checks its states`;
+      const message = `model ${name} is too large for this command; model-check it with "synod explore ${name}"`;
       throw new InputError('too-large', message);
     }
     if (model !== undefined) return model;
@@ -161,7 +162,10 @@ export function chooseModels(
       name,
       models.map((candidate) => candidate.name),
     );
-    const hint = suggestion === undefined ? 'synod models lists them' : `did you mean ${suggestion}?`;
-    throw new InputError('unknown-model', `there is no model ${name}; ${hint}`);
+    const hint =
+      suggestion === undefined
+        ? 'run "synod models" to list the bundled models'
+        : `did you mean ${suggestion}?`;
+    throw new InputError('unknown-model', `unknown model ${name}; ${hint}`);
   });
 }

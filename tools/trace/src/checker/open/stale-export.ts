@@ -14,7 +14,7 @@ export async function explainStaleExport(
 ): Promise<InputError> {
   const change = await describeChange(error, project);
   if (change === undefined) return error;
-  const message = `has changed since ${model} was exported: ${change}: run "synod export ${model}", or undo the change`;
+  const message = `has changed since ${model} was exported: ${change}; run "synod export ${model}", or undo the change`;
   return new InputError(
     'stale-export',
     message,
@@ -33,8 +33,10 @@ async function describeChange(error: InputError, project: Project): Promise<stri
   try {
     const { problems } = await compareTranscriptions(project);
     const [first, second] = problems.filter((problem) => problem.module === module);
-    if (first === undefined) return 'not in anything that the code transcribes';
-    return second === undefined ? describeProblem(first) : `${describeProblem(first)}, and there is more`;
+    if (first === undefined) return 'no transcribed definition is affected';
+    return second === undefined
+      ? describeProblem(first)
+      : `${describeProblem(first)}, among other differences`;
   } catch (failure) {
     // The module is missing or does not parse, so there is no detail to add.
     if (failure instanceof InputError) return undefined;
@@ -45,7 +47,7 @@ async function describeChange(error: InputError, project: Project): Promise<stri
 function describeProblem({ name, specText, specLine, codeText, file, line, message }: Problem): string {
   if (specText === undefined) return message;
   const spec =
-    specText === '' ? `${name} has ended (line ${specLine})` : `${name} has "${specText}" (line ${specLine})`;
+    specText === '' ? `${name} ends (line ${specLine})` : `${name} has "${specText}" (line ${specLine})`;
   const code = codeText === undefined || codeText === '' ? 'nothing' : `"${codeText}"`;
-  return `${spec} where the code transcribes ${code} (${file}:${line})`;
+  return `${spec} where the transcription has ${code} (${file}:${line})`;
 }

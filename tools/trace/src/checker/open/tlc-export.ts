@@ -37,7 +37,7 @@ export async function committedSource(project: Project, entry: ModelEntry): Prom
   const { name, committed } = entry;
   const folder = join(project.traces, name);
   if (!committed && !existsSync(join(folder, 'manifest.json'))) {
-    const message = `the export of ${name} is too large to be kept: use "check ${name} --tlc", which runs TLC, or "certificate ${name}"`;
+    const message = `the export of ${name} is too large to commit; use "check ${name} --tlc", which runs TLC, or "certificate ${name}"`;
     throw new InputError('no-export', message);
   }
   const manifest = await readManifest(folder);
@@ -83,7 +83,7 @@ async function withLiveExport<T>(
     const out = join(folder, plan.model);
     const options = { tlc, raw: true, judge: false, workers: 'auto', onProgress, signal } as const;
     const manifest = await exportModel(plan, out, options);
-    onProgress('reading what TLC wrote');
+    onProgress('reading the TLC export');
     return read(out, manifest);
   });
 }
@@ -97,7 +97,7 @@ export function assertStateCounts(
 ): void {
   if (distinct === entry.distinct && generated === entry.generated) return;
   const counts = `${distinct} distinct and ${generated} generated states`;
-  const message = `TLC finds ${counts} for ${entry.name}, where specs/models.json has ${entry.distinct} and ${entry.generated}: correct the list, or the specification`;
+  const message = `TLC found ${counts} for ${entry.name}, but specs/models.json expects ${entry.distinct} and ${entry.generated}; correct that file or the specification`;
   throw new InputError('unexpected-figures', message);
 }
 
@@ -113,6 +113,6 @@ async function openExportSource(
   entry: ModelEntry,
 ): Promise<TlcExportSource> {
   if (manifest.model === entry.name && manifest.module === entry.module) return exportSource(folder);
-  const message = `this is the export of ${manifest.model}, a model of ${manifest.module}, and not of ${entry.name}; put the right one here, or run "synod export ${entry.name}"`;
+  const message = `expected the export of ${entry.name}, got that of ${manifest.model} (a model of ${manifest.module}); replace it, or run "synod export ${entry.name}"`;
   throw new InputError('other-model', message, { file: join(folder, 'manifest.json') });
 }

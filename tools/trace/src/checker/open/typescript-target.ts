@@ -75,7 +75,7 @@ function headerAdvice(module: string, constants: Constants, incomplete: string, 
     if (name === incomplete && !(set instanceof TlaSet)) return [`"${name}":...`];
     return set instanceof TlaSet ? [`"${name}":[${name === incomplete ? `${key(value)},` : ''}...]`] : [];
   });
-  return `Give the constants of the run in the header of the trace: {"trace":1,"spec":"${module}","constants":{${fields.join(',')}}}`;
+  return `Specify the run's constants in the trace header: {"trace":1,"spec":"${module}","constants":{${fields.join(',')}}}`;
 }
 
 /** Only `Ballot` can be inferred from the trace. */
@@ -87,13 +87,13 @@ function assertConstantsDefined(
 ): void {
   const missing = names.filter((name) => name !== 'Ballot' && constants[name] === undefined);
   if (missing.length === 0) return;
-  const message = `constants: nothing gives the values of ${missing.join(', ')}, which ${module} needs: give them in the header, or name a model with --model.`;
+  const message = `constants: missing values for ${missing.join(', ')}, which ${module} requires. Add them to the trace header, or specify a model with --model.`;
   throw new InputError('no-constants', message, trace.header.place);
 }
 
 function ballotRange(maxBallot: number, trace: Trace): TlaValue {
   if (maxBallot <= maxBallots) return interval(0, maxBallot);
-  const message = `ballots would be 0..${maxBallot}, and no more than ${maxBallots} are explored: number the ballots of a trace from 0, or say how many there are with --ballots.`;
+  const message = `the ballot range 0..${maxBallot} exceeds the limit of ${maxBallots} ballots. Number the trace's ballots from 0, or set the highest ballot with --ballots.`;
   throw new InputError('limit', message, trace.header.place);
 }
 
@@ -116,8 +116,10 @@ function ballotBoundReason(
 ): string {
   const { line, file = '' } = outcome.first?.place ?? {};
   const location = line === undefined ? file : `${file}:${line}`;
-  const advice = isDeclared ? 'give all ballots in constants.Ballot' : `say how far with --ballots ${wider}`;
-  return `with the ballots 0..${bound} the trace cannot go on at ${location}, with 0..${wider} it can: ${advice}`;
+  const advice = isDeclared
+    ? 'list all ballots in constants.Ballot'
+    : `raise the bound with --ballots ${wider}`;
+  return `the trace cannot continue at ${location} with ballots 0..${bound}, but it can with 0..${wider}; ${advice}`;
 }
 
 /** Returns the largest integer in a trace, at least 0. It is an upper bound on the ballots that the trace mentions. */

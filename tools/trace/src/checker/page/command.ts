@@ -3,9 +3,9 @@ import type { PageOptions } from './handler.js';
 
 export const addPage: CommandDefinition = defineCommand(
   `
-Opens a page in your browser that shows a specification, the code and a run: step by step, and without a network. Logs, a specification (with what lies beside it: its cfg file, and the modules that it extends), a saved play, or the name of a model or a story can be given, and are shown first.
-[file...]     what it shows first
---out <file>  write the page there, and open nothing
+Open the web UI, which steps through a run alongside its specification and implementation. It works offline. The cfg file and the extended modules next to a specification are loaded with it.
+[file...]     traces, a specification, a saved schedule, or the name of a model or story to open
+--out <file>  write the page to this file instead of opening a browser
 synod page
 synod page synod/trace.ndjson synod/Tickets.tla
 synod page duel --out duel.html`,

@@ -22,7 +22,7 @@ export function pageCommand(args: readonly string[], { out }: PageOptions): 0 {
   const text = pageText(contentOf(args));
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);
-  console.log(`${file}${out === undefined ? ': if no browser opens, open it in one' : ''}`);
+  console.log(`${file}${out === undefined ? ': open this file if no browser starts' : ''}`);
   if (out === undefined) openInBrowser(file);
   return 0;
 }
@@ -36,7 +36,7 @@ export function contentOf(args: readonly string[]): PageContent {
     if (storyNames.includes(first)) return { place: `stories/${first}` };
     const models = pageModels();
     if (models.includes(first)) return { place: `specification/${first}` };
-    const message = `there is no file, story or model ${first}${didYouMean(first, [...storyNames, ...models])}`;
+    const message = `no file, story or model named ${first}${didYouMean(first, [...storyNames, ...models])}`;
     throw new InputError('missing-file', message);
   }
   const files = args.flatMap((name) =>
@@ -70,7 +70,7 @@ function readTextFile(file: string): string {
     return decodeText(readFileSync(file), { file });
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
-    throw new InputError('missing-file', 'it cannot be read: there is no such file', { file }, { cause });
+    throw new InputError('missing-file', 'no such file', { file }, { cause });
   }
 }
 

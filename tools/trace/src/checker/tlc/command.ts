@@ -2,11 +2,10 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addTlc: CommandDefinition = defineCommand(
   `
-Runs TLC in the current folder, with its own arguments, output and exit code (needs Java).
-[arguments...]  as TLC takes them
+Run TLC in the current directory, passing through its arguments, output and exit code. Requires Java.
+[arguments...]  arguments for TLC
 synod tlc -config synod/Tickets.cfg synod/Tickets.tla`,
   async (_, args: string[]) => (await import('./handler.js')).tlcCommand(args),
   {},
-  (command) =>
-    command.allowUnknownOption().helpOption('--help', 'show this help; with -help, TLC shows its own'),
+  (command) => command.allowUnknownOption().helpOption('--help', "show this help; use -help for TLC's help"),
 );

@@ -3,9 +3,9 @@ import type { TypesOptions } from './handler.js';
 
 export const addTypes: CommandDefinition = defineCommand(
   `
-Writes a specification's actions, their parameters and its variables as a TypeScript interface.
---out <file>  write there instead of to standard output
-synod types --spec synod/Tickets.tla --out tickets-words.ts`,
+Generate a TypeScript interface for a specification's actions, action parameters and variables.
+--out <file>  write to this file instead of standard output
+synod types --spec synod/Tickets.tla --out tickets-types.ts`,
   async ({ project }, options: TypesOptions) => (await import('./handler.js')).typesCommand(project, options),
   {},
   addSpecification,

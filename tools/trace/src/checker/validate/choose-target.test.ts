@@ -34,8 +34,8 @@ describe('a diverging trace', () => {
     expect(report.verdict).toBe('diverges');
     expect(report.divergence).not.toHaveProperty('shrunk');
     expect(report.warnings).toEqual([
-      '--shrink gave up: time ran out when 1 event had been matched: give a longer --timeout.',
-      expect.stringContaining('the invariants could not be checked: time ran out'),
+      expect.stringContaining('--shrink gave up: timed out after matching 1 event'),
+      expect.stringContaining('the invariants could not be checked: timed out'),
     ]);
   });
 });

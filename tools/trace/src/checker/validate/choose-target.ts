@@ -44,11 +44,11 @@ export function createTargetChooser(
   return async (trace) => {
     // Replicated log runs are separated and validated before this point.
     if (engine === 'window')
-      throw new InputError('options', '--engine window judges whole runs of ReplicatedLog only');
+      throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
     if ((graph ?? spec) !== undefined) {
       const chosen = engine ?? (graph === undefined ? 'spec' : 'graph');
       if (graph === undefined && (chosen === 'graph' || chosen === 'model')) {
-        const message = `--engine ${chosen} does not judge by --spec alone: leave --engine out, and the specification is compiled`;
+        const message = `--engine ${chosen} cannot be used with --spec alone; omit --engine to compile the specification`;
         throw new InputError('options', message);
       }
       const target = (): Promise<Target> => once('own', () => openFromOptions(openProject, options));
@@ -73,7 +73,7 @@ export function createTargetChooser(
         module === undefined ||
         !(await importTranscriptions()).transcribedModules.includes(module)
       )
-        throw noSpecificationError('this trace is for', trace.header.place.file);
+        throw noSpecificationError('given for this trace', trace.header.place.file);
       return { engine, target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
@@ -132,7 +132,7 @@ function userTlcModel({ spec, cfg, library }: ValidateOptions): TlcModel {
   if (spec === undefined) {
     throw new InputError(
       'options',
-      '--engine tlc needs the module: name it with --spec, and its cfg file with --cfg',
+      '--engine tlc requires the TLA+ module: specify it with --spec, and its cfg file with --cfg',
     );
   }
   const module = basename(spec, '.tla');

@@ -71,7 +71,7 @@ function divergenceAnnotation(report: TraceReport, root: string): readonly strin
 function reasonAnnotation(report: TraceReport, root: string): readonly string[] {
   const reason = reasonLine(report);
   if (reason === undefined) return [];
-  return [workflowCommand('error', fileOf(report), `${specText(report)}: could not tell`, reason, root)];
+  return [workflowCommand('error', fileOf(report), `${specText(report)}: inconclusive`, reason, root)];
 }
 
 function fileOf({ files }: TraceReport): ReportPlace {
@@ -127,14 +127,14 @@ export function reportsJunit(
       ...(message === undefined
         ? {}
         : { failure: { message, text: divergenceText(printable, noColours) ?? '' } }),
-      ...(verdict === 'could not tell' ? { error: reason ?? 'it could not be told' } : {}),
+      ...(verdict === 'could not tell' ? { error: reason ?? 'inconclusive' } : {}),
       ...(output === '' ? {} : { output }),
     };
   });
   const skippedText = skippedFilesText(skipped);
   if (skippedText !== undefined)
     cases.push({
-      name: 'files left out',
+      name: 'skipped files',
       seconds: 0,
       ...(strict ? { error: skippedText } : { output: skippedText }),
     });

@@ -44,23 +44,23 @@ export interface ValidateOptions {
 
 export const addValidate: CommandDefinition = defineCommand(
   `
-Checks what a program did: each step in its log (a trace) must be one that the specification allows. Exit code 0: all traces conform. 1: one diverges, and the report says where and why. 2: it could not find out, and says why.
-<trace...>           logs with a line of JSON for each step, and error traces in ITF or in the JSON of TLC; folders of these; - for standard input
---engine <engine>    who checks: an export of TLC (graph), the code written from the specification (model), the compiled specification (spec), TLC (tlc), or, for the replicated log, its rules applied to the slots in use (window). Without this option synod chooses
---map <file>         for logs in another format: a mapping file, which says which lines are which steps
---together           all files are logs of one run, such as one for each process
---follow             go on while the log is written, until it diverges or you press Ctrl-C
---strict             exit code 2 if something was left out or could not be compared
---invariants         exit code 1 if an invariant of the cfg file is violated along a trace, and 2 if that cannot be decided (default: warn)
+Validate recorded traces against a specification: every event must be a step that the specification allows. Exit codes: 0 all traces conform, 1 a trace diverges (the report shows where and why), 2 inconclusive or error.
+<trace...>           trace files (one JSON event per line, or an ITF or TLC JSON error trace), directories of them, or - for standard input
+--engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the replicated log's rules applied to the slots in use (window); chosen automatically by default
+--map <file>         mapping file that converts log lines in another format to events
+--together           treat the files as the traces of a single run, such as one per process
+--follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
+--strict             exit with 2 if anything was skipped or could not be compared
+--invariants         exit with 1 if a trace violates an invariant of the cfg file, and with 2 if that is inconclusive (default: warn)
 --no-invariants      do not evaluate invariants
---ballots <n>        with --engine model: the highest ballot (round of voting) that is allowed
---max-frontier <n>   give up when more than n states are possible at once
---timeout <seconds>  give up after this time
---suggest-hidden     find out whether a missing line would explain why a trace diverges
---shrink             find a shortest part of the trace that diverges for the same reason
+--ballots <n>        with --engine model: highest allowed ballot number
+--max-frontier <n>   stop when there are more than n candidate states at once
+--timeout <seconds>  stop after this many seconds
+--suggest-hidden     check whether a missing event would explain a divergence
+--shrink             shrink a diverging trace to a minimal one that diverges for the same reason
 --json               print the result as JSON
---junit <file>       write a report for CI servers (JUnit XML)
---html <file>        write a page that shows where traces diverge
+--junit <file>       write a JUnit XML report to this file
+--html <file>        write an HTML report that shows where traces diverge
 synod validate synod/trace.ndjson --spec synod/Tickets.tla
 synod validate synod/trace.ndjson --spec synod/Tickets.tla --strict --invariants --html report.html`,
   async ({ project, color }, files: string[], options: Omit<ValidateOptions, 'color'>) =>

@@ -128,18 +128,19 @@ async function tryRead(files: readonly string[], read: () => Promise<Trace>): Pr
 /** Imports the mapping code lazily, because most traces do not need it. */
 async function loadMapping(file: string): Promise<Mapping> {
   const { readMapping } = await import('@synod/conformance');
-  return readMapping(await readOptionFile(file, 'mapping', 'the mapping'), file);
+  return readMapping(await readOptionFile(file, 'mapping', 'cannot read the mapping'), file);
 }
 
 /**
  * Reads a file that an option names.
  *
+ * @param failure the start of the error message, such as "cannot read the mapping"
  * @throws InputError with `code` if the file cannot be read
  */
-export async function readOptionFile(file: string, code: string, description: string): Promise<string> {
+export async function readOptionFile(file: string, code: string, failure: string): Promise<string> {
   return readText(file).catch((cause: unknown) => {
     if (cause instanceof InputError) throw cause;
-    throw new InputError(code, `${description} cannot be read: ${whyUnreadable(cause)}`, { file }, { cause });
+    throw new InputError(code, `${failure}: ${whyUnreadable(cause)}`, { file }, { cause });
   });
 }
 

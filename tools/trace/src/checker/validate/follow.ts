@@ -81,7 +81,7 @@ async function follow(
   const choice = await createTargetChooser(openProject, options)(trace());
   const { target } = choice;
   if (target === undefined)
-    throw new InputError('options', 'to follow a trace, a graph or a model is needed: name one');
+    throw new InputError('options', '--follow requires a state graph or a model: specify one');
   const search = searchOptions(options);
   const validateEvent = createEventValidator(header, target, search);
   const reportNow = (): Report =>
@@ -115,14 +115,14 @@ async function follow(
       progress.done();
       for (const { message } of visible(invariants)) console.error(`synod: warning: ${message}`);
     }
-    progress(`${name}: ${received.length} events, and a behaviour that takes them all; waiting for more`);
+    progress(`${name}: ${received.length} events conform so far; waiting for more`);
     // After an interrupt, drain everything already written. After a timeout, stop immediately.
     if (stop.signal.reason === 'late') break;
   }
   progress.done();
   if (stop.signal.reason !== 'late')
     return unlessIncomplete(reportNow(), options.strict === true ? [...losses][0] : undefined);
-  const timeoutReason = `${name}: time ran out after ${counted(received.length, 'event')}: give a longer --timeout`;
+  const timeoutReason = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
   return unlessIncomplete(reportNow(), timeoutReason);
 }
 

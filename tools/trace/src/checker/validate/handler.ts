@@ -70,31 +70,31 @@ export async function validateCommand(
 
 function assertValidOptions(files: readonly string[], options: ValidateOptions): void {
   const { model, graph, engine, spec, cfg, log, map, variables, follow, together, ballots } = options;
-  if (model !== undefined && graph !== undefined) rejectOptions('give either --model or --graph, not both');
+  if (model !== undefined && graph !== undefined)
+    rejectOptions('specify either --model or --graph, not both');
   if (graph !== undefined && engine === 'model') {
-    rejectOptions('--engine model is for the bundled specifications: give --model instead of --graph');
+    rejectOptions('--engine model supports only bundled specifications: use --model instead of --graph');
   }
   if (graph !== undefined && engine === 'spec')
-    rejectOptions('--engine spec compiles the module: give --spec without --graph');
+    rejectOptions('--engine spec compiles the module: use --spec without --graph');
   if (model !== undefined && spec !== undefined)
-    rejectOptions('--spec is for a graph of your own: a bundled model has its module');
+    rejectOptions('--spec cannot be used with --model: a bundled model has its own module');
   if (spec === undefined && cfg !== undefined && graph === undefined)
-    rejectOptions('--cfg says how --spec or --graph was checked: name that too');
+    rejectOptions('--cfg requires --spec or --graph');
   if (graph === undefined && (log ?? variables) !== undefined)
-    rejectOptions('--tlc-output and --variables are for --graph');
+    rejectOptions('--tlc-output and --variables require --graph');
   if (ballots !== undefined && ((graph ?? spec) !== undefined || (engine ?? 'model') !== 'model'))
-    rejectOptions('--ballots is for --engine model: the others have the ballots of their model');
+    rejectOptions("--ballots applies only to --engine model: other engines use their model's ballots");
   if (files.filter((file) => file === '-').length > 1)
     rejectOptions('standard input (-) can be read only once');
-  if (follow === true && (files.length !== 1 || together === true)) rejectOptions('--follow takes one trace');
+  if (follow === true && (files.length !== 1 || together === true))
+    rejectOptions('--follow requires exactly one trace');
   if (engine === 'window' && (model ?? graph ?? spec ?? map) !== undefined)
-    rejectOptions(
-      '--engine window knows its specification, ReplicatedLog: leave --model, --graph, --spec and --map out',
-    );
+    rejectOptions('--engine window always uses ReplicatedLog: omit --model, --graph, --spec and --map');
   if (follow === true && engine === 'window')
-    rejectOptions('--engine window judges runs that have ended: leave --follow out');
+    rejectOptions('--follow cannot be used with --engine window, which validates only complete runs');
   if (follow === true && engine === 'tlc')
-    rejectOptions('--follow needs the engine graph, model or spec: TLC judges whole traces');
+    rejectOptions('--follow requires --engine graph, model or spec: TLC validates only complete traces');
 }
 
 function rejectOptions(message: string): never {

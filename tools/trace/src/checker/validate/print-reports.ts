@@ -33,7 +33,7 @@ export async function printReports(
     if (reason !== undefined) console.error(`synod: ${reason}`);
   }
   if (skippedText !== undefined && strict)
-    console.error(`synod: ${skippedText}: --strict allows nothing to be left out`);
+    console.error(`synod: ${skippedText}: --strict does not allow skipped files`);
   // The code for each report format is imported only if that format is requested.
   if (options.json === true) console.log(reportsJson(reports, skipped, strict));
   // If every trace is inconclusive, the messages above are the whole report.
@@ -88,7 +88,7 @@ async function writeReportFile(file: string, text: string): Promise<void> {
   try {
     await writeFile(file, text);
   } catch (cause) {
-    const message = `the report cannot be written: ${(cause as Error).message}`;
+    const message = `cannot write the report: ${(cause as Error).message}`;
     throw new InputError('report', message, { file }, { cause });
   }
 }
@@ -110,7 +110,7 @@ export function warningLines(report: TraceReport): readonly string[] {
 export function reasonLine(report: TraceReport): string | undefined {
   if (report.verdict !== 'could not tell') return undefined;
   const { reason, files } = visible({ reason: report.reason, files: report.files });
-  return withLocation(reason ?? 'it could not be told', files);
+  return withLocation(reason ?? 'inconclusive', files);
 }
 
 /** Prefixes a message with its file names, unless it already starts with a location. */
@@ -150,9 +150,13 @@ function verdictText(report: TraceReport, colours: Colours): string {
   const invariants = (report.invariants ?? []).map(({ status, names }) =>
     status === 'violated'
       ? colours.red(`violates ${names.join(' or ')}`)
-      : colours.yellow('invariants undecided'),
+      : colours.yellow('invariants inconclusive'),
   );
-  return [colour(verdict), ...invariants, skippedLinesText(report)]
+  return [
+    colour(verdict === 'could not tell' ? 'inconclusive' : verdict),
+    ...invariants,
+    skippedLinesText(report),
+  ]
     .filter((part) => part !== undefined)
     .join(', ');
 }

@@ -128,7 +128,7 @@ async function createReport(
         warnings.push(warning),
       ),
     };
-  const reason = `TLC matches ${outcome.matched} of ${trace.events.length} events, and the exported graph ${result.validation.outcome.matched}: the graph is not one of this module, or one of the two engines is wrong`;
+  const reason = `TLC matched ${outcome.matched} of ${trace.events.length} events, but the exported graph matched ${result.validation.outcome.matched}: either the graph belongs to another module, or one of the engines has a bug`;
   return { ...report, verdict: 'could not tell', reason };
 }
 

@@ -56,7 +56,7 @@ describe('a directory expands to its traces', () => {
     const { skipped } = separateNonTraces(results);
     expect(inFolder(skipped.map(({ file }) => file))).toEqual(['a/report.json']);
     expect(skippedFilesText([...skippedByName(found), ...skipped])).toMatch(
-      /^4 files were left out: .*notes\.md/,
+      /^4 files were skipped: .*notes\.md/,
     );
   });
 
@@ -77,6 +77,6 @@ it('a dangling symlink in a directory is included so that its error is reported'
 it('with --strict, skipped lines make the result inconclusive', () => {
   const skipped = { file: 'log', count: 7, lines: [3, 4], reason: 'not JSON' };
   expect(strictReasons({ leftOut: [skipped] })).toEqual([
-    'log: 7 lines, the first of them line 3, were left out (not JSON), and --strict allows nothing to be left out',
+    'log: 7 lines, starting with line 3, were skipped (not JSON), which --strict does not allow',
   ]);
 });

@@ -55,7 +55,7 @@ export function traceFiles(paths: readonly string[], used: readonly (string | un
     }
     if (files.length > before) continue;
     const message =
-      'There is no trace in this folder: the names of traces end with .ndjson, .jsonl, .json, .log or .txt, and perhaps .gz.';
+      'No traces found in this directory. Trace file names end in .ndjson, .jsonl, .json, .log or .txt, optionally followed by .gz.';
     throw new InputError('no-traces', message, { file: name });
   }
   return { files, uncertain, skipped };
@@ -81,7 +81,7 @@ function* walkFiles(root: string, visited: Set<string>): Generator<string> {
       else yield path;
       count += 1;
       if (count <= maxFiles) continue;
-      const message = `There are more than ${maxFiles} files in this folder: name the folder that has the traces.`;
+      const message = `This directory contains more than ${maxFiles} files. Specify the directory that holds the traces.`;
       throw new InputError('no-traces', message, { file: root });
     }
     queue.unshift(...folders);
@@ -94,7 +94,7 @@ function readSortedEntries(folder: string): readonly Dirent[] {
     const entries = readdirSync(folder, { withFileTypes: true });
     return entries.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   } catch (cause) {
-    const message = `The folder cannot be read: ${whyUnreadable(cause)}`;
+    const message = `Cannot read the directory: ${whyUnreadable(cause)}`;
     throw new InputError('no-traces', message, { file: folder }, { cause });
   }
 }
@@ -125,7 +125,7 @@ const maxFilesListed = 5;
 
 /** Returns the files and directories that were skipped because of their names. */
 export function skippedByName({ skipped }: TraceFiles): readonly SkippedFile[] {
-  return skipped.map((file) => ({ file, reason: 'its name is not that of a trace' }));
+  return skipped.map((file) => ({ file, reason: 'not a trace file name' }));
 }
 
 /** Separates executions from files that turned out not to be traces. If no file is a trace, each remains an error. */
@@ -148,11 +148,11 @@ export function skippedFilesText(skipped: readonly SkippedFile[]): string | unde
   if (skipped.length === 0) return undefined;
   const names = skipped.slice(0, maxFilesListed).map(({ file }) => file);
   const more = skipped.length > names.length ? ` and ${skipped.length - names.length} more` : '';
-  return `${skipped.length === 1 ? '1 file was' : `${skipped.length} files were`} left out: ${names.join(', ')}${more}`;
+  return `${skipped.length === 1 ? '1 file was' : `${skipped.length} files were`} skipped: ${names.join(', ')}${more}`;
 }
 
 /** Formats `3 lines left out`, to print next to a verdict. Returns undefined if none were skipped. */
 export function skippedLinesText({ leftOut = [] }: Pick<TraceReport, 'leftOut'>): string | undefined {
   const count = leftOut.reduce((sum, lines) => sum + lines.count, 0);
-  return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} left out`;
+  return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} skipped`;
 }
