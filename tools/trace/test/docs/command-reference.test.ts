@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { expect, it } from 'vitest';
+import { program } from '../../src/program.js';
+import { root } from '../synod.js';
+
+/** Fixed, so that the page does not depend on the terminal that runs the test. */
+const helpWidth = 110;
+
+/** The subcommands that the help lists, without commander's implicit `help`. */
+function subcommands(command: Command): readonly Command[] {
+  const visible = command.createHelp().visibleCommands(command);
+  return command.commands.filter((subcommand) => visible.includes(subcommand));
+}
+
+function helpBlock(command: Command): string {
+  let help = '';
+  command
+    .configureOutput({ getOutHelpWidth: () => helpWidth, writeOut: (text) => (help += text) })
+    .outputHelp();
+  // The manual's path differs from one installation to the next.
+  return `\`\`\`text\n${help.replace(/^Manual: .*$/m, '').trimEnd()}\n\`\`\``;
+}
+
+/** Returns the heading and the help of a command, followed by those of its subcommands. */
+function sections(command: Command, parents: readonly string[]): readonly string[] {
+  const path = [...parents, command.name()];
+  return [
+    `${'#'.repeat(path.length)} ${path.join(' ')}`,
+    helpBlock(command),
+    ...subcommands(command).flatMap((subcommand) => sections(subcommand, path)),
+  ];
+}
+
+it('docs/commands.md matches the help of every command (update it with vitest -u)', async () => {
+  const synod = program(() => {}, true);
+  const commands = subcommands(synod);
+  const groups = [...new Set(commands.map((command) => command.helpGroup()))].map((group) => {
+    const links = commands
+      .filter((command) => command.helpGroup() === group)
+      .map((command) => `[\`${command.name()}\`](#synod-${command.name()})`);
+    return `| ${group.replace(/:$/, '')} | ${links.join(', ')} |`;
+  });
+  const page = [
+    '# Command reference',
+    '<!-- Generated. To update: npx vitest run tools/trace/test/docs/command-reference.test.ts -u -->',
+    'The output of `synod help COMMAND` for every command. See also [Exit codes and JSON output](cli.md).',
+    ['| Group | Commands |', '|---|---|', ...groups].join('\n'),
+    '## synod',
+    helpBlock(synod),
+    ...commands.flatMap((command) => sections(command, ['synod'])),
+  ];
+  await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot(join(root, 'docs/commands.md'));
+});
