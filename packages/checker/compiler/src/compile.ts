@@ -84,7 +84,7 @@ export function compileModel({
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values, packed: undefined };
   const engine = Object.assign(load(programs), { queueProperties: queueProperties(lowered) });
-  const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may find other numbers of states, as it compares the variables in an order of its own`;
+  const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may report different state counts, because it compares variables in a different order`;
   return {
     engine,
     lowered,
@@ -116,7 +116,7 @@ const loaderUrl = (): string => new URL('./load-program.js', import.meta.url).hr
 function inferSymmetry(lowered: Lowered): Lowered {
   const value = symmetryOfConstants(lowered.constants);
   if (value === undefined) {
-    const message = `${lowered.name} has no constant that is a small set of model values which could stand for each other; remove the symmetry option`;
+    const message = `${lowered.name} has no constant that is a small set of interchangeable model values; remove the symmetry option`;
     throw new InputError('symmetry', message);
   }
   return { ...lowered, symmetry: { name: 'SYMMETRY', body: constant(value, nowhere), span: nowhere } };

@@ -128,7 +128,7 @@ export class RestartSearch extends Error {
   readonly engine: () => Engine;
 
   constructor(engine: () => Engine) {
-    super('a state has no room for another element of a set');
+    super('a set outgrew its bit field in the state encoding');
     this.engine = engine;
   }
 }

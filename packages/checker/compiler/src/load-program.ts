@@ -149,7 +149,7 @@ function createEngine(
       const tuple = number < 0 ? [] : (withTable(() => toTla(valueOf(number))) as readonly TlaValue[]);
       const [index, ...parameters] = tuple;
       const action = data.engine.actions[index as number]?.name;
-      if (action === undefined) throw new RangeError(`${number} is the number of no label`);
+      if (action === undefined) throw new RangeError(`unknown label number ${number}`);
       return { action, parameters, key: labelKey(action, parameters) };
     },
     behaviour: () => createBehaviour(code, withTable),

@@ -65,7 +65,7 @@ describe('several threads', () => {
   });
 
   it('rethrow an internal error', async () => {
-    await expect(exploreWith({ size: 24, defect: 40 }, 2)).rejects.toThrow('a defect');
+    await expect(exploreWith({ size: 24, defect: 40 }, 2)).rejects.toThrow('a bug');
   });
 
   it('report a worker that fails to start', async () => {

@@ -15,7 +15,7 @@ export async function load({ size, wrong, broken, defect, deadlock = false, late
       emit(-1);
     },
     next(states, at, emit) {
-      if (sumOf(states, at) === defect) throw new TypeError('a defect');
+      if (sumOf(states, at) === defect) throw new TypeError('a bug');
       // Occasionally make a worker miss the main thread's timeout.
       if (late && !isMainThread && states[at] % 8 === 3 && states[at + 1] === 0)
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);

@@ -39,7 +39,7 @@ export function prepareAlwaysPossible(
   return ({ type }) => {
     if (['limit', 'memory', 'cancelled', 'error'].includes(type)) return inconclusive(goal, incomplete);
     const done = inTime({ deadline: job.deadline })(() => searchDeadEnds(job, model, goal));
-    return done?.value ?? inconclusive(goal, 'the time was over');
+    return done?.value ?? inconclusive(goal, 'timed out');
   };
 }
 
@@ -57,7 +57,7 @@ function searchDeadEnds(job: Job, model: CompiledModel, goal: Goal): AlwaysPossi
   // A step that a constraint removed might have led to the goal, so a state with such a step is not a certain dead end.
   const certain = findDeadEnd({ graph, goal: (state) => isGoal(state) || isCut(state), allowed });
   if (certain.holds)
-    return inconclusive(goal, 'the constraints of the cfg file cut off steps that may lead there');
+    return inconclusive(goal, 'the constraints in the cfg file exclude transitions that may reach it');
   const stateAt = (state: number): State => named(graph.variables, graph.values(state));
   const steps = [
     { action: undefined, state: stateAt(certain.start) },
@@ -84,7 +84,7 @@ function isSatisfied({ host }: Job, name: string, value: string): boolean {
   if (value.startsWith('{')) return value !== '{}';
   throw new InputError(
     'always-possible',
-    `${host.spell('alwaysPossible')} takes a definition that is TRUE or FALSE, or a set. ${name} can be ${value}.`,
+    `${host.spell('alwaysPossible')} requires a definition whose value is a Boolean or a set, but ${name} can be ${value}.`,
   );
 }
 
@@ -92,5 +92,5 @@ function requireActions(names: readonly string[], { engine }: CompiledModel): vo
   const actions = engine.actions.map(({ name }) => name);
   const unknown = names.find((name) => !actions.includes(name));
   if (unknown === undefined) return;
-  throw new InputError('without', `there is no action ${unknown}: there are ${actions.join(', ')}`);
+  throw new InputError('without', `unknown action ${unknown}; the actions are ${actions.join(', ')}`);
 }

@@ -55,7 +55,7 @@ export function compile(request: Request): Job | undefined {
   refuseUnavailableFigures(model.lowered, config);
   const { until } = options;
   if (until !== undefined && model.engine.operator(until)?.formals.length !== 0) {
-    const message = `${host.spell('until')} takes a definition without parameters: ${root} has none that is called ${until}`;
+    const message = `${host.spell('until')} requires a definition without parameters, and ${root} has none named ${until}`;
     throw new InputError('until', message);
   }
   // The compiler turns the deadlock check off for a module without variables.

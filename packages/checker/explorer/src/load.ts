@@ -26,7 +26,7 @@ export async function loadModel(spec: string | URL, options: CheckModelOptions):
   // A misspelled name makes both reads fail. Report the module's error, whichever comes first.
   const [moduleRead, cfgRead] = await Promise.allSettled([
     read(file, 'the module'),
-    read(cfg, 'the cfg file, which names Init and Next and gives each constant a value,'),
+    read(cfg, 'the cfg file (which specifies Init, Next and the constants)'),
   ]);
   const text = unwrap(moduleRead);
   const config = parseConfig(unwrap(cfgRead), cfg);
@@ -44,7 +44,7 @@ function toPath(location: string | URL): string {
   try {
     return fileURLToPath(location);
   } catch (cause) {
-    throw new InputError('no-file', `expected a path or a file URL, not ${String(location)}`, {}, { cause });
+    throw new InputError('no-file', `expected a path or a file URL, got ${String(location)}`, {}, { cause });
   }
 }
 
@@ -53,7 +53,7 @@ async function read(file: string, description: string): Promise<string> {
     return await readText(file);
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
-    const message = `${description} cannot be read: ${whyUnreadable(cause)}`;
+    const message = `cannot read ${description}: ${whyUnreadable(cause)}`;
     throw new InputError('no-file', message, { file }, { cause });
   }
 }

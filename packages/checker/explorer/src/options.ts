@@ -136,7 +136,7 @@ const rules: Readonly<Record<keyof CheckModelOptions, Rule>> = {
 
 /** @throws InputError `unknown-option` for an unknown option, `options` for an invalid value or combination */
 export function validateOptions(options: CheckModelOptions, { spell }: Host): void {
-  if (!isObject(options)) rejectOptions(`the options must be an object, not ${inspect(options)}`);
+  if (!isObject(options)) rejectOptions(`the options must be an object, got ${inspect(options)}`);
   validateFields(options, rules);
   const { check, alwaysPossible, simulate, until, maxStates, workers } = options;
   validateFields(check, { invariants: boolean, properties: boolean }, 'check');
@@ -151,17 +151,16 @@ export function validateOptions(options: CheckModelOptions, { spell }: Host): vo
     const option = spell('alwaysPossible');
     if (!definition[1](alwaysPossible.name)) rejectOptions('alwaysPossible.name is required');
     if (simulate !== undefined)
-      rejectOptions(`${option} needs all states, and ${simulation} does not find them: leave one out`);
+      rejectOptions(`${option} requires an exhaustive search and cannot be combined with ${simulation}`);
     if (until !== undefined)
-      rejectOptions(`${option} and ${spell('until')} ask two questions: ask one at a time`);
+      rejectOptions(`${option} cannot be combined with ${spell('until')}: run them separately`);
   }
   if (simulate !== undefined) {
     if (maxStates !== undefined)
       rejectOptions(
-        `${spell('maxStates')} is for a search of all states: ${walks} and ${depth} limit ${simulation}`,
+        `${spell('maxStates')} applies only to an exhaustive search: use ${walks} and ${depth} to limit ${simulation}`,
       );
-    if (workers !== undefined)
-      rejectOptions(`${simulation} works in one thread: leave ${spell('workers')} out`);
+    if (workers !== undefined) rejectOptions(`${simulation} is single-threaded: remove ${spell('workers')}`);
     if (simulate.walks === 0 || simulate.depth === 0)
       rejectOptions(`${walks} and ${depth} must be at least 1`);
   }
@@ -179,7 +178,7 @@ function validateFields<Fields extends object>(
     if (value === undefined) continue;
     const [expected, accepts] = known[name as keyof Fields];
     const path = parent === undefined ? name : `${parent}.${name}`;
-    if (!accepts(value)) rejectOptions(`${path} must be ${expected}, not ${inspect(value, { depth: 0 })}`);
+    if (!accepts(value)) rejectOptions(`${path} must be ${expected}, got ${inspect(value, { depth: 0 })}`);
   }
 }
 

@@ -34,7 +34,7 @@ export function checkPostconditions(
     seconds: durationMs / 1000,
   };
   const done = inTime({ deadline: job.deadline })(() => evaluateAll(job, names, run));
-  return done?.value ?? names.map((name) => inconclusive(name, 'there was no time left for it'));
+  return done?.value ?? names.map((name) => inconclusive(name, 'timed out'));
 }
 
 function evaluateAll(
@@ -49,7 +49,8 @@ function evaluateAll(
   };
   const spec = evaluator(modules, root, config.constants, config, { ...run, print });
   return names.map((name) => {
-    if (violated !== undefined) return inconclusive(name, `${violated} is false, and stands before it`);
+    if (violated !== undefined)
+      return inconclusive(name, `the earlier postcondition ${violated} is violated`);
     const value = evaluate(spec, name);
     if (typeof value !== 'boolean') return inconclusive(name, value);
     if (value) return { name, verdict: 'holds', conjuncts: [] };
@@ -62,7 +63,7 @@ function evaluateAll(
 function evaluate(spec: Evaluator, name: string): boolean | string {
   try {
     const value = spec.evaluate(name, undefined);
-    return typeof value === 'boolean' ? value : 'it is neither TRUE nor FALSE';
+    return typeof value === 'boolean' ? value : 'its value is not a Boolean';
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError) return describe(error);
     throw error;

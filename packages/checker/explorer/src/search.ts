@@ -98,7 +98,7 @@ function requireSimulatable({ model, config: { postconditions = [] }, options, h
   const cannotCheck = `${spell('simulate')} cannot check`;
   if (postconditions.length > 0)
     rejectOptions(
-      `${cannotCheck} POSTCONDITION ${postconditions.join(', ')}, which needs all states: remove one of the two`,
+      `${cannotCheck} POSTCONDITION ${postconditions.join(', ')}, which requires an exhaustive search: remove one of the two`,
     );
   const actionProperty = model.engine.properties.find(({ step }) => step !== undefined);
   if (options.simulate?.depth === 1 && actionProperty !== undefined)

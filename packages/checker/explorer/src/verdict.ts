@@ -166,11 +166,11 @@ function warningsOf(job: Job, findings: Findings, violation: Violation | undefin
   const noStates = whyNoStates(job, findings);
   const restrictions = searchRestrictions(job);
   return [
-    ...(noStates === undefined ? [] : [`${noStates}, so that nothing was checked`]),
+    ...(noStates === undefined ? [] : [`${noStates}, so nothing was checked`]),
     ...job.model.warnings,
     ...(search.warnings ?? []),
     ...(liveness?.isConstrained === true
-      ? ['what properties say of whole behaviours was checked within the constraints only']
+      ? ['liveness properties were checked only within the constraints']
       : []),
     ...(violation?.kind === 'unreachable' && restrictions !== undefined
       ? [`${violation.name} may be reachable without ${restrictions}`]
@@ -255,7 +255,7 @@ function inconclusiveMessage(
     memory: 'the search ran out of memory',
     undecided: `could not decide ${list('undecided')}`,
     'no-initial-state': `${noStates}, so nothing was checked`,
-    simulated: 'random walks found nothing, but they do not cover all states',
+    simulated: 'random simulation found no violation, but it is not exhaustive',
     exit: 'TLCSet("exit", TRUE) stopped the search before all states were explored',
     skipped: `did not check ${list('skipped')}`,
   }[reason];

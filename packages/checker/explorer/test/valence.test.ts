@@ -45,12 +45,12 @@ it('finds the shortest run with two decisions', async () => {
 });
 
 it.each([
-  [{ decided: 'Agreement' }, /Agreement must be the set of the decisions made so far/],
-  [{ decided: 'Decisions' }, /that is called Decisions/],
-  [{ processes: ['Nodes'] }, /Nodes is neither a constant/],
-  [{ processes: ['Value'] }, /is a process and a decision/],
-  [{ crashes: ['Krash'] }, /no action Krash: there are Propose, Query, Crash/],
-  [{ decided: 'Decided' }, /the step Crash\(n\d\) takes one out of it/],
+  [{ decided: 'Agreement' }, /Agreement must be the set of decisions made so far/],
+  [{ decided: 'Decisions' }, /named Decisions/],
+  [{ processes: ['Nodes'] }, /Nodes is neither a set-valued constant/],
+  [{ processes: ['Value'] }, /is both a process and a decision/],
+  [{ crashes: ['Krash'] }, /unknown action Krash; the actions are Propose, Query, Crash/],
+  [{ decided: 'Decided' }, /the step Crash\(n\d\) removes a decision/],
   [{ maxStates: 100 }, /more than 100 states/],
 ])('rejects the options %o', async (options, message) => {
   const cfg = study('Majority').replace(/\.tla$/, '.cfg');

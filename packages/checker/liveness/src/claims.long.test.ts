@@ -82,7 +82,7 @@ describe('checkLiveness', () => {
 
 describe('paxosClaim', () => {
   it.each([
-    [{ LiveBallot: '1' }, 'no ballot is above LiveBallot, 1, and nothing can disturb it'],
+    [{ LiveBallot: '1' }, 'no ballot is higher than LiveBallot (1)'],
     [{ LiveBallot: '2' }, 'LiveBallot must be an element of Ballot'],
     [{ LiveBallot: '"0"' }, 'LiveBallot must be an element of Ballot'],
     [{ LiveQuorum: '{a1}' }, 'LiveQuorum must be an element of Quorum'],

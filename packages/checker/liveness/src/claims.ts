@@ -50,7 +50,7 @@ export function checkLiveness({ graph, premises, goal }: LivenessClaim): readonl
     };
     const verdict = findLasso(problem);
     if (!verdict.holds && !isFairLasso(problem, verdict.lasso))
-      throw new Error('a lasso is not what it should be');
+      throw new Error('the lasso is not a valid counterexample');
     return { dropped, verdict, expected: verdict.holds === (dropped === undefined) };
   });
 }
@@ -175,18 +175,21 @@ function ballotAndQuorum<S>({ constants, LiveBallot, LiveQuorum }: PaxosLiveMode
 } {
   const [ballots, quorums] = [constants['Ballot'], constants['Quorum']] as TlaSet[];
   if (typeof LiveBallot !== 'number' || ballots?.has(LiveBallot) !== true)
-    throw new InputError('live-ballot', 'LiveBallot must be an element of Ballot; correct it');
+    throw new InputError('live-ballot', 'LiveBallot must be an element of Ballot');
   if (!ballots.elements.some((c) => (c as number) > LiveBallot)) {
-    const message = `no ballot is above LiveBallot, ${LiveBallot}, and nothing can disturb it: add a ballot, or name a lower one`;
+    const message = `no ballot is higher than LiveBallot (${LiveBallot}), so it can never be preempted: add a higher ballot, or lower LiveBallot`;
     throw new InputError('live-ballot', message);
   }
   if (!(LiveQuorum instanceof TlaSet) || quorums?.has(LiveQuorum) !== true)
-    throw new InputError('live-quorum', 'LiveQuorum must be an element of Quorum; correct it');
+    throw new InputError('live-quorum', 'LiveQuorum must be an element of Quorum');
   return { b: LiveBallot, Q: LiveQuorum.elements };
 }
 
 function noChosen({ system }: { readonly system: { readonly name: string } }, name: string): InputError {
-  return new InputError('no-chosen', `${system.name} has no ${name}, which its liveness is about`);
+  return new InputError(
+    'no-chosen',
+    `${system.name} does not define ${name}, which its liveness property requires`,
+  );
 }
 
 function isEmpty(value: unknown): boolean {

@@ -30,7 +30,7 @@ export function createPredicateCompiler(graph: Steps, atoms: GraphAtoms): (formu
         return atomPredicate(graph, atoms, formula);
       }
       default:
-        throw new Error(`${formula.type} is not about a single state`);
+        throw new Error(`${formula.type} is not a state predicate`);
     }
   };
   const compile = (formula: NormalForm): Predicate => {

@@ -34,7 +34,10 @@ export function exploreProduct(
 ): ProductGraph {
   const { size, offsets, targets } = graph;
   if (size * nodes.length >= 2 ** 31)
-    throw new InputError('liveness', 'there are too many states for so many of its parts');
+    throw new InputError(
+      'liveness',
+      "the product of the state graph and the property's tableau is too large",
+    );
   const tree = createSearchTree(size * nodes.length);
   const discover = (state: number, tableauNode: number, parent: number, step: number): void => {
     const pair = tableauNode * size + state;

@@ -150,6 +150,6 @@ function subsets(all: Obligations): readonly Obligations[] {
 function tooMany(): InputError {
   return new InputError(
     'liveness',
-    'too many of its parts wait for something at the same time: give each a PROPERTY of its own',
+    'the property has too many simultaneous temporal obligations: split it into separate PROPERTY entries',
   );
 }

@@ -22,16 +22,16 @@ describe('readConstants', () => {
   });
 
   it.each<[string, { readonly [name: string]: TlaValue }]>([
-    ['missing-constant: M needs a value for its constant Max', { Value: set([]), Quorum: set([]) }],
+    ['missing-constant: the constant Max of M has no value', { Value: set([]), Quorum: set([]) }],
     [
       'unknown-constant: Values is not a constant of M; its constants are Value, Quorum, Max',
       { ...good, Values: set([]) },
     ],
     [
-      'bad-constant: the constant Value of M must be a set, each element of it a model value, a string or an integer, not {{}}',
+      'bad-constant: the constant Value of M must be a set in which each element is a model value, a string or an integer, got {{}}',
       { ...good, Value: set([set([])]) },
     ],
-    ['bad-constant: the constant Max of M must be an integer, not "3"', { ...good, Max: '3' }],
+    ['bad-constant: the constant Max of M must be an integer, got "3"', { ...good, Max: '3' }],
   ])('rejects: %s', (message, assignment) => {
     expect(rejection(() => readConstants('M', shapes, assignment))).toBe(message);
   });
@@ -51,6 +51,6 @@ describe('shapes', () => {
 it('assume throws with the advice if the assumption is false', () => {
   expect(rejection(() => assume('M', 'Some', true, 'do this'))).toBe('accepted');
   expect(rejection(() => assume('M', 'Some', false, 'do this'))).toBe(
-    'assumption: the constants contradict Some of M: do this',
+    'assumption: the constants violate Some of M: do this',
   );
 });

@@ -18,7 +18,7 @@ export const integer: Shape = { what: 'an integer', fits: (value) => Number.isSa
 /** A set whose elements all have the given shape. */
 export function setOf(element: Shape): Shape {
   return {
-    what: `a set, each element of it ${element.what}`,
+    what: `a set in which each element is ${element.what}`,
     fits: (value) => value instanceof TlaSet && value.elements.every(element.fits),
   };
 }
@@ -43,10 +43,10 @@ export function readConstants(
   for (const [name, shape] of Object.entries(shapes)) {
     const value = assignment[name];
     if (value === undefined) {
-      throw new InputError('missing-constant', `${module} needs a value for its constant ${name}`);
+      throw new InputError('missing-constant', `the constant ${name} of ${module} has no value`);
     }
     if (!shape.fits(value)) {
-      const message = `the constant ${name} of ${module} must be ${shape.what}, not ${key(value)}`;
+      const message = `the constant ${name} of ${module} must be ${shape.what}, got ${key(value)}`;
       throw new InputError('bad-constant', message);
     }
   }
@@ -61,7 +61,7 @@ export function readConstants(
  */
 export function assume(module: string, assumption: string, holds: boolean, advice: string): void {
   if (holds) return;
-  throw new InputError('assumption', `the constants contradict ${assumption} of ${module}: ${advice}`);
+  throw new InputError('assumption', `the constants violate ${assumption} of ${module}: ${advice}`);
 }
 
 /** The constants of a bounded model, by name, as its cfg file assigns them. */

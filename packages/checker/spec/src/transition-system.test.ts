@@ -19,7 +19,7 @@ describe('startWhere', () => {
 
   it.each(['Opens', 'Reaches'])('rejects %s, which is not an operator without parameters', (operator) => {
     expect(() => startWhere(lift, operator, true)).toThrow(
-      `Lift cannot be started where ${operator} holds; its initial states are Init`,
+      `Lift cannot use ${operator} as its initial predicate; its initial states are defined by Init`,
     );
   });
 

@@ -86,7 +86,7 @@ export function startWhere<S>(
     (candidate) => candidate.name === operator && candidate.formals.length === 0,
   );
   if (typeCorrect === undefined || condition === undefined) {
-    const message = `${name} cannot be started where ${operator} holds; its initial states are Init`;
+    const message = `${name} cannot use ${operator} as its initial predicate; its initial states are defined by Init`;
     throw new InputError('unknown-init', message);
   }
   return {

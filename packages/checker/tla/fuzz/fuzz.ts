@@ -107,13 +107,13 @@ async function main(runs: number, seed: number, only: number | undefined): Promi
   rmSync(dir, { recursive: true });
   if ('hung' in outcome) {
     console.log(
-      `seed ${seed}, run ${outcome.hung}: hung, or ended the process; saved as ${save(seed, outcome.hung)}`,
+      `seed ${seed}, run ${outcome.hung}: hung or crashed the process; saved as ${save(seed, outcome.hung)}`,
     );
     return 1;
   }
   const { failure, accepted, rejected, slowest } = outcome;
   console.log(
-    `${outcome.runs} inputs in ${seconds.toFixed(1)} s (${Math.round(outcome.runs / seconds)}/s), seed ${seed}: ${accepted} read, ${rejected} refused, ` +
+    `${outcome.runs} inputs in ${seconds.toFixed(1)} s (${Math.round(outcome.runs / seconds)}/s), seed ${seed}: ${accepted} accepted, ${rejected} rejected, ` +
       `slowest ${Math.round(slowest.milliseconds)} ms (run ${slowest.run})`,
   );
   if (failure === undefined) return 0;
@@ -140,7 +140,7 @@ if (values.job !== undefined) {
   await runJob(JSON.parse(values.job) as Job);
   process.disconnect();
 } else if (![runs, seed, only ?? 0].every((number) => Number.isSafeInteger(number) && number >= 0)) {
-  console.error('--runs, --seed and --only take a number.');
+  console.error('--runs, --seed and --only must be non-negative integers.');
   process.exitCode = 2;
 } else {
   process.exitCode = await main(runs, seed, only);

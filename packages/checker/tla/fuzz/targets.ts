@@ -34,8 +34,9 @@ export interface Target {
 function checkRoundTrip(value: TlaValue): void {
   const canonical = key(value);
   if (canonical.length > 5000) return;
-  if (key(parseValue(canonical)) !== canonical) throw new Error(`reads back as another value: ${canonical}`);
-  if (typeof toJson(value) === 'undefined') throw new Error(`has no JSON: ${canonical}`);
+  if (key(parseValue(canonical)) !== canonical) throw new Error(`value does not round-trip: ${canonical}`);
+  if (typeof toJson(value) === 'undefined')
+    throw new Error(`value cannot be converted to JSON: ${canonical}`);
 }
 
 const values = [
@@ -72,7 +73,7 @@ export const targets: readonly Target[] = [
         components.length !== first.length ||
         again.some(({ value }, i) => !equal(value, first[i] as TlaValue))
       ) {
-        throw new Error('the second reading differs');
+        throw new Error('parsing the same input twice gave different results');
       }
     },
   },
@@ -116,7 +117,7 @@ export const targets: readonly Target[] = [
       for (const [line, value] of lines) {
         const elements = read(line).map((entry) => entry.value);
         if (splitTuple(line).length !== elements.length || !equal(value, elements)) {
-          throw new Error(`a tuple taken apart differs: ${line}`);
+          throw new Error(`parsing a tuple element by element gave a different value: ${line}`);
         }
       }
     },
@@ -154,7 +155,7 @@ export const targets: readonly Target[] = [
     read(_, text) {
       const value = fromJson(parseJson(text));
       checkRoundTrip(value);
-      if (!equal(fromJson(toJson(value)), value)) throw new Error('JSON comes back as another value');
+      if (!equal(fromJson(toJson(value)), value)) throw new Error('value does not round-trip through JSON');
     },
   },
 ];

@@ -40,9 +40,9 @@ function readFailure(path: string): string {
 }
 
 test.each([
-  ['none.tla', 'there is no such file'],
-  ['.', 'it is a folder, not a file'],
-  ['index.ts/none.tla', 'there is no such file'],
+  ['none.tla', 'no such file'],
+  ['.', 'it is a directory'],
+  ['index.ts/none.tla', 'no such file'],
   ['index.ts', 'it can be read'],
 ])('%s: %s', (name, why) => {
   expect(readFailure(join(import.meta.dirname, name))).toBe(why);
@@ -50,5 +50,5 @@ test.each([
 
 test('whyUnreadable passes unknown errors through', () => {
   expect(whyUnreadable(new Error('the disk is on fire'))).toBe('the disk is on fire');
-  expect(whyUnreadable('a text')).toBe('a text');
+  expect(whyUnreadable('a string')).toBe('a string');
 });

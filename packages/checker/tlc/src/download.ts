@@ -24,7 +24,7 @@ export function mavenSource(environment: Environment): TlcSource {
     release: mavenRelease,
     async fetch(dir) {
       const command = await findOnPath('mvn', environment);
-      if (command === undefined) throw new Error('there is no mvn on PATH');
+      if (command === undefined) throw new Error('mvn is not on PATH');
       const goal = [`-Dartifact=${mavenRelease.origin}`, `-DoutputDirectory=${dir}`];
       const lines: string[] = [];
       const exitCode = await runProcess({
@@ -38,7 +38,7 @@ export function mavenSource(environment: Environment): TlcSource {
       });
       if (exitCode !== 0) {
         const reason = lines.find((line) => line.startsWith('[ERROR]'))?.slice(8, 208);
-        throw new Error(reason ?? `mvn ended with exit code ${exitCode}`);
+        throw new Error(reason ?? `mvn exited with code ${exitCode}`);
       }
       return join(dir, mavenRelease.file);
     },
@@ -52,7 +52,7 @@ export function githubSource(get: typeof globalThis.fetch): TlcSource {
     release: githubRelease,
     async fetch(dir) {
       const response = await get(githubUrl, { signal: AbortSignal.timeout(githubTimeoutMs) });
-      if (!response.ok) throw new Error(`answered ${response.status}`);
+      if (!response.ok) throw new Error(`HTTP ${response.status}`);
       const file = join(dir, githubRelease.file);
       await writeFile(file, new Uint8Array(await response.arrayBuffer()));
       return file;

@@ -49,10 +49,10 @@ export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
   for (const release of releases) {
     const jar = join(cache, release.file);
     if (!(await isFile(jar))) continue;
-    await verify(jar, release.sha256, 'delete it, and it will be fetched anew');
+    await verify(jar, release.sha256, 'delete the file to download it again');
     return { java, jar, sha256: release.sha256, origin: release.origin };
   }
-  const tried = ['TLA2TOOLS_JAR is not set', `${cache} holds no jar`];
+  const tried = ['TLA2TOOLS_JAR is not set', `no jar is cached in ${cache}`];
   const sources =
     options.offline === true
       ? []
@@ -62,7 +62,7 @@ export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
     if (typeof outcome !== 'string') return { java, ...outcome };
     tried.push(outcome);
   }
-  const advice = 'get tla2tools.jar of TLA+ v1.7.4 and set TLA2TOOLS_JAR to its path';
+  const advice = 'download tla2tools.jar from TLA+ v1.7.4 and set TLA2TOOLS_JAR to its path';
   throw new InputError('no-tlc', `TLC was not found: ${tried.join(', ')}; ${advice}`);
 }
 
@@ -73,16 +73,16 @@ async function tryDownload(
   log: FindTlcOptions['log'],
 ): Promise<Omit<Tlc, 'java'> | string> {
   const { origin, sha256 } = source.release;
-  log?.(`Fetching TLC (${origin}) from ${source.name} …`);
+  log?.(`Downloading TLC (${origin}) from ${source.name} …`);
   try {
     const accept = (file: string): Promise<void> =>
-      verify(file, sha256, `what ${source.name} gave was thrown away; find out why it differs`);
+      verify(file, sha256, `the download from ${source.name} was discarded; investigate the mismatch`);
     return { jar: await fetchInto(cache, source, accept), sha256, origin };
   } catch (error) {
     if (error instanceof InputError) throw error;
     const reason = error instanceof Error ? error.message : String(error);
-    log?.(`${source.name} did not give it: ${reason}`);
-    return `${source.name} did not give one (${reason})`;
+    log?.(`Download from ${source.name} failed: ${reason}`);
+    return `the download from ${source.name} failed (${reason})`;
   }
 }
 
@@ -90,7 +90,7 @@ async function verifyExplicitJar(jar: string, environment: Environment): Promise
   if (!(await isFile(jar))) {
     throw new InputError(
       'no-such-jar',
-      'TLA2TOOLS_JAR names this file, and it does not exist: correct it, or unset it',
+      'TLA2TOOLS_JAR points to a file that does not exist: correct or unset it',
       { file: jar },
     );
   }
@@ -98,7 +98,7 @@ async function verifyExplicitJar(jar: string, environment: Environment): Promise
   if (trustedHash !== undefined && !/^[0-9a-f]{64}$/.test(trustedHash)) {
     throw new InputError(
       'wrong-environment',
-      'SYNOD_TLC_SHA256 must be a SHA-256, 64 hexadecimal digits: correct it, or unset it',
+      'SYNOD_TLC_SHA256 must be a SHA-256 hash (64 hexadecimal digits): correct or unset it',
     );
   }
   const actual = await sha256OfFile(jar);
@@ -111,7 +111,7 @@ async function verifyExplicitJar(jar: string, environment: Environment): Promise
     jar,
     actual,
     expected,
-    'name another jar in TLA2TOOLS_JAR, or, if this one is to be trusted, give its hash in SYNOD_TLC_SHA256',
+    'set TLA2TOOLS_JAR to another jar or, if you trust this one, set SYNOD_TLC_SHA256 to its hash',
   );
 }
 
@@ -153,11 +153,11 @@ async function findJava(environment: Environment): Promise<string> {
   }
   const tried = [
     home ? `JAVA_HOME (${home}) has no working bin/java` : 'JAVA_HOME is not set',
-    onPath === undefined ? 'there is no java on PATH' : `${onPath} does not run`,
+    onPath === undefined ? 'java is not on PATH' : `${onPath} failed to run`,
   ];
   throw new InputError(
     'no-java',
-    `TLC needs Java, and none was found: ${tried.join(', ')}; install a Java 11 or later, or set JAVA_HOME to one`,
+    `TLC requires Java, which was not found: ${tried.join(', ')}; install Java 11 or later, or set JAVA_HOME`,
   );
 }
 

@@ -55,7 +55,7 @@ export async function sourcesOf(
   if (cfg !== undefined) found.set(cfg.name, cfg);
   for (const name of [`${model}.tla`, cfgName]) {
     if (found.has(name)) continue;
-    const message = `the model ${model} needs this file, and it does not exist: correct the model's name, or write it`;
+    const message = `the model ${model} requires this file, which does not exist: check the model name, or create the file`;
     throw new InputError('no-model', message, { file: join(dir, name) });
   }
   return [...found.values()].toSorted((left, right) => (left.name < right.name ? -1 : 1));

@@ -78,7 +78,7 @@ export const combinatorialOperations: Operations = {
   choose: pure.binary((total, chosen, span) => {
     const n = requireInteger('choose', total, span);
     const k = requireInteger('choose', chosen, span);
-    if (n < 0 || k < 0) fail(span, `choose needs natural numbers, not ${Math.min(n, k)}`);
+    if (n < 0 || k < 0) fail(span, `choose expects natural numbers, got ${Math.min(n, k)}`);
     const result = binomial(n, k);
     return result > 0x7fffffff ? overflow(`choose(${n}, ${k})`, span) : result;
   }),

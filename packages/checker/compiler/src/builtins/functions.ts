@@ -28,7 +28,7 @@ import { requireSet } from './sets.js';
 
 export function requireFunction(operator: string, value: Value, span: Span): InternedValue {
   const f = forceFunction(value, span);
-  return isFunction(f) ? f : fail(span, `${operator} needs a function, not ${show(value)}`);
+  return isFunction(f) ? f : fail(span, `${operator} expects a function, got ${show(value)}`);
 }
 
 /** `f[argument]` */
@@ -40,7 +40,7 @@ export function apply(f: Value, argument: Value, span: Span): Value {
     checkArgument(f, key, span);
   } else if (f instanceof LazyFunction) {
     if (f.cache.has(key) || isIn(key, f.domain, span)) return applyLazy(f, key);
-  } else fail(span, `only a function can be applied, not ${show(f)}`);
+  } else fail(span, `cannot apply ${show(f)}: it is not a function`);
   return fail(span, `${show(argument)} is outside the domain of ${show(f)}`);
 }
 
@@ -55,7 +55,7 @@ function checkArgument({ shape }: InternedValue, argument: Value, span: Span): v
 /** `r.name` */
 export function field(f: Value, name: InternedValue, span: Span): Value {
   if (f instanceof LazyFunction) return apply(f, name, span);
-  if (!isFunction(f)) return fail(span, `only a record has fields, not ${show(f)}`);
+  if (!isFunction(f)) return fail(span, `cannot select a field of ${show(f)}: it is not a record`);
   const index = positionIn(f.shape, name);
   return index < 0
     ? fail(span, `${show(f)} has no field ${textOf(name)}`)
@@ -78,11 +78,11 @@ export function indexForUpdate(f: InternedValue | LazyFunction, argument: Value,
   const index = positionIn(f.shape, concrete(argument, span));
   if (index >= 0) return index;
   if (size > 0 && kind === 'tuple' && typeof argument !== 'number')
-    fail(span, `EXCEPT needs an integer for ${show(f)}, not ${show(argument)}`);
+    fail(span, `EXCEPT on ${show(f)} expects an integer index, got ${show(argument)}`);
   if (size > 0 && kind === 'record' && !isString(argument))
-    fail(span, `EXCEPT needs a field for ${show(f)}, not ${show(argument)}`);
+    fail(span, `EXCEPT on ${show(f)} expects a field name, got ${show(argument)}`);
   checkArgument(f, argument, span);
-  warn(span, () => `EXCEPT changes nothing: ${show(argument)} is outside the domain of ${show(f)}`);
+  warn(span, () => `EXCEPT has no effect: ${show(argument)} is outside the domain of ${show(f)}`);
   return index;
 }
 
@@ -125,7 +125,7 @@ export function recordWithLazyFields(shape: Shape, fields: readonly Value[], spa
 
 export function requireSequence(operator: string, value: Value, span: Span): readonly ConcreteValue[] {
   const item = forceFunction(value, span);
-  return isTuple(item) ? item.items : fail(span, `${operator} needs a sequence, not ${show(value)}`);
+  return isTuple(item) ? item.items : fail(span, `${operator} expects a sequence, got ${show(value)}`);
 }
 
 type Items = string | readonly ConcreteValue[];
@@ -182,12 +182,14 @@ export const functionOperations: Operations = {
   ),
   Head: pure.unary((value, span) => {
     const [first] = itemsOf('Head', value, span);
-    if (first === undefined) return fail(span, 'the empty sequence has no Head');
+    if (first === undefined) return fail(span, 'cannot apply Head to the empty sequence');
     return typeof first === 'string' ? internString(first) : first;
   }),
   Tail: pure.unary((value, span) => {
     const items = itemsOf('Tail', value, span);
-    return items.length > 0 ? sequenceOf(items.slice(1)) : fail(span, 'the empty sequence has no Tail');
+    return items.length > 0
+      ? sequenceOf(items.slice(1))
+      : fail(span, 'cannot apply Tail to the empty sequence');
   }),
   SubSeq: pure.ternary((value, from, to, span) => {
     const items = itemsOf('SubSeq', value, span);
@@ -195,7 +197,7 @@ export const functionOperations: Operations = {
     const end = requireInteger('SubSeq', to, span);
     if (start > end) return sequenceOf(items.slice(0, 0));
     if (start >= 1 && end <= items.length) return sequenceOf(items.slice(start - 1, end));
-    return fail(span, `SubSeq from ${start} to ${end} is outside ${show(value)}`);
+    return fail(span, `SubSeq range ${start}..${end} is out of bounds for ${show(value)}`);
   }),
   SelectSeq: {
     run: (value: Value, test: (element: Value) => boolean, span: Span) => {

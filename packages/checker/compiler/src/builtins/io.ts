@@ -27,17 +27,18 @@ function jsonOf(value: Value, span: Span): string {
 
 function parseJson(text: string, file: Value, span: Span): ConcreteValue {
   const checked = (_key: string, json: unknown): unknown => {
-    if (json === null) fail(span, `${show(file)} has a null, for which TLA+ has no value`);
+    if (json === null) fail(span, `${show(file)} contains null, which is not a value in TLA+`);
     if (typeof json !== 'number') return json;
     // TLC truncates the fraction, and keeps the low 32 bits.
     const truncated = json | 0;
-    if (truncated !== json) warn(span, () => `TLA+ has no ${json} here: it is ${truncated}, as for TLC`);
+    if (truncated !== json)
+      warn(span, () => `the JSON number ${json} is truncated to the 32-bit integer ${truncated}, as in TLC`);
     return truncated;
   };
   try {
     return fromTla(JSON.parse(text, checked) as TlaValue, span);
   } catch (error) {
-    if (error instanceof SyntaxError) fail(span, `${show(file)} is not JSON: ${error.message}`);
+    if (error instanceof SyntaxError) fail(span, `${show(file)} is not valid JSON: ${error.message}`);
     throw error;
   }
 }
@@ -116,7 +117,8 @@ export const fileOperations: Operations = {
     const open = new Set(openOptions.map((name) => requireString('Serialize', name, span)));
     const flag = open.has('APPEND') ? 'a' : open.has('CREATE_NEW') ? 'wx' : 'w';
     if (format === 'NDJSON') return write('Serialize', file, jsonLines('Serialize', value, span), span, flag);
-    if (format !== 'TXT') return fail(span, `Serialize has the formats "TXT" and "NDJSON", not "${format}"`);
+    if (format !== 'TXT')
+      return fail(span, `Serialize expects the format "TXT" or "NDJSON", got "${format}"`);
     return outcome(() => {
       write('Serialize', file, requireString('Serialize', value, span), span, flag);
       return '';

@@ -37,7 +37,7 @@ import {
 
 export function requireSet(operator: string, value: Value, span: Span): InternedValue | LazySet {
   if (isEnumerated(value) || value instanceof LazySet) return value;
-  return fail(span, `${operator} needs a set, not ${show(value)}`);
+  return fail(span, `${operator} expects a set, got ${show(value)}`);
 }
 
 /** Whether a set exceeds the enumeration limit, or may be infinite. */
@@ -73,7 +73,7 @@ export function filterOf(
   set: Value,
   holds: (element: Value) => boolean,
   span: Span,
-  name: () => string = () => `a part of ${show(set)}`,
+  name: () => string = () => `a subset of ${show(set)}`,
   inheritsInfinity = false,
 ): Value {
   if (set instanceof LazySet) {
@@ -94,7 +94,7 @@ export function filterOf(
 export function unionOfParts(
   parts: readonly Value[],
   span: Span,
-  name: () => string = () => `UNION of ${parts.length} sets, each to be asked`,
+  name: () => string = () => `a UNION of ${parts.length} sets`,
   testOrder: readonly Value[] = parts,
 ): Value {
   for (const part of parts) requireSet('UNION', part, span);
@@ -239,7 +239,7 @@ function randomElement(set: Value, span: Span): ConcreteValue {
   const sample = samplerOf(set);
   if (sample !== undefined) return sample();
   const elements = elementsOf(set, span);
-  return elements[randomBelow(elements.length)] ?? fail(span, 'nothing can be taken from an empty set');
+  return elements[randomBelow(elements.length)] ?? fail(span, 'cannot pick an element from the empty set');
 }
 
 export const setOperations: Operations = {
@@ -292,19 +292,21 @@ export const setOperations: Operations = {
     const size = sizeOf(requireSet('Cardinality', set, span));
     // The size is unknown until the set is enumerated.
     if (Number.isNaN(size)) return elementsOf(set, span).length;
-    return size > 0x7fffffff ? fail(span, `${show(set)} is not a finite set that can be counted`) : size;
+    return size > 0x7fffffff
+      ? fail(span, `cannot compute the cardinality of ${show(set)}: it is infinite or too large`)
+      : size;
   }),
   IsFiniteSet: predicate.unary((set, span) => {
     const size = sizeOf(requireSet('IsFiniteSet', set, span));
     return Number.isNaN(size)
-      ? fail(span, `whether ${show(set)} is finite cannot be told`)
+      ? fail(span, `cannot determine whether ${show(set)} is finite`)
       : size !== Infinity;
   }),
   RandomElement: effectful.unary(randomElement),
   // A set that is too large to enumerate is sampled.
   RandomSubset: effectful.binary((count, set, span) => {
     if (typeof count !== 'number' || count < 0)
-      return fail(span, `RandomSubset needs a number from 0 on, not ${show(count)}`);
+      return fail(span, `RandomSubset expects a non-negative integer, got ${show(count)}`);
     const elements =
       samplerOf(set) !== undefined && count < maxEnumeratedSize ? undefined : elementsOf(set, span);
     const size = Math.min(count, elements?.length ?? count);

@@ -14,7 +14,7 @@ import { tlcOperations } from './tlc.js';
 
 /** Returns a Boolean value, and fails for any other. */
 export function truth(value: Value, span: Span): boolean {
-  return typeof value === 'boolean' ? value : fail(span, `TRUE or FALSE is needed here, not ${show(value)}`);
+  return typeof value === 'boolean' ? value : fail(span, `expected a Boolean, got ${show(value)}`);
 }
 
 function arithmetic(symbol: string, compute: (a: number, b: number, span: Span) => number): Operation {
@@ -55,7 +55,7 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     Any: pure.nullary(() => anything),
     // Not a TLA+ operator: the planner substitutes it for a read of an unassigned variable.
     'unassigned variable': pure.unary((name, span) =>
-      fail(span, `${textOf(name as InternedValue)} is used before it has been given a value`),
+      fail(span, `${textOf(name as InternedValue)} is used before it is assigned`),
     ),
     '~': predicate.unary((value, span) => !truth(value, span)),
     '=>': predicate.binary((left, right, span) => !truth(left, span) || truth(right, span)),
@@ -76,14 +76,14 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
       return number === -0x80000000 ? overflow(`0 - ${number}`, span) : 0 - number;
     }),
     '\\div': arithmetic('\\div', (a, b, span) =>
-      b === 0 ? fail(span, `${a} \\div 0 has no value`) : Math.floor(a / b),
+      b === 0 ? fail(span, `division by zero: ${a} \\div 0`) : Math.floor(a / b),
     ),
     '%': arithmetic('%', (a, b, span) =>
-      b <= 0 ? fail(span, `the right side of % must be above 0, not ${b}`) : ((a % b) + b) % b,
+      b <= 0 ? fail(span, `the right operand of % must be positive, got ${b}`) : ((a % b) + b) % b,
     ),
     '^': arithmetic('^', (a, b, span) => {
-      if (b < 0) fail(span, `the exponent must not be negative: ${b}`);
-      return a === 0 && b === 0 ? fail(span, '0^0 has no value') : a ** b;
+      if (b < 0) fail(span, `the exponent must be non-negative, got ${b}`);
+      return a === 0 && b === 0 ? fail(span, '0^0 is undefined') : a ** b;
     }),
     '&': arithmetic('&', (a, b) => a & b),
     shiftR: arithmetic('shiftR', (a, b) => (a >>> b) | 0),

@@ -73,7 +73,7 @@ export const tlcOperations: Operations = {
   fail: pure.unary((message, span) => fail(span, requireString('fail', message, span))),
   Assert: predicate.binary((value, message, span) => {
     if (value === true) return true;
-    if (value !== false) fail(span, `Assert needs TRUE or FALSE, not ${show(value)}`);
+    if (value !== false) fail(span, `Assert expects a Boolean, got ${show(value)}`);
     throw new FailedAssertion(isString(message) ? textOf(message) : show(message), placeOf(span));
   }),
   // Prints on every evaluation, as TLC does.
@@ -88,7 +88,7 @@ export const tlcOperations: Operations = {
   TLCGet: effectful.unary((name, span) => {
     const known = readRegister(name, span);
     if (known !== undefined) return known;
-    if (!isString(name)) return fail(span, `TLCGet(${show(name)}): nothing was put there by TLCSet`);
+    if (!isString(name)) return fail(span, `TLCGet(${show(name)}): the register has not been set by TLCSet`);
     const statistic = evaluationContext.tlcGet?.(textOf(name));
     if (typeof statistic === 'number' && textOf(name) === 'level' && evaluationContext.isPrimed === true)
       return statistic + 1;
@@ -96,7 +96,7 @@ export const tlcOperations: Operations = {
     if (textOf(name) === 'all' && evaluationContext.tlcGet !== undefined) return allRegisters(span);
     // Specifications with `A \cdot B` ask whether TLC was started with what it needs for that.
     if (textOf(name) === '-Dtlc2.tool.impl.Tool.cdot') return internString('true');
-    throw unsupportedAt(`\`TLCGet(${show(name)})\` in this place`, span);
+    throw unsupportedAt(`\`TLCGet(${show(name)})\` in this context`, span);
   }),
   TLCGetOrDefault: effectful.binary((name, value, span) => readRegister(name, span) ?? value),
   TLCSet: effectfulPredicate.binary((name, value, span) => {
@@ -130,13 +130,13 @@ export const tlcOperations: Operations = {
   },
   ToString: pure.unary((value, span) => {
     if (value instanceof InternedValue && hasInterval(value))
-      warn(span, () => `TLC may write the integers in ${show(value)} as an interval, a..b`);
+      warn(span, () => `TLC may print the integers in ${show(value)} as an interval, a..b`);
     return internString(printedText(value, span));
   }),
   atoi: pure.unary((text, span) => {
     const number = isString(text) && /^[+-]?\d+$/.test(textOf(text)) ? Number(textOf(text)) : Number.NaN;
     if (number === (number | 0)) return number;
-    return fail(span, `atoi needs the text of an integer, not ${show(text)}`);
+    return fail(span, `atoi expects a string that represents an integer, got ${show(text)}`);
   }),
   // The position of the n-th of m points on a circle.
   NodeOfRingNetwork: {

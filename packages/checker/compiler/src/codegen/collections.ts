@@ -89,7 +89,7 @@ export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choos
   writeLoops(w, [bound], (element, label) =>
     w.push(`if (${w.boolean(body)}) {`, `${result} = ${element};`, `break ${label};`, '}'),
   );
-  const failure = w.call('fail', span, `'no element satisfies what CHOOSE asks for'`);
+  const failure = w.call('fail', span, `'no element satisfies the CHOOSE predicate'`);
   w.push(`if (${result} === undefined) ${failure};`);
   return result;
 }

@@ -106,7 +106,7 @@ function isTrivial(formula: Formula): boolean {
 export function writeLambda(w: CodeWriter, lambda: Formula<'lambda'>, render: Render = asConcrete): string {
   const { parameters, body, span } = lambda;
   if (parameters.some((local) => w.facts.isPrimed(local)))
-    throw unsupportedAt('an operator as an argument that primes its parameter', span);
+    throw unsupportedAt('an operator argument that primes its parameter', span);
   const names = parameters.map((local) => declareLocal(w, local, true));
   return w.function(names, (inner) => render(inner, body));
 }

@@ -44,7 +44,7 @@ export function createWriter(specification: CodegenInput): CodeWriter {
 type Write<Kind> = (w: CodeWriter, formula: Kind, render: Render) => string;
 
 const unsupported: Write<Formula> = (_, { span }) => {
-  throw unsupportedAt(`\`${span.text}\` in this place`, span);
+  throw unsupportedAt(`\`${span.text}\` in this context`, span);
 };
 
 /**
@@ -165,7 +165,7 @@ export function writeCase(w: CodeWriter, formula: Formula<'case'>, render: Rende
   const { span, other } = formula;
   const [arm, ...arms] = formula.arms;
   if (arm === undefined)
-    return w.call('fail', span, `'no condition of the CASE is TRUE, and it has no OTHER'`);
+    return w.call('fail', span, `'no CASE condition is TRUE, and there is no OTHER arm'`);
   const alternative = arms.length === 0 && other !== undefined ? other : { ...formula, arms };
   return writeIf(w, { op: 'if', condition: arm.condition, consequent: arm.value, alternative, span }, render);
 }

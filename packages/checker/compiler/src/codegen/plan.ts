@@ -79,7 +79,7 @@ function writeIncomplete(context: PlanContext, plan: Plan<'incomplete'>): void {
   }
   const missing = variables.map((index) => w.variables[index]).join(', ');
   const when = w.states.next === undefined ? 'an initial state' : 'the next state';
-  const text = message ?? `${missing} ${variables.length === 1 ? 'has' : 'have'} no value in ${when}`;
+  const text = message ?? `${missing} ${variables.length === 1 ? 'is' : 'are'} not assigned in ${when}`;
   const action = label === undefined ? '' : ` (${label.action})`;
   w.push(`${w.call('fail', span, JSON.stringify(text + action))};`);
 }

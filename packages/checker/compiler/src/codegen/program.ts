@@ -82,7 +82,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptio
   let operators: Code | undefined;
   return {
     tier: 'values',
-    code: `// ${name}: its variables are ${names}; p0 is x0', and so is y0 while it is found.\n${code}`,
+    code: `// ${name}. Variables: ${names}. p0 is x0'; y0 is x0' while it is being computed.\n${code}`,
     data: {
       ...data,
       engine,

@@ -45,6 +45,6 @@ function translateStackOverflow(error: unknown): unknown {
   const called = new Set(error.stack?.match(/(?<=^\s+at )\w+(?= \()/gm));
   // With mutual recursion any of the operators may be on top, so report the one that was generated first.
   const place = recursions.get(internTable)?.find(([name]) => called.has(name))?.[1];
-  const message = 'the recursion is too deep: an operator or a function that calls itself may have no end';
+  const message = 'the recursion is too deep: a recursive operator or function may not terminate';
   return new EvaluationError(message, place);
 }

@@ -37,7 +37,7 @@ import {
 
 function elementsOfTuple(value: ConcreteValue, length: number, span: Span): readonly ConcreteValue[] {
   if (isTuple(value) && value.items.length === length) return value.items;
-  return fail(span, `a tuple of ${length} elements is needed here, not ${show(value)}`);
+  return fail(span, `expected a tuple of ${length} elements, got ${show(value)}`);
 }
 
 /** `value \in low..high` */

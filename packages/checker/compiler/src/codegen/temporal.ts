@@ -79,7 +79,7 @@ function temporalCode(w: CodeWriter, formula: Formula, wrap: WrapInLets = (inner
       return choice(inner(formula.condition), inner(formula.consequent), inner(formula.alternative));
     default:
   }
-  throw unsupportedAt(`\`${span.text}\` within a formula about behaviours`, span);
+  throw unsupportedAt(`\`${span.text}\` in a temporal formula`, span);
 }
 
 /** Expands a quantifier over constant sets to an array with one temporal formula for each element. */
@@ -92,7 +92,7 @@ function expandQuantifier(
     const set = wrap(bound.set);
     const { now, next } = w.facts.reads(set);
     if (now.size + next.size === 0) return { ...bound, locals: bound.locals.toReversed(), set };
-    const what = `\`${set.span.text}\`, a set that changes, in a formula about behaviours`;
+    const what = `quantifying over the non-constant set \`${set.span.text}\` in a temporal formula`;
     throw unsupportedAt(what, span);
   });
   // The last name varies fastest here.

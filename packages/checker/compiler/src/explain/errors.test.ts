@@ -9,7 +9,7 @@ async function errorOf(promise: Promise<unknown>): Promise<unknown> {
   } catch (error) {
     return error;
   }
-  throw new Error('there was no error');
+  throw new Error('expected an error');
 }
 
 // TLC 2.18 also fails on each of these.
@@ -78,17 +78,17 @@ describe('an evaluation error', () => {
 
 const rejected: readonly (readonly [string, string, string])[] = [
   ['D == 1 +', 'tla-syntax', ''],
-  ['D == a = b = c', 'tla-precedence', '`=` and `=` side by side'],
-  ['D == TRUE /\\ FALSE \\/ TRUE', 'tla-precedence', '`/\\` and `\\/` side by side'],
+  ['D == a = b = c', 'tla-precedence', 'conflict between `=` and `=`'],
+  ['D == TRUE /\\ FALSE \\/ TRUE', 'tla-precedence', 'conflict between `/\\` and `\\/`'],
   ['D == TRUE => TRUE => TRUE', 'tla-precedence', ''],
   ['D == {1} \\cup {2} \\cap {3}', 'tla-precedence', ''],
   ['D == 2 * -3', 'tla-precedence', ''],
   ['D == 1 + 2 % 3', 'tla-precedence', ''],
   ['D == 4 \\div 2 * 2', 'tla-precedence', ''],
   ['D == DOMAIN <<1>> \\X {2}', 'tla-precedence', ''],
-  ['D == nowhere', 'tla-unknown-name', '`nowhere` is neither declared nor defined'],
+  ['D == nowhere', 'tla-unknown-name', '`nowhere` is not defined'],
   ['D == E!Op', 'tla-unknown-name', ''],
-  ['D(a) == a\nE == D', 'tla-arity', '`D` takes 1 argument, not 0'],
+  ['D(a) == a\nE == D', 'tla-arity', '`D` expects 1 argument, got 0'],
   ['D == x(1)', 'tla-arity', ''],
   ['D == Len(y, y)', 'tla-arity', ''],
   ['D == 1\nD == 2', 'tla-duplicate', '`D` is declared or defined twice'],
@@ -110,14 +110,14 @@ describe('invalid or unsupported input', () => {
     const constructs = [
       ['[]TRUE', '`[]TRUE`'],
       ['WF_x(TRUE)', '`WF_x(TRUE)`'],
-      ['\\E a : a = 1', 'without a set'],
-      ['CHOOSE a : a = 1', 'without a set'],
+      ['\\E a : a = 1', 'unbounded'],
+      ['CHOOSE a : a = 1', 'unbounded CHOOSE'],
       ['\\EE a : a = 1', '\\EE'],
       ['1.5', 'a real number'],
-      ['State!3', '`State!3`, a part of a formula,'],
-      ['State!1!1', '`State!1!1`, a part of a formula,'],
-      ['State!>>!1', '`State!>>!1`, a part of a formula,'],
-      ['State!label', '`State!label`, a part of a formula,'],
+      ['State!3', 'subexpression reference `State!3`'],
+      ['State!1!1', 'subexpression reference `State!1!1`'],
+      ['State!>>!1', 'subexpression reference `State!>>!1`'],
+      ['State!label', 'subexpression reference `State!label`'],
     ] as const;
     const expressions = constructs.map(([expression]) => expression);
     const [state, ...errors] = await valuesOf(['State', ...expressions], undefined, 'State == x = 1');

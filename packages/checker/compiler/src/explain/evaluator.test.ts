@@ -6,10 +6,8 @@ import { evaluator, loadModules } from '../index.js';
 describe('a query', () => {
   it("must match the module's operators and variables", async () => {
     const spec = await moduleOf('D(a) == a = x');
-    expect(() => spec.evaluate('Nothing', { x: 1, y: 1 })).toThrow(
-      '`Nothing` is neither declared nor defined',
-    );
-    expect(() => spec.evaluate('D', { x: 1, y: 1 })).toThrow('D takes 1 arguments, not 0');
+    expect(() => spec.evaluate('Nothing', { x: 1, y: 1 })).toThrow('`Nothing` is not defined');
+    expect(() => spec.evaluate('D', { x: 1, y: 1 })).toThrow('D expects 1 argument, got 0');
     expect(() => spec.evaluate('D', { x: 1 }, [1])).toThrow('the state has no value for y');
     expect(() => spec.evaluate('D', { x: 1, y: 1, z: 1 }, [1])).toThrow('z is not a variable of this module');
   });
@@ -37,7 +35,7 @@ describe('ASSUME', () => {
     const modules = await loadSpec('Consensus');
     expect(() => evaluator(modules, 'Consensus', {})).toThrow('the constant Value has no value');
     expect(() => evaluator(modules, 'Consensus', onePaxos)).toThrow(
-      'Acceptor is not a constant of module Consensus',
+      'Acceptor is not an assignable constant of module Consensus',
     );
   });
 });
@@ -68,7 +66,7 @@ Queued == TLCGet("nothing") = 0
     expect(ended.evaluate('Deep', undefined)).toBe(false);
     expect(printed).toEqual(['7']);
     expect(() => ended.evaluate('Queued', undefined)).toThrow(
-      '`TLCGet("nothing")` in this place is not supported',
+      '`TLCGet("nothing")` in this context is not supported',
     );
     expect(() => evaluator(modules, 'T', {}).evaluate('Few', undefined)).toThrow('not supported');
   });

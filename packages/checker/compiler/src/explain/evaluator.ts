@@ -1,4 +1,12 @@
-import { type Config, EvaluationError, InputError, key, type Place, type TlaValue } from '@synod/tla';
+import {
+  type Config,
+  counted,
+  EvaluationError,
+  InputError,
+  key,
+  type Place,
+  type TlaValue,
+} from '@synod/tla';
 import { truth } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
 import { tableRunner } from '../codegen/run.js';
@@ -165,7 +173,7 @@ export function evaluator(
   const { scope, variables } = linked;
   const unknown = Object.keys(constants).find((name) => !lowering.constants.has(name));
   if (unknown !== undefined) {
-    const message = `${unknown} is not a constant of module ${root} that can have a value`;
+    const message = `${unknown} is not an assignable constant of module ${root}`;
     throw new InputError('tla-constant', message);
   }
   const [noState, noNext] = [variables.map(missingValue), variables.map((name) => missingValue(`${name}'`))];
@@ -230,7 +238,7 @@ function queryFinder(
       compileQuery(definitionNamed(name, scope, context), context),
     );
     if (query.arity === length) return query;
-    throw new InputError('tla-arity', `${name} takes ${query.arity} arguments, not ${length}`);
+    throw new InputError('tla-arity', `${name} expects ${counted(query.arity, 'argument')}, got ${length}`);
   };
 }
 
@@ -245,7 +253,7 @@ function definitionNamed(name: string, scope: Scope, { lowering }: QueryContext)
   if (entity.type !== 'definition') return lowerExpression(use, moduleEnvironment(lowering, scope));
   const { parameters, body } = entity.definition;
   if (parameters.some(({ arity }) => arity > 0))
-    throw unsupportedAt(`${name}, which takes an operator,`, body.span);
+    throw unsupportedAt(`the higher-order operator ${name}`, body.span);
   return lowerDefinition(entity, lowering);
 }
 
@@ -337,7 +345,7 @@ function withLocation<Result>(span: Span, evaluate: () => Result): Result {
   } catch (error) {
     if (!(error instanceof MissingStateError)) throw error;
     if (error.variable.endsWith("'")) throw new EvaluationError(error.message, placeOf(span));
-    throw unsupportedAt(`the variable \`${error.variable}\` where there is no state`, span);
+    throw unsupportedAt(`the variable \`${error.variable}\` in a context without a state`, span);
   }
 }
 

@@ -85,7 +85,7 @@ describe('explaining a step of Paxos', () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     const start = paxosState(-1, -1, None, []);
     expect(whyNot(spec, 'Phase1b', [a1], start, start)).toEqual([
-      '81: \\E m \\in msgs {a = a1} (no element of msgs)',
+      '81: \\E m \\in msgs {a = a1} (msgs is empty)',
     ]);
   });
 
@@ -103,7 +103,7 @@ describe('explaining a step of Paxos', () => {
     const [before, after] = vote;
     expect(whyNot(spec, 'Phase2a', [0, v1], before, { ...after, msgs: before['msgs'] ?? [] })).toEqual([
       '96: ~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b {b = 0, v = v1, m = [bal |-> 0, type |-> "2a", val |-> v1]}',
-      '102: \\E m \\in Q1b {b = 0, v = v1, Q = {a1}, a = a1} (no element of Q1b)',
+      '102: \\E m \\in Q1b {b = 0, v = v1, Q = {a1}, a = a1} (Q1b is empty)',
       '108: UNCHANGED <<maxBal, maxVBal, maxVal>> {b = 0, v = v1} (maxVBal changes, maxVal changes)',
     ]);
   });
@@ -136,7 +136,7 @@ describe('explaining a formula', () => {
     ['x > 1 \\/ x = 1', ['true', '6: x = 1 {}']],
     ['\\A a \\in 1..3, b \\in {2} : a < b', ['false', '6: a < b {a = 2, b = 2}']],
     ['\\A a \\in 1..3 : a > 0', ['true', '6: \\A a \\in 1..3 {}']],
-    ['\\A a \\in {} : a > 0', ['true', '6: \\A a \\in {} {} (no element of {})']],
+    ['\\A a \\in {} : a > 0', ['true', '6: \\A a \\in {} {} ({} is empty)']],
     ['\\E a \\in 1..3 : a > 5 /\\ a > 2', ['false', '6: a > 5 {a = 3}']],
     ['\\E a \\in 1..3 : a > 0 /\\ a > 2 /\\ a < 0', ['false', '6: a < 0 {a = 3}']],
     ['\\E a \\in 1..3 : a > 1 /\\ a > 0', ['true', '6: a > 1 {a = 2}', '6: a > 0 {a = 2}']],
@@ -258,9 +258,7 @@ describe('the guards of an action', () => {
   it('report an empty quantifier domain', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     const { conjuncts } = spec.explainGuards('Phase1b', [a1], paxosState(-1, -1, None, []));
-    expect(conjuncts.map(({ text, note }) => [text, note])).toEqual([
-      ['\\E m \\in msgs', 'no element of msgs'],
-    ]);
+    expect(conjuncts.map(({ text, note }) => [text, note])).toEqual([['\\E m \\in msgs', 'msgs is empty']]);
   });
 
   it('treat conditions on the next state as true, even under ~ and =>', async () => {

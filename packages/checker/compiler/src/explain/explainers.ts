@@ -15,7 +15,7 @@ export interface Conjunct {
   readonly span: Span;
   /** The values of the bound variables and operator parameters in scope. */
   readonly bindings: { readonly [name: string]: TlaValue };
-  /** A short remark, such as `no element of msgs`, `maxBal changes` or `left is 1, right is 2`. */
+  /** A short remark, such as `msgs is empty`, `maxBal changes` or `left is 1, right is 2`. */
   readonly note?: string;
   /** For a comparison, its two operands. */
   readonly sides?: readonly Side[];
@@ -81,7 +81,7 @@ export class MissingStateError extends EvaluationError {
   readonly variable: string;
 
   constructor(variable: string) {
-    super(`\`${variable}\` needs a ${variable.endsWith("'") ? 'next ' : ''}state, and there is none here`);
+    super(`\`${variable}\` requires a ${variable.endsWith("'") ? 'next ' : ''}state, but none is available`);
     this.variable = variable;
   }
 }
@@ -270,7 +270,7 @@ function quantifierHead(
   const last = bounds.at(-1)?.span as Span;
   const head = span.text.slice(0, span.text.indexOf(last.text) + last.text.length);
   const sets = bounds.map((bound) => oneLine(bound.set.span.text));
-  const note = isEmpty ? `no element of ${sets.join(' or of ')}` : undefined;
+  const note = isEmpty ? `${sets.join(' or ')} is empty` : undefined;
   return { ...conjunctOf(of, context, note), text: oneLine(head) };
 }
 

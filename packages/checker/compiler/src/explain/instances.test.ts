@@ -51,13 +51,10 @@ describe('INSTANCE', () => {
   });
 
   it.each([
-    [
-      'I == INSTANCE Counter WITH Step <- 1',
-      '`count` is neither declared nor defined, but it is a variable of Counter',
-    ],
+    ['I == INSTANCE Counter WITH Step <- 1', '`count` is not defined, but it is a variable of Counter'],
     ['I == INSTANCE Counter WITH count <- x, Step <- 1, other <- 2', '`other`'],
     ['I == INSTANCE Counter WITH count <- x, Step <- 1\nD == I!Hidden', '`Hidden`'],
-    ['I == INSTANCE Nowhere', 'there is no module Nowhere'],
+    ['I == INSTANCE Nowhere', 'cannot find module Nowhere'],
   ])('rejects %s', async (units, message) => {
     await expect(moduleOf(units, { Counter: counter })).rejects.toThrow(message);
   });
@@ -199,12 +196,12 @@ B == J(x * 10)!Up`,
   });
 
   it.each([
-    ['D == I!Up', '`I!` takes 1 argument, not 0', 'tla-arity'],
-    ['D == I(1, 2)!Up', '`I!` takes 1 argument, not 2', 'tla-arity'],
-    ['D == I(1)!Plus', '`I(1)!Plus` takes 2 arguments, those of its instances included, not 1', 'tla-arity'],
-    ['D == I(1)!Hidden(2)', '`Hidden` is neither declared nor defined', 'tla-unknown-name'],
-    ['D == I(1)', '`I` is neither declared nor defined by itself', 'tla-unknown-name'],
-    ['K == INSTANCE Large WITH Step <- 1, count <- x, F <- 1', 'WITH needs an operator for it', 'tla-arity'],
+    ['D == I!Up', '`I!` expects 1 argument, got 0', 'tla-arity'],
+    ['D == I(1, 2)!Up', '`I!` expects 1 argument, got 2', 'tla-arity'],
+    ['D == I(1)!Plus', '`I(1)!Plus` expects 2 arguments (including instance arguments), got 1', 'tla-arity'],
+    ['D == I(1)!Hidden(2)', '`Hidden` is not defined', 'tla-unknown-name'],
+    ['D == I(1)', '`I` is not defined as an operator', 'tla-unknown-name'],
+    ['K == INSTANCE Large WITH Step <- 1, count <- x, F <- 1', 'must substitute an operator', 'tla-arity'],
   ])('rejects %s', async (units, message, code) => {
     const spec = moduleOf(
       `Times(a) == a * 100\nI(s) == INSTANCE Large WITH count <- x, Step <- s, F <- Times\n${units}`,
@@ -269,10 +266,10 @@ D == <<Two!Sum, Some(5)!Sum, Some(4)!Deeper(9)!All, Two!Deeper(8)!All>>`);
   });
 
   it('is visible only below its definition, and does not export outer names', async () => {
-    await expect(moduleOf(`${inner}\nD == Two!Outer`)).rejects.toThrow('`Outer` is neither');
-    await expect(moduleOf('I == INSTANCE Inner')).rejects.toThrow('there is no module Inner');
+    await expect(moduleOf(`${inner}\nD == Two!Outer`)).rejects.toThrow('`Outer` is not defined');
+    await expect(moduleOf('I == INSTANCE Inner')).rejects.toThrow('cannot find module Inner');
     await expect(moduleOf(`I == INSTANCE Inner WITH c <- 1\n${inner}`)).rejects.toThrow(
-      'there is no module Inner',
+      'cannot find module Inner',
     );
   });
 });

@@ -32,44 +32,47 @@ describe('a level error', () => {
   it.each([
     [
       "D == x''",
-      "what `'` is applied to must be a state (level 1) at most, and this has an action (level 2): `x'` in line 16 of T.tla",
+      "the operand of `'` must be at most a state function (level 1), but this is an action (level 2) because of `x'` on line 16 of T.tla",
     ],
     [
       'D == []Act',
-      "`[]` takes of actions `[A]_v` only, and this has an action (level 2): `x'` in line 5 of T.tla",
+      "an action under `[]` must have the form `[A]_v`, but this is an action (level 2) because of `x'` on line 5 of T.tla",
     ],
     [
       'ASSUME Id(x) = 1',
-      'an assumption must be a constant (level 0), and this has a state (level 1): `x` in line',
+      'an assumption must be a constant expression (level 0), but this is a state function (level 1) because of `x` on line',
     ],
     [
       "D == Pr(x')",
-      "argument 1 of `Pr` must be a state (level 1) at most, and this has an action (level 2): `x'`",
+      "argument 1 of `Pr` must be at most a state function (level 1), but this is an action (level 2) because of `x'`",
     ],
     [
       'I == INSTANCE P WITH k <- x, v <- x',
-      'what stands for the constant `k` of P must be a constant (level 0) at most, and this has a state (level 1)',
+      'the substitution for the constant `k` of P must be at most a constant expression (level 0), but this is a state function (level 1)',
     ],
-    ['k == x\nv == y\nI == INSTANCE P', 'what stands for the constant `k` of P must be a constant (level 0)'],
-    ['R(n) == R(n - 1)', '`R` is neither declared nor defined within itself (RECURSIVE can declare it)'],
-    ['D == LET g(n) == g(n - 1) IN g(1)', '`g` is neither declared nor defined'],
-    ['D == @', '`@` stands outside of EXCEPT'],
+    [
+      'k == x\nv == y\nI == INSTANCE P',
+      'the substitution for the constant `k` of P must be at most a constant expression (level 0)',
+    ],
+    ['R(n) == R(n - 1)', '`R` is not defined inside its own definition (declare it RECURSIVE'],
+    ['D == LET g(n) == g(n - 1) IN g(1)', '`g` is not defined'],
+    ['D == @', '`@` is allowed only inside EXCEPT'],
   ])('in %s names the rule and the cause', async (units, message) => {
     await expect(check(units)).rejects.toThrow(message);
   });
 
   it.each([
-    ['INIT Act', 'INIT Act must be a state (level 1) at most, and this has an action (level 2)'],
-    ['NEXT Sp', 'NEXT Sp must be an action (level 2) at most, and this has a temporal formula (level 3)'],
-    ['INVARIANT Act', 'INVARIANT Act must be a state'],
-    ['CONSTRAINT Act', 'CONSTRAINT Act must be a state'],
-    ['ACTION_CONSTRAINT Sp', 'ACTION_CONSTRAINT Sp must be an action'],
-    ['VIEW Act', 'VIEW Act must be a state'],
+    ['INIT Act', 'INIT Act must be at most a state function (level 1), but this is an action (level 2)'],
+    ['NEXT Sp', 'NEXT Sp must be at most an action (level 2), but this is a temporal formula (level 3)'],
+    ['INVARIANT Act', 'INVARIANT Act must be at most a state function'],
+    ['CONSTRAINT Act', 'CONSTRAINT Act must be at most a state function'],
+    ['ACTION_CONSTRAINT Sp', 'ACTION_CONSTRAINT Sp must be at most an action'],
+    ['VIEW Act', 'VIEW Act must be at most a state function'],
     [
       'SYMMETRY State',
-      'SYMMETRY State must be a constant (level 0) at most, and this has a state (level 1): `x`',
+      'SYMMETRY State must be at most a constant expression (level 0), but this is a state function (level 1) because of `x`',
     ],
-    ['CONSTANT c <- State', 'State, which replaces the constant c: it State must be a constant'],
+    ['CONSTANT c <- State', 'the override c <- State must be at most a constant'],
   ])('is located in the cfg file: %s', async (cfg, message) => {
     const error: unknown = await check('State == x = 1', cfg).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: 'tla-level', place: { file: 'T.cfg', line: 1 } });
@@ -105,7 +108,7 @@ Sum(S) == IF S = {} THEN x ELSE LET e == CHOOSE e \\in S : TRUE IN e + Sum(S \\ 
 D == ${text}`;
     const found = await check(units, 'SYMMETRY D').then(
       () => 0,
-      (error: Error) => Number(/this has .* \(level (\d)\)/.exec(error.message)?.[1]),
+      (error: Error) => Number(/this is .* \(level (\d)\)/.exec(error.message)?.[1]),
     );
     expect(found).toBe(level);
   });

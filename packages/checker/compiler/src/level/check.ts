@@ -86,7 +86,7 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
       operator(entity).body();
       const primed = firstPrimedArgument(entity, operator(entity));
       if (primed > 0 && entity.scope.module.recursive.some((item) => item.name === name)) {
-        const description = `\`${name}\` is recursive: its argument ${primed} must not be primed within it`;
+        const description = `argument ${primed} of the recursive operator \`${name}\` must not be primed in its body`;
         throw errorAt(span, description, 'tla-level');
       }
     }
@@ -116,12 +116,12 @@ function checkSubstitution(
   const { module, span } = context.instance;
   const found = operator.body();
   const maxLevel = isConstantModule(context) ? 2 : standsFor === 'variable' ? 1 : 0;
-  const description = `what stands for the ${standsFor} \`${definition.name}\` of ${module}`;
+  const description = `the substitution for the ${standsFor} \`${definition.name}\` of ${module}`;
   const isValue = operator.arities.length === ofInstances;
   requireLevel(isValue ? found : { ...found, from: constantLevel.from }, span, maxLevel, description);
   const primed = firstPrimedArgument(entity, operator);
   if (primed === 0) return;
-  const message = `what stands for \`${definition.name}\` of ${module} must not prime its argument ${primed}`;
+  const message = `the substitution for \`${definition.name}\` of ${module} must not prime its argument ${primed}`;
   throw errorAt(span, message, 'tla-level');
 }
 
@@ -153,7 +153,7 @@ function checkConfig(
       if (found.level <= maxLevel) continue;
       // TLC accepts it until it is evaluated, which it never is without an initial state.
       const prefix = kind === 'NEXT' ? 'a temporal formula as NEXT is not supported: ' : '';
-      throw levelError(`${prefix}${kind} ${name} must be ${describeLevel(maxLevel)} at most`, env, found);
+      throw levelError(`${prefix}${kind} ${name} must be at most ${describeLevel(maxLevel)}`, env, found);
     }
   };
   check('INIT', [config.init], 1);
@@ -165,7 +165,7 @@ function checkConfig(
   check('SYMMETRY', [config.symmetry], 0);
   for (const { constant: name, operator: by, place: env } of config.substitutions) {
     if (!context.given.has(`constant ${name} 0`)) continue;
-    check(`${by}, which replaces the constant ${name}: it`, [by], 0, env);
+    check(`the override ${name} <-`, [by], 0, env);
   }
 }
 
@@ -192,7 +192,7 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
   if (type === 'apply') return levelOfApplication(expression, env);
   if (type === 'let') return levelOfLet(expression, env);
   if (type === 'lambda') return operatorArgument(expression, expression.parameters.length, env).body();
-  if (type === 'old' && !env.names.has('@')) throw errorAt(span, '`@` stands outside of EXCEPT');
+  if (type === 'old' && !env.names.has('@')) throw errorAt(span, '`@` is allowed only inside EXCEPT');
   const isTemporal = type === 'opaque' && isTemporalConstruct(expression);
   const bound: LevelInfo = isTemporal ? { ...constantLevel, level: 1, cause: span } : constantLevel;
   const names = type === 'except' ? ['@'] : boundBy(expression);
@@ -216,7 +216,7 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
     rejectActionInTemporal(
       found,
       span,
-      `a set that a temporal formula quantifies over must be ${describeLevel(1)} at most`,
+      `the set that a temporal formula quantifies over must be at most ${describeLevel(1)}`,
     );
   }
   const minLevel = isTemporal ? 3 : type === 'box' || type === 'angle' ? 2 : 0;
@@ -311,10 +311,10 @@ function levelOfName(entity: Entity | undefined, expression: Application, env: L
       return builtinOperator(name, entity.arity);
     case 'standard': {
       const takes = operations.get(entity.name)?.arities ?? entity.arity;
-      return builtinOperator(entity.name, takes, 2, 0, 'no temporal formula');
+      return builtinOperator(entity.name, takes, 2, 0, 'non-temporal');
     }
     case 'instance':
-      throw unknownName(entity.name, span, ' by itself: it is an INSTANCE');
+      throw unknownName(entity.name, span, ' as an operator: it names an INSTANCE');
     case 'unsupported':
       // It is rejected when it is used. Here only its arguments are checked.
       return builtinOperator(name, actuals.length);

@@ -28,7 +28,12 @@ export interface LevelInfo {
 
 export const constantLevel: LevelInfo = { level: 0, cause: undefined, from: new Set() };
 
-const names: readonly string[] = ['a constant', 'a state', 'an action', 'a temporal formula'];
+const names: readonly string[] = [
+  'a constant expression',
+  'a state function',
+  'an action',
+  'a temporal formula',
+];
 
 /** `an action (level 2)` */
 export function describeLevel(level: Level): string {
@@ -51,8 +56,8 @@ export function levelError(
   const because =
     cause === undefined
       ? ''
-      : `: \`${truncate(cause.text, 40, '...')}\` in line ${cause.line} of ${cause.file}`;
-  return new InputError('tla-level', `${description}, and this has ${describeLevel(level)}${because}`, place);
+      : ` because of \`${truncate(cause.text, 40, '...')}\` on line ${cause.line} of ${cause.file}`;
+  return new InputError('tla-level', `${description}, but this is ${describeLevel(level)}${because}`, place);
 }
 
 /** Requires an expression to have at most this level, and constrains the parameters that it depends on. */
@@ -61,7 +66,7 @@ export function requireLevel(
   span: Span,
   level: Level,
   description: string,
-  requirement: string = `${describeLevel(level)} at most`,
+  requirement: string = `at most ${describeLevel(level)}`,
 ): LevelInfo {
   if (found.level > level) throw levelError(`${description} must be ${requirement}`, placeOf(span), found);
   for (const parameter of found.from) parameter.maxLevel = Math.min(parameter.maxLevel, level) as Level;
@@ -143,9 +148,7 @@ export function builtinOperator(
           const constants = operand.arities.map(() => constantLevel);
           return operand.apply(constants, span);
         }
-        const description = isUnary
-          ? `what \`${name}\` is applied to`
-          : `argument ${index + 1} of \`${name}\``;
+        const description = isUnary ? `the operand of \`${name}\`` : `argument ${index + 1} of \`${name}\``;
         return requireLevel(operand, span, maxLevel, description, requirement);
       });
       const itself = { ...constantLevel, level: minLevel, cause: span };
@@ -214,7 +217,7 @@ function withArguments(name: string, span: Span, analyse: () => LevelInfo): Leve
     return analyse();
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'tla-level') throw error;
-    throw errorAt(span, `\`${name}\` cannot have these arguments: ${error.message}`, 'tla-level');
+    throw errorAt(span, `invalid arguments for \`${name}\`: ${error.message}`, 'tla-level');
   }
 }
 
@@ -232,10 +235,10 @@ export function maxLevelOfPart(part: Expression, expression: Expression): readon
       : [2, `the action of ${description}`];
   }
   const binds = 'bounds' in expression || 'bound' in expression;
-  if (binds && part !== expression.body) return [2, 'the set of a bound variable'];
+  if (binds && part !== expression.body) return [2, 'the domain of a bound variable'];
   if (temporalContainers.test(type)) return [3, ''];
-  if (type === 'choose') return [2, 'what CHOOSE asks for'];
-  return [2, binds ? 'what a set is made of' : 'a part of a value'];
+  if (type === 'choose') return [2, 'the predicate of CHOOSE'];
+  return [2, binds ? 'the body of a set constructor' : 'a component of a value'];
 }
 
 /** Whether an instantiated module is a constant module: it has no variables, primes or temporal formulas. */
@@ -264,8 +267,10 @@ export function checkTemporal(
   operands: readonly LevelInfo[],
 ): void {
   const description =
-    { '[]': '`[]` takes of actions `[A]_v` only', '<>': '`<>` takes of actions `<<A>>_v` only' }[name] ??
-    `\`${name}\` takes no action`;
+    {
+      '[]': 'an action under `[]` must have the form `[A]_v`',
+      '<>': 'an action under `<>` must have the form `<<A>>_v`',
+    }[name] ?? `an operand of \`${name}\` must not be an action`;
   const form = { '[]': 'box', '<>': 'angle' }[name];
   operands.forEach((operand, index) => {
     if (actuals[index]?.type !== form)
@@ -274,6 +279,6 @@ export function checkTemporal(
 }
 
 export function checkJunction(operator: string, items: readonly LevelInfo[], span: Span): void {
-  const description = `what \`${operator}\` joins with a temporal formula must be ${describeLevel(1)} or temporal itself`;
+  const description = `a formula joined to a temporal formula by \`${operator}\` must be temporal or at most ${describeLevel(1)}`;
   rejectActionInTemporal(items, span, description);
 }

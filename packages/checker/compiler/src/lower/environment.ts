@@ -45,7 +45,7 @@ export function createLowering(
   const count = ({ span }: { readonly span: Span }): void => {
     size += 1;
     if (size <= maxNodes) return;
-    const message = `written out, this specification has more than ${maxNodes} parts: definitions in it use each other too often`;
+    const message = `the specification has more than ${maxNodes} subexpressions after expanding its definitions: they refer to each other too many times`;
     throw new InputError('tla-too-large', message, placeOf(span));
   };
   const names = qualifiedNames(root);

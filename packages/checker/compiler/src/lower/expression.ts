@@ -72,7 +72,7 @@ export function lowerExpression(expression: Expression, env: Environment): Formu
     case 'old':
       return localUse(env.names.get('@') as Local, span);
     case 'lambda':
-      throw unsupportedAt('LAMBDA other than as an argument', span);
+      throw unsupportedAt('LAMBDA outside an operator argument', span);
     case 'box':
     case 'angle':
     case 'opaque':
@@ -116,7 +116,7 @@ function lowerBinding(expression: Binder, env: Environment): Formula {
   const { type, span } = expression;
   const syntaxBounds = 'bounds' in expression ? expression.bounds : [expression.bound ?? []].flat();
   if (syntaxBounds.length === 0) {
-    const what = type === 'choose' ? 'CHOOSE without a set' : `\`${span.text}\`, without a set,`;
+    const what = type === 'choose' ? 'unbounded CHOOSE' : `the unbounded expression \`${span.text}\``;
     throw unsupportedAt(what, span);
   }
   const bounds = syntaxBounds.map(({ names, tuple, set, span: boundSpan }): FormulaBound => {
@@ -191,7 +191,7 @@ function lowerEntity(entity: Entity, expression: Application, env: Environment):
       // It fails only if it is evaluated, which in `Inv \/ JsonSerialize("trace.json", Trace)` it usually is not.
       return builtin('unsupported', [constant(entity.construct, span)], span);
     case 'instance':
-      throw unknownName(entity.name, span, ' by itself: it is an INSTANCE');
+      throw unknownName(entity.name, span, ' as an operator: it names an INSTANCE');
     case 'variable':
       return { op: 'variable', index: entity.index, span };
     case 'constant': {
@@ -200,8 +200,8 @@ function lowerEntity(entity: Entity, expression: Application, env: Environment):
       const value = lowering.constants.get(entity.name);
       if (value === undefined) {
         // Only a constant operator can lack a value at this point.
-        const what = `the constant operator \`${entity.name}\` needs a definition`;
-        const message = `${what}: give it one in the cfg, ${entity.name} <- Operator`;
+        const what = `the constant operator \`${entity.name}\` has no definition`;
+        const message = `${what}: add ${entity.name} <- Operator to the cfg file`;
         throw errorAt(entity.span, message, 'tla-constant');
       }
       return constant(value, span);

@@ -100,7 +100,7 @@ function rejectRecursiveTemporal(formula: Formula, { facts }: Lowering): void {
   contains(formula, (part) => {
     if (part.op !== 'call' || !facts.isTemporal(part.definition.body) || !facts.isRecursive(part.definition))
       return false;
-    throw unsupportedAt(`\`${part.definition.name}\`, a recursive temporal operator,`, part.span);
+    throw unsupportedAt(`the recursive temporal operator \`${part.definition.name}\``, part.span);
   });
 }
 
@@ -131,7 +131,7 @@ function modelBehaviour(
   if (init === undefined || next === undefined) {
     const has =
       init === next ? 'neither SPECIFICATION nor INIT and NEXT' : init === undefined ? 'no INIT' : 'no NEXT';
-    const message = `the cfg has ${has}: it does not say how the model moves`;
+    const message = `the cfg file has ${has}, so it does not specify the model's behaviour`;
     throw new InputError('cfg', message, { file });
   }
   return { init: use(init), next: use(next), nextName: next, ...rest };
@@ -165,7 +165,11 @@ function constantValues(
   for (const { name, arity, span } of linked.constants) {
     if (Object.hasOwn(constants, name)) values.set(name, constants[name] as TlaValue);
     else if (arity === 0) {
-      throw new InputError('tla-constant', `the constant ${name} has no value in the cfg`, placeOf(span));
+      throw new InputError(
+        'tla-constant',
+        `the constant ${name} has no value in the cfg file`,
+        placeOf(span),
+      );
     }
   }
   return values;
@@ -180,7 +184,7 @@ export function definitionNamed(
   const entity = names.get(name);
   if (entity?.type !== 'definition') {
     const hint = isUntranslated(module) ? ': its PlusCal algorithm has not been translated' : '';
-    const message = `the cfg names ${name}, which module ${module.name} does not define${hint}`;
+    const message = `the cfg file refers to ${name}, which module ${module.name} does not define${hint}`;
     throw new InputError('cfg', message, places.get(name));
   }
   const { parameters, span } = entity.definition;

@@ -29,7 +29,7 @@ export function splitSpecification(
   const property = splitProperty(specified, lowering);
   const { name, span, initial, temporal } = property;
   for (const { span: location } of property.always) {
-    const message = `\`${location.text}\` as a part of the specification ${name} is not supported: make it a PROPERTY or a CONSTRAINT`;
+    const message = `\`${location.text}\` as a conjunct of the specification ${name} is not supported: make it a PROPERTY or a CONSTRAINT`;
     throw errorAt(location, message, 'tla-unsupported');
   }
   const { action, unchanged, within } = nextStateRelation(property);
@@ -50,7 +50,7 @@ export function splitSpecification(
     fairness: temporal,
     warnings: missing.map(
       (variable) =>
-        `the subscript \`${text}\` of ${name} (${file}, line ${line}) lacks the variable ${variable}`,
+        `the subscript \`${text}\` of ${name} (${file}, line ${line}) omits the variable ${variable}`,
     ),
   };
 }
@@ -69,8 +69,8 @@ function failIfConstantFalse(conjunct: Formula, specification: string, { facts }
 export function nextStateRelation({ name, span, steps }: Property): Property['steps'][number] {
   const [found, second] = steps;
   if (found === undefined || second !== undefined) {
-    const count = found === undefined ? 'there is no' : 'there is more than one';
-    const message = `${count} [][Next]_vars in ${name}, of which steps are told`;
+    const count = found === undefined ? 'no' : 'more than one';
+    const message = `${name} has ${count} conjunct of the form [][Next]_vars; exactly one is required`;
     throw errorAt(span, message, 'tla-unsupported');
   }
   if (found.unchanged.op === 'constant') throw unsupportedAt('a next-state relation within \\A', found.span);
@@ -132,7 +132,7 @@ function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
 function stateFormula(name: string, formula: Formula, { facts }: Lowering): Formula {
   if (facts.reads(formula).next.size === 0) return formula;
   const text = truncate(formula.span.text, 60, '…');
-  const message = `\`${text}\` in ${name} is an action, where a formula about behaviours is needed: [][${text}]_vars is one`;
+  const message = `\`${text}\` in ${name} is an action, but a temporal formula is required, such as [][${text}]_vars`;
   throw errorAt(formula.span, message, 'tla-level');
 }
 

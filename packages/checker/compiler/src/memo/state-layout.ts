@@ -24,7 +24,7 @@ export class LayoutOverflow extends Error {
   readonly change: (bitLayout: BitLayout) => BitLayout;
 
   constructor(change: LayoutOverflow['change']) {
-    super('states need other words');
+    super('the state layout must be resized');
     this.change = change;
   }
 }

@@ -22,7 +22,7 @@ export function catchStackOverflow<T>(location: Place | (() => Place), work: () 
     return work();
   } catch (error) {
     if (!(error instanceof RangeError) || !error.message.includes('call stack')) throw error;
-    const message = 'definitions or expressions are nested too deeply: take them apart';
+    const message = 'definitions or expressions are nested too deeply: split them up';
     const where = typeof location === 'function' ? location() : location;
     throw new InputError('tla-too-large', message, where, { cause: error });
   }

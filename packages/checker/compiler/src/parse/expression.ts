@@ -76,7 +76,7 @@ function endsOperand(before: Operator | undefined, operator: Operator, cursor: T
 }
 
 function ambiguous(before: Operator, { name }: Operator, cursor: TokenCursor): InputError {
-  const message = `\`${before.name}\` and \`${name}\` side by side can be read in two ways: write parentheses`;
+  const message = `precedence conflict between \`${before.name}\` and \`${name}\`: add parentheses`;
   return errorAt(cursor.span(cursor.take()), message, 'tla-precedence');
 }
 
@@ -97,12 +97,12 @@ function parseNameOrConstant(cursor: TokenCursor): Expression {
     if (text === 'TRUE' || text === 'FALSE') return { type: 'literal', value: text === 'TRUE', span };
     const next = operators.get(cursor.peekType());
     if (operators.has(text) && next !== undefined && next.form !== 'prefix')
-      throw errorAt(span, `\`${text}\` has no operand to its left`);
+      throw errorAt(span, `\`${text}\` is missing its left operand`);
   }
   if (cursor.peekType() !== '::') return found;
   const names = operands.map(({ span: { text: name } }) => name);
   if (path.length > 0 || !names.every((name) => /^\w*[a-z]\w*$/i.test(name))) {
-    throw cursor.unexpected('something else behind what is no label');
+    throw cursor.unexpected('an operator (the preceding expression is not a valid label)');
   }
   return { ...cursor.expressionAfter('::'), label: { name: text, names } };
 }
@@ -155,7 +155,8 @@ const constructs: Readonly<Record<string, Parse | undefined>> = {
     const elements = cursor.commaList(() => cursor.expression(), '>>');
     if (!cursor.skip('>>_')) return { type: 'tuple', elements };
     const [action] = elements;
-    if (action === undefined || elements.length > 1) throw cursor.unexpected('`>>` before this');
+    if (action === undefined || elements.length > 1)
+      throw cursor.unexpected('exactly one action in `<<A>>_v` before the subscript');
     return { type: 'angle', action, subscript: parseSubscript(cursor) };
   }),
   IF: (cursor, first) => ({
@@ -192,7 +193,7 @@ const constructs: Readonly<Record<string, Parse | undefined>> = {
         const name = `${found.name} ${start.line}:${start.column}`;
         instances.push({ ...found, name });
         cursor.letInstances = new Map([...cursor.letInstances, [found.name, name]]);
-      } else if (found !== undefined) throw errorAt(cursor.span(start), 'an INSTANCE in a LET needs a name');
+      } else if (found !== undefined) throw errorAt(cursor.span(start), 'an INSTANCE in a LET must be named');
     } while (!cursor.skip('IN'));
     const linked = instances.length === 0 ? {} : { instances };
     const body = cursor.expression();
@@ -229,7 +230,7 @@ function parseQuantifier(cursor: TokenCursor, { type, text }: Token): WithoutSpa
     const bounds = cursor.commaList(parseBound);
     return { type: type === '\\A' ? 'all' : 'exists', bounds, body: cursor.expressionAfter(':') };
   }
-  const construct = isTemporal ? `\`${text}\`` : `\`${text}\` without a set`;
+  const construct = isTemporal ? `\`${text}\`` : `unbounded \`${text}\``;
   const names = cursor.commaList(() => cursor.name());
   return { type: 'opaque', construct, quantified: { names, body: cursor.expressionAfter(':') } };
 }
@@ -240,7 +241,7 @@ function parseRecord(separator: '|->' | ':', cursor: TokenCursor): WithoutSpan<E
   const fields = cursor.commaList((): Field => {
     const token = cursor.word();
     if (names.has(token.text)) {
-      const message = `the field ${token.text} is given twice: a record has one of each name`;
+      const message = `duplicate record field ${token.text}`;
       throw errorAt(cursor.span(token), message, 'tla-duplicate');
     }
     names.add(token.text);
@@ -289,7 +290,7 @@ function parseFairness(cursor: TokenCursor, first: Token): WithoutSpan<Expressio
   const { arguments: operands = [], pathArguments = [] } = parsed.type === 'apply' ? parsed : {};
   const action = operands.at(-1);
   if (action === undefined || operands.length !== 1 + pathArguments.reduce((sum, count) => sum + count, 0)) {
-    throw cursor.unexpected('the action of a fairness condition, in parentheses,');
+    throw cursor.unexpected('the parenthesized action of a fairness condition');
   }
   const bare = { ...parsed, arguments: operands.slice(0, -1) } as Expression;
   return { type: 'opaque', construct, fairness: { subscript: bare, action } };

@@ -73,12 +73,12 @@ describe('column alignment of bulleted lists', () => {
 
 describe('lookalike characters', () => {
   it.each([
-    ['D ==\u00a0x', 'here stands a no-break space (U+00A0): write an ordinary space', 5],
-    ['D == x\f', 'here stands a form feed (U+000C): write an ordinary space', 7],
-    ['D == \u201ca\u201d', 'here stands a curly quotation mark, \u201c (U+201C): write "', 6],
-    ['D == 3 \u2212 1', 'here stands a dash, \u2212 (U+2212): write -', 8],
-    ['D == \u00e9', 'here stands \u00e9 (U+00E9), which may be in strings and comments only', 6],
-    ['D == \u0001', 'here stands U+0001, which may be in strings and comments only', 6],
+    ['D ==\u00a0x', 'found a no-break space (U+00A0): use an ordinary space', 5],
+    ['D == x\f', 'found a form feed (U+000C): use an ordinary space', 7],
+    ['D == \u201ca\u201d', 'found a curly quotation mark, \u201c (U+201C): use "', 6],
+    ['D == 3 \u2212 1', 'found a dash, \u2212 (U+2212): use -', 8],
+    ['D == \u00e9', 'the character \u00e9 (U+00E9) is allowed only in strings and comments', 6],
+    ['D == \u0001', 'the character U+0001 is allowed only in strings and comments', 6],
   ])('are named in the error: %j', async (line, message, column) => {
     await expect(read([line])).rejects.toMatchObject({
       code: 'tla-syntax',

@@ -120,10 +120,9 @@ export function tokenize(text: string, file: string): Source {
 
 function describeLexicalError(text: string, offset: number): string {
   const character = String.fromCodePoint(text.codePointAt(offset) as number);
-  if (character === '(') return 'the comment that begins here has no end';
-  if (character === '"')
-    return 'the string that begins here has no end in its line, or a `\\` that means nothing';
-  return /[!-~]/.test(character) ? `\`${character}\` means nothing in TLA+` : foreignCharacter(character);
+  if (character === '(') return 'unterminated comment';
+  if (character === '"') return 'unterminated string, or invalid `\\` escape in a string';
+  return /[!-~]/.test(character) ? `unexpected character \`${character}\`` : foreignCharacter(character);
 }
 
 function blank(text: string): string {

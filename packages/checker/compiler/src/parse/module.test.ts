@@ -226,7 +226,7 @@ a + b == a
   ])('is reported as missing in a file with %s', async (_, text) => {
     await expect(parseModule(text, 'M.tla')).rejects.toMatchObject({
       code: 'tla-syntax',
-      message: expect.stringMatching(/^there is no module in this text/) as string,
+      message: expect.stringMatching(/^no module found/) as string,
     });
   });
 

@@ -1,4 +1,4 @@
-import { InputError } from '@synod/tla';
+import { counted, InputError } from '@synod/tla';
 import { catchStackOverflow, errorAt } from './errors.js';
 import { parseExpression } from './expression.js';
 import { documentationOf, lineEnd, type Token, tokenize } from './lexer.js';
@@ -31,7 +31,7 @@ import { TokenCursor } from './token-cursor.js';
 export async function parseModule(text: string, file: string): Promise<Module> {
   const source = tokenize(text, file);
   if (source.tokens.length < 2) {
-    const message = 'there is no module in this text: one begins with `---- MODULE Name ----`';
+    const message = 'no module found: a module starts with `---- MODULE Name ----`';
     throw new InputError('tla-syntax', message, { file });
   }
   const cursor = new ModuleParser(source, 0);
@@ -76,7 +76,7 @@ class ModuleParser extends TokenCursor {
       if (this.defined.has(declaration)) continue;
       throw errorAt(
         declaration.span,
-        `\`${declaration.name}\` is declared here, and not defined below`,
+        `\`${declaration.name}\` is declared RECURSIVE but never defined`,
         'tla-unknown-name',
       );
     }
@@ -185,7 +185,7 @@ function checkDeclared(name: string, arity: number, { recursive, defined }: Toke
   const known = recursive.find((declaration) => declaration.name === name && !defined.has(declaration));
   if (known !== undefined) defined.add(known);
   if (known === undefined || known.arity === arity) return;
-  const message = `\`${name}\` is declared here with ${known.arity} parameters, and defined with ${arity}`;
+  const message = `\`${name}\` is declared with ${counted(known.arity, 'parameter')}, but defined with ${arity}`;
   throw errorAt(known.span, message, 'tla-arity');
 }
 

@@ -13,7 +13,7 @@ export function parseQualifiedName(cursor: TokenCursor): Application {
   const first = cursor.peek();
   const segments = [parsePathSegment(cursor, /^step$/, 'an expression')];
   while (cursor.skip('!')) {
-    segments.push(parsePathSegment(cursor, /^(?:number|<<|>>|:|\()$/, 'a name or a part of a formula'));
+    segments.push(parsePathSegment(cursor, /^(?:number|<<|>>|:|\()$/, 'a name or a subexpression selector'));
   }
   const last = segments.pop() as PathSegment;
   const counts = segments.map((segment) => segment.arguments.length);

@@ -30,12 +30,12 @@ describe('a PlusCal translation', () => {
     [mail, 'read = {};', 'read = {}; unread = {};'],
     [mail, 'await box # << >>', 'await ready'],
   ])('is stale in %s after editing %s', (file, from, to) => {
-    expect(changed(file, from, to)).toContain('the PlusCal algorithm in Changed has been changed');
+    expect(changed(file, from, to)).toContain('the PlusCal algorithm in Changed has changed');
   });
 
   it('is reported if it was edited by hand', () => {
     expect(changed(mail, 'UNCHANGED << box, read, m >>', 'UNCHANGED << box, m >>')).toContain(
-      'the translation of the PlusCal algorithm in Changed has been changed',
+      'translation of the PlusCal algorithm in Changed was edited',
     );
   });
 });

@@ -35,11 +35,11 @@ export function staleTranslationWarning({ name, lines }: Pick<Module, 'name' | '
   const [, checksum, translated = ''] = translationPattern.exec(text) ?? [];
   if (start < 0 || checksum === undefined) return undefined;
   if (crc32(translated.replaceAll('\n', '')).toString(16) !== checksum) {
-    return `the translation of the PlusCal algorithm in ${name} has been changed since it was made`;
+    return `the TLA+ translation of the PlusCal algorithm in ${name} was edited after it was generated`;
   }
   const [, algorithm = ''] = algorithmPattern.exec(stripComments(text.slice(start))) ?? [];
   if (!isInconsistent(algorithm, stripComments(translated))) return undefined;
-  return `the PlusCal algorithm in ${name} has been changed since its last translation, and what was checked is the old one: translate it`;
+  return `the PlusCal algorithm in ${name} has changed since it was last translated, so the old version was checked: translate it again`;
 }
 
 /** Strips comments from a text that starts inside a comment, and stops where that comment ends. */

@@ -39,7 +39,7 @@ export function parseProof(cursor: TokenCursor, outer = -1): void {
   for (let isLast = false; !isLast; ) {
     const current = stepLevel(cursor);
     if (current === undefined || (/\d/.test(current) && Number(current) !== level)) {
-      throw cursor.unexpected(`a step of level ${level}, up to QED,`);
+      throw cursor.unexpected(`a level-${level} proof step or QED`);
     }
     cursor.take();
     isLast = cursor.skip('QED');
@@ -84,7 +84,7 @@ function requireFactName(fact: Expression): void {
   const isOperation =
     fact.type === 'apply' && fact.path.length === 0 && fact.arguments.length > 0 && operators.has(fact.name);
   if (fact.type !== 'literal' && !isOperation) return;
-  throw errorAt(fact.span, `HIDE takes names of theorems, assumptions and steps, not \`${fact.span.text}\``);
+  throw errorAt(fact.span, `HIDE expects names of theorems, assumptions or steps, got \`${fact.span.text}\``);
 }
 
 /** `BY a, MODULE M DEF b`, USE and HIDE. */

@@ -67,7 +67,7 @@ export abstract class TokenCursor {
   expect(type: string, opened?: Token): Token {
     if (this.peekType() === type) return this.take();
     const expected = type === 'name' ? 'a name' : `\`${type}\``;
-    const to = opened === undefined ? '' : `, for the \`${opened.text}\` of line ${opened.line},`;
+    const to = opened === undefined ? '' : ` to match the \`${opened.text}\` on line ${opened.line}`;
     throw this.unexpected(expected + to);
   }
 
@@ -107,10 +107,10 @@ export abstract class TokenCursor {
 
   unexpected(expected: string): InputError {
     const token = this.take();
-    const what = token.type === 'end' ? 'the text ends' : `here stands \`${token.text.slice(0, 30)}\``;
+    const what = token.type === 'end' ? 'end of input' : `\`${token.text.slice(0, 30)}\``;
     const isLeft = token.indent <= this.listColumn;
-    const left = isLeft ? ', and it stands left of the list item that it would belong to' : '';
-    return errorAt(this.span(token), `${what}, where ${expected} should${left}`);
+    const left = isLeft ? ', which is not indented enough to belong to the current list item' : '';
+    return errorAt(this.span(token), `expected ${expected}, got ${what}${left}`);
   }
 
   /** The span from a token to the last consumed token. */

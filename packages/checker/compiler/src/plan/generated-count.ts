@@ -24,11 +24,11 @@ export function uncountedReasons(
   const visit = (plan: Plan): void => {
     const bounds = plan.step === 'each' ? [plan.bound] : plan.step === 'every' ? plan.bounds : [];
     for (const { set } of bounds)
-      if (mayRepeatElements(set, facts)) report('TLC may take an element once or several times of', set);
+      if (mayRepeatElements(set, facts)) report('TLC may enumerate duplicate elements of', set);
     if (plan.step === 'when' && hidesAlternatives(plan.condition, facts, replaced))
-      report('TLC may find several ways in which it is TRUE:', plan.condition);
+      report('TLC may generate a state for each way to satisfy', plan.condition);
     if (plan.step === 'between' && plan.part === 'first')
-      report('TLC counts the states between the parts of', plan);
+      report('TLC counts the intermediate states of', plan);
     subplans(plan).forEach(visit);
   };
   plans.forEach(visit);

@@ -125,9 +125,9 @@ export function withReads<const Terms extends readonly Formula[]>(
   const fail = (missing: readonly number[]): Plan => {
     const names = missing.map(nameOf).join(', ');
     if (!inEnabled && !missing.some((index) => isRead(index) || path.flags.has(index))) {
-      throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
+      throw unsupportedAt(`using \`${names}\` where it may be unassigned`, span);
     }
-    const message = `${names} ${missing.some(isRead) ? 'is' : 'may be'} used before it has been given a value`;
+    const message = `${names} ${missing.some(isRead) ? 'is' : 'may be'} used before it is assigned`;
     return { step: 'incomplete', variables: missing, label: path.label, message, span };
   };
   const evaluate: Continuation = (here) => {

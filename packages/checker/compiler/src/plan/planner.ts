@@ -231,7 +231,7 @@ function planForall(
       return { step: 'every', id, bounds, body: each, next: then(path), span };
   }
   if (remainders.has(formula)) {
-    throw unsupportedAt('a \\A that gives other variables values for one element than for another', span);
+    throw unsupportedAt('a \\A that assigns different variables for different elements', span);
   }
   return planStep(planner, peelFirstElement(formula, lowering, remainders), path, then);
 }
@@ -242,7 +242,7 @@ function planCase(
   formula: Formula<'case'>,
   path: PlanPath,
   then: Continuation,
-  message = 'no condition of this CASE is TRUE, and it has no OTHER',
+  message = 'no CASE condition is TRUE, and there is no OTHER arm',
 ): Plan {
   const { other, span } = formula;
   const [arm, ...arms] = formula.arms;
@@ -275,7 +275,7 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
     const passesUnassigned = !planner.primed && operands.some(isUnassigned);
     if (!passesUnassigned && !mayAssign(planner, formula, path))
       return planGuard(planner, formula, path, then);
-    throw unsupportedAt(`\`${name}\`, a recursive operator that gives values to variables,`, span);
+    throw unsupportedAt(`assigning variables in the recursive operator \`${name}\``, span);
   }
   const { values, definitions } = namedArguments(parameters, operands, lowering);
   const { label, labelDepth } = path;
@@ -327,7 +327,7 @@ function planCompose(
     const isNeeded = (index: number): boolean => now.has(index) || (!planner.inEnabled && next.has(index));
     const missing = open.filter((index) => !optional.has(index) && isNeeded(index));
     if (missing.length > 0 && planner.inEnabled) {
-      const message = `the first action of \`${span.text}\` gives no value to a variable that the second one reads`;
+      const message = `the first action of \`${span.text}\` does not assign a variable that the second action reads`;
       return { step: 'incomplete', variables: missing, label: path.label, message, span };
     }
     if (missing.length > 0) return { step: 'incomplete', variables: missing, label: path.label, span };

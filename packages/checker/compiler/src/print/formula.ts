@@ -172,7 +172,7 @@ function printUse(formula: Formula<'local' | 'operator' | 'call' | 'builtin'>, n
   if (name !== undefined) return printApplication(name, texts());
   if (formula.op === 'local') throw unsupportedAt('`@` in an argument', span);
   if (formula.op !== 'call') {
-    throw unsupportedAt(`\`${span.text}\`, which cannot be written outside of its module,`, span);
+    throw unsupportedAt(`\`${span.text}\`, which cannot be referenced outside its module,`, span);
   }
   const { definition } = formula;
   // A recursive definition cannot be inlined.

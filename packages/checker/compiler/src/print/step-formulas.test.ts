@@ -51,7 +51,7 @@ describe('stepFormulas', () => {
     expect(actionFormals(modules, 'MCPaxosTiny').get('Phase2a')).toEqual(['b', 'v']);
   });
 
-  it('finds Init and Next among the other conjuncts of a specification', async () => {
+  it('Observed values of variables in the initial state.', async () => {
     const spec = `Fair == \\A p \\in P : WF_vars(A(p))
 Safe == Init /\\ y < 2 /\\ [][B \\/ \\E p \\in P : A(p)]_vars
 Spec == Safe /\\ Fair /\\ <>[](x = 0)`;
@@ -71,7 +71,7 @@ Spec == Safe /\\ Fair /\\ <>[](x = 0)`;
       );
     expect(await errorOf('Spec == Init /\\ []~(x = 1)', { specification: 'Spec' })).toMatchObject({
       code: 'tla-unsupported',
-      message: expect.stringContaining('there is no [][Next]_vars'),
+      message: expect.stringContaining('no conjunct of the form [][Next]_vars'),
     });
     expect(await errorOf('Spec == Init /\\ [][B]_x /\\ [][B]_y', { specification: 'Spec' })).toMatchObject({
       message: expect.stringContaining('more than one'),
@@ -83,7 +83,7 @@ Spec == Safe /\\ Fair /\\ <>[](x = 0)`;
       expect(await errorOf('', { ...names, places: new Map([['Nxt', place]]) })).toMatchObject({
         code: 'cfg',
         place,
-        message: expect.stringContaining('the cfg names Nxt') as string,
+        message: expect.stringContaining('the cfg file refers to Nxt') as string,
       });
     }
   });

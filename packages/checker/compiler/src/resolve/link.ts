@@ -87,7 +87,7 @@ export function link(modules: Modules, root: string, overrides: Overrides = {}):
 
 function linkModule(name: string, from: Context): Scope {
   const module = from.modules.get(name);
-  if (module === undefined) throw new InputError('tla-unknown-module', `there is no module ${name}`);
+  if (module === undefined) throw new InputError('tla-unknown-module', `cannot find module ${name}`);
   // Library modules declare no constants or variables, so all instances share one scope.
   const context = module.isBuiltIn === true ? { ...from, scopes: from.builtIn, formals: [], path: '' } : from;
   return context.scopes.get(module.name) ?? buildScope(module, context);
@@ -183,10 +183,14 @@ function addInstance(scope: Scope, instance: Instance, locals: readonly Paramete
   const substituted = new Set<Entity | undefined>(inner.given.values());
   for (const [index, { name: replaced }] of substitutions.entries()) {
     if (substitutions.findIndex((item) => item.name === replaced) < index) {
-      throw errorAt(span, `WITH has two values for \`${replaced}\``, 'tla-duplicate');
+      throw errorAt(span, `WITH substitutes \`${replaced}\` twice`, 'tla-duplicate');
     }
     if (!substituted.has(exported.get(replaced))) {
-      throw unknownName(replaced, span, ` as a constant or variable of ${module}, as WITH needs it`);
+      throw unknownName(
+        replaced,
+        span,
+        ` as a constant or variable of ${module}, so WITH cannot substitute it`,
+      );
     }
   }
   inner.instances.push(inner);
@@ -235,7 +239,7 @@ function instanceContext(
       const value = written ?? callOf(name, [], span);
       const operator = arity === 0 ? { parameters: [], body: value } : asLambda(value, arity);
       if (operator?.parameters.length !== arity) {
-        const message = `\`${name}\` has ${counted(arity, 'parameter')}: WITH needs an operator for it`;
+        const message = `\`${name}\` has ${counted(arity, 'parameter')}, so WITH must substitute an operator for it`;
         throw errorAt(value.span, message, 'tla-arity');
       }
       const definition = newDefinition(name, operator.body, operator.parameters);

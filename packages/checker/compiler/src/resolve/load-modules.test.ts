@@ -20,12 +20,12 @@ describe('loadModules', () => {
     await expect(load({ A: '---- MODULE A ----\nEXTENDS Naturals, B\n====' })).rejects.toMatchObject({
       code: 'tla-unknown-module',
       message:
-        'there is no module B: it is not built in, and no B.tla lies beside the specification or in a --library',
+        "cannot find module B: it is not built in, and B.tla is not in the specification's directory or in a --library",
       place: { file: 'A.tla', line: 2, column: 19 },
     });
     await expect(load({})).rejects.toMatchObject({
       code: 'tla-unknown-module',
-      message: 'there is no module A',
+      message: 'cannot find module A',
     });
   });
 

@@ -58,7 +58,11 @@ export async function loadModules(
   const loading = new Set<string>();
   const load = async (name: string, place: Place): Promise<void> => {
     if (loading.has(name)) {
-      throw new InputError('tla-cycle', `module ${name} needs itself: ${[...loading].join(', ')}`, place);
+      throw new InputError(
+        'tla-cycle',
+        `module ${name} has a circular dependency: ${[...loading].join(', ')}`,
+        place,
+      );
     }
     if (modules.has(name)) return;
     const module = await find(name);
@@ -66,8 +70,8 @@ export async function loadModules(
       if (standardModules.has(name)) return;
       if (name === '_Possible')
         throw new InputError('tla-unsupported', "TLC's module _Possible is not supported", place);
-      const where = `: it is not built in, and no ${name}.tla lies beside the specification or in a --library`;
-      const message = `there is no module ${name}${place.line === undefined ? '' : where}`;
+      const where = `: it is not built in, and ${name}.tla is not in the specification's directory or in a --library`;
+      const message = `cannot find module ${name}${place.line === undefined ? '' : where}`;
       throw new InputError('tla-unknown-module', message, place);
     }
     loading.add(name);
@@ -101,7 +105,7 @@ async function parseCached(
   if (parseCache.size === 100) parseCache.clear();
   const module = await getOrCompute(parseCache, `${file}\n${text}`, () => parse(text, file));
   if (module.name === name) return module;
-  const message = `the file holds module ${module.name}, not ${name}`;
+  const message = `expected module ${name}, but the file contains module ${module.name}`;
   throw new InputError('tla-module-name', message, { file, line: 1 });
 }
 

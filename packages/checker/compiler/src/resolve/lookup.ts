@@ -44,7 +44,7 @@ export function lookUp(expression: Application, scope: Scope, isBare = false): R
     if (entity.type !== 'instance') throw unknownName(`${step}!`, span);
     const argumentCount = pathArguments[index] ?? 0;
     if (argumentCount !== entity.arity && !isBare) {
-      const takes = `takes ${counted(entity.arity, 'argument')}, not ${argumentCount}`;
+      const takes = `expects ${counted(entity.arity, 'argument')}, got ${argumentCount}`;
       throw errorAt(span, `\`${sourceName(step)}!\` ${takes}`, 'tla-arity');
     }
     explicitCount += argumentCount;

@@ -101,23 +101,23 @@ describe('the substitutions of a cfg file', () => {
   });
 
   it.each([
-    ['C <- Nope\nF <- MyF', 'C is replaced by Nope, which is not an operator of the module', 2],
-    ['C <- x\nF <- MyF', 'C is replaced by x, which is not an operator of the module', 2],
-    ['C <- MyC\nF <- MyC', 'F has 1 parameter and is replaced by MyC, which has 0', 3],
+    ['C <- Nope\nF <- MyF', 'cannot override C with Nope, which is not an operator of the module', 2],
+    ['C <- x\nF <- MyF', 'cannot override C with x, which is not an operator of the module', 2],
+    ['C <- MyC\nF <- MyC', 'cannot override F, which has 1 parameter, with MyC, which has 0', 3],
     [
       `${complete}\nNope <- MyC`,
-      'Nope is replaced, but the module has no constant or definition of that name',
+      'cannot override Nope: the module has no constant or definition with that name',
       4,
     ],
-    [`${complete}\nx <- MyC`, 'x is replaced, but', 4],
-    [`${complete}\nFoo <- MyC`, 'Foo is replaced, but', 4],
-    [`${complete}\nHidden <- MyC`, 'Hidden is replaced, but', 4],
-    [`${complete}\nNope <- [M] MyC`, 'Nope is replaced, but', 4],
-    [`${complete}\nMyC <- [Naturals] MyFoo`, 'MyC is replaced, but', 4],
-    [`${complete}\nFoo <- [Q] MyC`, 'Foo is replaced in Q, which is not a module here', 4],
-    [`${complete}\nMyC <- MyFoo`, 'MyC stands right of a `<-` and is itself replaced', 2],
-    [`${complete}\nI!Nope <- MyC`, 'I!Nope is replaced, but', 4],
-    [`${complete}\nLen <- MyF`, 'Len is replaced, but', 4],
+    [`${complete}\nx <- MyC`, 'cannot override x:', 4],
+    [`${complete}\nFoo <- MyC`, 'cannot override Foo:', 4],
+    [`${complete}\nHidden <- MyC`, 'cannot override Hidden:', 4],
+    [`${complete}\nNope <- [M] MyC`, 'cannot override Nope:', 4],
+    [`${complete}\nMyC <- [Naturals] MyFoo`, 'cannot override MyC:', 4],
+    [`${complete}\nFoo <- [Q] MyC`, 'cannot override Foo in Q', 4],
+    [`${complete}\nMyC <- MyFoo`, 'MyC is on the right of a `<-`', 2],
+    [`${complete}\nI!Nope <- MyC`, 'cannot override I!Nope:', 4],
+    [`${complete}\nLen <- MyF`, 'cannot override Len:', 4],
   ])('%s is rejected', async (constants, message, line) => {
     await expect(spec(constants)).rejects.toMatchObject({
       code: 'cfg',
@@ -128,7 +128,7 @@ describe('the substitutions of a cfg file', () => {
 
   it.each([
     ['F <- MyF', 'the constant C has no value'],
-    [`${complete}\nNope = 3`, 'Nope is not a constant of module R'],
+    [`${complete}\nNope = 3`, 'Nope is not an assignable constant of module R'],
   ])('%s is rejected because constants and values do not match', async (constants, message) => {
     await expect(spec(constants)).rejects.toThrow(message);
   });

@@ -45,7 +45,7 @@ export function override(
     const { constant: name, operator, module, place } = substitution;
     const old = module === undefined ? find(name, root) : findIn(module, name, root, place);
     if (old === undefined) {
-      const message = `${name} is replaced, but the module has no constant or definition of that name`;
+      const message = `cannot override ${name}: the module has no constant or definition with that name`;
       throw new InputError('cfg', message, place);
     }
     if (operator === 'TRUE' || operator === 'FALSE') {
@@ -104,11 +104,15 @@ function parametersOf(operator: Entity): readonly Parameter[] {
 function operatorOf(substitution: Substitution, { names }: Scope, all: readonly Substitution[]): Entity {
   const { constant: name, operator, place } = substitution;
   if (all.some((other) => other.module === undefined && other.constant === operator)) {
-    throw new InputError('cfg', `${operator} stands right of a \`<-\` and is itself replaced`, place);
+    throw new InputError(
+      'cfg',
+      `${operator} is on the right of a \`<-\`, so it cannot be overridden itself`,
+      place,
+    );
   }
   const by = names.get(operator);
   if (by !== undefined && by.type !== 'variable' && by.type !== 'instance') return by;
-  const message = `${name} is replaced by ${operator}, which is not an operator of the module`;
+  const message = `cannot override ${name} with ${operator}, which is not an operator of the module`;
   throw new InputError('cfg', message, place);
 }
 
@@ -145,7 +149,11 @@ function find(name: string, root: Scope): Target | undefined {
 function findIn(module: string, name: string, root: Scope, place: Place): Target | undefined {
   const { modules, all } = root.context;
   if (!standardModules.has(module) && !modules.has(module)) {
-    throw new InputError('cfg', `${name} is replaced in ${module}, which is not a module here`, place);
+    throw new InputError(
+      'cfg',
+      `cannot override ${name} in ${module}: the specification does not use that module`,
+      place,
+    );
   }
   const standard = standardOperators.get(name);
   const owner = all.find((scope) => scope.module.name === module);
@@ -183,7 +191,7 @@ function isSame(candidate: Entity, other: Entity): boolean {
 function checkArity(name: string, old: Entity, by: string, actual: number | undefined, place?: Place): void {
   const expected = arityOf(old);
   if (expected === undefined || actual === undefined || expected === actual) return;
-  const message = `${name} has ${counted(expected, 'parameter')} and is replaced by ${by}, which has ${actual}`;
+  const message = `cannot override ${name}, which has ${counted(expected, 'parameter')}, with ${by}, which has ${actual}`;
   throw new InputError('cfg', message, place);
 }
 

@@ -152,7 +152,7 @@ export function asciiName(name: string): string {
 export function unknownName(name: string, span: Span, hint?: string): InputError {
   const module = standardOperators.get(asciiName(name))?.module;
   const suffix = hint ?? (module === undefined ? '' : `: add ${module} to EXTENDS`);
-  return errorAt(span, `\`${name}\` is neither declared nor defined${suffix}`, 'tla-unknown-name');
+  return errorAt(span, `\`${name}\` is not defined${suffix}`, 'tla-unknown-name');
 }
 
 /** The modules that the user's modules name, and those that the named standard modules extend. */
@@ -180,7 +180,7 @@ function isTransitiveImport(entity: Entity | undefined, named: Context['named'])
  */
 export function declare(scope: Scope, name: string, entity: Entity, span: Span): void {
   if (languageOperators.has(name)) {
-    throw errorAt(span, `\`${name}\` is a part of TLA+: take another name`, 'tla-duplicate');
+    throw errorAt(span, `\`${name}\` is built into TLA+: choose another name`, 'tla-duplicate');
   }
   const known = scope.names.get(name);
   if (known !== undefined && known !== entity && !isTransitiveImport(known, scope.context.named)) {
@@ -210,8 +210,8 @@ export function importNames(scope: Scope, names: Names, span: Span, instance?: I
     else {
       if (!isToleratedDuplicate(known, entity, instance === undefined)) declare(scope, name, entity, span);
       if (fileOf(known) === fileOf(entity)) continue;
-      const kept = `${scope.module.name} has the one of ${fileOf(known)}`;
-      warnings.add(`${name} is defined twice: ${kept}, not that of ${fileOf(entity)}`);
+      const kept = `${scope.module.name} uses the definition from ${fileOf(known)}`;
+      warnings.add(`${name} is defined twice: ${kept}, not the one from ${fileOf(entity)}`);
     }
   }
 }
@@ -246,9 +246,13 @@ export function checkDefinedBeforeUse(
   const known = since.get(first);
   if (known === undefined || isBefore(known, span)) return;
   if (module.recursive.some((item) => item.name === first && isBefore(item.span, span))) return;
-  const where = known.line <= span.line ? ' within itself' : ` above this: it is in line ${known.line}`;
+  const where = known.line <= span.line ? ' inside its own definition' : ` until line ${known.line}`;
   const isDeclared = /^(?:constant|variable)$/.test(names.get(first)?.type ?? '');
-  throw unknownName(sourceName(first), span, isDeclared ? where : `${where} (RECURSIVE can declare it)`);
+  throw unknownName(
+    sourceName(first),
+    span,
+    isDeclared ? where : `${where} (declare it RECURSIVE to use it here)`,
+  );
 }
 
 /** The scope in which names are being bound, with the enclosing bound names. */
@@ -280,9 +284,9 @@ export function checkNoShadowing(
     let meaning = enclosing.has(name) || names.indexOf(name) < index ? 'bound' : undefined;
     if (name === of) meaning = 'a parameter';
     if (isKnown && !isTransitiveImport(known, scope.context.named)) meaning = describeEntity(known);
-    if (languageOperators.has(name)) meaning = 'a part of TLA+';
+    if (languageOperators.has(name)) meaning = 'built into TLA+';
     if (meaning === undefined) return;
-    const message = `\`${name}\` is ${meaning} already, and cannot mean something else here: take another name`;
+    const message = `\`${name}\` is already ${meaning} and cannot be redefined here: choose another name`;
     const bound = typeof of === 'string' ? undefined : of.findLast((item) => item.names.includes(name));
     throw errorAt(bound?.span ?? span, message, 'tla-duplicate');
   });
@@ -292,14 +296,14 @@ function describeEntity(entity: Entity): string {
   if (entity.type === 'variable' || entity.type === 'constant') return `a ${entity.type}`;
   if (entity.type !== 'definition') return 'defined';
   const { file, line } = entity.definition.span;
-  return `defined in line ${line} of ${file}`;
+  return `defined on line ${line} of ${file}`;
 }
 
 /** An error for a wrong number of arguments. */
 export function arityError(span: Span, expected: number, actual: number): InputError {
   const ofInstance = /^\w+\([^)]*\)!\S+/.exec(span.text)?.[0];
   const text = ofInstance ?? span.text.split(/[(\s]/, 1)[0] ?? '';
-  const included = ofInstance === undefined ? '' : ' those of its instances included,';
-  const message = `\`${text}\` takes ${counted(expected, 'argument')},${included} not ${actual}`;
+  const included = ofInstance === undefined ? '' : ' (including instance arguments)';
+  const message = `\`${text}\` expects ${counted(expected, 'argument')}${included}, got ${actual}`;
   return errorAt(span, message, 'tla-arity');
 }

@@ -54,7 +54,7 @@ describe('subexpression references', () => {
       const text = texts['Parts']?.replace('ASSUME One ==', `ASSUME None == ${part} = 1\nASSUME One ==`);
       const modules = await loadModules('Parts', (name) => Promise.resolve({ ...texts, Parts: text }[name]));
       expect(() => evaluator(modules, 'Parts', {}).assumptions()).toThrow(
-        'a part of a formula, is not supported',
+        /the subexpression reference `.*` is not supported/,
       );
     },
   );

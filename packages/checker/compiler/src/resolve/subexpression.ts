@@ -22,7 +22,7 @@ export function subexpressionEntity(parent: DefinitionEntity, selectors: readonl
 }
 
 export function unsupportedPart(text: string): Entity {
-  return { type: 'unsupported', construct: `\`${text}\`, a part of a formula,` };
+  return { type: 'unsupported', construct: `the subexpression reference \`${text}\`` };
 }
 
 /** A subexpression, with the names in scope there. */

@@ -76,12 +76,12 @@ export function selectChecks(engine: Engine, options: CheckOptions = {}): Checks
  */
 function goalCheck(engine: Engine, name: string): StateCheck {
   const operator = engine.operator(name);
-  if (operator === undefined) throw new Error(`${engine.name} has no definition ${name} of a state`);
+  if (operator === undefined) throw new Error(`${engine.name} has no state function ${name}`);
   const holds: StateCheck['holds'] = (states, at) => {
     const value = operator.value(states, at, []);
     if (value instanceof TlaSet) return value.elements.length === 0;
     if (typeof value === 'boolean') return !value;
-    const message = `${name} is looked for, but it is neither TRUE nor FALSE nor a set: ${key(value)}`;
+    const message = `the search goal ${name} must be a Boolean or a set, got ${key(value)}`;
     throw new EvaluationError(message);
   };
   return { violation: { type: 'reached', name }, holds };

@@ -66,12 +66,12 @@ describe('a search stops early', () => {
     const never = toyEngine({ ...grid(3), steps: deep });
     expect((await exploreEngine(never)).ending).toMatchObject({
       type: 'error',
-      error: { message: 'the recursion is too deep to be evaluated' },
+      error: { message: 'the recursion is too deep to evaluate' },
     });
     const steps = (): never => {
-      throw new TypeError('a defect');
+      throw new TypeError('a bug');
     };
-    await expect(exploreEngine(toyEngine({ ...grid(3), steps }))).rejects.toThrow('a defect');
+    await expect(exploreEngine(toyEngine({ ...grid(3), steps }))).rejects.toThrow('a bug');
   });
 
   it('with a violation that precedes an evaluation error', async () => {

@@ -31,7 +31,7 @@ export function failureFromError(thrown: unknown, where: Omit<SearchFailure, 're
   if (isOutOfMemory(thrown)) return { ...where, reason: { type: 'memory' } };
   if (thrown instanceof EvaluationError) return { ...where, reason: { type: 'error', error: thrown } };
   if (!(thrown instanceof RangeError)) throw thrown;
-  const error = new EvaluationError('the recursion is too deep to be evaluated', {}, { cause: thrown });
+  const error = new EvaluationError('the recursion is too deep to evaluate', {}, { cause: thrown });
   return { ...where, reason: { type: 'error', error } };
 }
 

@@ -128,6 +128,6 @@ describe('a goal', () => {
     ]);
     const { ending } = await exploreEngine(toyEngine({ ...grid(2), ...operator((x) => x) }), { check });
     expect(ending).toMatchObject({ type: 'error', error: { message: expect.stringContaining('Wanted') } });
-    await expect(exploreEngine(toyEngine(grid(2)), { check })).rejects.toThrow('no definition Wanted');
+    await expect(exploreEngine(toyEngine(grid(2)), { check })).rejects.toThrow('no state function Wanted');
   });
 });

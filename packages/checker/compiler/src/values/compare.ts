@@ -100,9 +100,11 @@ export function typeOfModel(value: Value): string | undefined {
 }
 
 function incomparable(left: Value | undefined, right: Value | undefined, span: Span): never {
-  if (left === undefined || right === undefined) fail(span, 'a variable is used that has no value yet');
+  if (left === undefined || right === undefined) fail(span, 'a variable is used before it is assigned');
   const [a, b] = [kindName(left), kindName(right)];
-  const kinds = `: one is of kind ${a}, the other of kind ${b}`;
-  const types = isModel(left) ? ': the letter before _ is the type of a model value' : '';
-  fail(span, `${show(left)} and ${show(right)} cannot be compared${a === b ? types : kinds}`);
+  const kinds = `: their types differ (${a} and ${b})`;
+  const types = isModel(left)
+    ? ': they are model values of different types (the letter before _ is the type)'
+    : '';
+  fail(span, `cannot compare ${show(left)} with ${show(right)}${a === b ? types : kinds}`);
 }

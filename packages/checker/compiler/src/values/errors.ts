@@ -14,13 +14,13 @@ export const nowhere: Span = { file: '', line: 1, column: 1, endLine: 1, endColu
 
 /** Throws an overflow error: TLC's integers have 32 bits. */
 export function overflow(text: string, span: Span): never {
-  return fail(span, `${text} is beyond 32 bits, which TLC's integers have`);
+  return fail(span, `${text} does not fit in 32 bits, the size of TLC's integers`);
 }
 
 export function requireInteger(operator: string, value: Value, span: Span): number {
-  return typeof value === 'number' ? value : fail(span, `${operator} needs integers, not ${show(value)}`);
+  return typeof value === 'number' ? value : fail(span, `${operator} expects integers, got ${show(value)}`);
 }
 
 export function requireString(operator: string, value: Value, span: Span): string {
-  return isString(value) ? textOf(value) : fail(span, `${operator} needs a string, not ${show(value)}`);
+  return isString(value) ? textOf(value) : fail(span, `${operator} expects a string, got ${show(value)}`);
 }

@@ -23,7 +23,7 @@ const fieldName = /^(?=[0-9_]*[A-Za-z])[A-Za-z0-9_]+$/;
 
 /** Formats a value as TLC prints it. @param maxLength the text may be cut short once it is longer than this */
 export function formatValue(value: Value | undefined, maxLength: number = Infinity): string {
-  if (value === undefined) return 'a variable that has no value yet';
+  if (value === undefined) return 'an unassigned variable';
   if (typeof value === 'boolean') return value ? 'TRUE' : 'FALSE';
   if (typeof value === 'number') return String(value);
   if (value instanceof LazySet) return value.description.name();

@@ -91,16 +91,13 @@ function enumerateSet(value: LazySet, span: Span, isIteration = false): Interned
   // A derived set may have to be enumerated to find its size.
   const count = value.enumerated?.items.length ?? size();
   if (enumerate === undefined || count === Infinity)
-    return fail(span, `${show(value)} has no end and cannot be enumerated`);
+    return fail(span, `cannot enumerate the infinite set ${show(value)}`);
   // TLC's limit does not apply to SUBSET S.
   const isExempt = isIteration || (value.description.powersetOf !== undefined && count <= maxIteratedSize);
   if (count > maxEnumeratedSize && !isExempt)
-    fail(
-      span,
-      `${show(value)} is too large to be enumerated: it has more than ${maxEnumeratedSize} elements`,
-    );
+    fail(span, `${show(value)} is too large to enumerate: it has more than ${maxEnumeratedSize} elements`);
   if (value.enumerated === undefined && count > maxIteratedSize) {
-    const what = `going through ${show(value)}, which has more than ${maxIteratedSize} elements,`;
+    const what = `iterating over ${show(value)}, which has more than ${maxIteratedSize} elements,`;
     throw new InputError('unsupported', `${what} is not supported`, placeOf(span));
   }
   // An empty product may have an infinite factor.
@@ -122,7 +119,7 @@ export function applyLazy({ cache, compute }: LazyFunction, argument: ConcreteVa
  */
 export function elementsOf(value: Value, span: Span): readonly ConcreteValue[] {
   if (isEnumerated(value)) return value.items;
-  if (!(value instanceof LazySet)) return fail(span, `a set is needed here, not ${show(value)}`);
+  if (!(value instanceof LazySet)) return fail(span, `expected a set, got ${show(value)}`);
   const { parts } = value.description;
   if (parts !== undefined && value.enumerated === undefined) {
     const elements = parts.flatMap((part) => elementsOf(part, span));
@@ -159,13 +156,14 @@ export function multiplySizes(a: number, b: number): number {
 /** `value \in set` */
 export function isIn(value: Value, set: Value, span: Span): boolean {
   if (isEnumerated(set)) return has(set, concrete(value, span), span);
-  if (!(set instanceof LazySet)) return fail(span, `a set is needed to the right of \\in, not ${show(set)}`);
+  if (!(set instanceof LazySet))
+    return fail(span, `the right operand of \\in must be a set, got ${show(set)}`);
   const { description } = set;
   const element = forceFunction(value, span);
   if (description.isComparable === undefined || description.isComparable(element))
     return description.has(element, span);
   if (typeOfModel(element) === '') return false;
-  return fail(span, `${show(element)} cannot be compared with the elements of ${description.name()}`);
+  return fail(span, `cannot compare ${show(element)} with the elements of ${description.name()}`);
 }
 
 /**

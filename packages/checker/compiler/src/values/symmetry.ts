@@ -96,7 +96,7 @@ class GroupAction {
         points.indexOf(map.items[positionIn(map.shape, point)] ?? point),
       );
       if (permutation.includes(-1) || new Set(permutation).size < points.length)
-        fail(nowhere, `SYMMETRY needs a set of permutations, and ${show(map)} is not a permutation`);
+        fail(nowhere, `SYMMETRY expects a set of permutations, but ${show(map)} is not a permutation`);
       group.add(permutation);
     }
     this.#points = points;

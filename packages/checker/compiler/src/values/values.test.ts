@@ -103,23 +103,23 @@ describe('operations', () => {
   });
 
   it.each([
-    ['+', ['2147483647', '1'], /beyond 32 bits/],
-    ['+', ['1', '"a"'], /\+ needs integers, not "a"/],
-    ['\\div', ['1', '0'], /no value/],
-    ['^', ['0', '0'], /no value/],
-    ['=', ['1', '"a"'], /1 and "a" cannot be compared: one is of kind integer, the other of kind string/],
-    ['=', ['<<1>>', '<<"a">>'], /cannot be compared/],
-    ['=', ['{1}', '{"a"}'], /cannot be compared/],
-    ['=', ['<<1>>', '[a |-> 1]'], /cannot be compared/],
-    ['=', ['[a |-> 1]', '<<1, 2>>'], /cannot be compared/],
-    ['=', ['<<"a", 1>>', '<<3, 1>>'], /cannot be compared/],
-    ['=', ['A_1', 'B_1'], /cannot be compared/],
-    ['=', ['A_1', '1'], /cannot be compared/],
-    ['\\in', ['1', '{"a"}'], /cannot be compared/],
-    ['\\cup', ['{1}', '{"a"}'], /cannot be compared/],
-    ['Head', ['<<>>'], /no Head/],
-    ['Cardinality', ['1'], /needs a set/],
-    ['~', ['1'], /TRUE or FALSE is needed/],
+    ['+', ['2147483647', '1'], /does not fit in 32 bits/],
+    ['+', ['1', '"a"'], /\+ expects integers, got "a"/],
+    ['\\div', ['1', '0'], /division by zero/],
+    ['^', ['0', '0'], /is undefined/],
+    ['=', ['1', '"a"'], /cannot compare 1 with "a": .*integer and string/],
+    ['=', ['<<1>>', '<<"a">>'], /cannot compare/],
+    ['=', ['{1}', '{"a"}'], /cannot compare/],
+    ['=', ['<<1>>', '[a |-> 1]'], /cannot compare/],
+    ['=', ['[a |-> 1]', '<<1, 2>>'], /cannot compare/],
+    ['=', ['<<"a", 1>>', '<<3, 1>>'], /cannot compare/],
+    ['=', ['A_1', 'B_1'], /cannot compare/],
+    ['=', ['A_1', '1'], /cannot compare/],
+    ['\\in', ['1', '{"a"}'], /cannot compare/],
+    ['\\cup', ['{1}', '{"a"}'], /cannot compare/],
+    ['Head', ['<<>>'], /Head to the empty sequence/],
+    ['Cardinality', ['1'], /expects a set/],
+    ['~', ['1'], /expected a Boolean/],
   ] as const)('%s of %j is an error', (name, operands, message) => {
     expect(() => run(name, ...operands)).toThrow(message);
     expect(() => run(name, ...operands)).toThrow(EvaluationError);
@@ -161,7 +161,7 @@ describe('large sets', () => {
     expect(naturals).toBe(of('Nat'));
     expect(of('\\in', read('(m :> 1 @@ n :> 2)'), functions)).toBe(true);
     expect(of('\\in', read('(m :> 1 @@ n :> -2)'), functions)).toBe(false);
-    expect(() => toTla(functions)).toThrow(/no end and cannot be enumerated/);
+    expect(() => toTla(functions)).toThrow(/cannot enumerate the infinite set/);
   });
 
   it('compare equal to their enumerated form', () => {
@@ -179,7 +179,7 @@ describe('large sets', () => {
     // TLC would iterate over it, so this is a limitation of the checker and not an error in the specification.
     const iterate = (): unknown => elementsOf(of('SUBSET', large), span);
     expect(iterate).toThrow(InputError);
-    expect(iterate).toThrow(/going through SUBSET .* is not supported/);
+    expect(iterate).toThrow(/iterating over SUBSET .* is not supported/);
   });
 });
 

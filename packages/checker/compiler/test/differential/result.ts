@@ -58,18 +58,18 @@ const tlcKinds: readonly (readonly [RegExp, ErrorKind])[] = [
 const compilerKinds: readonly (readonly [RegExp, ErrorKind])[] = [
   [/overflow|32 bits|2147483647/i, 'overflow'],
   [/\\div|%|\^|exponent/, 'arithmetic'],
-  [/cannot be compared/, 'comparison'],
+  [/cannot compare/, 'comparison'],
   [/CHOOSE/, 'no choice'],
   [/CASE/, 'no case'],
   [/outside the domain|has no field/, 'outside domain'],
-  [/empty sequence|SubSeq from/, 'sequence'],
-  [/no end/, 'not enumerable'],
+  [/empty sequence|SubSeq range/, 'sequence'],
+  [/infinite set|cannot compute the cardinality/, 'not enumerable'],
   [/too large/, 'too large'],
   [/too deep/, 'recursion'],
   [/Assert/, 'assertion'],
-  [/no value|not assigned|unassigned/, 'unassigned'],
-  [/tuple of \d|<<.*>> is needed|pattern/, 'pattern'],
-  [/need|TRUE or FALSE|can be applied|only/, 'operand'],
+  [/not assigned|unassigned|before it is assigned/, 'unassigned'],
+  [/tuple of \d|pattern/, 'pattern'],
+  [/expect(?:s|ed) |must be a set|is not a (?:function|record)/, 'operand'],
 ];
 
 function kindOf(message: string, kinds: typeof tlcKinds): ErrorKind {

@@ -56,12 +56,12 @@ export function checkTemporalProperties(
   const reduction = engine.view !== undefined ? 'VIEW' : engine.representative ? 'SYMMETRY' : undefined;
   if (graph === undefined && reduction !== undefined)
     return undecided(
-      `with ${reduction} states stand for others, so a loop among them need not be a behaviour, and without it there are too many states`,
+      `${reduction} merges states, so a cycle in the reduced graph may not be a behaviour, and the unreduced state space is too large`,
     );
-  if (graph === undefined) return undecided('the steps were not kept');
+  if (graph === undefined) return undecided('the transitions were not stored');
   try {
     const done = inTime({ deadline })(() => checkGraph(graph, alreadyDecided, options.explainFairness));
-    return done?.value ?? undecided('there was no time left for it');
+    return done?.value ?? undecided('timed out');
   } catch (error) {
     if (isModelError(error)) return undecided(describe(error));
     throw error;
@@ -156,7 +156,7 @@ type Property = Behaviour['liveness'][number];
 function checkGraph(graph: FoundGraph, skip: readonly string[], explainFairness = false): LivenessResult {
   const formulas = graph.engine.behaviour?.();
   if (formulas === undefined)
-    throw new InputError('liveness', 'this engine has no formulas about behaviours');
+    throw new InputError('liveness', 'this engine does not support temporal formulas');
   const { fairness, liveness: properties } = formulas;
   const atoms = bindAtoms(formulas.atoms, graph);
   const temporal: TemporalGraph = { graph, atoms, fairness, check: temporalChecker(graph, atoms) };

@@ -38,15 +38,15 @@ export function explainViolation(
         return explain(part.of, value, decisive ?? position);
       }
       case 'fair': {
-        const when = part.kind === 'weak' ? 'at all times from some state on' : 'again and again';
+        const when = part.kind === 'weak' ? 'continuously from some state on' : 'infinitely often';
         return [
           value
-            ? `${text} is kept`
-            : `${text} is not kept: a step of it is possible ${when}, and none is taken`,
+            ? `${text} is satisfied`
+            : `${text} is violated: the action is enabled ${when}, but is never taken`,
         ];
       }
       case 'enabled':
-        return [`a step of ${text} is ${value ? '' : 'not '}possible in ${state}`];
+        return [`${text} is ${value ? 'enabled' : 'disabled'} in ${state}`];
       case 'state':
       case 'step':
         return [`${text} is ${value ? 'true' : 'false'} in ${state}`];
@@ -66,7 +66,7 @@ function describeSuffix(formula: Temporal, value: boolean, position: number): st
   if (formula.type === 'not') return describeSuffix(formula.of, !value, position);
   // `<>[]P` is false: P is false infinitely often.
   if (formula.type === 'always' && !value) return `${quote(formula.of)} never stays true`;
-  if (formula.type === 'eventually' && value) return `${quote(formula.of)} becomes true again and again`;
+  if (formula.type === 'eventually' && value) return `${quote(formula.of)} is true infinitely often`;
   const from = position === 0 ? '' : ` from state ${position + 1} on`;
   return value ? `${quote(formula)} is always true${from}` : `${quote(formula)} never becomes true${from}`;
 }

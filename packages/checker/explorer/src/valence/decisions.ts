@@ -18,7 +18,7 @@ export function encodeDecisions(
     if (!(value instanceof TlaSet))
       throw new InputError(
         'decided',
-        `${name} must be the set of the decisions made so far. It can be ${text}`,
+        `${name} must be the set of decisions made so far, but it can be ${text}`,
       );
     return value.keys.reduce((mask, decision) => {
       const bit = decisions.indexOf(decision);
@@ -26,7 +26,7 @@ export function encodeDecisions(
     }, 0);
   });
   if (decisions.length <= mostDecisions) return { decisions, masks };
-  const message = `${name} has ${decisions.length} different decisions, and at most ${mostDecisions} can be told apart: use a cfg file with fewer values`;
+  const message = `${name} has ${decisions.length} distinct decisions, but the limit is ${mostDecisions}: use a cfg file with fewer values`;
   throw new InputError('decided', message);
 }
 

@@ -64,7 +64,7 @@ export async function findValence(file: string, options: ValenceOptions = {}): P
   const isCrash = crashPredicate(model, options.crashes);
   const { graph, states, expanded, isCut } = stepGraphOf(engine, { limit: maxStates, onProgress });
   if (expanded < graph.size) {
-    const message = `${engine.name} has more than ${maxStates} states: use a cfg file with smaller constants, or --limit`;
+    const message = `${engine.name} has more than ${maxStates} states: use a cfg file with smaller constants, or raise --limit`;
     throw new InputError('limit', message);
   }
   if (graph.initial.length === 0) throw new InputError('no-states', `${engine.name} has no initial state`);
@@ -96,8 +96,8 @@ function decisionsName({ engine }: OpenedEngine, given: string | undefined, file
   if (name !== undefined) return name;
   const message =
     given === undefined
-      ? `${engine.name} does not say what is decided: name a variable or a definition with --decided, whose value is the set of the decisions made so far`
-      : `${engine.name} has no variable and no definition without parameters that is called ${given}`;
+      ? `cannot determine the decisions of ${engine.name}: use --decided to name a variable or definition whose value is the set of decisions made so far`
+      : `${engine.name} has no variable or parameterless definition named ${given}`;
   throw new InputError('decided', message, { file });
 }
 
@@ -109,7 +109,7 @@ function crashPredicate(
   const actions = engine.actions.map(({ name }) => name);
   const unknown = names?.find((name) => !actions.includes(name));
   if (unknown !== undefined)
-    throw new InputError('crash', `there is no action ${unknown}: there are ${actions.join(', ')}`);
+    throw new InputError('crash', `unknown action ${unknown}; the actions are ${actions.join(', ')}`);
   const crashes: readonly string[] = names ?? defaults.crashes;
   return ({ action }) => crashes.includes(action);
 }
@@ -121,7 +121,7 @@ function requireIrrevocable(graph: StateGraph, decidedIn: ValenceGraph['decidedI
     if (before === 0) continue;
     const revoking = transitionsFrom(graph, state).find(({ to }) => (before & ~decidedIn(to)) !== 0);
     if (revoking === undefined) continue;
-    const message = `${decided} must be the set of all decisions made so far, and the step ${revoking.label.key} takes one out of it`;
+    const message = `${decided} must be the set of all decisions made so far, but the step ${revoking.label.key} removes a decision from it`;
     throw new InputError('decided', message);
   }
 }
@@ -141,7 +141,7 @@ function processFinder(
   const isFormal = (name: string): boolean => [...formals.values()].some((list) => list.includes(name));
   const unknown = names?.find((name) => !(constants[name] instanceof TlaSet || isFormal(name)));
   if (unknown !== undefined) {
-    const message = `${unknown} is neither a constant of ${spec.root} that is a set, nor a parameter of an action: --process takes the sets of those who take steps, or the parameters that name them`;
+    const message = `${unknown} is neither a set-valued constant of ${spec.root} nor an action parameter: --process takes the sets of processes, or the action parameters that identify them`;
     throw new InputError('process', message);
   }
   const sets: readonly string[] = names ?? defaults.processes;
@@ -150,7 +150,7 @@ function processFinder(
   );
   const ambiguous = decisions.find((decision) => processes.has(decision));
   if (ambiguous !== undefined) {
-    const message = `${ambiguous} is a process and a decision: name the parameter of the actions that is the process, such as --process n`;
+    const message = `${ambiguous} is both a process and a decision: specify the action parameter that identifies the process, such as --process n`;
     throw new InputError('process', message);
   }
   return ({ action, parameters }) => {

@@ -43,7 +43,7 @@ export interface ConstantsDraft {
 export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void {
   const first = cursor.next();
   const { type, place } = first;
-  if (type !== 'word' && type !== 'symbol') throw unexpectedToken(first, 'the name of a constant');
+  if (type !== 'word' && type !== 'symbol') throw unexpectedToken(first, 'a constant name');
   let name = first.text;
   while (cursor.skip('!')) name += `!${cursor.next().text}`;
   if (!draft.places.has(name)) draft.places.set(name, place);
@@ -53,7 +53,7 @@ export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void 
     const message = `assigning to ${name}(...) is not supported: define an operator in the module and write ${name} <- Operator.`;
     throw new InputError('cfg', message, sign.place);
   }
-  if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(sign, `"=" or "<-" behind ${name}`);
+  if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(sign, `"=" or "<-" after ${name}`);
   // `Name = [Module]value` gives a name in that module a model value that a constant of the root module also has.
   const hasModule = cursor.skip('[');
   if (isSubstitution || hasModule) readSubstitution(cursor, name, place, hasModule, draft);
@@ -77,7 +77,7 @@ function readSubstitution(
   const token = cursor.next();
   const { type, text: operator } = token;
   const isName = type === 'word' || (type === 'symbol' && !/^[[\](){},=!]$|^<[-<]$|^>>$/.test(operator));
-  if (!isName) throw unexpectedToken(token, 'the name of an operator');
+  if (!isName) throw unexpectedToken(token, 'an operator name');
   const booleanValue = module === undefined ? booleans.get(operator) : undefined;
   if (booleanValue === undefined) addEntry({ constant, operator, module, place }, draft);
   else addEntry({ constant, module: undefined, value: booleanValue, sign: '<-', place }, draft);
@@ -94,7 +94,7 @@ function addEntry(entry: ConstantEntry, { entries, warnings }: ConstantsDraft): 
   entries.set(id, used);
   if (entryText(used) === entryText(ignored)) return;
   const [first, second] = [used, ignored].map((item) => `\`${entryText(item)}\` on line ${item.place.line}`);
-  warnings.push(`the cfg file gives ${entry.constant} twice: as in TLC, ${first} overrides ${second}`);
+  warnings.push(`the cfg file assigns ${entry.constant} twice: as in TLC, ${first} overrides ${second}`);
 }
 
 function isAssignment(entry: ConstantEntry): boolean {
@@ -129,11 +129,15 @@ function readValue(cursor: ConfigCursor, name: string, depth = 0): TlaValue {
   if (type === 'number') {
     const number = Number(text);
     if (number === (number | 0)) return number;
-    throw new InputError('cfg', `${name}: ${text} is beyond 32 bits, which TLC's integers have`, place);
+    throw new InputError(
+      'cfg',
+      `${name}: ${text} does not fit in 32 bits, the size of TLC's integers`,
+      place,
+    );
   }
   if (type !== 'symbol' || text !== '{') throw invalidValue(token, name);
   if (depth > maxValueDepth)
-    throw new InputError('too-deep', `The value is nested deeper than ${maxValueDepth} levels.`, place);
+    throw new InputError('too-deep', `The value is nested more than ${maxValueDepth} levels deep.`, place);
   const elements: TlaValue[] = [];
   if (cursor.skip('}')) return set(elements);
   do elements.push(readValue(cursor, name, depth + 1));
@@ -143,13 +147,10 @@ function readValue(cursor: ConfigCursor, name: string, depth = 0): TlaValue {
 }
 
 function invalidValue(token: ConfigToken, name: string): InputError {
-  const allowed = 'a cfg file has numbers from 0 on, strings, TRUE, FALSE, names, and sets of these';
+  const allowed =
+    'a cfg file allows only non-negative integers, strings, TRUE, FALSE, model values, and sets of these';
   const advice = `For any other value, define an operator in the module and write ${name} <- Operator`;
-  return new InputError(
-    'cfg',
-    `${describeToken(token)} cannot stand here: ${allowed}. ${advice}.`,
-    token.place,
-  );
+  return new InputError('cfg', `Unexpected ${describeToken(token)}: ${allowed}. ${advice}.`, token.place);
 }
 
 /**

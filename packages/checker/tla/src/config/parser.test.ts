@@ -109,9 +109,9 @@ describe('parseConfig', () => {
   test('exactExport rejects SYMMETRY and VIEW', async () => {
     expect(await check('ConL')).toBeUndefined();
     expect(formatError((await check('ConS')) as InputError)).toBe(
-      'ConS:6:10: With SYMMETRY Sym, a graph leads to states that stand for others: export without it.',
+      'ConS:6:10: SYMMETRY Sym merges distinct states, so the state graph would not be exact. Export without it.',
     );
-    expect(formatError((await check('ConV')) as InputError)).toMatch(/^ConV:6:6: With VIEW Vw, /u);
+    expect(formatError((await check('ConV')) as InputError)).toMatch(/^ConV:6:6: VIEW Vw merges /u);
   });
 
   // The expected values are those that TLC 2.18 shows with PrintT.
@@ -196,40 +196,43 @@ describe('parseConfig', () => {
   });
 
   const noValue =
-    'cannot stand here: a cfg file has numbers from 0 on, strings, TRUE, FALSE, names, and sets of these. For any other value, define an operator in the module and write X <- Operator.';
+    'a cfg file allows only non-negative integers, strings, TRUE, FALSE, model values, and sets of these. For any other value, define an operator in the module and write X <- Operator.';
 
   test.each([
-    ['SPEC Spec', '1:1: Expected a keyword of a cfg file, found SPEC.'],
-    ['CONSTANT X = 1\r  Y 2', '2:5: Expected "=" or "<-" behind Y, found 2.'],
-    ['CONSTANT X = {1\nSPECIFICATION Spec', '2:1: Expected "," or "}", found SPECIFICATION.'],
-    ['CONSTANT X = {1,}', `1:17: } ${noValue}`],
-    ['CONSTANT X = -3', `1:14: - ${noValue}`],
-    ['CONSTANT X = <<1>>', `1:14: << ${noValue}`],
-    ['CONSTANT X = 1..3', `1:15: .. ${noValue}`],
-    ['CONSTANT X =', `1:13: the end ${noValue}`],
-    ['CONSTANT X = [M]3', '1:17: Expected the name of an operator, found 3.'],
+    ['SPEC Spec', '1:1: Expected a cfg keyword, got SPEC.'],
+    ['CONSTANT X = 1\r  Y 2', '2:5: Expected "=" or "<-" after Y, got 2.'],
+    ['CONSTANT X = {1\nSPECIFICATION Spec', '2:1: Expected "," or "}", got SPECIFICATION.'],
+    ['CONSTANT X = {1,}', `1:17: Unexpected }: ${noValue}`],
+    ['CONSTANT X = -3', `1:14: Unexpected -: ${noValue}`],
+    ['CONSTANT X = <<1>>', `1:14: Unexpected <<: ${noValue}`],
+    ['CONSTANT X = 1..3', `1:15: Unexpected ..: ${noValue}`],
+    ['CONSTANT X =', `1:13: Unexpected end of file: ${noValue}`],
+    ['CONSTANT X = [M]3', '1:17: Expected an operator name, got 3.'],
     [
       'CONSTANT F(1) = 2',
       '1:11: assigning to F(...) is not supported: define an operator in the module and write F <- Operator.',
     ],
-    ['CONSTANT X <- [M A', '1:18: Expected "[Module]", found A.'],
-    ['CONSTANT X <- 5', '1:15: Expected the name of an operator, found 5.'],
-    ['CONSTANT X <- {1}', '1:15: Expected the name of an operator, found {.'],
-    ['INIT\nNEXT Next', '2:1: Expected a name behind INIT, found NEXT.'],
-    ['SPECIFICATION A\nSPECIFICATION B', '2:1: SPECIFICATION is given twice; TLC takes one.'],
-    ['INVARIANTS A, B', '1:13: Names stand here without commas: take this one out.'],
-    ['INVARIANT I!A', '1:12: Expected the name of an operator of the module, found !.'],
-    ['CHECK_DEADLOCK no', '1:16: Expected TRUE or FALSE, found no.'],
-    ['INVARIANT A _POSSIBLE B', '1:13: _POSSIBLE is not supported: take it out.'],
-    ['INVARIANT A\n(* (* *)', '2:1: A comment is not closed: "*)" is missing.'],
+    ['CONSTANT X <- [M A', '1:18: Expected "[Module]", got A.'],
+    ['CONSTANT X <- 5', '1:15: Expected an operator name, got 5.'],
+    ['CONSTANT X <- {1}', '1:15: Expected an operator name, got {.'],
+    ['INIT\nNEXT Next', '2:1: Expected a name after INIT, got NEXT.'],
+    ['SPECIFICATION A\nSPECIFICATION B', '2:1: Duplicate SPECIFICATION: TLC allows only one.'],
+    ['INVARIANTS A, B', '1:13: Unexpected comma: separate names with whitespace.'],
+    ['INVARIANT I!A', '1:12: Expected an operator name, got !.'],
+    ['CHECK_DEADLOCK no', '1:16: Expected TRUE or FALSE, got no.'],
+    ['INVARIANT A _POSSIBLE B', '1:13: _POSSIBLE is not supported: remove it.'],
+    ['INVARIANT A\n(* (* *)', '2:1: Unterminated comment: "*)" is missing.'],
     [
       'CONSTANT X = "a\\q"',
-      '1:14: A string is not closed in its line, or has a backslash before something else than n, t, r, f, " and \\.',
+      '1:14: Unterminated string or invalid escape: a string must end on the same line, and a backslash must be followed by n, t, r, f, " or \\.',
     ],
-    ['CONSTANT\n  X = {2147483648}', "2:8: X: 2147483648 is beyond 32 bits, which TLC's integers have"],
-    ['CONSTANT X = \u201coff\u201d', '1:14: here stands a curly quotation mark, \u201c (U+201C): write "'],
-    ['INIT \u001b[31m', '1:6: here stands U+001B, which may be in strings and comments only'],
-    [`CONSTANT X = ${'{'.repeat(502)}`, '1:515: The value is nested deeper than 500 levels.'],
+    [
+      'CONSTANT\n  X = {2147483648}',
+      "2:8: X: 2147483648 does not fit in 32 bits, the size of TLC's integers",
+    ],
+    ['CONSTANT X = \u201coff\u201d', '1:14: found a curly quotation mark, \u201c (U+201C): use "'],
+    ['INIT \u001b[31m', '1:6: the character U+001B is allowed only in strings and comments'],
+    [`CONSTANT X = ${'{'.repeat(502)}`, '1:515: The value is nested more than 500 levels deep.'],
   ])('rejects %j', async (text, message) => {
     const error = await failure(() => parseConfig(text, 'x.cfg'));
     expect(error).toBeInstanceOf(InputError);

@@ -44,7 +44,7 @@ export interface Config {
 export function exactExport({ symmetry, view, places }: Config): void {
   const [keyword, name] = symmetry === undefined ? ['VIEW', view] : ['SYMMETRY', symmetry];
   if (name === undefined) return;
-  const message = `With ${keyword} ${name}, a graph leads to states that stand for others: export without it.`;
+  const message = `${keyword} ${name} merges distinct states, so the state graph would not be exact. Export without it.`;
   throw new InputError('inexact', message, places.get(name));
 }
 
@@ -108,7 +108,7 @@ export function parseConfig(text: string, file?: string): Config {
   const entries = [...draft.entries.values()];
   const initOrNext = names.get('init') ?? names.get('next');
   if (names.has('specification') && initOrNext !== undefined) {
-    const message = 'SPECIFICATION stands beside INIT or NEXT: the model is either the one or the other.';
+    const message = 'SPECIFICATION cannot be combined with INIT or NEXT.';
     throw new InputError('cfg', message, places.get(initOrNext));
   }
   return {
@@ -155,17 +155,17 @@ function distinctWords(tokens: readonly ConfigToken[]): readonly string[] {
 function readSection(cursor: ConfigCursor, draft: Draft): void {
   const keyword = cursor.next();
   if (unsupported.has(keyword.text)) {
-    throw new InputError('cfg', `${keyword.text} is not supported: take it out.`, keyword.place);
+    throw new InputError('cfg', `${keyword.text} is not supported: remove it.`, keyword.place);
   }
   const section = keyword.type === 'word' ? sections.get(keyword.text) : undefined;
-  if (section === undefined) throw unexpectedToken(keyword, 'a keyword of a cfg file');
+  if (section === undefined) throw unexpectedToken(keyword, 'a cfg keyword');
   if (section === 'constants') {
     while (sectionContinues(cursor)) readConstant(cursor, draft);
   } else if (isList(section, draft)) {
     while (sectionContinues(cursor)) draft.lists[section].push(readName(cursor, draft));
   } else {
     if (draft.names.has(section)) {
-      const message = `${keyword.text} is given twice; TLC takes one.`;
+      const message = `Duplicate ${keyword.text}: TLC allows only one.`;
       throw new InputError('cfg', message, keyword.place);
     }
     draft.names.set(section, readSingleName(cursor, keyword, section, draft));
@@ -191,7 +191,7 @@ function readSingleName(
   const token = cursor.peek();
   const afterNext = cursor.peek(1);
   const isMissing = isKeyword(token) && !isKeyword(afterNext) && afterNext.type !== 'end';
-  if (token.type === 'end' || isMissing) throw unexpectedToken(token, `a name behind ${keyword}`);
+  if (token.type === 'end' || isMissing) throw unexpectedToken(token, `a name after ${keyword}`);
   const name = readName(cursor, draft);
   if (section === 'checkDeadlock' && name !== 'TRUE' && name !== 'FALSE')
     throw unexpectedToken(token, 'TRUE or FALSE');
@@ -201,9 +201,9 @@ function readSingleName(
 function readName(cursor: ConfigCursor, { places }: Draft): string {
   const token = cursor.next();
   if (token.type === 'symbol' && token.text === ',') {
-    throw new InputError('cfg', 'Names stand here without commas: take this one out.', token.place);
+    throw new InputError('cfg', 'Unexpected comma: separate names with whitespace.', token.place);
   }
-  if (token.type !== 'word') throw unexpectedToken(token, 'the name of an operator of the module');
+  if (token.type !== 'word') throw unexpectedToken(token, 'an operator name');
   if (!places.has(token.text)) places.set(token.text, token.place);
   return token.text;
 }

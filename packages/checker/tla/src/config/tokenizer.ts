@@ -49,11 +49,11 @@ function tokenize(text: string, file: string | undefined): readonly ConfigToken[
     }
     if (groups['quote'] !== undefined) {
       const message =
-        'A string is not closed in its line, or has a backslash before something else than n, t, r, f, " and \\.';
+        'Unterminated string or invalid escape: a string must end on the same line, and a backslash must be followed by n, t, r, f, " or \\.';
       throw new InputError('cfg', message, place);
     }
     const end = groups['opening'] === undefined ? pattern.lastIndex : endOfComment(text, offset);
-    if (end === undefined) throw new InputError('cfg', 'A comment is not closed: "*)" is missing.', place);
+    if (end === undefined) throw new InputError('cfg', 'Unterminated comment: "*)" is missing.', place);
     offset = end;
     const { word, number, string, symbol = groups['double'] } = groups;
     if (word !== undefined) tokens.push({ type: 'word', text: word, place });
@@ -116,10 +116,10 @@ export class ConfigCursor {
 }
 
 export function describeToken({ type, text }: ConfigToken): string {
-  if (type === 'end') return 'the end';
+  if (type === 'end') return 'end of file';
   return type === 'string' ? `"${text}"` : text;
 }
 
 export function unexpectedToken(token: ConfigToken, expected: string): InputError {
-  return new InputError('syntax', `Expected ${expected}, found ${describeToken(token)}.`, token.place);
+  return new InputError('syntax', `Expected ${expected}, got ${describeToken(token)}.`, token.place);
 }

@@ -58,8 +58,8 @@ export class DotChecks {
     }
     if (previous === hash) return false;
     const message =
-      `State ${this.id(node)} stands there twice with different values (first in line ${this.#lines[node]}): two ` +
-      'states were taken for one, as with SYMMETRY or VIEW. Export without them.';
+      `State ${this.id(node)} appears twice with different values (first on line ${this.#lines[node]}): TLC ` +
+      'merged two states, as it does with SYMMETRY or VIEW. Export without them.';
     throw new InputError('dot-conflict', message, { file: this.#options.file, line });
   }
 
@@ -83,26 +83,26 @@ export class DotChecks {
     const missing = this.#hashes.indexOf(undefined);
     if (missing >= 0) {
       const message =
-        `State ${this.id(missing)} is named by a step but never printed: the export is incomplete (TLC was ` +
-        'stopped, or ran with the option "strict").';
+        `A transition refers to state ${this.id(missing)}, which is not in the graph: the export is incomplete ` +
+        '(TLC was interrupted, or ran with the "strict" option).';
       throw new InputError('dot-missing-node', message, { file, line: this.#lines[missing] });
     }
     const terminal = this.#hasSuccessor.filter((hasSuccessor) => !hasSuccessor).length;
     const summary = { writer, ...this.#counts, terminal };
     if (summary.nodes === 0) {
-      throw new InputError('dot-empty', 'The graph has no state: TLC found no initial one.', { file });
+      throw new InputError('dot-empty', 'The graph is empty: TLC found no initial state.', { file });
     }
     if (counts) compareCounts(summary, counts, file);
     const suspicious =
       writer === 'head' && this.#edgeXors !== undefined && terminal > 0 && this.#selfLoops === 1;
     if (suspicious && counts?.generated === undefined) {
       const message =
-        'TLC seems to have dropped steps (its option "strict"), or to have stopped early. Export without ' +
-        '"strict", or give the counts of the run.';
+        'TLC appears to have dropped transitions (the "strict" option) or stopped early. Export without ' +
+        '"strict", or provide the state counts of the run.';
       throw new InputError('dot-strict', message, { file });
     }
     if (this.#aliased && alias !== true) {
-      const message = 'The states are printed as ALIAS makes them (or as differences): export without it.';
+      const message = 'The states were printed with ALIAS (or as differences). Export without that option.';
       throw new InputError('dot-alias', message, { file });
     }
     return summary;
@@ -113,11 +113,11 @@ function compareCounts(summary: DotSummary, counts: DotCounts, file: string | un
   const compare = (what: string, actual: number, expected: number): void => {
     if (actual === expected) return;
     const message =
-      `The graph has ${actual} ${what}, TLC counted ${expected}: the file is incomplete, or of another run ` +
-      '(the option "strict" drops steps too).';
+      `The graph has ${actual} ${what}, but TLC counted ${expected}: the file is incomplete or from another run ` +
+      '(the "strict" option also drops transitions).';
     throw new InputError('dot-counts', message, { file });
   };
   compare('states', summary.nodes - summary.outside, counts.distinct);
   if (counts.generated !== undefined)
-    compare('initial states and steps', summary.initial + summary.edges, counts.generated);
+    compare('initial states and transitions', summary.initial + summary.edges, counts.generated);
 }

@@ -31,29 +31,29 @@ export class DotFrame {
     if (this.#stage !== 'body') this.#frameLine(text);
     else if (text === '}') this.#stage = 'closing';
     else if (!text.startsWith('{')) return true;
-    else if (!rankLine.test(text)) this.#fail('a line that gives states one rank');
+    else if (!rankLine.test(text)) this.#fail('a "rank = same" line');
     return false;
   }
 
   #frameLine(text: string): void {
     const stage = this.#stage;
     if (stage === 'first') {
-      const message = 'This is not a graph that TLC wrote with -dump dot: its first line is another.';
+      const message = 'Not a graph written by TLC with -dump dot: the first line does not match.';
       if (!opening.test(text))
         throw new InputError('dot-foreign', message, { file: this.#file, line: this.line });
       this.#stage = 'head';
     } else if (stage === 'head') {
-      if (!headLine.test(text)) this.#fail('the head of a graph, as TLC writes it');
+      if (!headLine.test(text)) this.#fail("TLC's graph header");
       if (text.startsWith('node ')) this.writer = 'head';
       if (text === 'color="white";') this.#stage = 'body';
     } else if (stage === 'closing') {
       if (text === '}') this.#stage = 'end';
       else if (legendStart.test(text)) this.#stage = 'legend';
-      else this.#fail('"}", behind which the graph ends');
+      else this.#fail('the closing "}" of the graph');
     } else if (stage === 'legend') {
       if (text === '}}') this.#stage = 'end';
-      else if (!legendLine.test(text)) this.#fail('a line of the legend');
-    } else if (text !== '') this.#fail('nothing more: the graph has ended');
+      else if (!legendLine.test(text)) this.#fail('a legend line');
+    } else if (text !== '') this.#fail('end of file after the graph');
   }
 
   #fail(expected: string): never {
@@ -62,7 +62,7 @@ export class DotFrame {
 
   finish(): void {
     if (this.#stage === 'end') return;
-    const message = 'The graph is not closed: TLC was stopped, or the file was cut. Export again.';
+    const message = 'Unterminated graph: TLC was interrupted, or the file is truncated. Export again.';
     throw new InputError('dot-incomplete', message, { file: this.#file, line: this.line });
   }
 }

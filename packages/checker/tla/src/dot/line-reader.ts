@@ -219,7 +219,7 @@ export class DotReader<State> {
   }
 
   #unclosedLabel(line: number): InputError {
-    const message = 'A label is not closed: TLC was stopped, or the file was cut. Export again.';
+    const message = 'Unterminated label: TLC was interrupted, or the file is truncated. Export again.';
     return new InputError('dot-cut', message, { file: this.#file, line });
   }
 }

@@ -222,7 +222,9 @@ describe('readDot rejects', () => {
 
   test('an edge to an undeclared node, and names that node', async () => {
     const error = await failure(() => count(head + one + step(1, -77) + foot));
-    expect((error as InputError).message).toMatch(/^State -77 is named by a step but never printed/u);
+    expect((error as InputError).message).toMatch(
+      /^A transition refers to state -77, which is not in the graph/u,
+    );
   });
 
   test('a dump made with "strict", and the dump of a run that stopped at a violation', async () => {
@@ -232,7 +234,7 @@ describe('readDot rejects', () => {
 
   test("a graph whose counts differ from TLC's", async () => {
     const distinct = await failure(() => read('ConL-strict.dot', { counts: { distinct: 6 } }));
-    expect((distinct as InputError).message).toMatch(/^The graph has 4 states, TLC counted 6/u);
+    expect((distinct as InputError).message).toMatch(/^The graph has 4 states, but TLC counted 6/u);
     expect(
       await failure(() => read('Bad-tlc174.dot', { counts: { distinct: 5, generated: 9 } })),
     ).toMatchObject({ code: 'dot-counts' });

@@ -53,8 +53,8 @@ class StatementReader {
   }
 
   read(): NodeStatement | EdgeStatement | undefined {
-    const id = this.#id('a state, a step or "}"');
-    if (this.#consume(' -> ')) return this.#edge(id, this.#id('the number of a state'));
+    const id = this.#id('a state, a transition or "}"');
+    if (this.#consume(' -> ')) return this.#edge(id, this.#id('a state ID'));
     return this.#consume(' [label="') ? this.#node(id) : this.#fail('" -> " or " [label="');
   }
 
@@ -73,7 +73,7 @@ class StatementReader {
     if (rest.startsWith(' [style="') && attributes.test(`,${rest.slice(2)}`)) {
       return { type: 'edge', from, to, label: undefined, kind: 'stuttering' };
     }
-    return this.#fail('the label of an edge');
+    return this.#fail('an edge label');
   }
 
   #node(id: string): NodeStatement | undefined {
@@ -126,7 +126,7 @@ class StatementReader {
   #unescaped(raw: string): string {
     const label = unescapeLabel(raw);
     if (label !== undefined) return label;
-    const message = 'A label has an escape other than \\n, \\" and \\\\.';
+    const message = 'Invalid escape in a label: only \\n, \\" and \\\\ are allowed.';
     throw new InputError('dot-syntax', message, this.#place);
   }
 

@@ -53,13 +53,13 @@ describe('findModules', () => {
   });
 
   it('reports a missing or corrupt library', async () => {
-    expect(() => findModules(pathTo('spec'), [pathTo('none')])).toThrow('there is no such folder or archive');
+    expect(() => findModules(pathTo('spec'), [pathTo('none')])).toThrow(
+      'no such module directory or archive',
+    );
     await expect(findModules(pathTo('spec'), [pathTo('text.jar')])('Shop')).rejects.toThrow(
-      'it is no zip archive',
+      'not a zip archive',
     );
-    await expect(findModules(pathTo('spec'), [pathTo('cut.jar')])('Shop')).rejects.toThrow(
-      'cannot be unpacked',
-    );
+    await expect(findModules(pathTo('spec'), [pathTo('cut.jar')])('Shop')).rejects.toThrow('cannot extract');
   });
 });
 
@@ -80,7 +80,7 @@ test('readModuleText decodes UTF-16, and returns undefined for a missing module'
 test('readModuleText reports why a module cannot be read', async () => {
   await expect(readModuleText(dir)).rejects.toMatchObject({
     code: 'no-module',
-    message: 'the module cannot be read: it is a folder, not a file',
+    message: 'cannot read the module: it is a directory',
   });
   await expect(readModuleText(file(Buffer.from('a\nZ\u00fcrich', 'latin1')))).rejects.toMatchObject({
     code: 'encoding',

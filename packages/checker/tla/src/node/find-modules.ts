@@ -47,7 +47,7 @@ export function findModules(dir: string, libraries: readonly string[] = []): Fin
 function isDirectory(library: string): boolean {
   const stats = statSync(library, { throwIfNoEntry: false });
   if (stats === undefined)
-    throw new InputError('library', 'there is no such folder or archive of modules', { file: library });
+    throw new InputError('library', 'no such module directory or archive', { file: library });
   return stats.isDirectory();
 }
 
@@ -106,7 +106,7 @@ export async function readModuleText(file: string): Promise<string | undefined> 
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
     if ((cause as { readonly code?: unknown }).code === 'ENOENT') return undefined;
-    const message = `the module cannot be read: ${whyUnreadable(cause)}`;
+    const message = `cannot read the module: ${whyUnreadable(cause)}`;
     throw new InputError('no-module', message, { file }, { cause });
   }
 }

@@ -62,7 +62,7 @@ it('fails the job of a thread that crashes or exits, and starts a new thread for
   const jobs: readonly Job[] = [{ what: 'break' }, { what: 'leave' }, count('a'), { what: 'list' }];
   expect(await Promise.allSettled(jobs.map((job) => run(job)))).toMatchObject([
     { reason: { name: 'TypeError', message: 'a bug' } },
-    { reason: { message: 'a thread has ended with 3, and its job with it' } },
+    { reason: { message: 'a worker thread exited with code 3 while running a job' } },
     { value: 'a' },
     { value: ['a'] },
   ]);
@@ -71,6 +71,6 @@ it('fails the job of a thread that crashes or exits, and starts a new thread for
 it('fails a job that times out', async () => {
   await expect(open({ timeout: 0.01 }).run({ what: 'never' })).rejects.toMatchObject({
     code: 'job-timeout',
-    message: 'a job has taken longer than 0.01 seconds',
+    message: 'a job timed out after 0.01 seconds',
   });
 });

@@ -101,7 +101,7 @@ export function jobPool<Job, Result, Progress = never>(
         else if (threads.size < most) start();
       }),
     each(job) {
-      if (idle.size < threads.size) throw new Error('a thread still does another job');
+      if (idle.size < threads.size) throw new Error('a worker thread is still running another job');
       const results = Array.from(
         idle,
         (thread) => new Promise<Result>((resolve, reject) => assign(thread, { job, resolve, reject })),
@@ -150,7 +150,7 @@ function startThread<Job, Result, Progress>(
       thread.last = pending.job;
       worker.postMessage(pending.job);
       if (timeout === undefined) return;
-      const timeoutError = new SynodError('job-timeout', `a job has taken longer than ${timeout} seconds`);
+      const timeoutError = new SynodError('job-timeout', `a job timed out after ${timeout} seconds`);
       timer = setTimeout(fail, timeout * 1000, timeoutError);
     },
     end() {
@@ -168,7 +168,8 @@ function startThread<Job, Result, Progress>(
   });
   worker.on('error', fail);
   worker.on('exit', (code) => {
-    if (current !== undefined) fail(new Error(`a thread has ended with ${code}, and its job with it`));
+    if (current !== undefined)
+      fail(new Error(`a worker thread exited with code ${code} while running a job`));
   });
   return thread;
 }

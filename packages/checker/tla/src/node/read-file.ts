@@ -77,14 +77,14 @@ async function* gunzip(path: string): AsyncGenerator<Uint8Array> {
 }
 
 const reasons: Readonly<Record<string, readonly [code: string, message: string]>> = {
-  ENOENT: ['missing-file', 'There is no such file.'],
-  EISDIR: ['not-a-file', 'This is a folder, not a file.'],
-  EACCES: ['no-access', 'The file may not be read.'],
-  EPERM: ['no-access', 'The file may not be read.'],
-  ERR_FS_FILE_TOO_LARGE: ['too-long', 'The file is too large to be read in one piece.'],
-  ERR_BUFFER_TOO_LARGE: ['too-long', 'The file is too large to be read in one piece.'],
-  Z_BUF_ERROR: ['gzip-truncated', 'The gzip file ends too early: it was cut. Copy or export it again.'],
-  Z_DATA_ERROR: ['gzip-corrupted', 'The gzip file is corrupted. Copy or export it again.'],
+  ENOENT: ['missing-file', 'No such file.'],
+  EISDIR: ['not-a-file', 'Expected a file, got a directory.'],
+  EACCES: ['no-access', 'Permission denied.'],
+  EPERM: ['no-access', 'Permission denied.'],
+  ERR_FS_FILE_TOO_LARGE: ['too-long', 'The file is too large to read into memory.'],
+  ERR_BUFFER_TOO_LARGE: ['too-long', 'The file is too large to read into memory.'],
+  Z_BUF_ERROR: ['gzip-truncated', 'The gzip file is truncated. Copy or export it again.'],
+  Z_DATA_ERROR: ['gzip-corrupted', 'The gzip file is corrupt. Copy or export it again.'],
 };
 
 /** Converts a known file system or zlib error to an InputError. Returns any other error unchanged. */

@@ -56,9 +56,13 @@ describe('invalid text', () => {
   test.each(['ü', '∀', '𝔸'])('reports a truncated %s at the end of a file', (character) => {
     const complete = Buffer.from(`1\n${character}`);
     for (let length = 3; length < complete.length; length++)
-      expect(() => decodeText(complete.subarray(0, length))).toThrow('ends in the middle of a character');
+      expect(() => decodeText(complete.subarray(0, length))).toThrow(
+        'truncated in the middle of a character',
+      );
     // A lead byte followed by an ASCII character is invalid, not truncated.
-    expect(() => decodeText(Buffer.concat([complete.subarray(0, 3), Buffer.from('n')]))).toThrow('code page');
+    expect(() => decodeText(Buffer.concat([complete.subarray(0, 3), Buffer.from('n')]))).toThrow(
+      'another encoding',
+    );
   });
 
   test('is reported with its line and byte', async () => {
@@ -66,7 +70,7 @@ describe('invalid text', () => {
     writeFileSync(latin, Buffer.from('city == "Genf"\ncity == "Z\u00fcrich"\n', 'latin1'));
     const error = await failure(() => readText(latin));
     expect(error).toMatchObject({ code: 'encoding', place: { file: latin, line: 2 } });
-    expect((error as Error).message).toContain('This is not UTF-8: line 2 has the byte FC');
+    expect((error as Error).message).toContain('Invalid UTF-8: line 2 contains the byte FC');
   });
 
   test.each([
@@ -88,7 +92,7 @@ describe('invalid text', () => {
         await failure(() => decodeText(bytes)),
         await failure(() => joined(utf8Bytes(toChunks(bytes, 3), 'file'))),
       ];
-      for (const error of errors) expect((error as Error).message).toContain(`This is ${name} text`);
+      for (const error of errors) expect((error as Error).message).toContain(name);
     }
   });
 });

@@ -27,7 +27,7 @@ export function readArchive(bytes: Buffer, file: string): Archive {
       readCentralDirectory(bytes).map((entry) => [entry.name, () => extract(bytes, entry, file)]),
     );
   } catch (cause) {
-    throw unreadable(file, 'it is no zip archive, or a part of it is missing', cause);
+    throw unreadable(file, 'it is truncated or not a zip archive', cause);
   }
 }
 
@@ -38,7 +38,7 @@ function readCentralDirectory(bytes: Buffer): Entry[] {
   const entries: Entry[] = [];
   let position = bytes.readUInt32LE(end + 16);
   for (let i = 0; i < count; i++) {
-    if (bytes.readUInt32LE(position) !== 0x02014b50) throw new RangeError('no entry');
+    if (bytes.readUInt32LE(position) !== 0x02014b50) throw new RangeError('invalid central directory entry');
     const [name, extra, comment] = [28, 30, 32].map((field) => bytes.readUInt16LE(position + field)) as [
       number,
       number,
@@ -65,14 +65,14 @@ function extract(
     const start = offset + 30 + bytes.readUInt16LE(offset + 26) + bytes.readUInt16LE(offset + 28);
     const data = bytes.subarray(start, start + compressedSize);
     const content = method === 0 ? data : inflateRawSync(data, { maxOutputLength: maxEntryBytes });
-    if (content.length !== size) throw new RangeError('another length');
+    if (content.length !== size) throw new RangeError('size mismatch');
     return content;
   } catch (cause) {
-    throw unreadable(file, `${name} in it cannot be unpacked`, cause);
+    throw unreadable(file, `cannot extract ${name}`, cause);
   }
 }
 
 function unreadable(file: string, reason: string, cause: unknown): InputError {
-  const message = `this cannot be read as a library of modules: ${reason}`;
+  const message = `cannot read the module library: ${reason}`;
   return new InputError('archive', message, { file }, { cause });
 }

@@ -36,13 +36,13 @@ describe('parseActionLabel', () => {
   });
 
   test.each([
-    ['', '1:1: Expected the name of an action, found the end.'],
-    ['I!', '1:3: Expected the name of an action, found the end.'],
-    ['A(', '1:3: Expected a value, found the end.'],
-    ['A()', '1:3: Expected a value, found ).'],
-    ['A(1', '1:4: Expected "," or ")", found the end.'],
-    ['A(1)x', '1:5: Expected the end of the label, found x.'],
-    ['A 1', '1:2: Expected "(", found a blank.'],
+    ['', '1:1: Expected an action name, got end of input.'],
+    ['I!', '1:3: Expected an action name, got end of input.'],
+    ['A(', '1:3: Expected a value, got end of input.'],
+    ['A()', '1:3: Expected a value, got ).'],
+    ['A(1', '1:4: Expected "," or ")", got end of input.'],
+    ['A(1)x', '1:5: Expected the end of the label, got x.'],
+    ['A 1', '1:2: Expected "(", got whitespace.'],
   ])('rejects %j', async (label, message) => {
     const error = await failure(() => parseActionLabel(label));
     expect(formatError(error as InputError)).toBe(message);

@@ -21,7 +21,7 @@ export function parseActionLabel(label: string, place: Place = {}): ActionLabel 
   let name = readWord(cursor);
   // An action of an instance: `I!Next`.
   while (name !== '' && consume(cursor, '!')) name += `!${readWord(cursor)}`;
-  if (name === '' || name.endsWith('!')) throw unexpected(cursor, 'the name of an action');
+  if (name === '' || name.endsWith('!')) throw unexpected(cursor, 'an action name');
   if (cursor.offset === label.length) return { name, parameters: undefined };
   const parameters: TlaValue[] = [];
   if (!consume(cursor, '(')) throw unexpected(cursor, '"("');

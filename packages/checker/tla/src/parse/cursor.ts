@@ -63,9 +63,9 @@ export function placeAt(text: string, offset: number, start: Place): Place {
 
 /** Describes the token at an offset, for an error message. */
 function describeToken(text: string, offset: number): string {
-  if (offset >= text.length) return 'the end';
+  if (offset >= text.length) return 'end of input';
   const token = /^\s+|^[A-Za-z0-9_]+|^./su.exec(text.slice(offset, offset + 24))?.[0] ?? '';
-  if (token.trim() === '') return 'a blank';
+  if (token.trim() === '') return 'whitespace';
   // A terminal would hide or interpret these characters.
   const isInvisible = /^[\p{Cc}\p{Cf}\ufffd]/u.test(token);
   return isInvisible
@@ -75,7 +75,7 @@ function describeToken(text: string, offset: number): string {
 
 /** Creates an "Expected …, found …" syntax error at the cursor. */
 export function unexpected(cursor: Cursor, expected: string): InputError {
-  const message = `Expected ${expected}, found ${describeToken(cursor.text, cursor.offset)}.`;
+  const message = `Expected ${expected}, got ${describeToken(cursor.text, cursor.offset)}.`;
   return new InputError('syntax', message, placeAt(cursor.text, cursor.offset, cursor.place));
 }
 
@@ -112,7 +112,7 @@ export function readInteger(cursor: Cursor): number | bigint | undefined {
   if (end - first > 10_000) {
     throw new InputError(
       'too-large',
-      'An integer has over 10000 digits.',
+      'The integer has more than 10000 digits.',
       placeAt(text, offset, cursor.place),
     );
   }
@@ -124,7 +124,7 @@ export function readString(cursor: Cursor): string {
   const { text, offset: start } = cursor;
   const end = stringEnd(text, start, text.length);
   if (end < 0) {
-    throw new InputError('syntax', 'A string is not closed.', placeAt(text, start, cursor.place));
+    throw new InputError('syntax', 'Unterminated string.', placeAt(text, start, cursor.place));
   }
   cursor.offset = end;
   const raw = text.slice(start + 1, end - 1);
@@ -133,7 +133,7 @@ export function readString(cursor: Cursor): string {
   return raw.replace(/\\(.)/gsu, (pair, _, index: number) => {
     const character = Object.keys(escapes).find((name) => escapes[name] === pair);
     if (character !== undefined) return character;
-    const message = `${pair} is not an escape that TLC writes in strings.`;
+    const message = `Invalid escape ${pair} in a string.`;
     throw new InputError('syntax', message, placeAt(text, start + 1 + index, cursor.place));
   });
 }

@@ -17,7 +17,7 @@ export interface Budget {
 function spend(budget: Budget, name: string, elements: number, charactersEach: number): void {
   if (elements > budget.elements || elements * (charactersEach + 8) > budget.characters) {
     const size = elements < Number.MAX_SAFE_INTEGER ? String(elements) : 'too many';
-    const message = `${name} has ${size} elements, more than are read: export fewer of them.`;
+    const message = `${name} has ${size} elements and cannot be expanded: export a smaller set.`;
     throw new InputError('too-large', message);
   }
   budget.elements -= elements;

@@ -24,10 +24,10 @@ describe('parseState', () => {
   });
 
   test.each([
-    ['', '1:1: Expected a state, found the end.'],
-    ['/\\ = 1', '1:4: Expected the name of a variable, found =.'],
-    ['/\\ x 1', '1:5: Expected " = ", found a blank.'],
-    ['{1}', '1:1: Expected the name of a variable, found {.'],
+    ['', '1:1: Expected a state, got end of input.'],
+    ['/\\ = 1', '1:4: Expected a variable name, got =.'],
+    ['/\\ x 1', '1:5: Expected " = ", got whitespace.'],
+    ['{1}', '1:1: Expected a variable name, got {.'],
   ])('rejects %j', async (text, message) => {
     const error = await failure(() => parseState(text));
     expect(formatError(error as InputError)).toBe(message);
@@ -98,6 +98,6 @@ describe('stateReader', () => {
       place: { file: 'x.dump', line: 7, column: 4 },
     });
     const inLabel = await failure(() => read(broken, { file: 'x.dot', line: 5, inOneLine: true }));
-    expect(formatError(inLabel as InputError)).toBe('x.dot:5: Expected "," or "}", found the end.');
+    expect(formatError(inLabel as InputError)).toBe('x.dot:5: Expected "," or "}", got end of input.');
   });
 });

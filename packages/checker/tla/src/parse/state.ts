@@ -52,7 +52,7 @@ function matchVariables(
   const distinct = new Set(order);
   if (distinct.has(-1) || distinct.size !== names.length || order.length !== names.length) {
     const actual = components.map((component) => component.name).join(', ');
-    const message = `A state has the variables ${actual}; expected are ${names.join(', ')}.`;
+    const message = `Expected a state with the variables ${names.join(', ')}, got ${actual}.`;
     throw new InputError('variables', message, place);
   }
   return order;
@@ -81,7 +81,7 @@ export function parseState(text: string, place: Place = {}): readonly StateCompo
   while (cursor.offset < text.length) {
     if (conjuncts && !consume(cursor, '/\\ ')) throw unexpected(cursor, '"/\\ "');
     const name = readWord(cursor);
-    if (name === '') throw unexpected(cursor, 'the name of a variable');
+    if (name === '') throw unexpected(cursor, 'a variable name');
     if (!consume(cursor, ' = ')) throw unexpected(cursor, '" = "');
     const start = cursor.offset;
     const next = conjuncts ? text.indexOf('\n/\\ ', start) : -1;

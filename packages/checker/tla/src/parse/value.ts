@@ -65,7 +65,7 @@ export function readValue(cursor: ValueCursor): TlaValue {
   if (c === 45 || (c >= 48 && c <= 57)) return readNumber(cursor);
   cursor.depth += 1;
   if (cursor.depth > maxValueDepth) {
-    const message = `The value is nested deeper than ${maxValueDepth} levels.`;
+    const message = `The value is nested more than ${maxValueDepth} levels deep.`;
     throw new InputError('too-deep', message, placeAt(cursor.text, cursor.offset, cursor.place));
   }
   const value = readCompound(cursor, c);
@@ -153,7 +153,7 @@ function readRecord(cursor: ValueCursor, first: string): TlaRecord {
     expect(cursor, '|->');
   }
   const record = recordOf(names, values);
-  if (record === undefined) throw unexpected(cursor, 'each field once before this');
+  if (record === undefined) throw unexpected(cursor, 'distinct field names in the preceding record');
   return record;
 }
 
@@ -173,7 +173,7 @@ function nextField(cursor: ValueCursor): string {
   if (!consumeChar(cursor, skipWhitespace(cursor), 44)) throw unexpected(cursor, '","');
   skipWhitespace(cursor);
   const name = readName(cursor);
-  if (name === undefined) throw unexpected(cursor, 'a field');
+  if (name === undefined) throw unexpected(cursor, 'a field name');
   return name.text;
 }
 

@@ -23,8 +23,8 @@ const spaceNames: Readonly<Record<string, string>> = {
   '\v': 'a vertical tab',
   '\u00a0': 'a no-break space',
   '\u202f': 'a narrow no-break space',
-  '\u200b': 'a space without width',
-  '\u3000': 'a wide space',
+  '\u200b': 'a zero-width space',
+  '\u3000': 'an ideographic space',
   '\ufeff': 'a byte-order mark',
 };
 
@@ -39,14 +39,14 @@ const lookalikes: readonly (readonly [RegExp, string, string])[] = [
 export function foreignCharacter(character: string): string {
   const code = `U+${(character.codePointAt(0) as number).toString(16).toUpperCase().padStart(4, '0')}`;
   if (unicodeSpace.test(character)) {
-    return `here stands ${spaceNames[character] ?? 'an unusual blank'} (${code}): write an ordinary space`;
+    return `found ${spaceNames[character] ?? 'a non-ASCII space'} (${code}): use an ordinary space`;
   }
   const lookalike = lookalikes.find(([characters]) => characters.test(character));
   if (lookalike !== undefined) {
     const [, name, ascii] = lookalike;
-    return `here stands ${name}, ${character} (${code}): write ${ascii}`;
+    return `found ${name}, ${character} (${code}): use ${ascii}`;
   }
   // A terminal would hide or interpret these characters.
   const shown = /[\p{C}\p{M}\ufffd]/u.test(character) ? code : `${character} (${code})`;
-  return `here stands ${shown}, which may be in strings and comments only`;
+  return `the character ${shown} is allowed only in strings and comments`;
 }

@@ -89,11 +89,11 @@ function isBlank(c: number): boolean {
 }
 
 export function emptyFile(file: string | undefined): InputError {
-  return new InputError('empty', 'The file is empty: TLC wrote nothing, or was stopped.', { file });
+  return new InputError('empty', 'The file is empty: TLC wrote nothing, or was interrupted.', { file });
 }
 
 /** The error for input that is not valid UTF-8. */
 export function notUtf8(file: string | undefined): InputError {
-  const message = 'This is not UTF-8 text: run TLC with LC_ALL=C.UTF-8, and gunzip what is compressed.';
+  const message = 'Invalid UTF-8: run TLC with LC_ALL=C.UTF-8, and decompress the file if it is gzipped.';
   return new InputError('encoding', message, { file });
 }

@@ -65,13 +65,13 @@ export function decodeText(bytes: Uint8Array, place: Place = {}): string {
  * @throws InputError `encoding` for UTF-32; the decoder throws it for a truncated character
  */
 export function utf16Decoder(name: TextEncoding['name'], place: Place): (bytes?: Uint8Array) => string {
-  if (name === 'utf-32') throw encodingError('This is UTF-32 text: save the file as UTF-8.', place);
+  if (name === 'utf-32') throw encodingError('UTF-32 is not supported: save the file as UTF-8.', place);
   const decoder = new TextDecoder(name, { fatal: true, ignoreBOM: true });
   return (bytes) => {
     try {
       return decoder.decode(bytes, { stream: bytes !== undefined });
     } catch {
-      const message = 'This is UTF-16 text, and a character in it is cut: save the file again, as UTF-8.';
+      const message = 'The file is UTF-16 and contains an incomplete character: save it as UTF-8.';
       throw encodingError(message, place);
     }
   };
@@ -89,9 +89,9 @@ function notUtf8Text(bytes: Uint8Array, place: Place): InputError {
     .subarray(0, offset)
     .reduce((count, byte) => (byte === 10 ? count + 1 : count), place.line ?? 1);
   if (isTruncated(bytes))
-    return encodingError('The file ends in the middle of a character: it is cut.', { ...place, line });
+    return encodingError('The file is truncated in the middle of a character.', { ...place, line });
   const byte = (bytes[offset] as number).toString(16).toUpperCase().padStart(2, '0');
-  const message = `This is not UTF-8: line ${line} has the byte ${byte}, as a file in another code page has (Windows-1252, say). Save the file as UTF-8.`;
+  const message = `Invalid UTF-8: line ${line} contains the byte ${byte}, which suggests another encoding such as Windows-1252. Save the file as UTF-8.`;
   return encodingError(message, { ...place, line });
 }
 

@@ -72,16 +72,16 @@ describe('JsonScanner', () => {
 
 describe('jsonFault explains common syntax errors', () => {
   it.each([
-    ['{"took":NaN}', 8, 'NaN, which Python writes,'],
-    ['{"took":-Infinity}', 8, '-Infinity, which Python writes,'],
-    ['{"a":1, // one\n"b":2}', 8, 'a comment begins with //'],
-    ['{"a":1 /* one */}', 7, 'a comment begins with /*'],
-    ['{"a":[1,2,]}', 10, 'a comma stands before ]'],
-    ['{"a":1,\n}', 8, 'a comma stands before }'],
+    ['{"took":NaN}', 8, 'NaN is not a JSON number'],
+    ['{"took":-Infinity}', 8, '-Infinity is not a JSON number'],
+    ['{"a":1, // one\n"b":2}', 8, 'the one that starts with //'],
+    ['{"a":1 /* one */}', 7, 'the one that starts with /*'],
+    ['{"a":[1,2,]}', 10, 'trailing comma before ]'],
+    ['{"a":1,\n}', 8, 'trailing comma before }'],
     ["{'a':1}", 1, 'double quotes'],
-    ['{"a":None}', 5, 'None is not JSON'],
-    ['{a:1}', 1, 'the name a needs double quotes'],
-    ['{“a”:1}', 1, 'is a curly one'],
+    ['{"a":None}', 5, 'None is not a JSON value'],
+    ['{a:1}', 1, 'the key a must be in double quotes'],
+    ['{“a”:1}', 1, 'is a curly quote'],
     ['{"a":\u00a01}', 5, 'U+00A0'],
     ['{"a":"x\ty"}', 7, 'U+0009'],
   ])('%j', (text, at, cause) => {

@@ -17,7 +17,7 @@ export function parseJson(text: string, place: Place = {}): Json {
     const fault = jsonFault(content);
     const where = fault === undefined ? place : placeAt(content, fault.at, place);
     const message =
-      fault?.cause === undefined ? 'This is not JSON, or it was cut.' : `This is not JSON: ${fault.cause}.`;
+      fault?.cause === undefined ? 'Invalid or truncated JSON.' : `Invalid JSON: ${fault.cause}.`;
     throw new InputError('json', message, where, { cause });
   }
 }
@@ -141,31 +141,31 @@ export function jsonFault(text: string, start = 0): JsonFault | undefined {
 const commonMistakes: readonly (readonly [RegExp, (found: string) => string])[] = [
   [
     /-?(?:NaN|Infinity)\b/y,
-    (found) => `${found}, which Python writes, is not a number of JSON; write null or a text in its place`,
+    (found) => `${found} is not a JSON number, although Python writes it; use null or a string instead`,
   ],
-  [/\/[/*]|#/y, (found) => `a comment begins with ${found}, and JSON has none: take it out`],
-  [/(?:None|True|False|undefined)\b/y, (found) => `${found} is not JSON, which has null, true and false`],
-  [/'/y, () => 'names and texts stand in double quotes in JSON, and here is a single one'],
-  [/[“”„‟‘’«»]/y, (found) => `the quote ${found} is a curly one: JSON has straight ones`],
+  [/\/[/*]|#/y, (found) => `comments are not allowed; remove the one that starts with ${found}`],
+  [/(?:None|True|False|undefined)\b/y, (found) => `${found} is not a JSON value; use null, true or false`],
+  [/'/y, () => 'keys and strings must be in double quotes, not single quotes'],
+  [/[“”„‟‘’«»]/y, (found) => `${found} is a curly quote; use straight double quotes`],
   [
     // oxlint-disable-next-line no-control-regex
     /[\u0000-\u001f]/y,
     (found) =>
-      `a text has the character ${codePoint(found)} in it, which JSON writes as \\u${codePoint(found).slice(2)}`,
+      `a string contains the control character ${codePoint(found)}; escape it as \\u${codePoint(found).slice(2)}`,
   ],
   [
     /[\u00a0\u2000-\u200b\u2028\u2029\u202f\u3000\ufeff]/y,
-    (found) => `the blank here is ${codePoint(found)}, and JSON knows plain ones only`,
+    (found) => `${codePoint(found)} is not valid whitespace; use an ordinary space`,
   ],
   [
     /[A-Za-z_$]\w*\s*:/y,
-    (found) => `the name ${found.replace(/\s*:$/, '').slice(0, 40)} needs double quotes`,
+    (found) => `the key ${found.replace(/\s*:$/, '').slice(0, 40)} must be in double quotes`,
   ],
 ];
 
 function explainError(text: string, at: number): string | undefined {
   if (/[}\]]/.test(text[at] ?? '') && /,\s*$/.test(text.slice(Math.max(0, at - 200), at)))
-    return `a comma stands before ${text[at]}, with nothing behind it: take it out`;
+    return `remove the trailing comma before ${text[at]}`;
   for (const [expression, explain] of commonMistakes) {
     const end = match(expression, text, at);
     if (end > at) return explain(text.slice(at, end));

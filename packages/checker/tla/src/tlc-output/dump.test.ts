@@ -78,14 +78,17 @@ describe('readDump', () => {
   });
 
   test.each([
-    ['', 'The file is empty: TLC wrote nothing, or was stopped.'],
-    ['digraph', '1: Expected "State N:", as TLC writes it with -dump FILE.'],
-    ['State 1:\nx = 1\n\nState 3:\nx = 3\n\n', '4: State 3 stands where state 2 must: something is missing.'],
+    ['', 'The file is empty: TLC wrote nothing, or was interrupted.'],
+    ['digraph', '1: Expected "State N:", as written by TLC with -dump FILE.'],
+    ['State 1:\nx = 1\n\nState 3:\nx = 3\n\n', '4: Expected state 2, got state 3: the dump is incomplete.'],
     [
       'State 1:\nx = 1\n\nState 2:\n/\\ x',
-      '5: The dump ends within state 2: TLC was stopped, or the file was cut.',
+      '5: The dump ends in the middle of state 2: TLC was interrupted, or the file is truncated.',
     ],
-    ['State 1:\nx = 1', '2: The dump ends within state 1: TLC was stopped, or the file was cut.'],
+    [
+      'State 1:\nx = 1',
+      '2: The dump ends in the middle of state 1: TLC was interrupted, or the file is truncated.',
+    ],
   ])('rejects %j', async (text, message) => {
     const error = await failure(() => readDump([text], { state: () => undefined }));
     expect(formatError(error as InputError)).toBe(message);

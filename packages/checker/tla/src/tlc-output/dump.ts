@@ -36,10 +36,10 @@ export async function readDump(
     if (lines === undefined) {
       if (text === '') return;
       const number = Number(heading.exec(text)?.[1]);
-      if (Number.isNaN(number)) fail('Expected "State N:", as TLC writes it with -dump FILE.', line);
+      if (Number.isNaN(number)) fail('Expected "State N:", as written by TLC with -dump FILE.', line);
       count += 1;
       if (number !== count)
-        fail(`State ${number} stands where state ${count} must: something is missing.`, line);
+        fail(`Expected state ${count}, got state ${number}: the dump is incomplete.`, line);
       lines = [];
       firstLine = line + 1;
     } else if (text === '') {
@@ -51,6 +51,9 @@ export async function readDump(
   if (lines !== undefined && lines.length > 0 && unterminatedLine === 0) {
     handler.state(lines.join('\n'), count, { file, line: firstLine });
   } else if (lines !== undefined)
-    fail(`The dump ends within state ${count}: TLC was stopped, or the file was cut.`, last);
+    fail(
+      `The dump ends in the middle of state ${count}: TLC was interrupted, or the file is truncated.`,
+      last,
+    );
   return count;
 }

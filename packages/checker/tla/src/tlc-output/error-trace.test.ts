@@ -56,8 +56,8 @@ describe('parseErrorTrace', () => {
 
   test.each([
     ['', 'The file is empty.'],
-    ['{"a":\n}', 'This is not JSON, or it was cut.'],
-    ['{"a":1', 'This is not JSON, or it was cut.'],
+    ['{"a":\n}', 'Invalid or truncated JSON.'],
+    ['{"a":1', 'Invalid or truncated JSON.'],
   ])('%j is not JSON', async (text, message) => {
     expect(await failure(() => parseErrorTrace(text, 'x'))).toMatchObject({ message, place: { file: 'x' } });
   });
@@ -73,22 +73,22 @@ describe('parseErrorTrace', () => {
   test.each([
     ['[]', 'x: Expected an object (at $).'],
     ['{}', 'x: Expected an array (at $.state).'],
-    ['{"state":[],"action":[]}', 'x: The trace has no state (at $.state).'],
+    ['{"state":[],"action":[]}', 'x: The trace has no states (at $.state).'],
     ['{"state":[[2,{}]],"action":[]}', 'x: Expected state 1 (at $.state[0]).'],
-    ['{"state":[[1,{}],[2,{}]],"action":[]}', 'x: 2 states have 0 steps between them (at $.action).'],
+    ['{"state":[[1,{}],[2,{}]],"action":[]}', 'x: The trace has 2 states but 0 steps (at $.action).'],
     [
       '{"state":[[1,{}]],"action":[[[1,{}],{"name":"A"},[2,{}]]]}',
-      'x: There is no state 2 (at $.action[0]).',
+      'x: State 2 does not exist (at $.action[0]).',
     ],
     [
       '{"state":[[1,{}]],"action":[[[2,{}],{"name":"A"},[2,{}]]]}',
-      'x: Expected a step from state 1 to the next, or back (at $.action[0]).',
+      'x: Expected a step from state 1 to the next state or back to an earlier one (at $.action[0]).',
     ],
     [
       '{"state":[[1,{}]],"action":[[[1,{}],{"name":1},[1,{}]]]}',
       'x: Expected a string (at $.action[0][1].name).',
     ],
-    ['{"state":[[1,{}]],"action":[],"vars":["y"]}', 'x: State 1 lacks y (at $).'],
+    ['{"state":[[1,{}]],"action":[],"vars":["y"]}', 'x: State 1 has no value for y (at $).'],
   ])('rejects %j', async (text, message) => {
     const error = await failure(() => parseErrorTrace(text, 'x'));
     expect(error).toBeInstanceOf(InputError);

@@ -52,13 +52,13 @@ export function parseErrorTrace(text: string, file?: string): ErrorTrace {
   const steps = expectArray(trace['action'], `${path}.action`, place).map((step, index) =>
     readStep(step, index + 1, states.length, `${path}.action[${index}]`, place),
   );
-  if (states.length === 0) throw invalidTrace('The trace has no state', `${path}.state`, place);
+  if (states.length === 0) throw invalidTrace('The trace has no states', `${path}.state`, place);
   const last = steps.at(-1);
   const loop = last !== undefined && last.to <= last.from ? last.to : undefined;
   const expected = states.length - 1 + (loop === undefined ? 0 : 1);
   if (steps.length !== expected) {
     throw invalidTrace(
-      `${states.length} states have ${steps.length} steps between them`,
+      `The trace has ${states.length} states but ${steps.length} steps`,
       `${path}.action`,
       place,
     );
@@ -74,7 +74,7 @@ function readVariables(names: Json | undefined, states: readonly TraceState[], p
       : expectArray(names, '$.vars', place).map((name) => expectString(name, '$.vars', place));
   for (const { number, values } of states) {
     const missing = variables.find((name) => !Object.hasOwn(values, name));
-    if (missing !== undefined) throw invalidTrace(`State ${number} lacks ${missing}`, '$', place);
+    if (missing !== undefined) throw invalidTrace(`State ${number} has no value for ${missing}`, '$', place);
   }
   return variables;
 }
@@ -90,9 +90,13 @@ function readStep(json: Json, expected: number, states: number, path: string, pl
   const [from] = expectArray(before, `${path}[0]`, place);
   const [to] = expectArray(after, `${path}[2]`, place);
   if (from !== expected || typeof to !== 'number' || !(to === from + 1 || (to >= 1 && to <= from))) {
-    throw invalidTrace(`Expected a step from state ${expected} to the next, or back`, path, place);
+    throw invalidTrace(
+      `Expected a step from state ${expected} to the next state or back to an earlier one`,
+      path,
+      place,
+    );
   }
-  if (!Number.isInteger(to) || to > states) throw invalidTrace(`There is no state ${to}`, path, place);
+  if (!Number.isInteger(to) || to > states) throw invalidTrace(`State ${to} does not exist`, path, place);
   const action = expectObject(description, `${path}[1]`, place);
   const location = expectObject(action['location'] ?? {}, `${path}[1].location`, place);
   const { module, beginLine } = location as { readonly [name: string]: Json | undefined };
@@ -129,7 +133,7 @@ function expectString(json: Json | undefined, path: string, place: Place): strin
 }
 
 function invalidTrace(message: string, path: string, place: Place): InputError {
-  const advice = 'This is no error trace that TLC wrote with -dumpTrace json';
+  const advice = 'The file must be an error trace written by TLC with -dumpTrace json';
   return new InputError('error-trace', `${message} (at ${path}). ${advice}.`, place);
 }
 

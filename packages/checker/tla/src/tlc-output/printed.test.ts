@@ -51,7 +51,7 @@ describe('readPrinted', () => {
     const truncated = await failure(() =>
       readPrinted([lines.slice(0, 40)], { value: () => undefined }, { file: 'x.out' }),
     );
-    expect(formatError(truncated as InputError)).toBe('x.out:3:14: Expected a value, found the end.');
+    expect(formatError(truncated as InputError)).toBe('x.out:3:14: Expected a value, got end of input.');
     expect(await failure(() => readPrinted([], {}))).toMatchObject({ code: 'empty' });
     expect(await failure(() => readPrinted([new Uint8Array([0xff, 0xfe])], {}))).toMatchObject({
       code: 'encoding',

@@ -63,18 +63,21 @@ describe('readTransitions', () => {
   });
 
   test.each([
-    ['1', 'x:1:1: Expected "<<", found 1.'],
-    ['<<"X", <<1>>>>', 'x:1: Expected a state, <<"S", …>>, or a step, <<"T", …>>.'],
-    ['<<"S", <<1>>>>\n<<"S", <<1, 2>>>>', 'x:2: Expected 1 variables, found 2.'],
-    ['<<"S", <<1>>, 2>>\n<<"S", <<1>>>>', 'x:2: Expected 1 operators, found 0.'],
-    ['<<"S", <<1>>>>\n<<"T", <<1>>, {}, <<1, 2>>>>', 'x:2: Expected 1 variables, found 2.'],
-    ['<<"S", 1>>', 'x:1:1: Expected "<<", found 1.'],
-    ['<<"T", <<1>>, {}>>', 'x:1: Expected a state, <<"S", …>>, or a step, <<"T", …>>.'],
-    ['<<"T", <<1>>, {}, <<1>>, 2>>', 'x:1: A step has more than two states and the actions.'],
+    ['1', 'x:1:1: Expected "<<", got 1.'],
+    ['<<"X", <<1>>>>', 'x:1: Expected a state, <<"S", …>>, or a transition, <<"T", …>>.'],
+    ['<<"S", <<1>>>>\n<<"S", <<1, 2>>>>', 'x:2: Expected 1 variables, got 2.'],
+    ['<<"S", <<1>>, 2>>\n<<"S", <<1>>>>', 'x:2: Expected 1 operators, got 0.'],
+    ['<<"S", <<1>>>>\n<<"T", <<1>>, {}, <<1, 2>>>>', 'x:2: Expected 1 variables, got 2.'],
+    ['<<"S", 1>>', 'x:1:1: Expected "<<", got 1.'],
+    ['<<"T", <<1>>, {}>>', 'x:1: Expected a state, <<"S", …>>, or a transition, <<"T", …>>.'],
+    [
+      '<<"T", <<1>>, {}, <<1>>, 2>>',
+      'x:1: Too many elements in a transition: expected two states and the actions.',
+    ],
     ['<<"T", <<1>>, <<>>, <<1>>>>', 'x:1: Expected a set of actions.'],
     ['<<"T", <<1>>, {"A"}, <<1>>>>', 'x:1: Expected an action and its arguments, <<"Name", <<…>>>>.'],
     ['<<"T", <<1>>, {<<"A", 1>>}, <<1>>>>', 'x:1: Expected an action and its arguments, <<"Name", <<…>>>>.'],
-    ['<<"S", <<1>>, {1}', 'x:1:18: Expected "," or ">>", found the end.'],
+    ['<<"S", <<1>>, {1}', 'x:1:18: Expected "," or ">>", got end of input.'],
   ])('rejects %j', async (text, message) => {
     const error = await failure(() =>
       readTransitions([text], { state: () => undefined, step: () => undefined }, { file: 'x' }),

@@ -63,10 +63,11 @@ export async function readTransitions(
       const operators = readOperators(rest, place);
       handler.state?.(readState(first, place), operators, place);
     } else if (tag === '"T"' && first !== undefined && second !== undefined && third !== undefined) {
-      if (rest.length > 2) throw invalidLine('A step has more than two states and the actions', place);
+      if (rest.length > 2)
+        throw invalidLine('Too many elements in a transition: expected two states and the actions', place);
       steps += 1;
       handler.step?.(readSource(first, place), readActions(second, place), readState(third, place), place);
-    } else throw invalidLine('Expected a state, <<"S", …>>, or a step, <<"T", …>>', place);
+    } else throw invalidLine('Expected a state, <<"S", …>>, or a transition, <<"T", …>>', place);
   };
   await readPrinted(chunks, { text }, options);
   return { states, steps };
@@ -82,7 +83,7 @@ function sameLength<Text>(
     const entries = read(text, place);
     length ??= entries.length;
     if (entries.length === length) return entries;
-    throw invalidLine(`Expected ${length} ${what}, found ${entries.length}`, place);
+    throw invalidLine(`Expected ${length} ${what}, got ${entries.length}`, place);
   };
 }
 

@@ -112,16 +112,19 @@ describe('toJson and fromJson', () => {
   });
 
   const bad: readonly (readonly [json: string, message: string])[] = [
-    ['null', 'null is not a value of TLA+ (at $)'],
-    ['{"a":[1,null]}', 'null is not a value of TLA+ (at $.a[1])'],
-    ['1.5', '1.5 is not an exact integer: write {"#bigint": "…"} (at $)'],
-    ['9007199254740993', '9007199254740992 is not an exact integer: write {"#bigint": "…"} (at $)'],
-    ['{"#set":1}', '#set must have an array (at $)'],
-    ['{"#map":[1]}', '#map has pairs only (at $[0])'],
-    ['{"#map":[[1,2],[1,3]]}', '#map has one argument twice (at $)'],
+    ['null', 'null is not a value in TLA+ (at $)'],
+    ['{"a":[1,null]}', 'null is not a value in TLA+ (at $.a[1])'],
+    ['1.5', '1.5 is not a safe integer: write large integers as {"#bigint": "…"} (at $)'],
+    [
+      '9007199254740993',
+      '9007199254740992 is not a safe integer: write large integers as {"#bigint": "…"} (at $)',
+    ],
+    ['{"#set":1}', '#set must be an array (at $)'],
+    ['{"#map":[1]}', 'Each #map entry must be a pair (at $[0])'],
+    ['{"#map":[[1,2],[1,3]]}', 'Duplicate key in #map (at $)'],
     ['{"#bigint":"1e3"}', '#bigint must be a string of digits (at $)'],
-    ['{"#contains":[]}', '#contains is not known here (at $)'],
-    ['{"#set":[],"a":1}', 'An object with #set must have nothing else (at $)'],
+    ['{"#contains":[]}', 'Unknown tag #contains (at $)'],
+    ['{"#set":[],"a":1}', 'An object with #set must have no other keys (at $)'],
   ];
   test.each(bad)('%s', async (json, message) => {
     expect(await failure(() => fromJson(JSON.parse(json)))).toMatchObject({ name: 'InputError', message });

@@ -61,17 +61,17 @@ function read(json: unknown, path: string, depth: number, options: FromJsonOptio
   const fail = (message: string): never => {
     throw new InputError('json-value', `${message} (at ${path})`, options.place);
   };
-  if (depth > maxValueDepth) return fail(`The value is nested deeper than ${maxValueDepth} levels`);
+  if (depth > maxValueDepth) return fail(`The value is nested more than ${maxValueDepth} levels deep`);
   if (typeof json === 'boolean') return json;
   if (typeof json === 'string') return options.modelValues?.has(json) === true ? modelValue(json) : json;
   if (typeof json === 'number') {
     // Adding 0 turns -0 into 0.
     if (Number.isSafeInteger(json)) return json + 0;
-    return fail(`${json} is not an exact integer: write {"#bigint": "…"}`);
+    return fail(`${json} is not a safe integer: write large integers as {"#bigint": "…"}`);
   }
   if (Array.isArray(json)) return readAll(json, path, depth, options);
   if (typeof json === 'object' && json !== null) return readObject(json, path, depth, options);
-  return fail(`${json === null ? 'null' : typeof json} is not a value of TLA+`);
+  return fail(`${json === null ? 'null' : typeof json} is not a value in TLA+`);
 }
 
 function readAll(
@@ -98,18 +98,18 @@ function readObject(json: object, path: string, depth: number, options: FromJson
     if (!modelValues || !values.some(([name]) => modelValues.has(name))) return Object.fromEntries(values);
     return mapping(values.map(([name, value]) => [modelValues.has(name) ? modelValue(name) : name, value]));
   }
-  if (fields.length > 1) return fail(`An object with ${tag} must have nothing else`);
+  if (fields.length > 1) return fail(`An object with ${tag} must have no other keys`);
   const content = first[1];
   if (tag === '#bigint') {
     if (typeof content === 'string' && /^-?\d{1,10000}$/.test(content))
       return normalizeInteger(BigInt(content));
     return fail('#bigint must be a string of digits');
   }
-  if (!Array.isArray(content)) return fail(`${tag} must have an array`);
+  if (!Array.isArray(content)) return fail(`${tag} must be an array`);
   if (tag === '#tup') return readAll(content, path, depth, options);
   if (tag === '#set') return set(readAll(content, path, depth, options));
   if (tag === '#map') return readMap(content, path, depth, options);
-  return fail(`${tag} is not known here`);
+  return fail(`Unknown tag ${tag}`);
 }
 
 function readMap(json: readonly unknown[], path: string, depth: number, options: FromJsonOptions): TlaValue {
@@ -118,9 +118,13 @@ function readMap(json: readonly unknown[], path: string, depth: number, options:
     if (isTuple(pair) && pair.length === 2 && argument !== undefined && value !== undefined) {
       return [argument, value] as const;
     }
-    throw new InputError('json-value', `#map has pairs only (at ${path}[${index}])`, options.place);
+    throw new InputError(
+      'json-value',
+      `Each #map entry must be a pair (at ${path}[${index}])`,
+      options.place,
+    );
   });
   const result = mapping(pairs);
   if (result.domain.length === pairs.length) return result;
-  throw new InputError('json-value', `#map has one argument twice (at ${path})`, options.place);
+  throw new InputError('json-value', `Duplicate key in #map (at ${path})`, options.place);
 }

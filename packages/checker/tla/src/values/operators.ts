@@ -69,7 +69,7 @@ export function isSubset(left: TlaSet, right: TlaSet): boolean {
 
 /** `low..high`, as a set. Empty if `high` is smaller. */
 export function interval(low: number, high: number): TlaSet<number> {
-  if (high - low >= 10_000_000) throw new EvaluationError(`${low}..${high} is too large to be enumerated`);
+  if (high - low >= 10_000_000) throw new EvaluationError(`${low}..${high} is too large to enumerate`);
   return set(Array.from({ length: Math.max(0, high - low + 1) }, (_, index) => low + index));
 }
 

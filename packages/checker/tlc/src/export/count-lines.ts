@@ -34,7 +34,7 @@ export function dotCounter(
     if (known.has(name)) return;
     throw new InputError(
       'unknown-label',
-      `TLC labels a step "${name}", which is not a label of this export: report it, with the version of TLC`,
+      `TLC labelled a transition "${name}", which is not a label of this export: please report this, with your TLC version`,
     );
   };
 }
@@ -46,7 +46,7 @@ export function stateCounter(counts: Pick<WrittenCounts, 'states'>): (line: Buff
   return (line) => {
     if (!line.subarray(0, stateMark.length).equals(stateMark)) {
       const start = line.toString('utf8', 0, 60);
-      const message = `the specification itself prints something ("${start}"), which cannot be told from states: take the print out`;
+      const message = `the specification prints its own output ("${start}"), which cannot be distinguished from states: remove the Print or PrintT call`;
       throw new InputError('foreign-output', message);
     }
     counts.states++;

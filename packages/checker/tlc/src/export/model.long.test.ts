@@ -19,7 +19,7 @@ const options = { tlc: tlc as Tlc };
 
 async function exportError(plan: ExportPlan, dir: string): Promise<InputError> {
   const error: unknown = await exportModel(plan, dir, options).catch((reason: unknown) => reason);
-  if (!(error instanceof InputError)) throw new Error(`no refusal: ${String(error)}`);
+  if (!(error instanceof InputError)) throw new Error(`expected a rejection, got ${String(error)}`);
   return error;
 }
 
@@ -95,7 +95,7 @@ describe.skipIf(tlc === undefined)('exportModel, with the real TLC', () => {
     );
     expect(error.code).toBe('unexpected-figures');
     expect(error.message).toContain(
-      'TLC finds 4 / 4 / 2 distinct / generated / depth, where 4 / 4 / 3 were expected',
+      'TLC reported 4 / 4 / 2 (distinct / generated / depth), expected 4 / 4 / 3',
     );
     expect(readdirSync(dir)).toEqual(['old']);
   });
@@ -122,7 +122,7 @@ describe.skipIf(tlc === undefined)('exportModel, with the real TLC', () => {
     const error = await exportError({ ...consensusPlan, specsFolder: specs }, dir);
     expect(error).toMatchObject({
       code: 'violation',
-      message: 'TLC finds an error in MCConsensus: Invariant Inv is violated',
+      message: 'TLC found an error in MCConsensus: Invariant Inv is violated',
       cause: { trace: [expect.stringContaining('chosen = {}'), expect.stringContaining('{v1, v2, v3}')] },
     });
     expect(existsSync(dir)).toBe(false);

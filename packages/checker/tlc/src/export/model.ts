@@ -151,8 +151,8 @@ async function run(job: Job, tlcArguments: readonly string[], workers: number | 
   };
   if (!isComplete(outcome, exitCode)) {
     const reason = firstError(outcome) ?? exitMeaning(exitCode);
-    const advice = 'run "synod tlc" on it to see more';
-    if (isViolation(exitCode)) fail('violation', `TLC finds an error in ${plan.model}: ${reason}`);
+    const advice = 'run "synod tlc" on the model for details';
+    if (isViolation(exitCode)) fail('violation', `TLC found an error in ${plan.model}: ${reason}`);
     fail('tlc-failed', `TLC could not check ${plan.model} (${exitMeaning(exitCode)}): ${reason}; ${advice}`);
   }
   const difference = compareStatistics(plan, outcome, workers === 1);
@@ -181,7 +181,7 @@ function compareStatistics(
   const actual = statisticsOf(outcome);
   const same = actual.distinct === expected.distinct && actual.generated === expected.generated;
   if (same && (!exact || actual.depth === expected.depth)) return undefined;
-  return `TLC finds ${formatStatistics(actual)} distinct / generated / depth, where ${formatStatistics(expected)} were expected: correct the model or what is expected of it; "synod check ${model} --tlc" shows where the code differs`;
+  return `TLC reported ${formatStatistics(actual)} (distinct / generated / depth), expected ${formatStatistics(expected)}: fix the model or its expected statistics; "synod check ${model} --tlc" shows where the TypeScript differs`;
 }
 
 /** Checks that the action instances together generate the same counts as Next. */
@@ -192,7 +192,7 @@ function assertCoversNext(
 ): void {
   const [expected, actual] = [statisticsOf(ofNext), statisticsOf(byInstance)];
   if (actual.distinct === expected.distinct && actual.generated === expected.generated) return;
-  const message = `TLC finds ${formatStatistics(expected)} distinct / generated / depth, and ${formatStatistics(actual)} when it takes the actions one by one: Next has steps that none of them takes; give each disjunct of Next a name of its own`;
+  const message = `TLC reported ${formatStatistics(expected)} (distinct / generated / depth) for Next, but ${formatStatistics(actual)} for the individual actions: Next has transitions that belong to no named action; define each disjunct of Next as a named action`;
   const file = join(specsFolder, `${model}.tla`);
   throw new InputError('unnamed-steps', message, { file }, { cause: byInstance });
 }
@@ -228,7 +228,7 @@ async function collect(job: Job, outcome: TlcOutcome): Promise<Manifest['files']
   };
   for (const kind of ['nodes', 'edges', 'states'] as const) {
     if (actual[kind] === expected[kind]) continue;
-    const message = `TLC wrote ${actual[kind]} ${kind} of ${plan.model}, where its own figures make ${expected[kind]}: run the export again, and report it if it stays so`;
+    const message = `TLC wrote ${actual[kind]} ${kind} of ${plan.model}, but its statistics imply ${expected[kind]}: export again, and report a bug if this persists`;
     throw new InputError('incomplete-export', message, {}, { cause: outcome });
   }
   return files;

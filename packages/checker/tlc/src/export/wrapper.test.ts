@@ -107,11 +107,11 @@ CHECK_DEADLOCK FALSE
   });
 
   it.each([
-    ['SYMMETRY Perms', 'inexact', 'With SYMMETRY Perms'],
-    ['CONSTRAINTS Small', 'unsupported-cfg', 'the constraint Small hides'],
-    ['VIEW v', 'inexact', 'With VIEW v'],
-    ['ACTION_CONSTRAINT A', 'unsupported-cfg', 'the constraint A hides'],
-    ['CONSTANT\nD = 1', 'unknown-constant', 'D is not a constant of M.tla: correct its name'],
+    ['SYMMETRY Perms', 'inexact', 'SYMMETRY Perms merges'],
+    ['CONSTRAINTS Small', 'unsupported-cfg', 'the constraint Small excludes'],
+    ['VIEW v', 'inexact', 'VIEW v merges'],
+    ['ACTION_CONSTRAINT A', 'unsupported-cfg', 'the constraint A excludes'],
+    ['CONSTANT\nD = 1', 'unknown-constant', 'D is not a constant of M.tla: correct the name'],
   ])('rejects %j', (cfg, code, message) => {
     expect(() => wrapped(cfg)).toThrow(
       expect.objectContaining({ code, place: expect.objectContaining({ file: 'M.cfg' }) }),

@@ -104,7 +104,7 @@ export function modelCfg(plan: ExportPlan, sources: readonly SourceFile[]): Conf
   exactExport(cfg);
   const [constraint] = [...cfg.constraints, ...cfg.actionConstraints];
   if (constraint !== undefined) {
-    const message = `the constraint ${constraint} hides states or steps, which an export must have: take it out, and bound the model by its constants`;
+    const message = `the constraint ${constraint} excludes states or transitions, but an export must be complete: remove it, and bound the model with its constants`;
     throw new InputError('unsupported-cfg', message, { file, ...cfg.places.get(constraint) });
   }
   const modules = sources.filter(({ name }) => name.endsWith('.tla'));
@@ -112,7 +112,7 @@ export function modelCfg(plan: ExportPlan, sources: readonly SourceFile[]): Conf
   // TLC silently accepts an assignment to an unknown name, which would hide a misspelt constant.
   const unknown = Object.keys(cfg.constants).find((name) => name.split('!').some((part) => !known.has(part)));
   if (unknown !== undefined) {
-    const message = `${unknown} is not a constant of ${modules.map(({ name }) => name).join(', ')}: correct its name, or take it out`;
+    const message = `${unknown} is not a constant of ${modules.map(({ name }) => name).join(', ')}: correct the name, or remove it`;
     throw new InputError('unknown-constant', message, { file, ...cfg.places.get(unknown) });
   }
   return cfg;
@@ -145,7 +145,8 @@ function operatorExpression({ name, formals }: ExportedOperator, bound: (formal:
 export function constantLines({ constants, substitutions }: Config): readonly string[] {
   const assigned = Object.entries(constants).map(([name, value]) => {
     const text = configValue(value);
-    if (text === undefined) throw new InputError('cfg', `no cfg file can say ${name} = ${key(value)}`);
+    if (text === undefined)
+      throw new InputError('cfg', `${name} = ${key(value)} cannot be expressed in a cfg file`);
     return `${name} = ${text}`;
   });
   const substituted = substitutions.map(({ constant, module, operator }) => {

@@ -182,15 +182,15 @@ function among(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   if (size <= maxEnumeratedElements) return set;
   if (known.includes(noStep)) return sortedSet([]);
   const length = Number.isNaN(size)
-    ? 'may have no end'
+    ? 'may be infinite'
     : size < Infinity
       ? `has ${size} elements`
-      : 'has no end';
-  const description = `${textOf(name as InternedValue)} is one of ${show(set)}, which ${length}`;
+      : 'is infinite';
+  const description = `${textOf(name as InternedValue)} ranges over ${show(set)}, which ${length}`;
   const advice =
     part === undefined
-      ? 'log it with the parameters, or the state that it leads to'
-      : 'log all of it, not a part';
+      ? 'record it as a parameter, or record the resulting state'
+      : 'record its complete value, not just a part';
   throw new InputError('limit', `${description}: ${advice}.`);
 }
 
@@ -245,7 +245,10 @@ function isMember(value: TlaValue, set: Value, span: Span): boolean {
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     if (sizeOf(set) === Infinity && error.message.includes('32 bits'))
-      throw new InputError('limit', `${error.message}: log a smaller one, such as seconds for milliseconds.`);
+      throw new InputError(
+        'limit',
+        `${error.message}: record a smaller value, such as seconds instead of milliseconds.`,
+      );
     return false;
   }
 }

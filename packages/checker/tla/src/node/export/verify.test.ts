@@ -33,7 +33,7 @@ describe('verifySources', () => {
     rmSync(join(specs, 'M.cfg'));
     await expect(verifySources(manifest, specs)).rejects.toMatchObject({
       code: 'stale-export',
-      message: expect.stringMatching(/^is gone since M was exported/),
+      message: expect.stringMatching(/^has been removed since M was exported/),
       place: { file: join(specs, 'M.cfg') },
     });
   });
@@ -86,9 +86,9 @@ describe('readExportFile', () => {
   });
 
   it.each([
-    [`${steps}x`, `its content is longer than the ${steps.length} bytes of the manifest`],
-    [steps.slice(1), `its content has ${steps.length - 1} bytes, and ${steps.length} in the manifest`],
-    [steps.replace('{', '}'), 'its content has SHA-256'],
+    [`${steps}x`, `the content exceeds the ${steps.length} bytes listed in the manifest`],
+    [steps.slice(1), `the content is ${steps.length - 1} bytes, but the manifest lists ${steps.length}`],
+    [steps.replace('{', '}'), 'the content has SHA-256'],
   ])('reports how the content differs from the manifest', async (content, message) => {
     const { folder } = writeExport(temporaryDir());
     writeFileSync(join(folder, 'steps.dot.gz'), gzipSync(content));

@@ -28,7 +28,7 @@ export async function verifySources(
       throw error;
     });
     if (actual === expected) continue;
-    const what = actual === undefined ? 'is gone' : 'has changed';
+    const what = actual === undefined ? 'has been removed' : 'has changed';
     const message = `${what} since ${manifest.model} was exported: run "${exportCommand}", or undo the change`;
     throw new InputError('stale-export', message, { file });
   }
@@ -48,7 +48,7 @@ export async function* readExportFile(
   const compressed = join(dir, `${name}.gz`);
   const file = (await exists(compressed)) ? compressed : join(dir, name);
   if (file !== compressed && !(await exists(file))) {
-    const message = `this file of the export of ${manifest.model} is missing: restore it, or export anew`;
+    const message = `missing from the export of ${manifest.model}: restore the file, or export again`;
     throw new InputError('missing-file', message, { file: compressed });
   }
   const source = createReadStream(file, { highWaterMark: 1 << 18 });
@@ -78,21 +78,25 @@ async function* verified(
   const hash = createHash('sha256');
   let bytes = 0;
   const altered = (what: string): InputError =>
-    new InputError('altered-file', `${what}: this is not what TLC wrote; restore it, or export anew`, {
-      file,
-    });
+    new InputError(
+      'altered-file',
+      `${what}: the file was modified after TLC wrote it; restore it, or export again`,
+      {
+        file,
+      },
+    );
   for await (const chunk of chunks) {
     hash.update(chunk);
     bytes += chunk.length;
     if (bytes > expected.bytes)
-      throw altered(`its content is longer than the ${expected.bytes} bytes of the manifest`);
+      throw altered(`the content exceeds the ${expected.bytes} bytes listed in the manifest`);
     yield chunk;
   }
   if (bytes < expected.bytes)
-    throw altered(`its content has ${bytes} bytes, and ${expected.bytes} in the manifest`);
+    throw altered(`the content is ${bytes} bytes, but the manifest lists ${expected.bytes}`);
   const actual = hash.digest('hex');
   if (actual !== expected.sha256)
-    throw altered(`its content has SHA-256 ${actual}, and ${expected.sha256} in the manifest`);
+    throw altered(`the content has SHA-256 ${actual}, but the manifest lists ${expected.sha256}`);
 }
 
 /** Verifies every file of an export. Throws the errors of {@link readExportFile}. */
@@ -120,10 +124,10 @@ export async function verifyManifest(dir: string, specsDir: string): Promise<Man
 function toInputError(error: unknown, file: string): unknown {
   const code = (error as NodeJS.ErrnoException).code;
   if (code === 'Z_BUF_ERROR') {
-    return new InputError('truncated-gzip', 'this gzip breaks off: restore it, or export anew', { file });
+    return new InputError('truncated-gzip', 'truncated gzip file: restore it, or export again', { file });
   }
   if (code?.startsWith('Z_') === true) {
-    return new InputError('broken-gzip', 'this is not gzip, or a damaged one: restore it, or export anew', {
+    return new InputError('broken-gzip', 'corrupt or not a gzip file: restore it, or export again', {
       file,
     });
   }
