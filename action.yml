@@ -1,4 +1,4 @@
-name: Judge traces by a TLA+ specification
+name: Validate traces against a TLA+ specification
 description: Installs Synod and checks that a program's execution traces conform to a TLA+ specification.
 
 inputs:
@@ -38,7 +38,7 @@ runs:
       # Install outside the checked-out repository, so that its dependencies are not modified.
       run: npm install --prefix "$RUNNER_TEMP/synod" --no-save --install-links --allow-git=root "${PACKAGE:-$GITHUB_ACTION_PATH}"
 
-    - name: Judge the traces
+    - name: Validate the traces
       shell: bash
       env:
         traces: ${{ inputs.traces }}

@@ -42,7 +42,7 @@ function check() {
       ...difference(join(entry.folder, 'api', `${entry.report}.api.md`), folder),
     ]);
     const stale = staleReports().map(
-      (file) => `${file} is the report of no entry point; npm run api deletes it`,
+      (file) => `${file} does not belong to any entry point; run "npm run api" to delete it`,
     );
     return printErrors([...problems, ...stale]);
   } finally {
@@ -62,8 +62,8 @@ function difference(file, folder) {
   const at = now.findIndex((line, index) => line !== committed[index]);
   if (at === -1 && now.length === committed.length) return [];
   const line = at === -1 ? now.length : at;
-  const detail = `it has ${JSON.stringify(committed[line] ?? '')}, the code ${JSON.stringify(now[line] ?? '')}`;
-  return [`${file}, line ${line + 1}, is not what the code has now: ${detail}; npm run api writes it anew`];
+  const detail = `expected ${JSON.stringify(now[line] ?? '')}, got ${JSON.stringify(committed[line] ?? '')}`;
+  return [`${file} is out of date at line ${line + 1}: ${detail}; run "npm run api" to regenerate it`];
 }
 
 function lines(path) {

@@ -14,22 +14,23 @@ const faults = all.filter(({ file }) => file.includes(process.argv[2] ?? ''));
 process.exitCode = main();
 
 function main() {
-  if (faults.length === 0) return fail(`no fault is in a file with ${process.argv[2]} in its name`);
+  if (faults.length === 0) return fail(`no seeded bug is in a file whose path contains "${process.argv[2]}"`);
   const folder = mkdtempSync(join(tmpdir(), 'synod-faults-'));
   try {
     copyClone(folder);
     // Tests that fail without a bug prove nothing.
     const failing = run(folder, [...new Set(faults.map(({ test }) => test))]);
-    if (failing !== 0) return fail('the tests fail, or did not run, without any fault: run npm test first');
+    if (failing !== 0)
+      return fail('the tests failed or did not run on the unmodified code; run "npm test" first');
     const results = faults.map((fault) => {
       const verdict = verdictOf(folder, fault);
       console.log(`${verdict.padEnd(14)} ${fault.file}: ${fault.breaks}`);
       return { verdict };
     });
     const count = (wanted) => results.filter(({ verdict }) => verdict === wanted).length;
-    console.log(`${count('noticed')} of ${results.length} faults are noticed`);
-    if (count('SURVIVES') > 0) return 1;
-    return count('noticed') === results.length ? 0 : 2;
+    console.log(`${count('detected')} of ${results.length} seeded bugs detected`);
+    if (count('SURVIVED') > 0) return 1;
+    return count('detected') === results.length ? 0 : 2;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -39,7 +40,7 @@ function main() {
 function verdictOf(folder, { file, before, after, test }) {
   const path = join(folder, file);
   const text = readFileSync(path, 'utf8');
-  if (text.split(before).length !== 2) return 'has changed';
+  if (text.split(before).length !== 2) return 'stale patch';
   writeFileSync(
     path,
     text.replace(before, () => after),
@@ -54,9 +55,9 @@ function verdictOf(folder, { file, before, after, test }) {
     for (const tests of [test, `${packageFolder}/`]) {
       const failing = run(folder, [tests]);
       if (failing === undefined) return 'did not run';
-      if (failing > 0) return 'noticed';
+      if (failing > 0) return 'detected';
     }
-    return 'SURVIVES';
+    return 'SURVIVED';
   } finally {
     writeFileSync(path, text);
     build();

@@ -49,7 +49,7 @@ async function conform(args) {
   if (skipped.length > 0) {
     const names = skipped.map(({ name }) => name).join(', ');
     console.error(
-      `synod: ${selected.length} of ${committed.length} models; not checked: ${names}. For all: npm run conform -- --all`,
+      `synod: ${selected.length} of ${committed.length} models selected; skipped: ${names}. To check all, run: npm run conform -- --all`,
     );
   }
   return status;

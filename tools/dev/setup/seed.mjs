@@ -5,14 +5,16 @@ import { configureGlobal, readConfigureGlobal } from 'fast-check';
 import { vi } from 'vitest';
 
 const times = Number(process.env['SYNOD_RUNS'] ?? 1);
-if (!(times > 0)) throw new Error(`SYNOD_RUNS is ${process.env['SYNOD_RUNS']}: give a number above 0.`);
+if (!(times > 0))
+  throw new Error(`invalid SYNOD_RUNS: expected a positive number, got ${process.env['SYNOD_RUNS']}.`);
 configureGlobal({ ...readConfigureGlobal(), numRuns: Math.ceil(100 * times) });
 if (times > 1) vi.setConfig({ testTimeout: 120_000 * times });
 
 const wanted = process.env['SYNOD_SEED'] ?? '1';
 if (wanted !== 'new') {
   const seed = Number(wanted);
-  if (!Number.isSafeInteger(seed)) throw new Error(`SYNOD_SEED is ${wanted}: give a whole number, or "new".`);
+  if (!Number.isSafeInteger(seed))
+    throw new Error(`invalid SYNOD_SEED: expected an integer or "new", got ${wanted}.`);
   configureGlobal({ ...readConfigureGlobal(), seed });
 }
 

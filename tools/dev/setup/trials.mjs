@@ -10,9 +10,9 @@ const root = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 const usage = `npm run trials [-- [--list] [--seed N] [name...]]
 
-  name...   only the rows whose name contains one of these
-  --list    print the rows and their commands, and run none
-  --seed    the number that all seeds follow from (default: drawn anew)`;
+  name...   run only the tests whose name contains one of these strings
+  --list    list the tests and their commands without running them
+  --seed    base seed for all randomized tests (default: random)`;
 
 /** Randomized trials get their seed on the command line, so that the command alone repeats them. */
 const rows = (seed) => {
@@ -62,8 +62,8 @@ const rows = (seed) => {
 };
 
 const verdicts = new Map([
-  [0, 'holds'],
-  [2, 'could not tell'],
+  [0, 'passed'],
+  [2, 'inconclusive'],
 ]);
 
 process.exitCode = main();
@@ -76,14 +76,14 @@ function main() {
   }
   const seed = values.seed === undefined ? randomInt(1, 1_000_000_000) : Number(values.seed);
   if (!Number.isSafeInteger(seed) || seed < 1)
-    return fail(`--seed ${values.seed} is not a whole number from 1 on`);
+    return fail(`--seed: expected a positive integer, got ${values.seed}`);
 
   const all = rows(seed);
   const chosen = all.filter(
     ([name]) => positionals.length === 0 || positionals.some((part) => name.includes(part)),
   );
   if (chosen.length === 0)
-    return fail(`no row has such a name; there are ${all.map(([name]) => name).join(', ')}`);
+    return fail(`no test matches; available tests: ${all.map(([name]) => name).join(', ')}`);
   if (values.list) {
     for (const [name, command] of chosen) console.log(`${name.padEnd(30)} ${command}`);
     return 0;
@@ -98,14 +98,14 @@ function run(chosen) {
     const start = performance.now();
     const { status } = spawnSync(command, { cwd: root, shell: true, stdio: 'inherit' });
     const seconds = Math.round((performance.now() - start) / 1000);
-    return { name, command, status, verdict: verdicts.get(status) ?? 'FAILS', seconds };
+    return { name, command, status, verdict: verdicts.get(status) ?? 'FAILED', seconds };
   });
 
-  console.log(`\n${'trial'.padEnd(30)} ${'verdict'.padEnd(14)} ${'time'.padStart(8)}  command`);
+  console.log(`\n${'test'.padEnd(30)} ${'verdict'.padEnd(14)} ${'time'.padStart(8)}  command`);
   for (const { name, verdict, seconds, command } of results) {
     console.log(`${name.padEnd(30)} ${verdict.padEnd(14)} ${`${seconds} s`.padStart(8)}  ${command}`);
   }
-  if (results.some(({ verdict }) => verdict === 'FAILS')) return 1;
+  if (results.some(({ verdict }) => verdict === 'FAILED')) return 1;
   return results.every(({ status }) => status === 0) ? 0 : 2;
 }
 

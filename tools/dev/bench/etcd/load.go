@@ -22,15 +22,15 @@ import (
 // service-load.ts: "begin" and "end" around the measured interval, and then the statistics as JSON.
 func load(args []string) {
 	flags := flag.NewFlagSet("load", flag.ExitOnError)
-	endpoints := flags.String("endpoints", "", "addresses, separated by commas")
-	clients := flags.Int("clients", 1, "clients, each of which waits for an answer before it goes on")
-	connections := flags.Int("connections", 1, "connections that the clients share")
-	seconds := flags.Float64("seconds", 3, "the time that counts")
-	warmUp := flags.Float64("warm-up", 1, "the time before it")
-	size := flags.Int("size", 256, "bytes of a value")
+	endpoints := flags.String("endpoints", "", "comma-separated endpoint addresses")
+	clients := flags.Int("clients", 1, "number of closed-loop clients")
+	connections := flags.Int("connections", 1, "number of connections shared by the clients")
+	seconds := flags.Float64("seconds", 3, "duration of the measurement, in seconds")
+	warmUp := flags.Float64("warm-up", 1, "warm-up before the measurement, in seconds")
+	size := flags.Int("size", 256, "value size in bytes")
 	operation := flags.String("operation", "put", "put or get")
-	certificates := flags.String("certificates", "", "the folder with ca.pem, cert.pem and key.pem, for TLS")
-	interval := flags.Float64("interval", 0, "seconds between puts to each address, whose answers nobody waits for")
+	certificates := flags.String("certificates", "", "directory with ca.pem, cert.pem and key.pem, for TLS")
+	interval := flags.Float64("interval", 0, "seconds between open-loop puts to each endpoint")
 	_ = flags.Parse(args)
 	addresses := strings.Split(*endpoints, ",")
 	value := strings.Repeat("x", *size)
@@ -151,7 +151,7 @@ func report(took [][]time.Duration, seconds float64, failed int64) {
 		sorted = append(sorted, times...)
 	}
 	if len(sorted) == 0 {
-		fail(fmt.Errorf("no put was answered in time"))
+		fail(fmt.Errorf("no request completed within the measurement period"))
 	}
 	sort.Slice(sorted, func(one, other int) bool { return sorted[one] < sorted[other] })
 	milliseconds := func(share float64) float64 {

@@ -10,7 +10,7 @@ import { freePorts } from '../src/cluster/target.js';
 export const hasGo: boolean = findGo() !== undefined;
 
 /** A suffix for the title of a test that needs Go. */
-export const goSuffix: string = hasGo ? '' : ' (left out: there is no Go here)';
+export const goSuffix: string = hasGo ? '' : ' (skipped: Go is not installed)';
 
 /** A member's id and its peer, etcd client and metrics addresses. */
 export interface MemberInfo {
@@ -96,7 +96,7 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
       running.delete(info.id);
       member?.child.kill('SIGKILL');
       const ended = await member?.exited;
-      if (ended?.status) throw new Error(`${info.id} has ended by itself: ${ended.stderr}`);
+      if (ended?.status) throw new Error(`${info.id} exited unexpectedly: ${ended.stderr}`);
     },
     stop: () =>
       Promise.all(all.map((info) => members.kill(info))).then(() =>
@@ -118,7 +118,7 @@ export async function findLeader(initial: readonly MemberInfo[]): Promise<Member
       body: '{}',
     });
     const { header, leader } = (await response.json()) as { header: { member_id: string }; leader?: string };
-    if (leader !== header.member_id) throw new Error(`${info.id} does not lead`);
+    if (leader !== header.member_id) throw new Error(`${info.id} is not the leader`);
     return info;
   };
   return vi.waitFor(() => Promise.any(initial.map(leads)), waitOptions);

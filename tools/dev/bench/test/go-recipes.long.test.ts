@@ -69,7 +69,7 @@ async function awaitCalls(counts: Readonly<Record<string, number>>): Promise<voi
   const goals = Object.entries(counts).map(([name, more]) => [name, responses(name).length + more] as const);
   const lacking = (): readonly string[] =>
     goals.filter(([name, goal]) => responses(name).length < goal).map(([name]) => name);
-  await vi.waitFor(() => expect(lacking(), 'histories that do not go on').toEqual([]), waitOptions);
+  await vi.waitFor(() => expect(lacking(), 'histories that made no progress').toEqual([]), waitOptions);
 }
 
 async function runNemesis(members: TestCluster): Promise<void> {
@@ -124,11 +124,11 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}
     const ended = once(clients, 'close');
     await Promise.race([
       runNemesis(members),
-      ended.then(() => Promise.reject(new Error('the clients have failed: see above'))),
+      ended.then(() => Promise.reject(new Error('the clients failed; see their output above'))),
     ]);
     clients.stdin.end();
     await vi.waitFor(
-      () => assert.equal(clients.exitCode, 0, 'the mirrors have not come to the last key'),
+      () => assert.equal(clients.exitCode, 0, 'the mirrors did not reach the last key'),
       waitOptions,
     );
     await ended;

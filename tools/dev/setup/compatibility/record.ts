@@ -37,7 +37,7 @@ function format(value: unknown, levels: number, indent = ''): string {
 
 const [commit, root = thisClone] = process.argv.slice(2);
 if (commit === undefined || !/^[\da-f]{7,40}$/.test(commit))
-  throw new Error('usage: record.ts COMMIT [FOLDER]');
+  throw new Error('usage: record.ts COMMIT [DIRECTORY]');
 const folder = join(releasesFolder, commit);
 mkdirSync(folder, { recursive: true });
 for (const [name, [read, levels]] of Object.entries(files)) {

@@ -60,7 +60,7 @@ it('drives a program and finds the shortest behaviour that it violates', async (
   await assertDriven(model, flipping(1000), { numRuns: 20 });
   await fc.assert(driven(model, flipping(1000)), { numRuns: 20 });
   await expect(assertDriven(model, flipping(3), { seed: 1 })).rejects.toThrow(
-    /shrunk .*: Flip, Flip, Flip, Flip\n\nto run it again, .*\{ seed: 1, path/,
+    /shrunk .*: Flip, Flip, Flip, Flip\n\nto reproduce, .*\{ seed: 1, path/,
   );
 });
 

@@ -191,7 +191,7 @@ describe.each<[string, Record<string, string>]>([
       etcd: 'util protocol state client server store',
     },
   ],
-])('the source folders of %s', (folder, layers) => {
+])('the source directories of %s', (folder, layers) => {
   const layerOf = (file: string) => new RegExp(`^${folder}/src/([^/]+)/`).exec(file)?.[1];
 
   it('are all listed', () => {

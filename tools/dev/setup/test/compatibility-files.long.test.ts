@@ -45,7 +45,7 @@ describe.each(['0773d21a', '4f5dd073'])('a coverage report written by %s', (vers
     );
     const merge = ['--merge', sample(`releases/${version}/Lock.coverage.json`)];
     const run = await synod(['coverage', '--spec', spec, '--cfg', sample('inputs/Lock.cfg'), ...merge]);
-    expect(run).toMatchObject({ status: 2, stderr: expect.stringContaining('another graph') });
+    expect(run).toMatchObject({ status: 2, stderr: expect.stringContaining('different graph') });
   });
 });
 

@@ -57,7 +57,7 @@ async function projectWith(name: string, program: string, args: readonly string[
     const { status, output } = await runWithEmptyHome(program, args, project);
     if (status === 0) return project;
     if (attempt === 2) throw new Error(output);
-    console.warn(`${program} ${args.join(' ')} failed, and is tried again:\n${output}`);
+    console.warn(`${program} ${args.join(' ')} failed; retrying:\n${output}`);
   }
 }
 
@@ -146,27 +146,27 @@ describe('from the tarball, with npm,', () => {
       1,
       /m\.bal >= maxBal\[a\] {2}at node_modules\/synod\/specs\/Paxos\.tla:\d+/,
     ],
-    ['explore MCPaxosOne', 0, /25, 82 generated/],
-    ['generate --model MCPaxosOne --cover steps', 0, /81 of 81 steps/],
-    ['drive --model MCPaxosOne --roles --cover steps', 0, /81 of the 81 steps/],
+    ['explore MCPaxosOne', 0, /25 distinct, 82 generated/],
+    ['generate --model MCPaxosOne --cover steps', 0, /81 of 81 transitions/],
+    ['drive --model MCPaxosOne --roles --cover steps', 0, /covering 81 of 81 transitions/],
     [`coverage ${traces}/paxos.ndjson --model MCPaxosTiny`, 0, /^actions +4 +4 +100\.0/m],
     ['simulate --seeds 1..3', 0, /^conforms/m],
     ['cluster --rounds 1 --seed 1', 0, /^ +traces +1 of 1 instances conform/m],
-    ['story highest-ballot', 0, /^ +- p1 is asked for A by a client/m],
+    ['story highest-ballot', 0, /^ +- p1 receives a client request for A/m],
     ['mutants --list --only Phase2b', 0, /packages\/paxos\/src\/Phase2b\.ts:\d+/],
     [
       'mutants --only Consensus!Inv',
       0,
-      /^its witness, and no model +4\nMCConsensus, operator +3\n7 mutants, 0 of/m,
+      /^witness only +4\nMCConsensus, operator +3\n7 mutants, 0 not killed/m,
     ],
     ['mutants --only Consensus!Inv:s.chosen.size<=1→2 --json', 0, /"state": \{\s+"chosen": "\{v1, v2\}"/],
     [
       'mutants --only Paxos!Phase2b:m.bal>=→>',
       0,
-      /decided by: m\.bal >= maxBal\[a\] \(packages\/paxos\/src\/Phase2b\.ts/,
+      /conjunct: m\.bal >= maxBal\[a\] \(packages\/paxos\/src\/Phase2b\.ts/,
     ],
     ['mutants --only Log!Init', 0, /^ +MCLog: initial Init/m],
-    ['mutants --protocol --only store/two-revisions', 0, /a transaction made 2 revisions/],
+    ['mutants --protocol --only store/two-revisions', 0, /a transaction created 2 revisions/],
   ])('synod %s', slow, async (command, exitCode, wanted) => {
     const { status, output } = await synod(...command.split(' '));
     expect(output).toMatch(wanted);

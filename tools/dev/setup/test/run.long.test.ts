@@ -7,7 +7,7 @@ import { root, run } from './run.js';
 it('a program that hangs is killed, and its processes are listed', async () => {
   const { status, output } = await run('bash', ['-c', 'echo begun; sleep 1234 & wait'], '.', {}, 3000);
   expect(status).toBe(-1);
-  expect(output).toMatch(/^begun\nbash did not end within 3 s:\n/);
+  expect(output).toMatch(/^begun\nbash did not exit within 3 s:\n/);
   expect(output).toMatch(/ sleep 1234$/m);
 });
 

@@ -38,7 +38,7 @@ export async function run(
   return new Promise((done) => {
     let reason = '';
     const timer = setTimeout(() => {
-      reason = `${program} did not end within ${timeoutMs / 1000} s:\n${killGroup(child.pid)}`;
+      reason = `${program} did not exit within ${timeoutMs / 1000} s:\n${killGroup(child.pid)}`;
     }, timeoutMs);
     child.once('error', (error) => {
       reason = error.message;

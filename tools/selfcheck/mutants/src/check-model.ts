@@ -71,7 +71,7 @@ async function checkOpens(model: HostedModel): Promise<void> {
   try {
     await model.open(specification, url);
   } catch (error) {
-    throw notEvaluated(`${model.name} cannot be opened even without the mutant`, error);
+    throw notEvaluated(`cannot load ${model.name}, even without the mutant`, error);
   }
 }
 

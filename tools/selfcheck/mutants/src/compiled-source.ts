@@ -36,12 +36,7 @@ const skippedFiles = new Set(['index.js', 'state.js']);
 export async function sourceFiles(transcription: TranscriptionName): Promise<readonly SourceFile[]> {
   const folder = packageFolder(transcription);
   const names = await readdir(join(folder, 'dist'), { recursive: true }).catch((cause: unknown) => {
-    throw new InputError(
-      'not-built',
-      'there is no such folder; run "npm run build"',
-      { file: folder },
-      { cause },
-    );
+    throw new InputError('not-built', 'no such directory; run "npm run build"', { file: folder }, { cause });
   });
   const compiled = names
     .filter((file) => file.endsWith('.js') && !skippedFiles.has(basename(file)))
@@ -119,7 +114,8 @@ export type CompiledFile = Pick<SourceFile, 'transcription' | 'file'>;
 /** The name of the module that a file transcribes, such as `Paxos`. */
 export function moduleOf(location: CompiledFile): string {
   const module = findModule(location);
-  if (module === undefined) throw new Error(`${location.transcription}/${location.file} transcribes nothing`);
+  if (module === undefined)
+    throw new Error(`${location.transcription}/${location.file} does not transcribe any module`);
   return module;
 }
 

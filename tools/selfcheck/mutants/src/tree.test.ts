@@ -12,7 +12,7 @@ const mutants = await catalogue();
 
 function mutant(id: string): Mutant {
   const found = mutants.find((each) => each.id === id);
-  if (found === undefined) throw new Error(`there is no ${id}`);
+  if (found === undefined) throw new Error(`unknown mutant ${id}`);
   return found;
 }
 

@@ -42,7 +42,7 @@ export async function createMutatedTree(
     folder,
     urlOf(module) {
       const found = transcriptions.find(({ specification }) => specification.name === module);
-      if (found === undefined) throw new Error(`there is no TypeScript for ${module}`);
+      if (found === undefined) throw new Error(`${module} has no TypeScript transcription`);
       return pathToFileURL(join(scope, found.package, 'dist', 'index.js')).href;
     },
     remove: () => rm(folder, { recursive: true, force: true }),
@@ -79,7 +79,7 @@ export async function loadSpecification(
     Specification | undefined
   >;
   const specification = exported[name];
-  if (specification === undefined) throw notEvaluated(`cannot load ${module}`, `it has no export ${name}`);
+  if (specification === undefined) throw notEvaluated(`cannot load ${module}`, `missing export ${name}`);
   return specification;
 }
 
@@ -105,7 +105,7 @@ const helperFunctions = ['exists', 'forAll', 'set'];
 export function applyMutation(text: string, { change, file }: Mutant): string {
   const { start, end, before } = change;
   if (text.slice(start, end) !== before) {
-    const message = 'was built anew since its mutants were listed; start again when the build is done';
+    const message = 'was rebuilt after its mutants were listed; retry when the build has finished';
     throw new InputError('file-changed', message, { file });
   }
   const mutated = text.slice(0, start) + change.text + text.slice(end);

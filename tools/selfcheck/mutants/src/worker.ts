@@ -32,6 +32,6 @@ serveJobs<Task, Judgement>(async (task) => {
   } catch (error) {
     // Never let an internal error pass for a verdict.
     if (error instanceof InputError) throw error;
-    throw new Error(`${task.mutant.id} cannot be judged`, { cause: error });
+    throw new Error(`cannot evaluate the mutant ${task.mutant.id}`, { cause: error });
   }
 });

@@ -34,9 +34,9 @@ function checkParameters(definition: SpecDefinition, counterpart: Counterpart): 
   const before = parameters.slice(0, Math.max(0, parameters.length - formals.length));
   const formalsMatch = parameters.slice(before.length).join() === formals.join();
   if (formalsMatch && /^(?:[k_] ?)?(?:s|state)?$/.test(before.join(' '))) return [];
-  const expected = formals.length === 0 ? 'has no formals' : `has the formals ${formals.join(', ')}`;
+  const expected = formals.length === 0 ? 'has no parameters' : `has (${formals.join(', ')})`;
   const actual = parameters.join(', ');
-  const message = `${counterpart.name} has the parameters (${actual}) where ${definition.file}:${definition.line} ${expected}: they come last, after k and s`;
+  const message = `${counterpart.name} has the parameters (${actual}), but ${definition.file}:${definition.line} ${expected}; expected k and s first, then the TLA+ parameters`;
   const { file, line } = counterpart;
   return [{ type: 'parameters', file, line, message, ...definitionFields(definition) }];
 }
@@ -54,7 +54,7 @@ export async function checkText(
     const location = `${definition.file}:${spec.line}`;
     const message =
       spec.text === ''
-        ? `has ${quoted(code.text)} where ${location} has ended`
+        ? `has ${quoted(code.text)} after the end of the definition at ${location}`
         : `has ${quoted(code.text)} where ${location} has ${quoted(spec.text)}`;
     return [
       {
@@ -73,7 +73,7 @@ export async function checkText(
   const mismatch = await findNestingMismatch(definition.body, trailing);
   if (mismatch === undefined) return [];
   const { codeLine, specLine, reason } = mismatch;
-  const message = `the comments of ${definition.name} have the words of ${definition.file}:${specLine} but ${reason}: indent them as the module does`;
+  const message = `the comments of ${definition.name} match the tokens of ${definition.file}:${specLine} but ${reason}; indent them as in the module`;
   return [{ type: 'nesting', file, line: codeLine, message, ...definitionFields(definition), specLine }];
 }
 
@@ -93,11 +93,11 @@ export function checkDeclaration(
   const declared = definition.kind === 'constant' || definition.kind === 'variable';
   if (declared !== (kind === 'field')) {
     const expected = declared ? 'a field of a type' : 'a function';
-    const message = `${definition.module}!${definition.name} is a ${definition.kind} at ${definition.file}:${definition.line}, and its counterpart must be ${expected}`;
+    const message = `${definition.module}!${definition.name} is a ${definition.kind} at ${definition.file}:${definition.line}, so its counterpart must be ${expected}`;
     problems.push({ type: 'kind', message, ...location });
   }
   if (kind !== 'field' && !transcription.exported.has(name)) {
-    const message = `${name} transcribes ${definition.module}!${definition.name}, and ${transcription.sourceDir}/index.ts does not export it`;
+    const message = `${name} transcribes ${definition.module}!${definition.name}, but ${transcription.sourceDir}/index.ts does not export it`;
     problems.push({ type: 'not exported', message, ...location });
   }
   return problems;
@@ -131,14 +131,18 @@ async function findNestingMismatch(
     const parsed = units.find(
       (unit): unit is Definition & (typeof units)[number] => unit.type === 'definition',
     );
-    if (parsed === undefined) throw new Error('a module with a definition has one');
+    if (parsed === undefined) throw new Error('the parsed comments contain no definition');
     const difference = firstTreeDifference(body, parsed.body, { spec: body.span, code: parsed.body.span });
     return difference === undefined
       ? undefined
-      : { codeLine: lineOf(difference.code.line), specLine: difference.spec.line, reason: 'nest otherwise' };
+      : {
+          codeLine: lineOf(difference.code.line),
+          specLine: difference.spec.line,
+          reason: 'are nested differently',
+        };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const reason = `cannot be read as TLA+ (${error.message})`;
+    const reason = `cannot be parsed as TLA+ (${error.message})`;
     return { codeLine: lineOf(error.place.line ?? 0), specLine: body.span.line, reason };
   }
 }

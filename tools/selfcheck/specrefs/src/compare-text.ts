@@ -108,9 +108,10 @@ function collectClaims(
       };
       if (targetModule === undefined) report('is not of the form Module!Name');
       else if (!Object.hasOwn(packageFolders, targetModule))
-        report(`names the module ${targetModule}, which no package transcribes`);
-      else if (!definitions.has(reference)) report(`points nowhere: ${targetModule} has no ${name}`);
-      else if (targetModule !== module) report(`stands in ${folder}, which transcribes ${module}`);
+        report(`refers to the module ${targetModule}, which no package transcribes`);
+      else if (!definitions.has(reference))
+        report(`cannot be resolved: ${targetModule} does not define ${name}`);
+      else if (targetModule !== module) report(`is in ${folder}, which transcribes ${module}`);
       else if (declaration === undefined) {
         report('is not in a doc comment directly above an exported function or type, or a field of one');
       } else {
@@ -157,8 +158,8 @@ function checkExceptions(
 ): readonly Problem[] {
   const all = exceptions.flatMap((exception) => exception.definitions);
   const messages = all.flatMap((key, index) => {
-    if (!definitions.has(key)) return [`there is an exception for ${key}, which no module defines`];
-    return all.indexOf(key) < index ? [`there are two exceptions for ${key}`] : [];
+    if (!definitions.has(key)) return [`exception for ${key}, which no module defines`];
+    return all.indexOf(key) < index ? [`duplicate exception for ${key}`] : [];
   });
   return messages.map((message) => ({ type: 'exception', file: exceptionsFile, line: 1, message }));
 }
@@ -212,11 +213,11 @@ function missingMessage({ definition, transcription }: DefinitionCheck): string 
       (declaration) => declaration.name === name && declaration.kind === expected,
     );
     if (found !== undefined) {
-      return `${name} has no counterpart: does ${file}:${found.line} lack its "@spec ${module}!${name}"?`;
+      return `${name} has no counterpart; is "@spec ${module}!${name}" missing at ${file}:${found.line}?`;
     }
   }
   const expected = declared ? 'a field' : 'an exported function';
-  return `${name} has no counterpart in ${transcription.folder}: it needs ${expected} of its name with "@spec ${module}!${name}", or a reason in ${exceptionsFile}`;
+  return `${name} has no counterpart in ${transcription.folder}; add ${expected} of that name tagged "@spec ${module}!${name}", or an exception in ${exceptionsFile}`;
 }
 
 function claimedTwice(
@@ -224,12 +225,12 @@ function claimedTwice(
   first: Counterpart,
   { file, line, name }: Counterpart,
 ): Problem {
-  const message = `${name} claims ${definition.module}!${definition.name}, which ${first.name} at ${first.file}:${first.line} claims too`;
+  const message = `${name} transcribes ${definition.module}!${definition.name}, but so does ${first.name} at ${first.file}:${first.line}`;
   return { type: 'claimed twice', file, line, message, ...definitionFields(definition) };
 }
 
 function wrongName({ definition }: DefinitionCheck, { file, line, name }: Counterpart): Problem {
-  const message = `${name} transcribes ${definition.module}!${definition.name}: give it that name`;
+  const message = `${name} transcribes ${definition.module}!${definition.name}, so it must have the same name`;
   return { type: 'name', file, line, message, ...definitionFields(definition) };
 }
 
@@ -238,7 +239,13 @@ async function checkNames(check: DefinitionCheck, names: readonly string[]): Pro
   const { definition, counterparts, transcription } = check;
   const [only, second] = counterparts;
   if (only?.name === definition.name && second === undefined && only.kind === 'function') {
-    return [problem('exception', check, `${definition.name} has one counterpart, of its name: ${unneeded}`)];
+    return [
+      problem(
+        'exception',
+        check,
+        `${definition.name} has a single counterpart with the same name: ${unneeded}`,
+      ),
+    ];
   }
   const absent = names.filter((name) => counterparts.every((counterpart) => counterpart.name !== name));
   const problems = absent.map((name) =>
@@ -250,7 +257,9 @@ async function checkNames(check: DefinitionCheck, names: readonly string[]): Pro
   }
   const quoting = counterparts.filter(({ trailing }) => trailing.length > 0);
   if (quoting.length === 0 && counterparts.length > 0) {
-    problems.push(problem('text', check, `no counterpart of ${definition.name} has its text in comments`));
+    problems.push(
+      problem('text', check, `no counterpart of ${definition.name} quotes the definition in its comments`),
+    );
   }
   for (const counterpart of quoting) problems.push(...(await checkText(definition, counterpart)));
   return problems;
@@ -264,7 +273,7 @@ function checkExported(
   return checkDeclaration(definition, counterpart, transcription).filter(({ type }) => type !== 'kind');
 }
 
-const unneeded = `its exception in ${exceptionsFile} is not needed any more`;
+const unneeded = `remove its exception from ${exceptionsFile}`;
 
 /** Checks a definition whose exception says that it has no counterpart of its own. */
 function checkNone(check: DefinitionCheck): readonly Problem[] {
@@ -278,7 +287,7 @@ function checkNone(check: DefinitionCheck): readonly Problem[] {
   const other = check.in(exception.from);
   const { module, name, kind, formals, text } = definition;
   if (other === undefined || other.kind !== kind) {
-    const message = `${module}!${name} is said to be ${exception.from}!${name}, and there is no such ${kind}`;
+    const message = `${module}!${name} is listed as identical to ${exception.from}!${name}, but there is no such ${kind}`;
     return [problem('exception', check, message)];
   }
   const difference = firstDifference(text, other.text);
@@ -287,6 +296,6 @@ function checkNone(check: DefinitionCheck): readonly Problem[] {
     difference?.spec.text ?? formals.join(),
     difference?.code.text ?? other.formals.join(),
   ];
-  const message = `${module}!${name} is said to be ${exception.from}!${name} word for word, and has "${own}" where ${other.file}:${difference?.code.line ?? other.line} has "${others}"`;
+  const message = `${module}!${name} is listed as identical to ${exception.from}!${name}, but has "${own}" where ${other.file}:${difference?.code.line ?? other.line} has "${others}"`;
   return [problem('exception', check, message)];
 }

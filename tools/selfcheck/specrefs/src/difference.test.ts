@@ -39,17 +39,17 @@ describe('tokensOfLine', () => {
 
 describe('firstDifference', () => {
   it.each([
-    ['the conjunct that holds it', '/\\ a /\\ b > c /\\ d', '/\\ a /\\ b >= c /\\ d', 'b > c | b >= c'],
-    ['a conjunct that is missing', '/\\ a /\\ b /\\ c', '/\\ a /\\ c', 'b | c'],
-    ['a last conjunct that is missing', '/\\ a /\\ b', '/\\ a', '/\\ b | '],
-    ['a conjunct too many', '/\\ a', '/\\ a /\\ b', ' | /\\ b'],
-    ['a conjunct that goes on at the end', '/\\ a', '/\\ a + 1', 'a | a + 1'],
-    ['a conjunct that goes on before another', '/\\ a /\\ b', '/\\ a + 1 /\\ b', 'a | a + 1'],
-    ['another bullet', '/\\ a /\\ b', '/\\ a \\/ b', '/\\ b | \\/ b'],
-    ['a bullet too many', '/\\ \\/ a \\/ b', '/\\ a \\/ b', '\\/ a | a'],
-    ['words run together', 'a b', 'ab', 'a b | ab'],
-    ['another string', '"1a"', '"1 a"', '"1a" | "1 a"'],
-    ['nothing at all', 'a', '', 'a | '],
+    ['a changed conjunct', '/\\ a /\\ b > c /\\ d', '/\\ a /\\ b >= c /\\ d', 'b > c | b >= c'],
+    ['a missing conjunct', '/\\ a /\\ b /\\ c', '/\\ a /\\ c', 'b | c'],
+    ['a missing last conjunct', '/\\ a /\\ b', '/\\ a', '/\\ b | '],
+    ['an extra conjunct', '/\\ a', '/\\ a /\\ b', ' | /\\ b'],
+    ['extra tokens in the last conjunct', '/\\ a', '/\\ a + 1', 'a | a + 1'],
+    ['extra tokens in an earlier conjunct', '/\\ a /\\ b', '/\\ a + 1 /\\ b', 'a | a + 1'],
+    ['a different bullet', '/\\ a /\\ b', '/\\ a \\/ b', '/\\ b | \\/ b'],
+    ['an extra bullet', '/\\ \\/ a \\/ b', '/\\ a \\/ b', '\\/ a | a'],
+    ['merged tokens', 'a b', 'ab', 'a b | ab'],
+    ['a different string', '"1a"', '"1 a"', '"1a" | "1 a"'],
+    ['empty text', 'a', '', 'a | '],
   ])('reports %s', (_, spec, code, expected) => {
     expect(differenceText(spec, code)).toBe(expected);
   });

@@ -29,23 +29,24 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!Spec',
     ],
     reason:
-      'a temporal formula: `explore` follows Init and Next, whose steps are compared with those that TLC found',
+      'a temporal formula; `explore` uses Init and Next, and their transitions are compared with those from TLC',
   },
   {
     type: 'none',
     definitions: ['Consensus!Invariance', 'Voting!Invariance', 'Paxos!Invariance'],
-    reason: 'a theorem on behaviours: TLC checks Inv, and `synod check` evaluates it in every state',
+    reason: 'a temporal theorem; TLC checks Inv, and `synod check` evaluates it in every state',
   },
   {
     type: 'none',
     definitions: ['Voting!Implementation', 'Paxos!Implementation'],
     reason:
-      'a theorem on behaviours: TLC checks it, and `synod check` maps every step to the specification above',
+      'a temporal theorem; TLC checks it, and `synod check` maps every transition to the abstract specification',
   },
   {
     type: 'none',
     definitions: ['Consensus!LiveSpec', 'Paxos!LiveSpec', 'MultiPaxos!LiveSpec'],
-    reason: 'a temporal formula: its conjuncts are the premises of the claims in `packages/checker/liveness`',
+    reason:
+      'a temporal formula; its conjuncts are the assumptions of the liveness checks in `packages/checker/liveness`',
   },
   {
     type: 'none',
@@ -57,7 +58,7 @@ export const exceptions: readonly Exception[] = [
       'Paxos!Liveness',
       'MultiPaxos!Liveness',
     ],
-    reason: 'said of whole behaviours: `synod live` checks it on the explored graph, and TLC checks it too',
+    reason: 'a temporal property; both `synod live` and TLC check it on the state graph',
   },
   {
     type: 'none',
@@ -67,43 +68,44 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!VotingStep',
       'ReplicatedLog!VotingInEachSlot',
     ],
-    reason: 'said of steps: TLC checks it, and `synod check` maps every step to Voting by `V`, in each slot',
+    reason:
+      'an action property; TLC checks it, and `synod check` maps every transition to Voting through `V`, for each slot',
   },
   {
     type: 'none',
     definitions: ['Paxos!vars', 'MultiPaxos!vars', 'ReplicatedLog!vars'],
     reason:
-      'only temporal formulas have use for the tuple of the variables: the type `State` has them by name',
+      'only temporal formulas use the tuple of variables; the `State` type has a field for each variable',
   },
   {
     type: 'names',
     definitions: ['Paxos!Message', 'MultiPaxos!Message', 'ReplicatedLog!Message'],
     names: ['Message', 'isMessage'],
-    reason: 'a set of records is a type, and a function that tells whether a value belongs to it',
+    reason: 'a set of records is transcribed as a type and a membership predicate',
   },
   {
     type: 'names',
     definitions: ['MultiPaxos!Vote'],
     names: ['Vote', 'isVote'],
-    reason: 'a set of records is a type, and a function that tells whether a value belongs to it',
+    reason: 'a set of records is transcribed as a type and a membership predicate',
   },
   {
     type: 'names',
     definitions: ['ReplicatedLog!Prefix'],
     names: ['isPrefix'],
-    reason: 'the set is large, and asked only whether a value belongs to it',
+    reason: 'the set is large, and is only used in membership tests',
   },
   {
     type: 'taken over',
     definitions: ['Paxos!Value', 'Paxos!Acceptor', 'Paxos!Quorum', 'Paxos!Ballot'],
     from: 'Voting',
-    reason: 'the constants of Paxos are those of Voting, and None',
+    reason: 'Paxos has the same constants as Voting, plus None',
   },
   {
     type: 'taken over',
     definitions: ['Paxos!QuorumAssumption', 'Paxos!BallotAssumption'],
     from: 'Voting',
-    reason: '`assumeVoting` holds the constants of Paxos to what Voting assumes',
+    reason: "`assumeVoting` checks the constants of Paxos against Voting's assumptions",
   },
   {
     type: 'taken over',
@@ -114,7 +116,7 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!BallotAssumption',
     ],
     from: 'Voting',
-    reason: '`assumeSlots` holds the constants of a log to what Voting assumes',
+    reason: "`assumeSlots` checks the constants of the log modules against Voting's assumptions",
   },
   {
     type: 'taken over',
@@ -127,7 +129,7 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!None',
     ],
     from: 'MultiPaxos',
-    reason: 'the constants of ReplicatedLog are those of MultiPaxos, and Noop',
+    reason: 'ReplicatedLog has the same constants as MultiPaxos, plus Noop',
   },
   {
     type: 'taken over',
@@ -152,6 +154,6 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!NamedSafe',
     ],
     from: 'MultiPaxos',
-    reason: 'the module is whole so that it can be read alone, and its code imports what is the same',
+    reason: 'the module repeats the definition to be self-contained, and the TypeScript imports it',
   },
 ];

@@ -26,7 +26,7 @@ export interface SpecDefinition {
 export async function readDefinitions(folder: string, module: string): Promise<readonly SpecDefinition[]> {
   const file = join(folder, `${module}.tla`);
   const text = await readModuleText(file);
-  if (text === undefined) throw new InputError('no-module', 'there is no such module', { file });
+  if (text === undefined) throw new InputError('no-module', 'module not found', { file });
   return moduleDefinitions(await parseModule(text, file));
 }
 

@@ -31,7 +31,7 @@ export async function readTranscription(module: string, folder: string): Promise
   const names = await readdir(sourceDir, { recursive: true }).catch((cause: unknown) => {
     throw new InputError(
       'no-sources',
-      'there are no sources here to compare: specrefs needs a clone of synod',
+      'no sources to compare: specrefs needs a clone of synod',
       { file: sourceDir },
       { cause },
     );

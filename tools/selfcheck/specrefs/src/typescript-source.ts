@@ -184,7 +184,7 @@ function parseTypeScript(text: string, file: string): ParsedFile {
   } catch (cause) {
     if (!(cause instanceof SyntaxError)) throw cause;
     const { pos } = cause as SyntaxError & { readonly pos?: number };
-    const message = `this is not TypeScript that could be read: ${cause.message.replace(/ \(\d+:\d+\)$/, '')}`;
+    const message = `cannot parse TypeScript: ${cause.message.replace(/ \(\d+:\d+\)$/, '')}`;
     throw new InputError('typescript-syntax', message, { file, line: lineOf(pos ?? 0) }, { cause });
   }
 }

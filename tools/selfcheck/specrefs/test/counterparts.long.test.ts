@@ -11,46 +11,46 @@ const tag = '@spec Paxos!Phase2b';
 describe('a definition without a valid counterpart', () => {
   it.each<[string, readonly Edit[], readonly string[]]>([
     [
-      'the function is gone',
+      'the function is missing',
       [{ file: 'packages/paxos/src/Send.ts', from: /\/\*\*[^]*/, to: '' }],
       [
-        'specs/Paxos.tla:67: Send has no counterpart in packages/paxos: it needs an exported function of its name with "@spec Paxos!Send", or a reason in tools/selfcheck/specrefs/src/exceptions.ts',
+        'specs/Paxos.tla:67: Send has no counterpart in packages/paxos; add an exported function of that name tagged "@spec Paxos!Send", or an exception in tools/selfcheck/specrefs/src/exceptions.ts',
       ],
     ],
     [
-      'the function has another name',
+      'the function has a different name',
       [
         { file: phase2b, from: 'function* Phase2b', to: 'function* Phase2B' },
         { file: index, from: '{ Phase2b }', to: '{ Phase2B }' },
       ],
-      [`${phase2b}:8: Phase2B transcribes Paxos!Phase2b: give it that name`],
+      [`${phase2b}:8: Phase2B transcribes Paxos!Phase2b, so it must have the same name`],
     ],
     [
-      'the function does not say what it transcribes',
+      'the function has no @spec tag',
       [{ file: phase2b, from: tag, to: '' }],
-      [`specs/Paxos.tla:114: Phase2b has no counterpart: does ${phase2b}:8 lack its "${tag}"?`],
+      [`specs/Paxos.tla:114: Phase2b has no counterpart; is "${tag}" missing at ${phase2b}:8?`],
     ],
     [
       'the package does not export it',
       [{ file: index, from: "export { Phase2b } from './Phase2b.js';\n", to: '' }],
-      [`${phase2b}:8: Phase2b transcribes Paxos!Phase2b, and packages/paxos/src/index.ts does not export it`],
+      [`${phase2b}:8: Phase2b transcribes Paxos!Phase2b, but packages/paxos/src/index.ts does not export it`],
     ],
     [
       'the module has a new definition',
       [{ file: paxos, from: 'Send(m) ==', to: 'Quiet == msgs = {}\n\nSend(m) ==' }],
       [
-        'specs/Paxos.tla:67: Quiet has no counterpart in packages/paxos: it needs an exported function of its name with "@spec Paxos!Quiet", or a reason in tools/selfcheck/specrefs/src/exceptions.ts',
+        'specs/Paxos.tla:67: Quiet has no counterpart in packages/paxos; add an exported function of that name tagged "@spec Paxos!Quiet", or an exception in tools/selfcheck/specrefs/src/exceptions.ts',
       ],
     ],
     [
       'a variable has no field',
       [{ file: 'packages/consensus/src/state.ts', from: / *\/\*\* The values that have[^]*/, to: '};\n' }],
       [
-        'specs/Consensus.tla:19: chosen has no counterpart in packages/consensus: it needs a field of its name with "@spec Consensus!chosen", or a reason in tools/selfcheck/specrefs/src/exceptions.ts',
+        'specs/Consensus.tla:19: chosen has no counterpart in packages/consensus; add a field of that name tagged "@spec Consensus!chosen", or an exception in tools/selfcheck/specrefs/src/exceptions.ts',
       ],
     ],
     [
-      'a variable has a function',
+      'a variable is transcribed as a function',
       [
         { file: 'packages/consensus/src/state.ts', from: ' @spec Consensus!chosen', to: '' },
         {
@@ -60,7 +60,7 @@ describe('a definition without a valid counterpart', () => {
         },
       ],
       [
-        'packages/consensus/src/index.ts:2: Consensus!chosen is a variable at specs/Consensus.tla:19, and its counterpart must be a field of a type',
+        'packages/consensus/src/index.ts:2: Consensus!chosen is a variable at specs/Consensus.tla:19, so its counterpart must be a field of a type',
       ],
     ],
   ])('%s', async (_, edits, expected) => {
@@ -71,24 +71,24 @@ describe('a definition without a valid counterpart', () => {
 describe('mismatched parameters', () => {
   it.each<[string, Edit, string]>([
     [
-      'of another name in the code',
+      'with a different name in the TypeScript',
       { file: phase2b, from: 's: State, a: Acceptor', to: 's: State, acceptor: Acceptor' },
-      `${phase2b}:8: Phase2b has the parameters (s, acceptor) where specs/Paxos.tla:114 has the formals a: they come last, after k and s`,
+      `${phase2b}:8: Phase2b has the parameters (s, acceptor), but specs/Paxos.tla:114 has (a); expected k and s first, then the TLA+ parameters`,
     ],
     [
-      'in another order in the specification',
+      'in a different order in the specification',
       { file: 'specs/Voting.tla', from: 'ShowsSafeAt(Q, b, v) ==', to: 'ShowsSafeAt(b, Q, v) ==' },
-      'packages/voting/src/safety.ts:34: ShowsSafeAt has the parameters (k, s, Q, b, v) where specs/Voting.tla:132 has the formals b, Q, v: they come last, after k and s',
+      'packages/voting/src/safety.ts:34: ShowsSafeAt has the parameters (k, s, Q, b, v), but specs/Voting.tla:132 has (b, Q, v); expected k and s first, then the TLA+ parameters',
     ],
     [
-      'that the specification has not',
+      'that the specification does not have',
       { file: 'packages/consensus/src/definitions.ts', from: 'Init()', to: 'Init(v?: Value)' },
-      'packages/consensus/src/definitions.ts:12: Init has the parameters (v) where specs/Consensus.tla:24 has no formals: they come last, after k and s',
+      'packages/consensus/src/definitions.ts:12: Init has the parameters (v), but specs/Consensus.tla:24 has no parameters; expected k and s first, then the TLA+ parameters',
     ],
     [
       'before the constants and the state',
       { file: phase2b, from: 's: State, a: Acceptor', to: 'a: Acceptor, s: State' },
-      `${phase2b}:8: Phase2b has the parameters (a, s) where specs/Paxos.tla:114 has the formals a: they come last, after k and s`,
+      `${phase2b}:8: Phase2b has the parameters (a, s), but specs/Paxos.tla:114 has (a); expected k and s first, then the TLA+ parameters`,
     ],
     [
       'with the state before the constants',
@@ -97,7 +97,7 @@ describe('mismatched parameters', () => {
         from: 'Inv(k: Constants, s: State)',
         to: 'Inv(s: State, k: Constants)',
       },
-      'packages/paxos/src/Inv.ts:9: Inv has the parameters (s, k) where specs/Paxos.tla:146 has no formals: they come last, after k and s',
+      'packages/paxos/src/Inv.ts:9: Inv has the parameters (s, k), but specs/Paxos.tla:146 has no parameters; expected k and s first, then the TLA+ parameters',
     ],
   ])('%s', async (_, edit, expected) => {
     expect(await problemsWith([edit])).toEqual([expected]);
@@ -114,42 +114,42 @@ describe('an invalid @spec tag', () => {
     [
       'to a module that is not transcribed',
       '/** @spec Paxso!Init */\nexport function other() {}\n',
-      '"@spec Paxso!Init" names the module Paxso, which no package transcribes',
+      '"@spec Paxso!Init" refers to the module Paxso, which no package transcribes',
     ],
     [
-      'to a name that the module has not',
+      'to a name that the module does not define',
       '/** @spec Paxos!Phase2c */\nexport function other() {}\n',
-      '"@spec Paxos!Phase2c" points nowhere: Paxos has no Phase2c',
+      '"@spec Paxos!Phase2c" cannot be resolved: Paxos does not define Phase2c',
     ],
     [
       'to a module that another package transcribes',
       '/** @spec Voting!Init */\nexport function other() {}\n',
-      '"@spec Voting!Init" stands in packages/paxos, which transcribes Paxos',
+      '"@spec Voting!Init" is in packages/paxos, which transcribes Paxos',
     ],
     [
-      'that is none',
+      'without a module',
       '/** @spec Init */\nexport function other() {}\n',
       '"@spec Init" is not of the form Module!Name',
     ],
     [
-      'above what is not exported',
+      'on an unexported function',
       '/** @spec Paxos!vars */\nfunction other() {}\n',
       '"@spec Paxos!vars" is not in a doc comment directly above an exported function or type, or a field of one',
     ],
     [
-      'in a comment that documents nothing',
+      'in a line comment',
       '// @spec Paxos!vars\nexport function other() {}\n',
       '"@spec Paxos!vars" is not in a doc comment directly above an exported function or type, or a field of one',
     ],
     [
-      'in a comment that is for no tool',
+      'in a plain block comment',
       '/* @spec Paxos!vars */\nexport function other() {}\n',
       '"@spec Paxos!vars" is not in a doc comment directly above an exported function or type, or a field of one',
     ],
     [
-      'that is made twice',
+      'that is a duplicate',
       '/** @spec Paxos!Init */\nexport function Init2() {}\n',
-      `Init2 claims Paxos!Init, which Init at ${init}:6 claims too`,
+      `Init2 transcribes Paxos!Init, but so does Init at ${init}:6`,
     ],
   ])('%s', async (_, text, expected) => {
     const problems = await problemsWith(added(text));

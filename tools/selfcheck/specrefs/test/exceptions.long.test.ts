@@ -3,7 +3,7 @@ import { type Exception, exceptions } from '../src/index.js';
 import { problemsWith } from './support.js';
 
 const list = 'tools/selfcheck/specrefs/src/exceptions.ts';
-const unneeded = `its exception in ${list} is not needed any more`;
+const unneeded = `remove its exception from ${list}`;
 
 const withException = (exception: Exception): readonly Exception[] => [...exceptions, exception];
 const none = (...definitions: string[]): Exception => ({
@@ -49,21 +49,21 @@ describe('an exception', () => {
 
   it('is reported if no module has the definition', async () => {
     expect(await problemsWith([], withException(none('Paxos!Gone', 'Raft!Init')))).toEqual([
-      `${list}:1: there is an exception for Paxos!Gone, which no module defines`,
-      `${list}:1: there is an exception for Raft!Init, which no module defines`,
+      `${list}:1: exception for Paxos!Gone, which no module defines`,
+      `${list}:1: exception for Raft!Init, which no module defines`,
     ]);
   });
 
   it('is reported if it is a duplicate', async () => {
     expect(await problemsWith([], withException(none('Paxos!vars')))).toEqual([
-      `${list}:1: there are two exceptions for Paxos!vars`,
+      `${list}:1: duplicate exception for Paxos!vars`,
     ]);
   });
 
   it('of type "names" is reported if there is a single counterpart with the right name', async () => {
     const names: Exception = { type: 'names', definitions: ['Paxos!Send'], names: ['Send'], reason: 'none' };
     expect(await problemsWith([], withException(names))).toEqual([
-      `specs/Paxos.tla:67: Send has one counterpart, of its name: ${unneeded}`,
+      `specs/Paxos.tla:67: Send has a single counterpart with the same name: ${unneeded}`,
     ]);
   });
 
@@ -75,7 +75,7 @@ describe('an exception', () => {
     ]);
     expect(problems).toEqual([
       'specs/Paxos.tla:37: Message has no counterpart isMessage in packages/paxos',
-      `${file}:6: messageOK transcribes Paxos!Message: give it that name`,
+      `${file}:6: messageOK transcribes Paxos!Message, so it must have the same name`,
     ]);
   });
 
@@ -85,21 +85,21 @@ describe('an exception', () => {
     ]);
     expect(problems).toEqual([
       'specs/Paxos.tla:37: Message has no counterpart isMessage in packages/paxos',
-      'specs/Paxos.tla:37: no counterpart of Message has its text in comments',
+      'specs/Paxos.tla:37: no counterpart of Message quotes the definition in its comments',
     ]);
   });
 
   it('of type "taken over" requires identical text', async () => {
     const edit = { file: 'specs/Paxos.tla', from: 'Ballot \\subseteq Nat', to: 'Ballot \\subseteq Int' };
     expect(await problemsWith([edit])).toEqual([
-      'specs/Paxos.tla:27: Paxos!BallotAssumption is said to be Voting!BallotAssumption word for word, and has "Ballot \\subseteq Int" where specs/Voting.tla:37 has "Ballot \\subseteq Nat"',
+      'specs/Paxos.tla:27: Paxos!BallotAssumption is listed as identical to Voting!BallotAssumption, but has "Ballot \\subseteq Int" where specs/Voting.tla:37 has "Ballot \\subseteq Nat"',
     ]);
   });
 
   it('of type "names" requires the counterparts to be exported', async () => {
     const edit = { file: 'packages/paxos/src/index.ts', from: 'isMessage, ', to: '' };
     expect(await problemsWith([edit])).toEqual([
-      'packages/paxos/src/TypeOK.ts:6: isMessage transcribes Paxos!Message, and packages/paxos/src/index.ts does not export it',
+      'packages/paxos/src/TypeOK.ts:6: isMessage transcribes Paxos!Message, but packages/paxos/src/index.ts does not export it',
     ]);
   });
 
@@ -112,7 +112,7 @@ describe('an exception', () => {
     };
     const edit = { file: 'packages/paxos/src/votes.ts', from: ' @spec Paxos!votes', to: '' };
     expect(await problemsWith([edit], [...exceptions, from])).toEqual([
-      'specs/Paxos.tla:134: Paxos!votes is said to be Voting!votes, and there is no such definition',
+      'specs/Paxos.tla:134: Paxos!votes is listed as identical to Voting!votes, but there is no such definition',
     ]);
   });
 
@@ -128,7 +128,7 @@ describe('an exception', () => {
       definitions: exception.definitions.filter((definition) => definition !== 'Paxos!vars'),
     }));
     expect(await problemsWith([], [...others, from])).toEqual([
-      'specs/Paxos.tla:55: Paxos!vars is said to be Voting!vars, and there is no such definition',
+      'specs/Paxos.tla:55: Paxos!vars is listed as identical to Voting!vars, but there is no such definition',
     ]);
   });
 });

@@ -46,7 +46,7 @@ export async function withTree<T>(
     for (const { file, from, to } of edits) {
       const text = readFileSync(join(tree, file), 'utf8');
       const changed = text.replace(from, () => to);
-      if (changed === text) throw new Error(`${file} has no ${from}`);
+      if (changed === text) throw new Error(`${file} does not contain ${from}`);
       writeFileSync(join(tree, file), changed);
     }
     return await work(tree);

@@ -27,9 +27,9 @@ describe('a text mismatch', () => {
       'packages/consensus/src/definitions.ts:7: has nothing where specs/Consensus.tla:22 has "/\\ IsFiniteSet(chosen)"',
     ],
     [
-      'a conjunct too many',
+      'an extra conjunct',
       { file: phase2b, from: '    };\n  }', to: '    }; //    /\\ TRUE\n  }' },
-      `${phase2b}:17: has "/\\ TRUE" where specs/Paxos.tla:121 has ended`,
+      `${phase2b}:17: has "/\\ TRUE" after the end of the definition at specs/Paxos.tla:121`,
     ],
     [
       'no comments at all',
@@ -37,17 +37,17 @@ describe('a text mismatch', () => {
       'packages/paxos/src/Send.ts:6: has nothing where specs/Paxos.tla:67 has "msgs\' = msgs \\cup {m}"',
     ],
     [
-      'a disjunction for a conjunction',
+      'a disjunction instead of a conjunction',
       { file: phase2b, from: '/\\ m.bal >=', to: '\\/ m.bal >=' },
       `${phase2b}:11: has "\\/ m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "/\\ m.bal >= maxBal[a]"`,
     ],
     [
-      'a conjunct that goes on',
+      'extra tokens in a conjunct',
       { file: 'specs/Voting.tla', from: '/\\ maxBal[a] > b\n', to: '/\\ maxBal[a] > b + 1\n' },
       'packages/voting/src/safety.ts:17: has "maxBal[a] > b" where specs/Voting.tla:65 has "maxBal[a] > b + 1"',
     ],
     [
-      'a definition within the definition',
+      'a LET definition',
       { file: paxos, from: 'm.mbal >= 0}', to: 'm.mbal > 0}' },
       'packages/paxos/src/Phase2a.ts:15: has "m.bal = b} Q1bv == {m \\in Q1b : m.mbal >= 0} IN" where specs/Paxos.tla:101 has "m.bal = b} Q1bv == {m \\in Q1b : m.mbal > 0} IN"',
     ],
@@ -62,7 +62,7 @@ describe('a text mismatch', () => {
       'packages/paxos/src/constants.ts:27: has "None \\notin Value" where specs/Paxos.tla:31 has "None \\in Value"',
     ],
     [
-      'a definition whose counterparts have other names',
+      'a definition whose counterparts have different names',
       { file: 'packages/paxos/src/TypeOK.ts', from: '{"2b"}', to: '{"2c"}' },
       'packages/paxos/src/TypeOK.ts:13: has',
     ],
@@ -96,7 +96,7 @@ describe('indentation', () => {
     const problems = await problemsWith([{ file: 'packages/paxos/src/Phase1b.ts', from, to }]);
     expect(problems).toHaveLength(1);
     expect(problems[0]).toMatch(
-      /^packages\/paxos\/src\/Phase1b\.ts:\d+: the comments of Phase1b have the words of specs\/Paxos\.tla:\d+ but .*: indent them as the module does$/,
+      /^packages\/paxos\/src\/Phase1b\.ts:\d+: the comments of Phase1b match the tokens of specs\/Paxos\.tla:\d+ but .*; indent them as in the module$/,
     );
   });
 
@@ -105,7 +105,7 @@ describe('indentation', () => {
     const to = '//                                                  => mm.val';
     const problems = await problemsWith([{ file: 'packages/paxos/src/Inv.ts', from, to }]);
     expect(problems).toEqual([
-      'packages/paxos/src/Inv.ts:22: the comments of Inv have the words of specs/Paxos.tla:158 but nest otherwise: indent them as the module does',
+      'packages/paxos/src/Inv.ts:22: the comments of Inv match the tokens of specs/Paxos.tla:158 but are nested differently; indent them as in the module',
     ]);
   });
 });
@@ -117,17 +117,14 @@ describe('an edit that is not a mismatch', () => {
       { file: paxos, from: '/\\ m.type = "2a"\n', to: '/\\ m.type = "2a" \\* a (* comment *)\n' },
     ],
     [
-      'a line broken elsewhere in the module',
+      'a different line break in the module',
       { file: paxos, from: 'Send(m) == msgs', to: 'Send(m) ==\n  msgs' },
     ],
     [
-      'other blanks in a comment',
+      'different spacing in a comment',
       { file: phase2b, from: '//    /\\ m.bal >= maxBal[a]', to: '//    /\\ m.bal>=maxBal[a]' },
     ],
-    [
-      'a comment on a line of its own',
-      { file: phase2b, from: '    yield {', to: '    // its vote\n    yield {' },
-    ],
+    ['a full-line comment', { file: phase2b, from: '    yield {', to: '    // its vote\n    yield {' }],
     [
       'a comment in a string',
       {
@@ -138,7 +135,7 @@ describe('an edit that is not a mismatch', () => {
     ],
     ['a block comment', { file: phase2b, from: '    yield {', to: '    yield /* // its vote */ {' }],
     [
-      'a trailing comment in a function that transcribes nothing',
+      'a trailing comment in a helper function',
       {
         file: 'packages/voting/src/assumptions.ts',
         from: 'return range(low, high) as Iterable<Ballot>;',

@@ -166,7 +166,7 @@ function createClientPool(
         return reported.find((id) => id !== undefined && id !== except);
       }, timeoutsMs.leader);
       if (found !== undefined) return found;
-      throw new Error(`no member has led for ${timeoutsMs.leader / 1000} s, although a majority is well.`);
+      throw new Error(`no leader for ${timeoutsMs.leader / 1000} s, although a majority is healthy.`);
     },
     async close() {
       await Promise.all([...clients.values()].map(async (each) => (await each)?.close()));
@@ -204,7 +204,7 @@ function createControlChannel(
       tell(id, { question, key });
       const answer = await Promise.race([answered, delay(timeoutsMs.answer, undefined, { ref: false })]);
       pendingReads.delete(question);
-      if (answer?.value === undefined) throw new Error(`${id} could not tell`);
+      if (answer?.value === undefined) throw new Error(`${id} did not return a result`);
       return answer.value;
     },
   };
@@ -222,6 +222,6 @@ function findEarlierEntry(folder: string): URL {
   if (found !== undefined) return pathToFileURL(found);
   throw new InputError(
     'options',
-    `${folder} has no built clone of synod: "node tools/dev/setup/earlier.mjs" makes one, and prints its folder`,
+    `${folder} is not a built clone of synod; run "node tools/dev/setup/earlier.mjs" to create one and print its path`,
   );
 }

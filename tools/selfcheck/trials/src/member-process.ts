@@ -116,7 +116,7 @@ async function runStore(task: MemberTask): Promise<void> {
   });
   await untilStopped(task, started);
   if (divergence !== undefined)
-    throw Object.assign(new Error(`members came to different states: ${JSON.stringify(divergence)}`), {
+    throw Object.assign(new Error(`the members' states have diverged: ${JSON.stringify(divergence)}`), {
       code: 'different',
     });
   writeFileSync(commands, dumpKeys(started));

@@ -33,7 +33,7 @@ export function superviseProcesses<Options>(
     // Ctrl-C in a terminal also reaches the children.
     if (running.get(child.id) !== child || expectedExits.has(child) || code === 0 || signal === 'SIGINT')
       return;
-    failures.push(`${child.id} ended${signal === null ? '' : ` with ${signal}`}: ${lastError(child)}`);
+    failures.push(`${child.id} exited${signal === null ? '' : ` with ${signal}`}: ${lastError(child)}`);
   };
   return {
     failures,
@@ -98,6 +98,6 @@ export function ensureEmptyDirectory(folder: string): void {
   makeFolder(folder);
   const [found] = readdirSync(folder);
   if (found === undefined) return;
-  const message = `a test needs a folder that is new or empty, and ${found} is in ${folder}: give another one with --data.`;
+  const message = `the test needs a new or empty directory, but ${folder} contains ${found}. Choose another with --data.`;
   throw new InputError('folder', message);
 }

@@ -11,11 +11,11 @@ const report = {
 };
 
 it('reports a pass, even if the test was interrupted', () => {
-  const text = '3 rounds, seed 7: as it must be\n  faults   kill 2\n  time     1 s';
+  const text = '3 rounds, seed 7: passed\n  faults   kill 2\n  time     1 s';
   expect(formatReport(report)).toEqual({ exitCode: 0, text });
-  expect(formatReport({ ...report, stopped: '3 of 5 rounds were made' })).toEqual({
+  expect(formatReport({ ...report, stopped: '3 of 5 rounds completed' })).toEqual({
     exitCode: 0,
-    text: `${text}\nstopped: 3 of 5 rounds were made, and nothing in them is wrong.`,
+    text: `${text}\ninterrupted: 3 of 5 rounds completed, with no failures.`,
   });
 });
 
@@ -25,14 +25,14 @@ it('reports the first ten failures, with advice', () => {
     failures: Array.from({ length: 12 }, (_, at) => `${at}.`),
   });
   expect(exitCode).toBe(1);
-  expect(text).toMatch(/^3 rounds, seed 7: NOT as it must be\n/);
+  expect(text).toMatch(/^3 rounds, seed 7: FAILED\n/);
   expect(text).toMatch(/\n {2}9\.\n {2}… and 2 more\n\nDo it again\.\nThe files are in F\.$/);
 });
 
 it('never passes if a check was inconclusive or too little was tested', () => {
   expect(formatReport({ ...report, inconclusive: ['too hard'] })).toMatchObject({
     exitCode: 2,
-    text: expect.stringMatching(/: could not tell\n[^]*too hard/),
+    text: expect.stringMatching(/: inconclusive\n[^]*too hard/),
   });
   expect(formatReport({ ...report, isIncomplete: true }).exitCode).toBe(2);
 });

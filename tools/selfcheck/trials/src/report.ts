@@ -64,7 +64,7 @@ export interface Report extends Pick<Findings, 'failures' | 'inconclusive'> {
   readonly title: string;
   readonly lines: readonly (readonly [label: string, text: string])[];
   readonly table?: string;
-  /** Set if the user interrupted the test, such as `3 of 8 rounds were made`. */
+  /** Set if the user interrupted the test, such as `3 of 8 rounds completed`. */
   readonly stopped?: string | undefined;
   /** Whether too little was tested for a verdict. */
   readonly isIncomplete?: boolean;
@@ -74,7 +74,7 @@ export interface Report extends Pick<Findings, 'failures' | 'inconclusive'> {
   readonly advice?: readonly string[];
 }
 
-const verdicts = { 0: 'as it must be', 1: 'NOT as it must be', 2: 'could not tell' };
+const verdicts = { 0: 'passed', 1: 'FAILED', 2: 'inconclusive' };
 
 /** Limits the output, because one bug can cause many follow-on failures. */
 const maxProblemsShown = 10;
@@ -101,7 +101,7 @@ export function formatReport(report: Report): TrialResult {
   ];
   if (hasPassed(report)) {
     if (stopped !== undefined && table !== undefined) parts.push('');
-    if (stopped !== undefined) parts.push(`stopped: ${stopped}, and nothing in them is wrong.`);
+    if (stopped !== undefined) parts.push(`interrupted: ${stopped}, with no failures.`);
     return { exitCode, text: parts.join('\n') };
   }
   const problems = [...failures, ...inconclusive];

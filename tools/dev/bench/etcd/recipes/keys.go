@@ -97,7 +97,7 @@ func (w *worker) mirror() func() {
 				}
 			}
 		}
-		must(errors.New("a watch has ended"))
+		must(errors.New("a watch closed unexpectedly"))
 	}
 }
 

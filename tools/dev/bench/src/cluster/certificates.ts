@@ -17,7 +17,7 @@ export function makeCertificates(folder: string): string {
     const { status, error, stderr } = spawnSync('openssl', [...args], { cwd: folder, encoding: 'utf8' });
     if (error !== undefined)
       throw new Error('openssl is needed to create certificates: install it, or use --no-tls');
-    if (status !== 0) throw new Error(`openssl could not make a certificate: ${stderr.trim()}`);
+    if (status !== 0) throw new Error(`openssl could not create a certificate: ${stderr.trim()}`);
   };
   mkdirSync(folder, { recursive: true });
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '2'];

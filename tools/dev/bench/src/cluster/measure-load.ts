@@ -58,7 +58,7 @@ export async function measureLoad(
       >;
       // Tolerate a few failures, because the leader may change on a busy machine.
       if (failed > commands / 100)
-        throw new Error(`${failed} commands failed, and ${commands} were executed`);
+        throw new Error(`too many failures: ${failed} commands failed and ${commands} succeeded`);
       const [ofServers, ofClients] = [0, 1].map(
         (at) => (((after[at] ?? 0) - (before[at] ?? 0)) * 1e6) / commands,
       ) as [number, number];

@@ -60,7 +60,7 @@ describe('parseSynodResult', () => {
   });
 
   it('has no verdict after a crash or with an unchecked property', () => {
-    const message = 'this is a defect of synod: please report it';
+    const message = 'internal error: please report this bug';
     expect(read(2, { error: message }, `TypeError: oops\n  at f\nsynod: ${message}`)).toEqual({
       seconds: 2,
       why: 'crashed with exit code 2: TypeError: oops',

@@ -100,7 +100,7 @@ interface ExploreJson extends Pick<CheckerResult, 'distinct' | 'generated' | 'de
 
 export function parseSynodResult({ code, seconds, stdout, stderr }: Run, { timeout }: Limits): CheckerResult {
   if (code === undefined) return { seconds, timeout, why: `timed out after ${timeout} s` };
-  if (code > 2 || !stdout.startsWith('{') || stderr.includes('defect of synod')) {
+  if (code > 2 || !stdout.startsWith('{') || stderr.includes('internal error: please report')) {
     const cause = /^\w*Error\b.*/m.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1);
     return { seconds, why: `crashed with exit code ${code}: ${cause}` };
   }

@@ -26,12 +26,12 @@ interface CorpusOptions {
  */
 export function corpusCommand(root: string): Command {
   return new Command('corpus')
-    .description('Runs a collection of models through Synod and TLC, and lists each disagreement.')
-    .argument('<folder>', 'a folder of .tla and .cfg files, or a clone of tlaplus/Examples')
-    .option('--only <text...>', 'run only the models whose path contains one of these texts')
-    .option('--module <model=file...>', 'the module of a cfg file that is not named after it', addModule)
-    .option('--timeout <seconds>', 'the time limit for each checker and model', parseCount, 900)
-    .option('--tlc <file>', "cache TLC's answers in this file")
+    .description('Run a collection of models through Synod and TLC, and list every disagreement.')
+    .argument('<folder>', 'directory of .tla and .cfg files, or a clone of tlaplus/Examples')
+    .option('--only <text...>', 'run only the models whose path contains one of these strings')
+    .option('--module <model=file...>', 'module to use for a cfg file with a different name', addModule)
+    .option('--timeout <seconds>', 'time limit per checker and model', parseCount, 900)
+    .option('--tlc <file>', "cache TLC's results in this file")
     .exitOverride()
     .action(async (folder: string, options: CorpusOptions) => {
       process.exitCode = await benchCorpus(root, resolve(folder), options);
@@ -40,7 +40,7 @@ export function corpusCommand(root: string): Command {
 
 function addModule(text: string, modules: CorpusOptions['module']): CorpusOptions['module'] {
   const [, model, file] = /^(.+)=(.+\.tla)$/.exec(text) ?? [];
-  if (model === undefined || file === undefined) throw new InvalidArgumentError('expected MODEL=FILE.tla.');
+  if (model === undefined || file === undefined) throw new InvalidArgumentError('Expected MODEL=FILE.tla.');
   return new Map(modules).set(model, file);
 }
 

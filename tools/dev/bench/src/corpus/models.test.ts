@@ -20,7 +20,7 @@ const embedding =
 const pairs = (models: readonly CorpusModel[]): string[] =>
   models.map(({ name, module }) => `${name}: ${module}`);
 
-it('pairs each cfg file of a plain folder with its module', () => {
+it('pairs each cfg file of a plain directory with its module', () => {
   const names =
     'Queue.tla Queue.cfg QueueLive.cfg QueueLimit.tla Stack1.cfg StackA.tla sub/MC.cfg sub/Ring.tla';
   const empty = Object.fromEntries(names.split(' ').map((name) => [name, '']));

@@ -33,9 +33,9 @@ export function findModels(collection: string, modules: ReadonlyMap<string, stri
       : files.flatMap((file) => plainModel(collection, file) ?? []);
   for (const [name, module] of modules) {
     const model = models.find((candidate) => candidate.name === name);
-    if (model === undefined) throw new InputError('corpus', `--module: there is no model ${name}`);
+    if (model === undefined) throw new InputError('corpus', `--module: no model ${name}`);
     if (!existsSync(join(model.folder, module))) {
-      throw new InputError('corpus', `--module: there is no ${module} in the folder of ${name}`);
+      throw new InputError('corpus', `--module: no ${module} in the directory of ${name}`);
     }
   }
   return models.map((model) => {

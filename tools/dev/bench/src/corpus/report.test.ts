@@ -62,5 +62,5 @@ it('reports each reason and the tally', () => {
   expect(text).toContain('refused:\n  Two: `-+->` is not supported');
   expect(text).toContain('  Four: false pass: Synod: holds; TLC: error: division by zero');
   expect(text).toContain('4 models: agrees 1, refused 1, not comparable 0, disagrees 2');
-  expect(text).toContain('0 slower than TLC; the median is 4.0 times');
+  expect(text).toContain('0 slower than TLC; median speedup 4.0x');
 });

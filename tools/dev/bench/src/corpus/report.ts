@@ -100,5 +100,5 @@ function speedSummary(comparisons: readonly Comparison[]): string {
   const ratios = comparisons.flatMap((comparison) => speedUp(comparison) ?? []).toSorted((a, b) => a - b);
   const median = ratios[Math.floor(ratios.length / 2)];
   const slower = ratios.filter((ratio) => ratio < 1).length;
-  return `${slower} slower than TLC; the median is ${median?.toFixed(1) ?? '?'} times as fast`;
+  return `${slower} slower than TLC; median speedup ${median?.toFixed(1) ?? '?'}x`;
 }

@@ -23,9 +23,9 @@ describe('measuring a process', () => {
   });
 
   it('rejects unexpected output or an unexpected exit code', async () => {
-    await expect(measure(node('console.log("other")'))).rejects.toThrow(/does not show \/done\/.*\nother/s);
+    await expect(measure(node('console.log("other")'))).rejects.toThrow(/does not match \/done\/.*\nother/s);
     await expect(measure(node('console.log("done"); process.exitCode = 3'))).rejects.toThrow(
-      'exit code 3, not 0',
+      'expected exit code 0, got 3',
     );
     const expected = await measure(node('console.log("done"); process.exitCode = 3', { exitCode: 3 }));
     expect(expected.output).toBe('done\n');

@@ -108,7 +108,7 @@ function checkResult(
 ): void {
   const line = [command, ...args].join(' ');
   const end = output.trim().split('\n').slice(-12).join('\n');
-  if (code !== exitCode) throw new Error(`exit code ${code}, not ${exitCode}: ${line}\n${end}`);
+  if (code !== exitCode) throw new Error(`expected exit code ${exitCode}, got ${code}: ${line}\n${end}`);
   if (!expectedOutput.test(output))
-    throw new Error(`the output does not show ${expectedOutput}: ${line}\n${end}`);
+    throw new Error(`the output does not match ${expectedOutput}: ${line}\n${end}`);
 }

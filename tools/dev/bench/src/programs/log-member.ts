@@ -16,7 +16,7 @@ const log = await openLog({
 });
 process.once('SIGTERM', () => void log.stop());
 for await (const entry of log.entries()) {
-  if (entry.type !== 'command') throw new Error('a new cluster has a snapshot');
+  if (entry.type !== 'command') throw new Error('unexpected snapshot in a new cluster');
   const key = Buffer.from(entry.command.buffer, entry.command.byteOffset, keyLength).toString('latin1');
   values.set(key, entry.command.slice(keyLength));
 }

@@ -8,11 +8,11 @@ const special = { definition: 'Paxos!Phase2a', damage: 'damage', by: 'x', to: 'x
 
 describe('a definition-specific mutation', () => {
   it.each([
-    ['k.Quorums', 'k.Quorums stands 0 times in Paxos!Phase2a, and not once'],
-    ['Q1bv', 'Q1bv stands 4 times in Paxos!Phase2a, and not once'],
+    ['k.Quorums', 'k.Quorums in Paxos!Phase2a, found 0'],
+    ['Q1bv', 'Q1bv in Paxos!Phase2a, found 4'],
   ])('throws unless its text occurs exactly once: %s', (replace, message) => {
     const [definition] = file === undefined ? [] : definitions(file);
-    if (file === undefined || definition === undefined) throw new Error('there is no Phase2a.js');
+    if (file === undefined || definition === undefined) throw new Error('Phase2a.js not found');
     expect(() => specificMutationsFor(file, 'Paxos!Phase2a', definition, [{ ...special, replace }])).toThrow(
       message,
     );

@@ -74,7 +74,7 @@ export function specificMutationsFor(
       const nodes = findNodes(node, (candidate) => file.textOf(candidate) === replace);
       const [only] = nodes;
       if (only === undefined || nodes.length > 1) {
-        throw new Error(`${replace} stands ${nodes.length} times in ${definition}, and not once`);
+        throw new Error(`expected one occurrence of ${replace} in ${definition}, found ${nodes.length}`);
       }
       return { damage, mutation: { node: only, text: by, from: replace, to } };
     });

@@ -35,7 +35,7 @@ export interface HiddenMistake extends Mistake {
 /**
  * Parses seeded bugs, which are written like patches and separated by blank lines:
  *
- *     acceptor/promise-lower (three nodes): Promises any ballot it is asked for, one below its promise too.
+ *     acceptor/promise-lower (three nodes): Promises every ballot, even one below its current promise.
  *     @ acceptor.js promise
  *     - bal < state.maxBal
  *     + false
@@ -53,7 +53,7 @@ function parseBug(block: string): Mistake & Partial<HiddenMistake> {
   const [, id = '', name, mistake = '', proof] =
     /^(\S+) \((.+?)\): (.*)\n(?:Proof: (.*)\n)?$/.exec(head) ?? [];
   const scenario = scenarios.find((candidate) => candidate.name === name);
-  if (scenario === undefined) throw new Error(`this is no mistake in a known scenario: ${head}`);
+  if (scenario === undefined) throw new Error(`malformed seeded bug or unknown scenario: ${head}`);
   return { id, mistake, scenario, patches: patches.map(parsePatch), ...(proof !== undefined && { proof }) };
 }
 

@@ -72,13 +72,13 @@ describe('applyPatch', () => {
     expect(applyPatch(text, { ...patch, in: 'b' }, 'm')).toBe(
       'function a() {\n  bal;\n}\nfunction b() {\n  b;\n}\n',
     );
-    expect(() => applyPatch(text, { ...patch, in: 'c' }, 'm')).toThrow(/"bal" is not there/);
+    expect(() => applyPatch(text, { ...patch, in: 'c' }, 'm')).toThrow(/"bal" does not occur/);
   });
 
   it('reports text that is missing or ambiguous', () => {
     expect(() => applyPatch('if (ballot < 0 || bal)', patch, 'acceptor/m')).toThrow(
-      'the source has changed: "bal" is there 2 times, and the mutant acceptor/m replaces it; write the mutant anew',
+      '"bal" occurs 2 times; update the patch of the mutant acceptor/m',
     );
-    expect(() => applyPatch('none', patch, 'acceptor/m')).toThrow(/"bal" is not there/);
+    expect(() => applyPatch('none', patch, 'acceptor/m')).toThrow(/"bal" does not occur/);
   });
 });

@@ -63,11 +63,11 @@ const checkTimeoutMs = 20_000;
  */
 async function runServiceCheck(parts: ServiceInternals, name: string): Promise<Trial> {
   const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
-  if (check === undefined) throw notEvaluated(`cannot run the check "${name}"`, 'there is no such check');
+  if (check === undefined) throw notEvaluated(`cannot run the check "${name}"`, 'no such check');
   const cancelTimeout = new AbortController();
   const timeout = async (): Promise<never> => {
     await delay(checkTimeoutMs, undefined, { signal: cancelTimeout.signal });
-    throw new Error(`nothing happened for ${checkTimeoutMs / 1000} s`);
+    throw new Error(`timed out after ${checkTimeoutMs / 1000} s`);
   };
   try {
     await Promise.race([check(parts), timeout()]);

@@ -61,7 +61,7 @@ async function loadCopy(
     for (const patch of patches) {
       const file = join(copy, patch.file);
       if (!existsSync(file)) {
-        const message = `the source has changed: there is no such file, and the mutant ${id} patches it`;
+        const message = `the source has changed: file not found; update the patch of the mutant ${id}`;
         throw new InputError('file-changed', message, { file: `${name}/dist/${patch.file}` });
       }
       await writeFile(file, applyPatch(await readFile(file, 'utf8'), patch, id, name));
@@ -91,8 +91,8 @@ export function applyPatch(
   if (before !== undefined && after !== undefined && more.length === 0) {
     return text.slice(0, start) + before + replace + after + text.slice(end);
   }
-  const times = after === undefined ? 'is not there' : `is there ${more.length + 1} times`;
-  const message = `the source has changed: "${find}" ${times}, and the mutant ${id} replaces it; write the mutant anew`;
+  const times = after === undefined ? 'does not occur' : `occurs ${more.length + 1} times`;
+  const message = `the source has changed: "${find}" ${times}; update the patch of the mutant ${id}`;
   throw new InputError('file-changed', message, { file: `${from}/dist/${file}` });
 }
 

@@ -13,7 +13,7 @@ const bounds = { seeds: 2000, agreementRuns: 0 };
 
 function findBug(id: string): Mistake {
   const found = [...mistakes, ...hiddenMistakes].find((bug) => bug.id === id);
-  if (found === undefined) throw new Error(`there is no ${id}`);
+  if (found === undefined) throw new Error(`unknown bug ${id}`);
   return found;
 }
 
@@ -25,9 +25,9 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
   it.each([
     ['acceptor/promise-lower', /^(?:action|parameters)$/, /^event \d+, Phase1b\(n\d\): /],
     ['restart/promise-forgotten', /^(?:action|parameters)$/, /Phase1b\(n\d\)/],
-    ['proposer/no-first-phase', /^action$/, /Phase2a\(\d+, [ABC]\): Phase2a is not possible in this state$/],
+    ['proposer/no-first-phase', /^action$/, /Phase2a\(\d+, [ABC]\): Phase2a is not enabled/],
     ['quorum/one-less', /^(?:action|parameters)$/, /Phase2a/],
-    ['learner/one-vote-is-enough', /^observation$/, /learners know of [ABC], and chosen is \{\}$/],
+    ['learner/one-vote-is-enough', /^observation$/, /have learned [ABC] .*but chosen is \{\}$/],
   ])('trace validation kills %s', async (id, kind, sentence) => {
     const { validation, runs } = await trial(findBug(id));
     expect(validation).toMatchObject({
@@ -41,7 +41,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
     const bug = findBug('quorum/one-less');
     const { trial: tried } = await evaluateBug({ bug, bounds: { seeds: 200, agreementRuns: 200 } });
     expect(tried.violations.agreement?.sentence).toMatch(
-      /^n\d knows that [ABC] is chosen, n\d knew [ABC]\.$/,
+      /^n\d learned that [ABC] is chosen, but n\d had learned [ABC]\.$/,
     );
   });
 
@@ -52,7 +52,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
 
   it('a patch that changes nothing survives', async () => {
     const [patch] = findBug('acceptor/vote-below-promise').patches;
-    if (patch === undefined) throw new Error('it has no patch');
+    if (patch === undefined) throw new Error('the bug has no patch');
     const noOp = { ...findBug('acceptor/vote-below-promise'), patches: [{ ...patch, replace: patch.find }] };
     const tried = await trial(noOp, 40);
     expect(tried).toEqual({ runs: 40, violations: {} });
@@ -67,7 +67,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
     await expect(trial(gone)).rejects.toMatchObject({
       code: 'file-changed',
       message: expect.stringMatching(
-        /the source has changed: "no such text" is not there, .* acceptor\/vote-below-promise/,
+        /the source has changed: "no such text" does not occur; .* acceptor\/vote-below-promise/,
       ),
       place: { file: 'roles/dist/ballot.js' },
     });
@@ -133,7 +133,7 @@ describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => 
       expect(violations).toContainEqual(
         expect.objectContaining({
           type: 'agreement',
-          message: 'n3 knows that B is chosen, n1 knew A.',
+          message: 'n3 learned that B is chosen, but n1 had learned A.',
         }),
       );
     },

@@ -66,7 +66,7 @@ export function createPaxosValidator(
     const divergence = explainTrace(validation, guards?.(constants, space));
     const mismatch = firstMismatch(divergence)?.mismatch;
     const { index, text } = divergence.first;
-    const { message, nearest } = mismatch ?? { message: 'it is not possible', nearest: undefined };
+    const { message, nearest } = mismatch ?? { message: 'the action is not enabled', nearest: undefined };
     const [difference] = nearest?.differences ?? [];
     const reason = difference === undefined ? message : differenceText(difference);
     return {
@@ -82,8 +82,9 @@ function toLocation({ text, file, line }: Conjunct): Disagreement['decides'][num
 }
 
 function differenceText({ path, trace, specification = 'nothing' }: Difference): string {
-  if (path !== 'chosen') return `it says ${path} = ${JSON.stringify(trace)}, and it is ${specification}`;
-  return `after it learners know of ${learnedValues({ chosen: trace }).join(', ')}, and chosen is ${specification}`;
+  if (path !== 'chosen')
+    return `the trace has ${path} = ${JSON.stringify(trace)}, but the specification has ${specification}`;
+  return `learners have learned ${learnedValues({ chosen: trace }).join(', ')} after this step, but chosen is ${specification}`;
 }
 
 /**

@@ -21,10 +21,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       for (const { prevKv } of added) {
         count += 1;
         const reported = (prevKv?.version ?? 0) + 1;
-        verify(
-          reported === count,
-          `a counter that was at ${count - 1} was told to be at ${reported} after one more`,
-        );
+        verify(reported === count, `incrementing a counter at ${count - 1} returned ${reported}`);
       }
       await service.restoreFromSnapshot();
     }
@@ -38,15 +35,12 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     const early = machine.sessions.get(session)?.activity ?? 0;
     put({ type: 'renew', sessions: [session] });
     put({ type: 'expire', sessions: [{ session, activity: early }] });
-    verify(
-      (await client.get('leased')) !== undefined,
-      'a lease ended although a sign of life had come before',
-    );
+    verify((await client.get('leased')) !== undefined, 'a lease expired despite an earlier keep-alive');
     put({ type: 'expire', sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }] });
-    verify((await client.get('leased')) === undefined, 'a lease without a sign of life did not end');
+    verify((await client.get('leased')) === undefined, 'a lease without keep-alives did not expire');
     const command = encodeData({ type: 'put', key: Buffer.from('late'), value: Buffer.from('v') });
     put({ type: 'run', session, sequence: 1, forget: 0, command });
-    verify((await client.get('late')) === undefined, 'a command of an ended session was executed');
+    verify((await client.get('late')) === undefined, 'a command from an expired session was executed');
   },
 
   /** Only the leader tracks session TTLs, and a new leader must restart them. */
@@ -71,10 +65,10 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     };
     expiriesAfter(8);
     member.isLeading = false;
-    verify(expiriesAfter(20) === 0, 'a member that does not lead has ended a session');
+    verify(expiriesAfter(20) === 0, 'a member that is not the leader expired a session');
     member.isLeading = true;
-    verify(expiriesAfter(8) === 0, 'a new leader ended a session without giving it its time');
-    verify(expiriesAfter(8) > 0, 'nobody ended a session that gave no sign of life');
+    verify(expiriesAfter(8) === 0, 'a new leader expired a session before its full TTL had elapsed');
+    verify(expiriesAfter(8) > 0, 'a session without keep-alives did not expire');
   },
 
   /** A read must wait until its member has applied everything that was acknowledged before the read started. */
@@ -100,7 +94,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       await service.readBarrier();
       verify(
         applied >= known,
-        `a read was answered after ${applied} commands, when ${known} had been acknowledged`,
+        `a read was served with ${applied} commands applied, but ${known} had been acknowledged`,
       );
     };
     const first = read();
@@ -130,10 +124,10 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       compare: [{ key: 'a', target: 'value', result: '=', value: '1' }],
       success,
     });
-    verify(revision === before + 1, `a transaction made ${revision - before} revisions`);
+    verify(revision === before + 1, `a transaction created ${revision - before} revisions`);
     const next = await changes.next();
     const { events = [] } = next.value ?? {};
-    verify(events.length === 2, `a watcher saw ${events.length} of the 2 changes of a transaction`);
+    verify(events.length === 2, `a watcher received ${events.length} of a transaction's 2 events`);
     await changes.return?.();
   },
 
@@ -150,7 +144,10 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       if (seen.at(-1) === '2') await client.put('k', '3');
       if (seen.at(-1) === '3') break;
     }
-    verify(seen.join() === '1,2,3', `a watcher of three changes saw ${seen.join(', ') || 'nothing'}`);
+    verify(
+      seen.join() === '1,2,3',
+      `a watcher expected changes 1, 2, 3, but received ${seen.join(', ') || 'nothing'}`,
+    );
   },
 
   /** Compaction must discard the older revisions and nothing else. */
@@ -161,17 +158,17 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     await client.put('other', '1');
     await client.compact(revision);
     const kept = await client.get('k', { revision }).catch(() => undefined);
-    verify(kept?.value.toString() === '2', `compaction at revision ${revision} forgot that revision`);
+    verify(kept?.value.toString() === '2', `compaction at revision ${revision} discarded that revision`);
     const signal = AbortSignal.timeout(1000);
     for await (const { revision: seen } of client.watch({ prefix: '' }, { revision, signal })) {
       verify(
         seen === revision,
-        `a watcher from revision ${revision} on began with ${seen}, after a compaction`,
+        `after compaction, a watch from revision ${revision} started at revision ${seen}`,
       );
       break;
     }
     const forgotten = await client.get('k', { revision: old }).catch(() => undefined);
-    verify(forgotten === undefined, 'a revision could be read that was forgotten');
+    verify(forgotten === undefined, 'a compacted revision could still be read');
   },
 
   /** A snapshot must capture one point in time, although commands continue to execute. */
@@ -197,7 +194,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       .map(({ key, value }) => [key, value].map((bytes) => Buffer.from(bytes).toString()).join('='))
       .join(', ');
     const expected = 'gone=v, k=before, last=v';
-    verify(found === expected, `a snapshot of "${expected}" holds "${found}"`);
+    verify(found === expected, `expected the snapshot to contain "${expected}", got "${found}"`);
   },
 
   /** Locks must be granted in arrival order with increasing fencing tokens, and a release must wake only one waiter. */
@@ -215,16 +212,16 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     for (let at = 0; at < 4; at += 1) {
       const until = performance.now() + lockTimeoutMs;
       while (held.length <= at && performance.now() < until) await delay(1);
-      verify(held.length > at, 'nobody got a lock that was released');
-      verify(held.length === at + 1, 'two had a lock at once');
+      verify(held.length > at, 'no waiter acquired a released lock');
+      verify(held.length === at + 1, 'two clients held a lock at the same time');
       const [before, now] = [held[at - 1], held[at]] as const;
       const isHigher = before === undefined || (now?.token ?? 0) > before.token;
-      verify(isHigher, `a lock had the token ${before?.token}, and then ${now?.token}`);
+      verify(isHigher, `a lock's fencing token did not increase: ${before?.token}, then ${now?.token}`);
       const queriesBefore = queries.length;
       await now?.release();
       await delay(5);
       const woken = queries.slice(queriesBefore).filter(({ type }) => type === 'range').length;
-      verify(woken <= 1, `a release woke ${woken} of those who waited`);
+      verify(woken <= 1, `a release woke ${woken} waiters`);
     }
   },
 
@@ -242,13 +239,13 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     put({ type: 'expire', sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }] });
     await first.release();
     const outcome = await Promise.race([second, delay(lockTimeoutMs, 'nothing')]);
-    verify(outcome === 'lost', 'one whose session had ended believed that it held a lock');
+    verify(outcome === 'lost', 'a client whose session had expired did not report the lock as lost');
   },
 
   /** If two clients propose a value for a name, one must win and both must learn the winner. */
   async 'decided names'(parts) {
     const { client } = createMemoryService(parts);
     const [one, other] = await Promise.all(['ann', 'bob'].map((who) => client.variable('name').propose(who)));
-    verify(one === other, `two people were told that a name is theirs: ${one} and ${other}`);
+    verify(one === other, `two clients both claimed the same name successfully: ${one} and ${other}`);
   },
 };

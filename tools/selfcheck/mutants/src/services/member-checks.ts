@@ -79,7 +79,7 @@ async function openCluster(
         const found = members.find((member) => member !== except && member.status().role === 'leading');
         if (found !== undefined) return found;
       }
-      throw new Error('no member leads');
+      throw new Error('no leader was elected');
     },
     partition(member) {
       partitioned = member && idOf(member);
@@ -125,15 +125,15 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
       const next = await cluster.leader(old);
       await next.execute(put('k', 'new'));
       const seen = await readValue('k', (question) => old.read(question));
-      verify(seen !== 'old', 'a leader whom nobody followed any more answered from its old state');
+      verify(seen !== 'old', 'a deposed leader served a stale read');
       cluster.partition(undefined);
       const follower = cluster.members.find((member) => member !== old && member !== next) as Member;
       cluster.partition(follower);
       await next.execute(put('k', 'newer'));
       const read = await readValue('k', (question) => follower.read(question));
-      verify(read !== 'new' && read !== 'old', 'a follower answered from its old state, and asked nobody');
+      verify(read !== 'new' && read !== 'old', 'a partitioned follower served a read from its local state');
       const written = await Promise.race([follower.execute(put('mine', 'v')), delay(quietMs)]);
-      verify(written === undefined, 'a follower that reached nobody acknowledged a write');
+      verify(written === undefined, 'a partitioned follower acknowledged a write');
     } finally {
       cluster.partition(undefined);
       await cluster.stop();
@@ -172,7 +172,7 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
         }
         isStillLeading = old.status().role === 'leading';
         const isStale = (await Promise.all(seen)).includes('old');
-        verify(!isStale, 'a client that asked two members was told the old state of a replaced leader');
+        verify(!isStale, 'a client that queried two members got a stale read from a deposed leader');
         cluster.partition(undefined);
       }
     } finally {
@@ -199,7 +199,7 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
         member.readStale({ type: 'range', key: Buffer.from('leased') }),
       );
       const counts = [here, there].map((reply) => (reply as { readonly count: number }).count);
-      verify(counts[0] === counts[1], 'a lease has ended on one member, and not on another');
+      verify(counts[0] === counts[1], 'a lease expired on one member but not on another');
       await session.close();
     } finally {
       cluster.partition(undefined);

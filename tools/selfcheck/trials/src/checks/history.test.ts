@@ -34,7 +34,7 @@ const errorWithCode = (code: string): Error => Object.assign(new Error(code), { 
 
 it('reports a command that executed twice, and saves its history', async () => {
   const { failures, folder } = await check('counter', ['add', 1], ['add', 3]);
-  expect(failures).toEqual(['counter k: "add" by c.0 was answered 3, and only 2 was possible']);
+  expect(failures).toEqual(['counter k: "add" by c.0 returned 3, expected 2']);
   expect(readHistory(readFileSync(join(folder, 'counter.jsonl'), 'utf8')).events).toHaveLength(4);
 });
 
@@ -50,7 +50,7 @@ it('allows a command with an unknown outcome to take effect, but not a rejected 
 
 it.each<readonly [string, readonly Outcome[], string[]]>([
   [
-    'the same any number of times',
+    'always the same',
     [
       ['read', null],
       ['propose', 'A', 'A'],
@@ -65,7 +65,7 @@ it.each<readonly [string, readonly Outcome[], string[]]>([
       ['propose', 'A', 'A'],
       ['read', 'B'],
     ],
-    ['"read" by c.0 was answered "B", and only "A" was possible'],
+    ['"read" by c.0 returned "B", expected "A"'],
   ],
   [
     'lost',
@@ -73,13 +73,9 @@ it.each<readonly [string, readonly Outcome[], string[]]>([
       ['propose', 'A', 'A'],
       ['read', null],
     ],
-    ['"read" by c.0 was answered null, and only "A" was possible'],
+    ['"read" by c.0 returned null, expected "A"'],
   ],
-  [
-    'one that nobody proposed',
-    [['propose', 'C', 'A']],
-    ['"propose" by c.0 was answered "C", and only "A" was possible'],
-  ],
+  ['not a proposed value', [['propose', 'C', 'A']], ['"propose" by c.0 returned "C", expected "A"']],
 ])('checks a chosen value that is %s', async (_, responses, failures) => {
   expect((await check('names', ...responses)).failures).toEqual(
     failures.map((failure) => `names k: ${failure}`),

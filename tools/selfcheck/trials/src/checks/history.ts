@@ -95,7 +95,9 @@ export function checkHistories(histories: readonly History[], folder: string, fi
     findings.maxWriteLatencyMs = Math.max(findings.maxWriteLatencyMs, maxWriteLatencyMs(events));
     const verdict = judge(events, model, { seconds: checkTimeoutSeconds });
     if (verdict.type === 'unknown')
-      findings.inconclusive.push(`${objectName(name, verdict.key)}: its history was too hard to judge`);
+      findings.inconclusive.push(
+        `${objectName(name, verdict.key)}: the linearizability check was inconclusive`,
+      );
     else if (verdict.type === 'not-linearizable') findings.failures.push(describeViolation(name, verdict));
   }
   if (hasPassed(findings)) return;
@@ -110,9 +112,8 @@ export function checkHistories(histories: readonly History[], folder: string, fi
 function describeViolation(name: string, { key, operation, possible }: NotLinearizable): string {
   const { f, answer, process } = operation;
   const expected = (possible ?? []).map((value) => JSON.stringify(value)).join(' or ');
-  const reason =
-    expected === '' ? 'which no order of the calls explains' : `and only ${expected} was possible`;
-  return `${objectName(name, key)}: "${f}" by ${process} was answered ${JSON.stringify(answer)}, ${reason}`;
+  const reason = expected === '' ? 'which no linearization allows' : `expected ${expected}`;
+  return `${objectName(name, key)}: "${f}" by ${process} returned ${JSON.stringify(answer)}, ${reason}`;
 }
 
 function objectName(name: string, key: unknown): string {

@@ -13,12 +13,12 @@ test('accepts equal logs that have every acknowledged command at its index, with
 });
 
 test.each([
-  [logs('xy', 'xz'), outcomes({}), 'at index 2 a1 has y, and a2 has z.'],
-  [logs('xy', 'x'), outcomes({}), 'at index 2 a1 has y, and a2 has nothing.'],
-  [logs('xyx'), outcomes({}), 'x is in the log twice, at 1 and 3.'],
-  [logs('xy'), outcomes({ y: 1 }), 'a client was told that y has the index 1, and it is at 2.'],
-  [logs('xy'), outcomes({ z: 3 }), 'a client was told that z has the index 3, and it is not in the log.'],
-  [logs('xy'), outcomes({}, ['y']), 'a client was told that y was not executed, and it is at 2.'],
+  [logs('xy', 'xz'), outcomes({}), 'at index 2, a1 has y but a2 has z.'],
+  [logs('xy', 'x'), outcomes({}), 'at index 2, a1 has y but a2 has nothing.'],
+  [logs('xyx'), outcomes({}), 'x appears twice in the log, at indexes 1 and 3.'],
+  [logs('xy'), outcomes({ y: 1 }), 'y was acknowledged at index 1, but it is at index 2.'],
+  [logs('xy'), outcomes({ z: 3 }), 'z was acknowledged at index 3, but it is not in the log.'],
+  [logs('xy'), outcomes({}, ['y']), 'y was reported as not executed, but it is at index 2.'],
 ])('reports a mismatch: %#', (members, answers, problem) => {
   expect(compareLogs(members, answers)).toEqual([problem]);
 });

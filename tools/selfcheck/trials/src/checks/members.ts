@@ -43,7 +43,10 @@ export async function withCheckedCluster(
     const missing = ids.filter((id) => !logs.has(id));
     if (missing.length === 0) failures.push(...compareLogs(logs, outcomes));
     // If the member crashed, that has already been reported as a failure.
-    else inconclusive.push(`${missing.join(' and ')} did not stop in time, so nobody knows what it had`);
+    else
+      inconclusive.push(
+        `${missing.join(' and ')} did not stop in time, so the final state could not be checked`,
+      );
     const traces = await validateTraces(ids, options);
     findings.events += traces.events;
     if (traces.failure !== undefined) failures.push(traces.failure);
@@ -71,14 +74,14 @@ async function awaitConvergence({
     const states = statuses.map(
       (current) => current && `${current.slot} slots, ${current.applied} of ${current.index} commands`,
     );
-    const now = ids.map((id, at) => `${id} has ${states[at] ?? 'no answer'}`).join('; ');
+    const now = ids.map((id, at) => `${id}: ${states[at] ?? 'no response'}`).join('; ');
     // Two equal polls in a row show that nothing is in flight.
     const isSettled = states[0] !== undefined && new Set(states).size === 1 && now === previous;
     previous = now;
     return isSettled || undefined;
   };
   if (await eventually(poll, convergenceTimeoutMs, 200)) return [];
-  return [`the members did not come to the same log within ${convergenceTimeoutMs / 1000} s: ${previous}.`];
+  return [`the members' logs did not converge within ${convergenceTimeoutMs / 1000} s: ${previous}.`];
 }
 
 /**
@@ -101,24 +104,25 @@ export function compareLogs(
     while (at < length && log[at] === other[at]) at += 1;
     if (at === length) continue;
     const [one, another] = [log[at] ?? 'nothing', other[at] ?? 'nothing'];
-    problems.push(`at index ${at + 1} ${firstId} has ${one}, and ${id} has ${another}.`);
+    problems.push(`at index ${at + 1}, ${firstId} has ${one} but ${id} has ${another}.`);
   }
   const indexes = new Map<string, number>();
   for (const [at, command] of log.entries()) {
     const before = indexes.get(command);
-    if (before !== undefined) problems.push(`${command} is in the log twice, at ${before} and ${at + 1}.`);
+    if (before !== undefined)
+      problems.push(`${command} appears twice in the log, at indexes ${before} and ${at + 1}.`);
     indexes.set(command, at + 1);
   }
   for (const [command, index] of executed) {
     const actual = indexes.get(command);
     if (actual === index) continue;
-    const found = actual === undefined ? 'it is not in the log' : `it is at ${actual}`;
-    problems.push(`a client was told that ${command} has the index ${index}, and ${found}.`);
+    const found = actual === undefined ? 'it is not in the log' : `it is at index ${actual}`;
+    problems.push(`${command} was acknowledged at index ${index}, but ${found}.`);
   }
   for (const command of refused) {
     const actual = indexes.get(command);
     if (actual !== undefined)
-      problems.push(`a client was told that ${command} was not executed, and it is at ${actual}.`);
+      problems.push(`${command} was reported as not executed, but it is at index ${actual}.`);
   }
   return problems;
 }
@@ -131,7 +135,7 @@ async function validateTraces(
   const traces = relative(process.cwd(), join(folder, 'traces'));
   const first = ids.map((id) => join(traces, `${id}.ndjson`));
   const missing = first.find((file) => !existsSync(file));
-  if (missing !== undefined) return { events: 0, seconds: 0, failure: `there is no trace ${missing}.` };
+  if (missing !== undefined) return { events: 0, seconds: 0, failure: `the trace ${missing} is missing.` };
   const later = readdirSync(traces)
     .filter((name) => /^configuration\.\d+$/.test(name))
     .map((name) => join(traces, name))

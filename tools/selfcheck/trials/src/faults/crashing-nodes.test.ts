@@ -37,13 +37,13 @@ describe('the ledger check after a kill', () => {
     write({ type: 'promise', bal: 4 }, { type: 'vote', bal: 4, val: 'A' });
     write({ type: 'promise', bal: 1 });
     expect(failures).toEqual([
-      'a1: promise of law went back from ballot 4 to 1',
-      'a1: vote of law went back from ballot 4 to -1',
+      'a1: promise for law regressed from ballot 4 to 1',
+      'a1: vote for law regressed from ballot 4 to -1',
     ]);
   });
 
   it('reports a corrupt ledger', () => {
-    writeFileSync(join(folder, 'a1', 'ledger'), 'nonsense that is not a ledger at all\n'.repeat(9));
+    writeFileSync(join(folder, 'a1', 'ledger'), 'this is not a valid write-ahead log!!\n'.repeat(9));
     checkLedger('a1');
     expect(failures).toHaveLength(1);
   });

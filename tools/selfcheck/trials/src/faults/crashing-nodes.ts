@@ -71,7 +71,7 @@ export async function startCrashingNodes(options: CrashingOptions): Promise<Cras
     up.delete(id);
     if (isStopping()) return;
     if (signal !== 'SIGKILL') {
-      failures.push(`${id} ended with ${signal ?? `exit code ${code}`}: ${lastWords}`);
+      failures.push(`${id} exited with ${signal ?? `exit code ${code}`}: ${lastWords}`);
       return changed();
     }
     kills[killedFromOutside.delete(id) ? 'any' : moment] += 1;
@@ -143,15 +143,15 @@ export function createLedgerChecker(folder: string, failures: string[]): (id: st
   return (id) => {
     const file = join(folder, id, ledgerFile);
     const { entries, rest, reason } = readLedger(readFileSync(file));
-    if (rest === 'damaged') failures.push(`${file} is damaged: ${reason ?? ''}`);
+    if (rest === 'damaged') failures.push(`${file} is corrupt: ${reason ?? ''}`);
     const now = new Map<string, number>();
     for (const { instance = '', record } of entries) {
-      const name = `${record.type} of ${instance}`;
+      const name = `${record.type} for ${instance}`;
       now.set(name, Math.max(now.get(name) ?? -1, record.bal));
     }
     for (const [name, bal] of before.get(id) ?? []) {
       const recovered = now.get(name) ?? -1;
-      if (recovered < bal) failures.push(`${id}: ${name} went back from ballot ${bal} to ${recovered}`);
+      if (recovered < bal) failures.push(`${id}: ${name} regressed from ballot ${bal} to ${recovered}`);
     }
     before.set(id, now);
   };

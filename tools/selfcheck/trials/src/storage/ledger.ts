@@ -20,7 +20,9 @@ export function entryAt(index: number): LedgerEntry {
 /** Describes the first recovered entry that differs from the one that was written. */
 export function firstMismatch(recovered: readonly LedgerEntry[]): string | undefined {
   const index = recovered.findIndex((entry, at) => !isSame(entry, entryAt(at)));
-  return index === -1 ? undefined : `record ${index + 1} is ${JSON.stringify(recovered[index])}`;
+  return index === -1
+    ? undefined
+    : `record ${index + 1} was recovered as ${JSON.stringify(recovered[index])}`;
 }
 
 function isSame(left: LedgerEntry, right: LedgerEntry): boolean {
@@ -61,10 +63,10 @@ export const ledger: StorageUnderTest<Written> = {
     const mismatch = firstMismatch(entries);
     if (mismatch !== undefined) return mismatch;
     const lost = acknowledged - entries.length;
-    if (lost > 0) return `${lost} acknowledged are gone`;
+    if (lost > 0) return `${lost} acknowledged records were lost`;
     // The record that was being written may survive, provided that it is complete.
     return entries.length > appended
-      ? `there are ${entries.length}`
+      ? `${entries.length} records were recovered, more than were written`
       : { appended, acknowledged: entries.length };
   },
 };

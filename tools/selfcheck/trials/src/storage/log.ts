@@ -103,23 +103,24 @@ async function takeSnapshot(storage: LogStorage, written: WrittenLog, tail: numb
 async function checkRecovered(storage: LogStorage, written: WrittenLog): Promise<string | undefined> {
   const { snapshot, records } = storage.recovered;
   const base = snapshot?.slot ?? 0;
-  if (base < written.snapshot) return `the snapshot of ${written.snapshot} slots is gone`;
-  if (base > written.startedSnapshot) return `there is a snapshot of ${base} slots`;
+  if (base < written.snapshot) return `the snapshot of ${written.snapshot} slots was lost`;
+  if (base > written.startedSnapshot) return `an unexpected snapshot of ${base} slots was recovered`;
   let last = base;
   for (const record of records) {
     // This promise replaces the votes of the segments that were dropped.
     if (isDeepStrictEqual(record, { type: 'promise', bal: 300 })) continue;
     const slot = record.type === 'vote' ? record.slot : 0;
-    if (!isDeepStrictEqual(record, voteFor(slot))) return `a record is ${JSON.stringify(record)}`;
-    if (slot > last + 1) return `the vote for slot ${last + 1} is gone`;
+    if (!isDeepStrictEqual(record, voteFor(slot)))
+      return `an unexpected record was recovered: ${JSON.stringify(record)}`;
+    if (slot > last + 1) return `the vote for slot ${last + 1} was lost`;
     last = Math.max(last, slot);
   }
-  if (last < written.acknowledged) return `the vote for slot ${last + 1} is gone`;
-  if (last > written.appended) return `there is a vote for slot ${last}`;
+  if (last < written.acknowledged) return `the vote for slot ${last + 1} was lost`;
+  if (last > written.appended) return `an unexpected vote for slot ${last} was recovered`;
   const stored = await storage.readSnapshot();
   const state = (await stored?.read(0, 1000)) ?? new Uint8Array();
   await stored?.close();
   return base === 0 || Buffer.compare(state, stateAt(base)) === 0
     ? undefined
-    : 'the state in the snapshot differs';
+    : 'the recovered snapshot differs from the one written';
 }

@@ -32,7 +32,9 @@ test('detects a storage that acknowledges writes before they are durable', async
   for (const trial of [testCrashes, testIoErrors]) {
     const { wrong, examples } = await trial(acknowledgesEarly, { records: 3 });
     expect(wrong).toBeGreaterThan(0);
-    expect(examples[0]).toMatch(/^(?:before|after) step 1 .*, 3 acknowledged are gone$/);
+    expect(examples[0]).toMatch(
+      /^(?:before|after an I\/O error at) step 1\b.*, 3 acknowledged records were lost$/,
+    );
   }
 });
 
@@ -48,7 +50,7 @@ test('reports a record that differs from the one written', () => {
   expect(firstMismatch(entries)).toBeUndefined();
   expect(firstMismatch(entries.slice(0, 4))).toBeUndefined();
   const other = { instance: 'law', record: { type: 'vote', bal: 0, val: 'K' } } as const;
-  expect(firstMismatch(entries.with(2, other))).toBe(`record 3 is ${JSON.stringify(other)}`);
+  expect(firstMismatch(entries.with(2, other))).toBe(`record 3 was recovered as ${JSON.stringify(other)}`);
 });
 
 test('formats the counts and the examples of failures', () => {

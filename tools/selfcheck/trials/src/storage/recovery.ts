@@ -93,7 +93,7 @@ class RecoveryChecker<W extends Written> {
     } catch (error) {
       const { code, message } = error as Error & { readonly code?: string };
       // A node must be able to restart after any crash.
-      if (!damage.includes(code ?? '')) return this.fail(`${when}, it was not opened: ${message}`);
+      if (!damage.includes(code ?? '')) return this.fail(`${when}, recovery failed: ${message}`);
       this.counts.refused += 1;
       return undefined;
     }
@@ -105,7 +105,7 @@ class RecoveryChecker<W extends Written> {
    */
   async openTwice(faulted: FaultedDisk<W>): Promise<void> {
     const written = await this.open(faulted);
-    const when = `${faulted.when}, and again when it was open`;
+    const when = `${faulted.when}, and a second crash after recovery`;
     if (written !== undefined) await this.open({ disk: faulted.disk.crashed(), written, when });
   }
 
@@ -154,16 +154,16 @@ export async function testCrashes<W extends Written>(
         void crashes.push({ disk: disk.crashed(options), written: { ...written }, when });
       const before = `before step ${steps} (${type} ${path})`;
       crash({}, before);
-      crash({ renamed: true }, `${before}, with new names`);
+      crash({ renamed: true }, `${before}, with pending renames applied`);
       if (type !== 'sync') return undefined;
       syncs += 1;
       // A renamed file is still reported under its original name.
       const length = Math.max(disk.unsynced(path), disk.unsynced(path.replace(/\.new$/, '')));
       for (let kept = 1; kept <= length; kept += 1) {
-        const when = `${before}, with ${kept} bytes`;
+        const when = `${before}, with ${kept} unsynced bytes`;
         crash({ kept }, when);
         const zeros = syncs % 10 === 0 ? length - kept : kept % 10 === 0 ? 1 + (kept % 30) : 0;
-        if (zeros > 0) crash({ kept, zeros }, `${when} and ${zeros} zeros`);
+        if (zeros > 0) crash({ kept, zeros }, `${when} and ${zeros} zero bytes`);
       }
       return undefined;
     },
@@ -178,7 +178,7 @@ export async function testCrashes<W extends Written>(
   await storage.write(disk, records, written, checkPendingCrashes);
   crashes.push({ disk: disk.crashed(), written: { ...written }, when: 'at the end' });
   await checkPendingCrashes();
-  return checker.result('a crash after every byte', records, disk);
+  return checker.result('crash after every byte', records, disk);
 }
 
 /**
@@ -204,9 +204,9 @@ export async function testIoErrors<W extends Written>(
     await storage.write(disk, records, written, async () => {}).catch(() => {});
     const isPastLastStep = steps < failing;
     steps = Number.POSITIVE_INFINITY;
-    await checker.openTwice({ disk, written, when: `after step ${failing} has failed` });
-    progress?.(`${storage.name}step ${failing} fails`);
-    if (isPastLastStep) return checker.result('a step that fails, and a crash', records, disk);
+    await checker.openTwice({ disk, written, when: `after an I/O error at step ${failing}` });
+    progress?.(`${storage.name}I/O error at step ${failing}`);
+    if (isPastLastStep) return checker.result('I/O error, then a crash', records, disk);
   }
 }
 
@@ -228,12 +228,12 @@ export async function testCorruption<W extends Written>(
       for (const value of new Set(values)) {
         if (value === original) continue;
         const corrupted = memoryDisk({ files: new Map(files).set(path, bytes.with(at, value)) });
-        const when = `byte ${at} of ${path} made ${value}`;
+        const when = `with byte ${at} of ${path} set to ${value}`;
         await checker.open({ disk: corrupted, written, when }, storage.corruptionCodes);
       }
-      progress?.(`byte ${at} of ${bytes.length} in ${path} is damaged`);
+      progress?.(`corrupting byte ${at} of ${bytes.length} in ${path}`);
     }
-  return checker.result('one byte changed', records, disk);
+  return checker.result('one corrupt byte', records, disk);
 }
 
 const bytesOf = (length: number, value: (at: number) => number): readonly number[] =>
@@ -245,7 +245,7 @@ export function storageText(
   table: TrialHost['table'],
   red: (text: string) => string,
 ): string {
-  const headings = ['', 'records', 'bytes', 'tried', 'all there', 'refused', 'wrong', 'time'];
+  const headings = ['', 'records', 'bytes', 'cases', 'recovered', 'rejected', 'failed', 'time'];
   const rows = trials.map((trial) => [
     trial.name,
     ...[trial.records, trial.bytes, trial.tried, trial.kept, trial.refused].map(thousands),

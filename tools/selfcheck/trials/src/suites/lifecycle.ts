@@ -57,17 +57,17 @@ export async function tryLife(options: LifeTrialOptions): Promise<TrialResult> {
       latencies.push([event.name, `${(maxLatencyMs / 1000).toFixed(2)} s`]);
     }
     await clients.close();
-    progress('comparing the steps of the members');
+    progress("validating the members' traces");
   });
   let calls = 0;
   for (const { operations } of findings.services.values()) calls += operations;
   return formatReport({
     title: `${latencies.length} of ${eventCount} events in ${((performance.now() - startedAt) / 60_000).toFixed(1)} minutes`,
     lines: [
-      ['clients', `${thousands(calls)} calls were judged`],
-      ['members', `${thousands(findings.events)} steps were held to ReplicatedLog.tla`],
+      ['clients', `${thousands(calls)} operations checked`],
+      ['members', `${thousands(findings.events)} steps validated against ReplicatedLog.tla`],
     ],
-    table: host.table(['event', 'longest wait of a write'], latencies),
+    table: host.table(['event', 'max write latency'], latencies),
     isIncomplete: latencies.length < eventCount,
     folder,
     ...findings,
@@ -151,18 +151,18 @@ function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEven
     await members.start(id, { isEarlier });
   };
   return [
-    ...each(isUpgraded ? 'upgraded' : 'started again', (id) => restart(id)),
+    ...each(isUpgraded ? 'upgraded' : 'restarted', (id) => restart(id)),
     ...(isUpgraded
       ? [
-          { name: 'a1 goes back to the earlier version', run: () => restart('a1', true) },
+          { name: 'a1 is downgraded', run: () => restart('a1', true) },
           { name: 'a1 is upgraded again', run: () => restart('a1') },
         ]
       : []),
     ...each('killed', (id) => injectFault('kill', { members, id, durationMs: 3000 }, createFindings())),
     ...each('paused', (id) => injectFault('pause', { members, id, durationMs: 2000 }, createFindings())),
     ...each('replaced', (id) => replace(options, id)),
-    { name: 'the disk of a2 is full', run: () => fillDisk(options, 'a2') },
-    { name: 'a backup is restored elsewhere', run: () => restoreElsewhere(options) },
+    { name: 'a2 runs out of disk space', run: () => fillDisk(options, 'a2') },
+    { name: 'a backup is restored to a new cluster', run: () => restoreElsewhere(options) },
   ];
 }
 
@@ -182,7 +182,7 @@ async function awaitStatus(
     return (now !== undefined && predicate(now)) || undefined;
   };
   if ((await eventually(poll, statusTimeoutMs, 100)) === undefined)
-    throw new Error(`${id} did not say in ${statusTimeoutMs / 1000} s that ${description}.`);
+    throw new Error(`${id} did not report within ${statusTimeoutMs / 1000} s that ${description}.`);
 }
 
 /** Deletes a member's data, restarts it empty, and adds it back as its own replacement. */
@@ -192,7 +192,7 @@ async function replace({ host, members, folder }: LifecycleEventOptions, id: str
   const started = members.start(id);
   await Promise.race([
     started,
-    awaitStatus(members, id, 'it waits to be added', ({ joining }) => joining !== undefined),
+    awaitStatus(members, id, 'it is waiting to be added', ({ joining }) => joining !== undefined),
   ]);
   await host.replaceMember(Object.values(members.addresses), id, statusTimeoutMs);
   await started;
@@ -211,7 +211,12 @@ async function fillDisk({ members, folder }: LifecycleEventOptions, id: string):
   } finally {
     rmSync(file, { force: true });
   }
-  await awaitStatus(members, id, 'its disk has room', ({ full, paused }) => full !== true && paused !== true);
+  await awaitStatus(
+    members,
+    id,
+    'its disk has free space',
+    ({ full, paused }) => full !== true && paused !== true,
+  );
   await members.end(id, 'SIGTERM');
   await members.start(id);
 }
@@ -240,7 +245,7 @@ async function restoreElsewhere({ host, members, folder }: LifecycleEventOptions
     await other.close();
     if (found?.value.toString() !== 'yes')
       throw new Error(
-        `the restored store lacks revision ${revision}, which was acknowledged before the backup.`,
+        `the restored store is missing revision ${revision}, which was acknowledged before the backup.`,
       );
   } finally {
     await member.stop();

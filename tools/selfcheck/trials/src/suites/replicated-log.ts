@@ -50,18 +50,17 @@ export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
   const faultCount = (fault: string): string => thousands(findings.faults.get(fault) ?? 0);
   const rate = thousands(Math.round(executed.size / seconds));
   const equal =
-    failures.length === 0 ? 'the same on every member, each acknowledged one at its index' : 'see below';
+    failures.length === 0
+      ? 'identical on all members, with every acknowledged command at its index'
+      : 'see below';
   const conform = traces.failure === undefined ? 'conform' : 'do not conform';
   return formatReport({
     title: `${thousands(executed.size)} commands, seed ${seed}`,
     lines: [
-      [
-        'members',
-        `${faultCount('kill')} times one was killed and came back, ${faultCount('pause')} times one stood still`,
-      ],
+      ['members', `${faultCount('kill')} killed and restarted, ${faultCount('pause')} paused`],
       [
         'clients',
-        `${thousands(refused.size)} commands were refused, and of ${thousands(unknown)} nobody could tell; ${rate} a second were executed`,
+        `${thousands(refused.size)} commands rejected, ${thousands(unknown)} with unknown outcome; ${rate} executed per second`,
       ],
       ['log', `${thousands(length)} commands, ${equal}`],
       [
@@ -72,7 +71,7 @@ export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
     ],
     stopped:
       executed.size < commands
-        ? `${thousands(executed.size)} of ${thousands(commands)} commands were executed`
+        ? `${thousands(executed.size)} of ${thousands(commands)} commands executed`
         : undefined,
     folder,
     ...findings,

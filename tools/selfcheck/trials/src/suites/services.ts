@@ -61,18 +61,18 @@ export async function tryServices(options: ServiceTrialOptions): Promise<TrialRe
     title: `${thousands(rounds)} rounds, seed ${seed}`,
     lines: [
       ['faults', Array.from(findings.faults, ([name, count]) => `${name} ${thousands(count)}`).join(', ')],
-      ['longest wait', `${(findings.maxWriteLatencyMs / 1000).toFixed(2)} s for a change`],
-      ['members', `${thousands(findings.events)} steps were held to ReplicatedLog.tla`],
+      ['max latency', `${(findings.maxWriteLatencyMs / 1000).toFixed(2)} s for a write`],
+      ['members', `${thousands(findings.events)} steps validated against ReplicatedLog.tla`],
       ['time', `${((performance.now() - startedAt) / 1000).toFixed(0)} s`],
     ],
-    table: host.table(['service', 'calls', 'outcome unknown'], rows),
-    stopped: rounds < requestedRounds ? `${rounds} of ${requestedRounds} rounds were made` : undefined,
+    table: host.table(['service', 'operations', 'outcome unknown'], rows),
+    stopped: rounds < requestedRounds ? `${rounds} of ${requestedRounds} rounds completed` : undefined,
     isIncomplete: rounds === 0,
     folder,
     ...findings,
     advice: [
-      `The same faults again: synod cluster --services --rounds ${rounds - roundsBeforeCluster} --seed ${seed + roundsBeforeCluster}`,
-      'Of the histories, "synod history" explains those of the store, of variables and of locks.',
+      `To repeat the same faults: synod cluster --services --rounds ${rounds - roundsBeforeCluster} --seed ${seed + roundsBeforeCluster}`,
+      'Run "synod history" on a saved store, variable or lock history for details.',
     ],
   });
 }
@@ -94,7 +94,7 @@ async function runCluster(options: ServiceTrialOptions, findings: Findings): Pro
       const clients = await openClients(members);
       const shouldStop = (): boolean => signal.aborted || !hasPassed(findings) || members.failures.length > 0;
       for (; completed < Math.min(rounds, maxRoundsPerCluster) && !shouldStop(); completed += 1) {
-        progress(`round ${completed + 1}, and ${rounds - completed - 1} after it`);
+        progress(`round ${completed + 1}, ${rounds - completed - 1} remaining`);
         await runRound({ folder, members, clients, seed: seed + completed }, findings);
       }
       await clients.close();

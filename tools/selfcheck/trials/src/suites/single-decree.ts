@@ -69,24 +69,24 @@ export async function tryValues(options: ValueTrialOptions): Promise<TrialResult
     lines: [
       [
         'kill -9',
-        `${thousands(killCount)}: ${kills.ledger} between ledger and trace, ${kills.trace} between trace and send, ${kills.send} between messages, ${kills.any} at any moment; ${thousands(restarts)} restarts`,
+        `${thousands(killCount)}: ${kills.ledger} between WAL and trace, ${kills.trace} between trace and send, ${kills.send} between messages, ${kills.any} at random times; ${thousands(restarts)} restarts`,
       ],
       [
         'traces',
         `${thousands(conforming)} of ${roundCount} instances conform to Paxos.tla: ${thousands(findings.events)} events, ballots up to ${ballot}`,
       ],
       [
-        'answers',
-        `${thousands(answers)} to clients, ${findings.failures.length === 0 ? 'none contradicts another' : 'see below'}`,
+        'responses',
+        `${thousands(answers)} to clients, ${findings.failures.length === 0 ? 'all consistent' : 'see below'}`,
       ],
       [
-        'longest',
-        `${(maxRoundMs / 1000).toFixed(1)} s until all knew, once nodes stayed up (bound: ${bound / 1000} s)`,
+        'slowest',
+        `${(maxRoundMs / 1000).toFixed(1)} s from the last restart until all nodes learned the value (limit: ${bound / 1000} s)`,
       ],
       ['time', `${((performance.now() - started) / 1000).toFixed(0)} s`],
     ],
     stopped:
-      run.instances.length < rounds ? `${roundCount} of ${thousands(rounds)} rounds were made` : undefined,
+      run.instances.length < rounds ? `${roundCount} of ${thousands(rounds)} rounds completed` : undefined,
     folder,
     ...findings,
   });
@@ -147,20 +147,20 @@ async function runRound(
   const durationMs = nodes.stableForMs();
   if (durationMs > bound)
     failures.push(
-      `${instance}: not all nodes knew what was chosen ${bound / 1000} s after the last of them came up`,
+      `${instance}: not all nodes learned the chosen value within ${bound / 1000} s of the last restart`,
     );
   const [one, ...others] = instances;
   if (one !== undefined) await query(pickRandom(random, [one, ...others]), Math.floor(random() * count));
   return { failures, durationMs };
 }
 
-const unanswered = (instance: string): string => `${instance}: nobody answered what was chosen in time`;
+const unanswered = (instance: string): string => `${instance}: no node reported the chosen value in time`;
 
 /** Restarts all nodes and queries every instance again. */
 async function queryAfterRestart(run: TestRun): Promise<void> {
   const { host, signal, progress, cluster, random, instances, findings } = run;
   if (findings.failures.length > 0 || signal.aborted) return;
-  progress('asking again, after all nodes were started anew');
+  progress('querying again after restarting all nodes');
   const nodes = cluster.ids.map((id) => cluster.start(id));
   try {
     await Promise.all(nodes.map(({ ready }) => ready));
@@ -189,13 +189,13 @@ async function validateInstances(
   const validate = await host.valuesJudge();
   let [conforming, ballot] = [0, -1];
   for (const instance of instances) {
-    progress(`${instance} of ${rounds}: checked against Paxos.tla`);
+    progress(`${instance} of ${rounds}: validating against Paxos.tla`);
     const file = writeMergedTrace(instance, cluster, folder);
     const result = file === undefined ? undefined : await validate(file);
     findings.events += result?.events ?? 0;
     ballot = Math.max(ballot, result?.ballots ?? -1);
     if (result !== undefined && result.failure === undefined) conforming += 1;
-    else findings.failures.push(`${instance}: ${result?.failure ?? 'nobody wrote a trace of it'}`);
+    else findings.failures.push(`${instance}: ${result?.failure ?? 'no node recorded a trace'}`);
   }
   return { conforming, ballot };
 }
@@ -246,7 +246,7 @@ async function request(
       await delay(50);
     }
     // The proposed value may still be chosen.
-    throw Object.assign(new Error('nobody answered'), { code: 'outcome-unknown' });
+    throw Object.assign(new Error('no node responded'), { code: 'outcome-unknown' });
   };
   callers += 1;
   const caller = { name: `client-${callers}`, incarnation: 0 };

@@ -44,11 +44,11 @@ it('reports a missing or duplicated change', async () => {
       ['r/a', 5, 1],
       ['r/a', 7, 3],
     ]),
-  ).toEqual(['a watcher saw version 3 of r/a after version 1']);
+  ).toEqual(['a watcher received version 3 of r/a after version 1']);
   expect(
     await watchProblems([
       ['r/a', 5, 1],
       ['r/a', 5, 1],
     ]),
-  ).toContain('a watcher was told of revision 5 after 5');
+  ).toContain('a watcher received revision 5 after 5');
 });

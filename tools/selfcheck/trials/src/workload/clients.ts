@@ -145,7 +145,7 @@ function createWorker(
 /** The error for a call that does not succeed although a majority is healthy. */
 function noProgressError(service: string, key: string): Error {
   return new Error(
-    `${service} has not answered for ${key} in ${progressTimeoutMs / 1000} s, although a majority is well.`,
+    `${service} has not responded for ${key} in ${progressTimeoutMs / 1000} s, although a majority is healthy.`,
   );
 }
 
@@ -172,7 +172,7 @@ export function watchChanges(client: Pick<StoreClient, 'watch' | 'put'>, keyPref
   const watch = async (): Promise<void> => {
     for await (const { revision, events } of client.watch({ prefix: keyPrefix }, { signal: stop.signal })) {
       if (revision <= lastRevision)
-        problems.push(`a watcher was told of revision ${revision} after ${lastRevision}`);
+        problems.push(`a watcher received revision ${revision} after ${lastRevision}`);
       lastRevision = revision;
       for (const { type, kv } of events) {
         changes += 1;
@@ -180,7 +180,7 @@ export function watchChanges(client: Pick<StoreClient, 'watch' | 'put'>, keyPref
         const before = versions.get(key);
         // Changes from before the watch started do not count as missing.
         if (type === 'put' && before !== undefined && kv.version !== before + 1)
-          problems.push(`a watcher saw version ${kv.version} of ${key} after version ${before}`);
+          problems.push(`a watcher received version ${kv.version} of ${key} after version ${before}`);
         versions.set(key, type === 'put' ? kv.version : 0);
       }
       if (versions.has(sentinel)) return;

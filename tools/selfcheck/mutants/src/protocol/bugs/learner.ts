@@ -2,7 +2,7 @@ import { type Mistake, parseBugs } from '../bug.js';
 
 /** Seeded bugs that make a learner learn the wrong value, and bugs in the host that runs the roles. */
 export const learnerBugs: readonly Mistake[] = parseBugs(`
-learner/counts-messages (three nodes): Counts messages and not acceptors: a vote that comes twice counts twice.
+learner/counts-messages (three nodes): Counts messages instead of acceptors, so a duplicated vote counts twice.
 @ learner.js
 - new Set(state.votes.get(bal)?.voters).add(acc)
 + [...(state.votes.get(bal)?.voters ?? []), acc]
@@ -10,7 +10,7 @@ learner/counts-messages (three nodes): Counts messages and not acceptors: a vote
 - context.quorums.isQuorum(voters)
 + 2 * voters.length > context.cluster.acceptors.length
 
-learner/mixes-ballots (three nodes): Counts votes of different ballots together, whatever they are for.
+learner/mixes-ballots (three nodes): Counts votes from different ballots together, regardless of their values.
 @ learner.js
 - new Set(state.votes.get(bal)?.voters).add(acc)
 + new Set(state.votes.get(0)?.voters).add(acc)
@@ -18,7 +18,7 @@ learner/mixes-ballots (three nodes): Counts votes of different ballots together,
 - .set(bal,
 + .set(0,
 
-learner/counts-by-value (five nodes): Counts votes for the same value together, whatever their ballots are.
+learner/counts-by-value (five nodes): Counts votes for the same value together, regardless of their ballots.
 @ learner.js
 - new Set(state.votes.get(bal)?.voters).add(acc)
 + new Set(state.votes.get(val)?.voters).add(acc)
@@ -26,7 +26,7 @@ learner/counts-by-value (five nodes): Counts votes for the same value together, 
 - .set(bal,
 + .set(val,
 
-learner/one-vote-is-enough (three nodes): Takes any vote for the choice of a quorum.
+learner/one-vote-is-enough (three nodes): Treats a single vote as a quorum.
 @ learner.js
 - context.quorums.isQuorum(voters)
 + true
@@ -36,13 +36,13 @@ learner/half-is-enough (five nodes): Waits for half of the acceptors, rounded do
 - context.quorums.isQuorum(voters)
 + voters.size >= Math.floor(context.cluster.acceptors.length / 2)
 
-learner/believes-a-report (three nodes): Takes a vote that a promise reports for what was chosen.
+learner/believes-a-report (three nodes): Treats a vote reported in a promise as chosen.
 @ learner.js
 - if (message.type === '2b')
 + if (message.type === '1b' && message.mval !== undefined) return learn(context, state, message.mbal, message.mval, false);
 +     if (message.type === '2b')
 
-learner/believes-a-proposal (three nodes): Takes a value that votes are asked for, in a 2a, for what was chosen.
+learner/believes-a-proposal (three nodes): Treats the value proposed in a 2a as chosen.
 @ learner.js
 - if (message.type === '2b')
 + if (message.type === '2a') return learn(context, state, message.bal, message.val, false);
@@ -53,14 +53,14 @@ learner/majority-of-learners (five nodes): Counts a majority of the learners ins
 - quorumSystem(cluster.quorums, cluster.acceptors)
 + quorumSystem(cluster.quorums, cluster.learners)
 
-learner/tells-one-vote (one distinguished learner): The distinguished learner tells the others that a value is chosen as soon as it has heard of one vote.
+learner/tells-one-vote (one distinguished learner): The distinguished learner announces a value as chosen after receiving a single vote.
 @ learner.js
 - return waitForVotes(context, counted);
 + const more = waitForVotes(context, counted);
 +     const told = context.cluster.learners.filter((other) => other !== context.id).map((to) => ({ type: 'send', to, message: { type: 'chosen', bal, val } }));
 +     return { ...more, effects: [...more.effects, ...told] };
 
-learner/stale-chosen (five nodes): Asked what was chosen before it knows, it tells the last vote that it has heard of; whoever asked believes it.
+learner/stale-chosen (five nodes): If queried before it has learned a value, reports the last vote it received as chosen, and the other learner accepts it.
 @ learner.js
 - if (state.chosen === undefined || from === context.id)
 + const last = [...state.votes].at(-1);
@@ -70,22 +70,22 @@ learner/stale-chosen (five nodes): Asked what was chosen before it knows, it tel
 
 # The order of effects, and completing the trace after a crash
 
-host/does-not-wait (three nodes): Nothing waits for the disk: messages leave before what they depend on is durable.
+host/does-not-wait (three nodes): Sends messages before the records they depend on are durable.
 @ effect-queue.js
 - after: appended
 + after: 0
 
-host/waits-for-one-less (three nodes): What is released waits for all records but the last.
+host/waits-for-one-less (three nodes): Releases effects one record early, before the last record they depend on is durable.
 @ effect-queue.js
 - after > durable
 + after > durable + 1
 
-host/trace-not-completed (three nodes): What the ledger has and the trace lacks after a crash is not written to the trace.
+host/trace-not-completed (three nodes): After a crash, does not add the steps that are in the WAL but missing from the trace.
 @ refinement.js
 - return missing;
 + return [];
 
-host/votes-not-completed (three nodes): Of what the ledger has and the trace lacks after a crash, votes are left out.
+host/votes-not-completed (three nodes): After a crash, does not add the votes that are in the WAL but missing from the trace.
 @ refinement.js
 - record.bal > trace.maxVBal
 + false

@@ -2,51 +2,51 @@ import { type Mistake, parseBugs } from '../bug.js';
 
 /** Seeded bugs in the proposer, in ballot numbering and in quorum systems. */
 export const proposerBugs: readonly Mistake[] = parseBugs(`
-# The wrong value from what is reported
+# Selecting the wrong value from the reported votes
 
-proposer/own-value (three nodes): Proposes what its client wants although votes are reported.
+proposer/own-value (three nodes): Proposes its client's value although votes were reported.
 @ proposer/proposer.js
 - highest.mbal >= 0 ? highest.mval : own
 + own ?? highest.mval
 
-proposer/lowest-ballot (five nodes that duel): Of the votes reported it takes the one in the lowest ballot.
+proposer/lowest-ballot (five nodes that duel): Selects the reported vote with the lowest ballot.
 @ proposer/proposer.js
 - vote.mbal > highest.mbal
 + vote.mbal >= 0 && (highest.mbal < 0 || vote.mbal < highest.mbal)
 
-proposer/most-frequent (five nodes that duel): Of the values reported it takes the most frequent.
+proposer/most-frequent (five nodes that duel): Selects the most frequently reported value.
 @ proposer/proposer.js
 - vote.mbal > highest.mbal
 + vote.mbal >= 0 && reported.filter(({ mval }) => mval === vote.mval).length > reported.filter(({ mval }) => mval !== undefined && mval === highest.mval).length
 
-proposer/first-reported (five nodes that duel): Takes the vote that was reported first.
+proposer/first-reported (five nodes that duel): Selects the first reported vote.
 @ proposer/proposer.js
 - vote.mbal > highest.mbal
 + highest.mbal < 0 && vote.mbal >= 0
 
-proposer/last-reported (five nodes that duel): Takes the vote that was reported last.
+proposer/last-reported (five nodes that duel): Selects the last reported vote.
 @ proposer/proposer.js
 - vote.mbal > highest.mbal
 + vote.mbal >= 0
 
-proposer/greatest-value (five nodes that duel): Of the values reported it takes the greatest, not that of the highest ballot.
+proposer/greatest-value (five nodes that duel): Selects the greatest reported value instead of the value with the highest ballot.
 @ proposer/proposer.js
 - vote.mbal > highest.mbal
 + vote.mbal >= 0 && vote.mval > (highest.mval ?? '')
 
-proposer/ballot-zero-is-none (three nodes): Takes a vote in ballot 0 for none.
+proposer/ballot-zero-is-none (three nodes): Treats a vote in ballot 0 as no vote.
 @ proposer/proposer.js
 - highest.mbal >= 0 ?
 + highest.mbal > 0 ?
 
-proposer/value-of-nobody (three nodes with slow disks): Asked only whether anything was chosen, it proposes a value that nobody wants.
+proposer/value-of-nobody (three nodes with slow disks): When it is only checking whether a value was chosen, proposes a value that no client submitted.
 @ proposer/proposer.js
 - safeValue(reported, state.value)
 + safeValue(reported, state.value ?? 'Z')
 
-# Answers that are counted wrongly
+# Miscounted responses
 
-proposer/counts-messages (three nodes): Counts promises and not acceptors: one that comes twice counts twice.
+proposer/counts-messages (three nodes): Counts promises instead of acceptors, so a duplicated promise counts twice.
 @ proposer/proposer.js
 - quorumAmong(context.quorums, promises.keys())
 + 2 * updated.phase.heard > context.cluster.acceptors.length ? new Set(promises.keys()) : undefined
@@ -54,12 +54,12 @@ proposer/counts-messages (three nodes): Counts promises and not acceptors: one t
 - phase: { ...phase, promises }
 + phase: { ...phase, promises, heard: (phase.heard ?? 0) + 1 }
 
-proposer/stale-promise (three nodes): Counts a promise for an earlier ballot of its own that comes late.
+proposer/stale-promise (three nodes): Counts a delayed promise for one of its earlier ballots.
 @ proposer/proposer.js
 - message.bal !== state.ballot
 + message.bal > state.ballot
 
-proposer/mixes-ballots (five nodes that duel): Keeps the promises of its last ballot when it begins the next.
+proposer/mixes-ballots (five nodes that duel): Carries the promises of its previous ballot over to the next.
 @ proposer/ballots.js
 - phase: { type: 'waiting' }
 + phase: { type: 'waiting', promises: state.phase.promises }
@@ -67,29 +67,29 @@ proposer/mixes-ballots (five nodes that duel): Keeps the promises of its last ba
 - promises: new Map()
 + promises: new Map(state.phase.promises)
 
-proposer/own-promise (three nodes with slow disks): Counts the promise of its own acceptor without asking it.
+proposer/own-promise (three nodes with slow disks): Counts a promise from its local acceptor without receiving one.
 @ proposer/ballots.js startBallot
 - promises: new Map()
 + promises: new Map([[id, { mbal: -1, mval: undefined }]])
 
-proposer/rejection-is-promise (three nodes): Takes any answer for a promise, a rejection too.
+proposer/rejection-is-promise (three nodes): Counts a rejection as a promise.
 @ proposer/proposer.js
 - return handleRejection(context, state, from, message, random)
 + return handlePromise(context, state, { type: '1b', acc: from, bal: message.bal, mbal: -1, mval: undefined })
 
-# Votes that are asked for too early, too often, or for two values
+# Premature, repeated or conflicting proposals
 
-proposer/first-promise-is-enough (three nodes): Asks for votes as soon as one acceptor has promised.
+proposer/first-promise-is-enough (three nodes): Starts phase 2 after a single promise.
 @ proposer/proposer.js
 - quorumAmong(context.quorums, promises.keys())
 + new Set(promises.keys())
 
-proposer/no-first-phase (three nodes): Asks for votes without asking for promises.
+proposer/no-first-phase (three nodes): Starts phase 2 without waiting for any promise.
 @ proposer/proposer.js
 - state.phase.type === 'idle' ? startBallot(context, state)
 + state.phase.type === 'idle' ? ((begun) => state.value === undefined || begun.state.phase.type !== 'preparing' ? begun : ((asked) => ({ state: asked.state, effects: [...begun.effects, ...asked.effects] }))(propose(context, begun.state, state.value)))(startBallot(context, state))
 
-proposer/proposes-again (five nodes): Proposes again in the same ballot, with the votes reported so far, whenever one more promise comes.
+proposer/proposes-again (five nodes): On every additional promise, proposes again in the same ballot, based on the votes reported so far.
 @ proposer/proposer.js
 - phase.type !== 'preparing'
 + phase.promises === undefined
@@ -97,12 +97,12 @@ proposer/proposes-again (five nodes): Proposes again in the same ballot, with th
 - phase = { type: 'proposing', val,
 + phase = { type: 'proposing', promises: state.phase.promises, val,
 
-proposer/value-changed-in-retry (three nodes with slow disks): Asks a second time for its own value and not for the one that was safe.
+proposer/value-changed-in-retry (three nodes with slow disks): Retransmits the 2a with its own value instead of the safe value.
 @ proposer/ballots.js
 - val: phase.val
 + val: state.value ?? phase.val
 
-proposer/tells-proposal-as-chosen (three nodes with slow disks): Tells a learner that asks it to finish that the value it has asked votes for is chosen.
+proposer/tells-proposal-as-chosen (three nodes with slow disks): When a learner asks it to finish the instance, reports the value that it has only proposed as chosen.
 @ proposer/proposer.js
 - if (message.type === 'finish'
 + if (message.type === 'finish' && state.phase.type === 'proposing')
@@ -111,49 +111,49 @@ proposer/tells-proposal-as-chosen (three nodes with slow disks): Tells a learner
 
 # Two values in one ballot
 
-ballot/shared-slice (three nodes): The first two proposers have the same ballots.
+ballot/shared-slice (three nodes): The first two proposers share the same ballot numbers.
 @ ballot.js
 - proposers.indexOf(proposer)
 + Math.max(0, proposers.indexOf(proposer) - 1)
 
-ballot/next-number (three nodes): Takes the next number above all it has heard of, whoever has that ballot.
+ballot/next-number (three nodes): Uses the next number above the highest ballot it has seen, even if another proposer owns that ballot.
 @ ballot.js
 - offset + rounds * proposers.length
 + Math.max(offset, above + 1)
 
-ballot/begun-again (three nodes): Begins the next ballot above what others have, and so its own last one again.
+ballot/begun-again (three nodes): Picks its next ballot above those of other proposers only, so it reuses its own last ballot.
 @ proposer/ballots.js startBallot
 - Math.max(state.ballot, state.highest)
 + state.highest
 
-# Sets that are too small
+# Quorums that do not intersect
 
-quorum/exactly-half (four nodes): Exactly half of the acceptors are a quorum.
+quorum/exactly-half (four nodes): Accepts exactly half of the acceptors as a quorum.
 @ quorums.js
 - > acceptors.length
 + >= acceptors.length
 
-quorum/half-of-the-weight (weights 2, 1, 1): Exactly half of the weight is a quorum.
+quorum/half-of-the-weight (weights 2, 1, 1): Accepts exactly half of the total weight as a quorum.
 @ quorums.js
 - > all
 + >= all
 
-quorum/weights-ignored (weights 2, 1, 1): Every acceptor weighs the same, whatever the configuration says.
+quorum/weights-ignored (weights 2, 1, 1): Ignores the configured weights, and weights all acceptors equally.
 @ quorums.js
 - quorums.weights[acceptor] ?? 0
 + 1
 
-quorum/row-or-column (a grid of 2 by 2): A row or a column of the grid is a quorum: two rows do not meet.
+quorum/row-or-column (a grid of 2 by 2): Accepts a single row or column of the grid as a quorum, although two rows do not intersect.
 @ quorums.js
 - containsOneOf(rows, among) && containsOneOf(columns, among)
 + containsOneOf(rows, among) || containsOneOf(columns, among)
 
-quorum/one-of-a-set (explicit quorums): One acceptor of an explicit quorum stands for all of it.
+quorum/one-of-a-set (explicit quorums): Accepts any one acceptor of an explicit quorum as the whole quorum.
 @ quorums.js
 - set.every(
 + set.some(
 
-quorum/one-less (three nodes): One acceptor less than a majority is a quorum: minorities, which need not meet.
+quorum/one-less (three nodes): Accepts one acceptor fewer than a majority as a quorum, although such sets need not intersect.
 @ quorums.js
 - return (among) => 2 * count(acceptors, among) > acceptors.length
 + return (among) => 2 * (count(acceptors, among) + 1) > acceptors.length
