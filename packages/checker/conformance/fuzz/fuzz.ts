@@ -18,11 +18,13 @@ const { values } = parseArgs({
 const [runs, seed] = [Number(values.runs), Number(values.seed)];
 
 function report(name: string, { read, refused }: FuzzCounts): void {
-  console.log(`${name}: ${read + refused} inputs, seed ${seed}: ${read} read, ${refused} refused, no finds`);
+  console.log(
+    `${name}: ${read + refused} inputs, seed ${seed}: ${read} accepted, ${refused} rejected, no failures`,
+  );
 }
 
 if (![runs, seed].every((number) => Number.isSafeInteger(number) && number >= 0)) {
-  console.error('--runs and --seed take a number.');
+  console.error('--runs and --seed must be non-negative integers.');
   process.exitCode = 2;
 } else {
   try {

@@ -30,7 +30,7 @@ export async function fuzzFiles(runs: number, seed: number): Promise<FuzzCounts>
     try {
       const lines = ndjson(await readGraph({ chunks: [input], file: 'x' }));
       const again = ndjson(await readGraph({ chunks: [lines] }));
-      if (again !== lines) throw new Error('read back as another graph');
+      if (again !== lines) throw new Error('the round trip changed the graph');
       counts.read++;
     } catch (error) {
       if (!(error instanceof InputError) || inWords(error).includes('\n')) {

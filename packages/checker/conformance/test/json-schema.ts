@@ -76,13 +76,13 @@ export function validator(root: Schema): (json: unknown, schema?: Json) => boole
       if (annotations.has(keyword)) return true;
       if (keyword === '$ref') return fits(json, definition(operand as string));
       const check = checks[keyword];
-      if (check === undefined) throw new Error(`the keyword ${keyword} is not known here`);
+      if (check === undefined) throw new Error(`unknown keyword ${keyword}`);
       return check(json, operand, fits, schema as Schema);
     });
   };
   const definition = (ref: string): Json => {
     const found = (root['$defs'] as Schema)[ref.replace('#/$defs/', '')];
-    if (found === undefined) throw new Error(`there is no ${ref}`);
+    if (found === undefined) throw new Error(`unresolved reference ${ref}`);
     return found;
   };
   return (json, schema = root) => fits(json, schema);

@@ -12,20 +12,28 @@ export const mappingSchemaFile: string = resolve(import.meta.dirname, '../../../
 const from = (template: z.ZodType): z.ZodType =>
   z
     .strictObject({
-      '#from': template.describe('What is taken: a path, a name, or any other template.'),
-      match: z.string().optional().describe('A regular expression. Its first group is what is taken on.'),
+      '#from': template.describe('The input value: a path, a name, or any other template.'),
+      match: z
+        .string()
+        .optional()
+        .describe('A regular expression. The result is its first capture group, or else the whole match.'),
       each: template
         .optional()
-        .describe('What each element (@) becomes; those of an object are [name, value].'),
+        .describe(
+          'A template applied to each element (@). The elements of an object are [name, value] pairs.',
+        ),
       map: z
         .union([z.record(z.string(), observedValue), z.string()])
         .optional()
-        .describe('New values by the texts of old ones, or the name of such a table.'),
-      as: z.enum(conversions).optional().describe('What it is made into.'),
-      else: template.optional().describe('What stands for it if there is none.'),
-      optional: z.literal(true).optional().describe('If there is none, what would hold it is left out.'),
+        .describe('A table that maps input values, as strings, to their replacements, or the name of one.'),
+      as: z.enum(conversions).optional().describe('The type to convert the value to.'),
+      else: template.optional().describe('The fallback if the value is missing.'),
+      optional: z
+        .literal(true)
+        .optional()
+        .describe('Omit the enclosing field or element if the value is missing.'),
     })
-    .describe('Something that is made of what the line has.');
+    .describe('A value computed from the line.');
 
 /** A value computed from a line. */
 const template: z.ZodType = z
@@ -33,35 +41,37 @@ const template: z.ZodType = z
     z.union([
       z.boolean(),
       z.number(),
-      z.string().describe('A path ($.a.b), a name ($<node>), an element (@) in "each"; else a text.'),
+      z.string().describe('A path ($.a.b), a name ($<node>), the element (@) in "each", or else a string.'),
       z.array(template).describe('A tuple or sequence.'),
       from(template),
-      z.strictObject({ '#constant': observedValue }).describe('This, even if it looks like a path.'),
+      z
+        .strictObject({ '#constant': observedValue })
+        .describe('A literal value, even if it looks like a path.'),
       z.strictObject({ '#set': z.array(template) }).describe('A set.'),
       z
         .strictObject({ '#contains': z.array(template) })
-        .describe('A set that has, for each, an element like it.'),
+        .describe('A set that contains a matching element for each of these patterns.'),
       z.strictObject({ '#tup': z.array(template) }).describe('A tuple or sequence.'),
-      z.strictObject({ '#map': z.array(template) }).describe('A function: pairs of an argument and a value.'),
+      z.strictObject({ '#map': z.array(template) }).describe('A function, as [argument, value] pairs.'),
       z.strictObject({ '#bigint': z.string().regex(/^-?\d{1,10000}$/) }).describe('An integer of any size.'),
       z
         .record(z.string().regex(/^(?!#)/), template)
-        .describe('A record or a function. Names of fields may be paths or names ($…), too.'),
+        .describe('A record or a function. Field names may also be paths or names ($…).'),
     ]),
   )
-  .meta({ id: 'template', description: 'A value that is made of a line, or a constant.' });
+  .meta({ id: 'template', description: 'A constant, or a value computed from a line.' });
 
 const scalar = z.union([z.string(), z.number(), z.boolean(), z.null()]);
 const condition = z
   .union([
     scalar,
-    z.array(scalar).min(1).describe('One of these.'),
+    z.array(scalar).min(1).describe('Matches any of these values.'),
     z
       .strictObject({ match: z.string() })
-      .describe('A regular expression; its groups have names for $<name>.'),
-    z.strictObject({ exists: z.boolean() }).describe('Whether there is such a field.'),
+      .describe('A regular expression. Its named groups are available as $<name>.'),
+    z.strictObject({ exists: z.boolean() }).describe('Whether the field must be present or absent.'),
   ])
-  .meta({ id: 'condition', description: 'What is asked of a field.' });
+  .meta({ id: 'condition', description: 'A condition on a field.' });
 
 /** The complete schema of a mapping file. */
 export const wholeMapping: z.ZodType = mappingSchema({

@@ -40,9 +40,7 @@ it('the trace example distinguishes a conforming trace from a diverging one', as
     [{ trace: 1, spec: 'Switch' }, ...events].map((line) => JSON.stringify(line)).join('\n');
   const module = moduleWith("on' = ~on");
   expect(await validate(module, trace([flip]))).toBeUndefined();
-  expect(await validate(module, trace([flip, flip]))).toMatch(
-    /^line 3: Flip: Flip is possible in this state/,
-  );
+  expect(await validate(module, trace([flip, flip]))).toMatch(/^line 3: Flip: Flip is enabled in this state/);
 });
 
 it('each deprecated options type points to another options type', () => {

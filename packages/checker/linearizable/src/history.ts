@@ -95,10 +95,10 @@ export function operationsOf(history: Iterable<HistoryEvent>): Operation[] {
     if (call === undefined) {
       // An annotation, such as a crash, which belongs to no operation.
       if (type === 'info' && (!names.has(f) || crashed.has(process))) continue;
-      throw unbalancedError(`process ${process} returns from "${f}", which it has not called`, event, index);
+      throw unbalancedError(`process ${process} completes "${f}" without invoking it`, event, index);
     }
     if (type !== 'info' && call.event.f !== f) {
-      const message = `process ${process} returns from "${f}", but it has called "${call.event.f}"`;
+      const message = `process ${process} completes "${f}", but invoked "${call.event.f}"`;
       throw unbalancedError(message, event, index);
     }
     open.delete(process);
@@ -130,8 +130,8 @@ function toOperation({ index, event }: IndexedEvent, completion: IndexedEvent | 
 }
 
 function overlappingCallError(event: HistoryEvent, before: HistoryEvent, index: number): HistoryError {
-  const where = before.line === undefined ? '' : ` in line ${before.line}`;
-  const message = `process ${event.process} calls "${event.f}" before its call of "${before.f}"${where} has returned`;
+  const where = before.line === undefined ? '' : ` on line ${before.line}`;
+  const message = `process ${event.process} invokes "${event.f}" before its "${before.f}"${where} has completed`;
   return unbalancedError(message, event, index);
 }
 

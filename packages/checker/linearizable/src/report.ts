@@ -52,7 +52,7 @@ function drawList({ part, operation }: NotLinearizable, mark: (text: string) => 
   });
   const rest = part.length - shown.length;
   return [
-    ...(rest > 0 ? [`${rest === 1 ? '1 operation' : `${rest} operations`}, and then`] : []),
+    ...(rest > 0 ? [`${rest === 1 ? '1 earlier operation' : `${rest} earlier operations`}, then`] : []),
     ...lines,
   ].join('\n');
 }
@@ -137,12 +137,12 @@ export function explain(verdict: NotLinearizable): readonly string[] {
     return [`${subject}: the revision of ${label} contradicts that of ${labelOf(other)}`];
   }
   const where = verdict.key === undefined ? '' : `, on key ${formatValue(verdict.key)}`;
-  const sentence = `${subject}${where}: ${label} fits into no order of the operations`;
+  const sentence = `${subject}${where}: ${label} cannot be linearized`;
   if (possible.length === 0) return [sentence];
   const shown = possible.slice(0, possible.length === 9 ? 9 : 8).map(formatValue);
   if (possible.length > shown.length) shown.push(`${possible.length - shown.length} others`);
   const last = shown.pop() ?? '';
-  return [sentence, `possible: ${shown.length === 0 ? last : `${shown.join(', ')} or ${last}`}`];
+  return [sentence, `valid results: ${shown.length === 0 ? last : `${shown.join(', ')} or ${last}`}`];
 }
 
 const charWidth = 8;

@@ -13,14 +13,14 @@ export function append(value: unknown, suffix: unknown): unknown {
   if (typeof suffix === 'string' && (typeof value === 'string' || value === null))
     return `${value ?? ''}${suffix}`;
   if (value !== null && !Array.isArray(value)) {
-    throw new HistoryError('operation', `nothing can be appended to ${canonical(value)}: it is no list`);
+    throw new HistoryError('operation', `cannot append to ${canonical(value)}: it is not a list`);
   }
   return [...(value ?? []), suffix];
 }
 
 /** The error for an operation that a model does not support. */
 export function unknownOperation(model: string, f: string, known: string): HistoryError {
-  return new HistoryError('operation', `a ${model} has no operation "${f}", only ${known}`);
+  return new HistoryError('operation', `the ${model} model has no operation "${f}"; it supports ${known}`);
 }
 
 /** Canonical JSON, with sorted properties, so that equal values give equal strings. */

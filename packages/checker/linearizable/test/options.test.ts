@@ -8,5 +8,5 @@ test.each([
   ['drawText', () => drawText({} as never, { width: 80 } as never)],
 ])('%s rejects an unknown option', (name, call) => {
   expect(call).toThrow(expect.objectContaining({ code: 'unknown-option' }));
-  expect(call).toThrow(new RegExp(`^${name} does not know "`));
+  expect(call).toThrow(new RegExp(`^${name} has no option "`));
 });

@@ -8,7 +8,7 @@ it('reports an unknown option and lists the known ones', () => {
   // @ts-expect-error Nothing has the name date.
   namesOf<{ id: string }>()('id date');
   expect(unknownName({ id: 'a1', date: 'x' }, known, 'replicate')).toBe(
-    'replicate does not know "date": it takes id, data.',
+    'replicate has no option "date"; valid options: id, data.',
   );
   expect(unknownName({ id: 'a1', date: undefined }, known, 'replicate')).toBeUndefined();
   expect(unknownName(undefined, known, 'replicate')).toBeUndefined();

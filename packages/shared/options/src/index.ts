@@ -15,7 +15,9 @@ export function unknownName(options: object | undefined, known: object, owner: s
   const unknown = Object.entries(options ?? {}).find(
     ([name, value]) => value !== undefined && !Object.hasOwn(known, name),
   );
-  return unknown && `${owner} does not know "${unknown[0]}": it takes ${Object.keys(known).join(', ')}.`;
+  return (
+    unknown && `${owner} has no option "${unknown[0]}"; valid options: ${Object.keys(known).join(', ')}.`
+  );
 }
 
 /** The union of the space-separated words in a string. */

@@ -27,7 +27,7 @@ function measure(name, trace, count) {
   const nanoseconds = ((performance.now() - start) * 1e6) / count;
   const formatted =
     nanoseconds < 1000 ? `${nanoseconds.toFixed(1)} ns` : `${(nanoseconds / 1000).toFixed(1)} µs`;
-  console.log(`${name.padEnd(24)} ${formatted.padStart(10)} a step`);
+  console.log(`${name.padEnd(24)} ${formatted.padStart(10)} per step`);
 }
 
 try {

@@ -86,20 +86,20 @@ describe('a recorder on a file', () => {
     runOnce('A');
     appendFileSync(path, 'torn');
     const before = readFileSync(path, 'utf8');
-    expect(() => runOnce('B', 'b')).toThrow(`${path}:2: this event is one of the process a,`);
+    expect(() => runOnce('B', 'b')).toThrow(`${path}:2: this event belongs to process a,`);
     expect(() => runOnce('B', 'a', { ...header, spec: 'Q' })).toThrow(
-      `${path}:1: spec: this trace was begun with "P", and now it is "Q". Give the process what it had then, or another trace.`,
+      `${path}:1: spec: the trace was started with "P", but the value is now "Q". Restore the original value, or use a new trace file.`,
     );
     expect(() => runOnce('B', 'a', { ...header, hidden: ['H'] })).toThrow(
-      'hidden: this trace was begun with none, and now it is ["H"].',
+      'hidden: the trace was started with none, but the value is now ["H"].',
     );
     expect(() => runOnce('B', 'a', { ...header, constants: { N: 'x'.repeat(99) } })).toThrow(
-      /and now it is \{"N":"x{74}…\. Give/u,
+      /is now \{"N":"x{74}…\. Restore/u,
     );
     expect(readFileSync(path, 'utf8')).toBe(before);
     writeFileSync(path, before.replace('"clock"', '"total"'));
     expect(() => runOnce('B')).toThrow(
-      'order: this trace was begun with "total", and a recorder writes "clock".',
+      'order: the trace was started with "total", but the recorder writes "clock".',
     );
   });
 

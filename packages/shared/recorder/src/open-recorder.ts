@@ -90,7 +90,7 @@ function isSystemError(error: unknown): error is NodeJS.ErrnoException {
 
 function readError(path: string, cause: unknown): RecorderError {
   const reason = cause instanceof Error ? cause.message : String(cause);
-  const message = `cannot read the trace ${path} (${reason}): the process cannot go on with it.`;
+  const message = `cannot read the trace ${path} (${reason}), so recording cannot resume.`;
   return new RecorderError('read-failed', message, { cause });
 }
 
@@ -101,11 +101,11 @@ function checkHeader(file: string, found: RecordedHeader, expected: RecordedHead
     if (field === 'meta' || field === 'order') continue;
     const [stored, current] = [canonical(found[field]), canonical(expected[field])];
     if (stored === current) continue;
-    const message = `${formatLocation(file, 1)}: ${field}: this trace was begun with ${abbreviate(stored)}, and now it is ${abbreviate(current)}. Give the process what it had then, or another trace.`;
+    const message = `${formatLocation(file, 1)}: ${field}: the trace was started with ${abbreviate(stored)}, but the value is now ${abbreviate(current)}. Restore the original value, or use a new trace file.`;
     throw new RecorderError('other-header', message);
   }
   if (found['order'] !== 'clock') {
-    const message = `${formatLocation(file, 1)}: order: this trace was begun with ${abbreviate(canonical(found['order']))}, and a recorder writes "clock". Give the process another trace.`;
+    const message = `${formatLocation(file, 1)}: order: the trace was started with ${abbreviate(canonical(found['order']))}, but the recorder writes "clock". Use a new trace file.`;
     throw new RecorderError('other-header', message);
   }
 }

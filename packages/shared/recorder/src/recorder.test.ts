@@ -56,15 +56,17 @@ describe('a recorder', () => {
   it('rejects invalid events and clocks, and stays usable', () => {
     const sink = memorySink();
     const a = recorder({ process: 'a', header, sink });
-    const emptyEvent = /must say something/u;
+    const emptyEvent = /the event is empty/u;
     for (const event of [{}, { meta: 1 }, { params: {} }, { state: {}, derived: {} }]) {
       expect(() => a.record(event)).toThrow(emptyEvent);
     }
-    expect(() => a.record({ action: 'A', meta: 1n })).toThrow(/cannot be written as JSON: .*BigInt/u);
+    expect(() => a.record({ action: 'A', meta: 1n })).toThrow(
+      /cannot serialize the event as JSON: .*BigInt/u,
+    );
     for (const clock of [{ b: -1 }, { b: 0.5 }, { b: '1' }, { '': 1 }, JSON.parse('{"__proto__":1}'), [1]]) {
-      expect(() => a.receive(clock as never)).toThrow(/a clock that is none/u);
+      expect(() => a.receive(clock as never)).toThrow(/invalid vector clock/u);
     }
-    expect(() => recorder({ process: '', header, sink })).toThrow(/cannot be called ""/u);
+    expect(() => recorder({ process: '', header, sink })).toThrow(/invalid process name ""/u);
     a.record({ action: 'A' });
     a.flush();
     expect(lines(sink.text)[1]).toMatchObject({ seq: 0, clock: { a: 1 } });

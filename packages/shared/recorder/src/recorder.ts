@@ -176,14 +176,14 @@ function isRecord(value: unknown): value is object {
 /** Serializes the fields of an event as the rest of a JSON object, without the opening brace. */
 function serializeFields({ action, params, state, derived, meta }: RecordedEvent): string {
   if (action === undefined && isEmpty(state) && isEmpty(derived)) {
-    const message = 'an event must say something: it needs at least one of action, state and derived.';
+    const message = 'the event is empty: it needs at least one of action, state and derived.';
     throw new RecorderError('event', message);
   }
   try {
     return traceJson({ action, params, state, derived, meta }).slice(1);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new RecorderError('event', `an event cannot be written as JSON: ${reason}.`, { cause });
+    throw new RecorderError('event', `cannot serialize the event as JSON: ${reason}.`, { cause });
   }
 }
 

@@ -7,8 +7,7 @@ const event = (seq: number, own: number = seq + 1, process = 'a'): string =>
   `${JSON.stringify({ process, seq, clock: { b: 2, [process]: own }, action: 'Ä' })}\n`;
 const resume = (text: string): ReturnType<typeof resumeTrace> =>
   resumeTrace(Buffer.from(text), { file: 't.ndjson' });
-const advice =
-  ' The trace is damaged: keep it for whoever looks into it, and let the process begin another one.';
+const advice = ' The trace is corrupt: keep it for diagnosis, and start a new trace file.';
 
 describe('resuming a trace', () => {
   it('returns its header, its events, and the next sequence number', () => {
@@ -66,32 +65,38 @@ describe('resuming a trace', () => {
 
 describe('a trace is rejected', () => {
   it.each([
-    [`${headerLine + event(0)}{"proc\n${event(1)}`, ':3: this line is not JSON, and it is not the last one.'],
-    [`${headerLine}\n`, ':2: this line is not JSON, and it is not the last one.'],
-    [`${headerLine}null\n`, ':2: this is not an event with process, seq and clock.'],
+    [
+      `${headerLine + event(0)}{"proc\n${event(1)}`,
+      ':3: this line is not JSON, and it is not the last line.',
+    ],
+    [`${headerLine}\n`, ':2: this line is not JSON, and it is not the last line.'],
+    [`${headerLine}null\n`, ':2: expected an event with process, seq and clock.'],
     [
       `${headerLine}{"process":"a","seq":0,"clock":{"a":-1}}\n`,
-      ':2: this is not an event with process, seq and clock.',
+      ':2: expected an event with process, seq and clock.',
     ],
-    [event(0), ':1: this is not the header of a trace of version 1.'],
-    ['{"trace":2,"spec":"P"}\n', ':1: this is not the header of a trace of version 1.'],
-    [headerLine + event(0) + event(2), ':3: seq is 2, and 0 comes before it.'],
-    [headerLine + event(1) + event(2, 2), ':3: the own entry of the clock does not rise: 2 after 2.'],
+    [event(0), ':1: expected a version 1 trace header.'],
+    ['{"trace":2,"spec":"P"}\n', ':1: expected a version 1 trace header.'],
+    [headerLine + event(0) + event(2), ':3: seq 2 follows seq 0.'],
+    [
+      headerLine + event(1) + event(2, 2),
+      ":3: the process's own clock entry does not increase: 2 follows 2.",
+    ],
   ])('%j', (text, message) => {
     expect(() => resume(text)).toThrow(`t.ndjson${message}${advice}`);
   });
 
   it('if it belongs to another process', () => {
-    const message = /:3: this event is one of the process c, and the trace is to be that of a: give each/u;
+    const message = /:3: this event belongs to process c, but the trace belongs to a\. Use a separate/u;
     expect(() => resume(headerLine + event(0) + event(1, 2, 'c'))).toThrow(message);
     expect(() => resumeTrace(Buffer.from(headerLine + event(0)), { process: 'c' })).toThrow(
-      'line 2: this event is one of the process a, and the trace is to be that of c: give each process a file of its own.',
+      'line 2: this event belongs to process a, but the trace belongs to c. Use a separate file for each process.',
     );
   });
 
   it('if it is not UTF-8, or a line is too long', () => {
     const bytes = Buffer.concat([Buffer.from(headerLine), Buffer.from([0xc3, 0x28, 10])]);
-    expect(() => resumeTrace(bytes)).toThrow(`line 2: this line is not UTF-8.${advice}`);
+    expect(() => resumeTrace(bytes)).toThrow(`line 2: this line is not valid UTF-8.${advice}`);
     const resumer = traceResumer(() => undefined);
     const zeros = new Uint8Array(1024 * 1024);
     expect(() => {

@@ -93,21 +93,21 @@ function parse(text: string, location: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw corruptionError(location, 'this line is not JSON, and it is not the last one');
+    throw corruptionError(location, 'this line is not JSON, and it is not the last line');
   }
 }
 
 function asHeader(value: unknown, location: string): RecordedHeader {
   const header = value as Partial<RecordedHeader> | null;
   if (header?.trace === 1 && typeof header.spec === 'string') return header as RecordedHeader;
-  throw corruptionError(location, 'this is not the header of a trace of version 1');
+  throw corruptionError(location, 'expected a version 1 trace header');
 }
 
 function asEvent(value: unknown, location: string): WrittenEvent {
   const event = value as Partial<WrittenEvent> | null;
   const isValid = typeof event?.process === 'string' && isCount(event.seq) && isVectorClock(event.clock);
   if (isValid) return event as WrittenEvent;
-  throw corruptionError(location, 'this is not an event with process, seq and clock');
+  throw corruptionError(location, 'expected an event with process, seq and clock');
 }
 
 function isCount(value: unknown): boolean {
@@ -123,19 +123,22 @@ function checkPosition(
   location: string,
 ): void {
   if (process !== before.process) {
-    const message = `${location}: this event is one of the process ${process}, and the trace is to be that of ${before.process}: give each process a file of its own.`;
+    const message = `${location}: this event belongs to process ${process}, but the trace belongs to ${before.process}. Use a separate file for each process.`;
     throw new RecorderError('other-process', message);
   }
   const { last } = before;
   if (last === undefined) return;
-  if (seq !== last.seq + 1) throw corruptionError(location, `seq is ${seq}, and ${last.seq} comes before it`);
+  if (seq !== last.seq + 1) throw corruptionError(location, `seq ${seq} follows seq ${last.seq}`);
   const [own, earlier] = [clock[process] ?? 0, last.clock[process] ?? 0];
   if (own <= earlier)
-    throw corruptionError(location, `the own entry of the clock does not rise: ${own} after ${earlier}`);
+    throw corruptionError(
+      location,
+      `the process's own clock entry does not increase: ${own} follows ${earlier}`,
+    );
 }
 
 function corruptionError(location: string, reason: string): RecorderError {
-  const message = `${location}: ${reason}. The trace is damaged: keep it for whoever looks into it, and let the process begin another one.`;
+  const message = `${location}: ${reason}. The trace is corrupt: keep it for diagnosis, and start a new trace file.`;
   return new RecorderError('damaged', message);
 }
 
@@ -176,7 +179,7 @@ function createLineSplitter(
     try {
       return decoder.decode(Buffer.concat(parts));
     } catch {
-      throw createError(number, 'this line is not UTF-8');
+      throw createError(number, 'this line is not valid UTF-8');
     }
   };
   return {

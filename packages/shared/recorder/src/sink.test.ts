@@ -58,8 +58,8 @@ it('continues after short writes, and syncs at the end', () => {
 
 it('reports a full or failing disk', () => {
   const message = (reason: string): string =>
-    `cannot write the trace t (${reason}): the process must stop, since what it does from now on would be missing there.`;
-  expect(() => createSink(disk(2), 't').write('abc\n')).toThrow(message('it takes no more bytes'));
+    `cannot write the trace t (${reason}). The process must stop, because its further steps would not be recorded.`;
+  expect(() => createSink(disk(2), 't').write('abc\n')).toThrow(message('no bytes were written'));
   const full: FileOperations = {
     ...disk(),
     write() {

@@ -98,7 +98,7 @@ export function createSink(
         file ??= files.open(path);
         for (let rest: Uint8Array = Buffer.from(lines); rest.length > 0; ) {
           const written = files.write(file, rest);
-          if (written <= 0) throw new Error('it takes no more bytes');
+          if (written <= 0) throw new Error('no bytes were written');
           rest = rest.subarray(written);
         }
         if (sync) files.sync(file);
@@ -116,7 +116,7 @@ export function createSink(
 /** The error for a trace that cannot be written. */
 export function writeError(path: string, cause: unknown): RecorderError {
   const reason = cause instanceof Error ? cause.message : String(cause);
-  const message = `cannot write the trace ${path} (${reason}): the process must stop, since what it does from now on would be missing there.`;
+  const message = `cannot write the trace ${path} (${reason}). The process must stop, because its further steps would not be recorded.`;
   return new RecorderError('write-failed', message, { cause });
 }
 
@@ -169,7 +169,7 @@ function copy(from: number, to: number, length: number): void {
   const chunk = Buffer.alloc(chunkBytes);
   for (let remaining = length; remaining > 0; ) {
     const size = readSync(from, chunk, 0, Math.min(remaining, chunkBytes), null);
-    if (size === 0) throw new Error('it has become shorter');
+    if (size === 0) throw new Error('the file was truncated');
     for (let offset = 0; offset < size; ) offset += writeSync(to, chunk, offset, size - offset);
     remaining -= size;
   }

@@ -30,14 +30,15 @@ export interface ProcessClock {
 
 export function createProcessClock(process: string, start: VectorClock = {}): ProcessClock {
   if (!isProcessName(process)) {
-    throw new RecorderError('process', `a process of a trace cannot be called ${JSON.stringify(process)}.`);
+    throw new RecorderError('process', `invalid process name ${JSON.stringify(process)}.`);
   }
   const latest = new Map(Object.entries(start));
   return {
     tick: () => void latest.set(process, (latest.get(process) ?? 0) + 1),
     merge(clock) {
       if (!isVectorClock(clock)) {
-        const message = 'a message came with a clock that is none: check what comes with isVectorClock.';
+        const message =
+          'received a message with an invalid vector clock; validate incoming clocks with isVectorClock.';
         throw new RecorderError('clock', message);
       }
       for (const name of Object.keys(clock)) {

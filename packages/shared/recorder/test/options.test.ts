@@ -11,5 +11,5 @@ test.each([
   ['openRecorder', () => openRecorder('a1.ndjson', { process: 'a1', header, synch: true } as never)],
 ])('%s rejects an unknown option', (name, call) => {
   expect(call).toThrow(expect.objectContaining({ code: 'unknown-option' }));
-  expect(call).toThrow(new RegExp(`^${name} does not know "`));
+  expect(call).toThrow(new RegExp(`^${name} has no option "`));
 });

@@ -109,7 +109,7 @@ function agreementKey(
   return texts.map((text) => (['none', 'expected'].includes(text) ? text : `${text === first}`)).join(' ');
 }
 
-const sideNames = { actual: 'the code', compiled: 'the compiled text' } as const;
+const sideNames = { actual: 'the TypeScript', compiled: 'the compiled specification' } as const;
 
 /** Returns the index in `actual` of each operator of `expected`. */
 function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName: string): readonly number[] {
@@ -118,7 +118,7 @@ function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName
   if (missing.length > 0) {
     throw new InputError(
       'operators-differ',
-      `TLC evaluated ${missing.join(', ')}, which ${sideName} does not define; define it, or export the model again`,
+      `TLC evaluated ${missing.join(', ')}, which ${sideName} does not define; add the definition, or export the model again`,
     );
   }
   const known = new Set(expected.signatures.map(({ name }) => name));
@@ -126,7 +126,7 @@ function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName
   if (extra.length > 0) {
     throw new InputError(
       'operators-differ',
-      `${sideName} defines ${extra.join(', ')}, which TLC has not evaluated; export the model again`,
+      `${sideName} defines ${extra.join(', ')}, which TLC did not evaluate; export the model again`,
     );
   }
   return expected.signatures.map(({ name }) => indices.get(name) as number);

@@ -127,6 +127,6 @@ describe('check', () => {
     const found = exported();
     const { signatures } = found.operators;
     const fewer = { ...found, operators: { ...found.operators, signatures: signatures.slice(0, 1) } };
-    expect(() => check(instantiate(counter(), constants), fewer)).toThrow(/which TLC has not evaluated/);
+    expect(() => check(instantiate(counter(), constants), fewer)).toThrow(/which TLC did not evaluate/);
   });
 });

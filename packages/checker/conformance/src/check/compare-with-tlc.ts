@@ -111,7 +111,7 @@ export function compareWithTlc(
   { graph, expanded }: { readonly graph: StateGraph; readonly expanded: number },
 ): TlcComparison {
   if (exported.variables.toSorted().join() !== graph.variables.toSorted().join()) {
-    const message = `the export has the variables ${exported.variables.join(', ')}, and the compiled text ${graph.variables.join(', ')}`;
+    const message = `the export has the variables ${exported.variables.join(', ')}, but the compiled specification has ${graph.variables.join(', ')}`;
     throw new InputError('other-variables', message);
   }
   const bare = withoutParameters(exported, graph);

@@ -179,5 +179,5 @@ function pathToNextLevel({ cuts, edges, leaving }: Lattice, start: number): read
       if (!paths.has(to)) paths.set(to, [...path, edge]);
     }
   }
-  throw new Error('a node of a lattice leads to no event');
+  throw new Error('no event is reachable from this lattice node');
 }

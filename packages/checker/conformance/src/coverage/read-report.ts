@@ -31,7 +31,7 @@ export function readReport(json: unknown, graph: StateGraph, against: string, lo
       const [stated, counted] = [report[kind][field], counts[kind][field]];
       if (stated === counted) continue;
       const what = field === 'total' ? 'the graph has' : 'its sets have';
-      throw corruptReport(`${kind}.${field}`, `is ${stated}, and ${what} ${counted}`, location);
+      throw corruptReport(`${kind}.${field}`, `is ${stated}, but ${what} ${counted}`, location);
     }
   }
   return { report, tally: numbering === undefined ? tally : translateTally(tally, numbering) };
@@ -42,45 +42,47 @@ function findNumbering(report: StoredReport, graph: StateGraph, against: string,
   const isSameSize = report.states.total === graph.size && report.steps.total === graph.targets.length;
   const numbering = isSameSize ? legacyNumbering(graph, report.graph) : undefined;
   if (numbering !== undefined) return numbering;
-  const message = `graph: this coverage was counted in another graph than ${against}: count it again there, or name the graph that it was counted in.`;
+  const message = `graph: this coverage report is for a different graph than ${against}. Measure coverage again, or pass the graph that the report is for.`;
   throw new InputError('coverage-graph', message, location);
 }
 
 function checkReport(json: unknown, location: Place): StoredReport {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'coverage')) {
     const message =
-      'this is not a coverage report: that is an object with "coverage": 1, as synod coverage --json prints it.';
+      'not a coverage report; expected an object with "coverage": 1, as printed by synod coverage --json.';
     throw new InputError('coverage-report', message, location);
   }
   const version = (json as { readonly coverage: unknown }).coverage;
   if (version !== 1) {
-    const message = `coverage: this is format version ${describeValue(version)}; this program reads 1.`;
+    const message = `coverage: unsupported format version ${describeValue(version)}; expected 1.`;
     throw new InputError('coverage-version', message, location);
   }
   const fault = firstFault(json, reportSchema);
   if (fault === undefined) return reportSchema.parse(json);
   const { issue, found } = fault;
-  throw corruptReport(fieldText(issue.path), `${issue.message}; it is ${found}`, location);
+  throw corruptReport(fieldText(issue.path), `${issue.message}, but is ${found}`, location);
 }
 
 function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Tally {
   const bits = (name: 'stepsTaken' | 'stepsPerhaps' | 'statesTaken' | 'statesPerhaps'): Bits => {
-    const [size, noun] = name.startsWith('steps') ? [graph.targets.length, 'steps'] : [graph.size, 'states'];
+    const [size, noun] = name.startsWith('steps')
+      ? [graph.targets.length, 'transitions']
+      : [graph.size, 'states'];
     const found = decodeBits(sets[name], size);
     if (found === undefined)
-      throw corruptReport(`sets.${name}`, `is not a set of ${size} ${noun} in base64`, location);
+      throw corruptReport(`sets.${name}`, `is not a base64 bit set of ${size} ${noun}`, location);
     return found;
   };
   const known = new Set(actionsIn(graph));
   const actions = (name: 'actionsTaken' | 'actionsPerhaps'): Set<string> => {
     const found = new Set(sets[name]);
     if (found.size < sets[name].length)
-      throw corruptReport(`sets.${name}`, 'names an action twice', location);
+      throw corruptReport(`sets.${name}`, 'lists an action twice', location);
     const unknown = sets[name].find((action) => !known.has(action));
     if (unknown === undefined) return found;
     throw corruptReport(
       `sets.${name}`,
-      `names ${describeValue(unknown)}, which is not an action of the graph`,
+      `lists ${describeValue(unknown)}, which is not an action of the graph`,
       location,
     );
   };
@@ -96,13 +98,13 @@ function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Ta
   const disjoint = countsOf(normalizeTally(tally), graph);
   for (const kind of ['actions', 'steps', 'states'] as const) {
     if (counts[kind].perhaps === disjoint[kind].perhaps) continue;
-    throw corruptReport(`sets.${kind}Perhaps`, `has some of what ${kind}Taken has`, location);
+    throw corruptReport(`sets.${kind}Perhaps`, `overlaps ${kind}Taken`, location);
   }
   return tally;
 }
 
 function corruptReport(field: string, what: string, location: Place): InputError {
-  return new InputError('coverage-report', `${field} ${what}: count the coverage again.`, location);
+  return new InputError('coverage-report', `${field} ${what}. Measure coverage again.`, location);
 }
 
 /**
@@ -114,12 +116,12 @@ type StoredReport = Pick<
   'graph' | 'actions' | 'steps' | 'states' | 'traces' | 'sets' | 'warnings'
 >;
 
-const countSchema = z.int('must be a whole number').min(0, 'must not be negative');
-const textSchema = z.string('must be a text');
-const textsSchema = z.array(textSchema, 'must be an array of texts');
+const countSchema = z.int('must be an integer').min(0, 'must not be negative');
+const textSchema = z.string('must be a string');
+const textsSchema = z.array(textSchema, 'must be an array of strings');
 const countsSchema = z.object(
   { total: countSchema, taken: countSchema, perhaps: countSchema },
-  'must be an object with total, taken and perhaps',
+  'must be an object with "total", "taken" and "perhaps"',
 );
 
 const setsSchema = z.object(
@@ -139,7 +141,7 @@ const traceSchema = z.object(
   {
     files: textsSchema,
     events: countSchema,
-    verdict: z.literal(verdicts, `must be ${verdicts.join(', ')}`),
+    verdict: z.literal(verdicts, `must be one of ${verdicts.join(', ')}`),
     reason: z.exactOptional(textSchema),
     steps: countSchema,
     fresh: countSchema,
@@ -154,7 +156,7 @@ const reportSchema: z.ZodType<StoredReport> = z.object({
   actions: countsSchema,
   steps: countsSchema,
   states: countsSchema,
-  traces: z.array(traceSchema, 'must be an array of executions'),
+  traces: z.array(traceSchema, 'must be an array of traces'),
   sets: setsSchema,
   warnings: textsSchema,
 });

@@ -162,7 +162,7 @@ describe('a coverage report', () => {
     suite.add(['there'], { type: 'judged', validation: validateTrace(await ticksTrace(there), unnamed) });
     const { warnings, traces } = suite.report();
     expect(warnings).toHaveLength(2);
-    expect(warnings[1]).toMatch(/^there: it allows too many behaviours to look at all of them: only/);
+    expect(warnings[1]).toMatch(/^there: too many matching behaviours to explore; only/);
     expect(traces[0]?.exact).toBe(false);
   });
 });
@@ -201,62 +201,62 @@ describe('merging rejects a report that', () => {
     [
       'is none',
       () => [],
-      'this is not a coverage report: that is an object with "coverage": 1, as synod coverage --json prints it.',
+      'not a coverage report; expected an object with "coverage": 1, as printed by synod coverage --json.',
     ],
     [
       'is null',
       () => null,
-      'this is not a coverage report: that is an object with "coverage": 1, as synod coverage --json prints it.',
+      'not a coverage report; expected an object with "coverage": 1, as printed by synod coverage --json.',
     ],
     [
-      'is of another version',
+      'has an unsupported version',
       (report) => ({ ...report, coverage: 2 }),
-      'coverage: this is format version 2; this program reads 1.',
+      'coverage: unsupported format version 2; expected 1.',
     ],
     [
-      'is of another graph',
+      'is for a different graph',
       () => suiteOf(other).report(),
-      'graph: this coverage was counted in another graph than ticks.dot: count it again there, or name the graph that it was counted in.',
+      'graph: this coverage report is for a different graph than ticks.dot. Measure coverage again, or pass the graph that the report is for.',
     ],
     [
       'has no sets',
       ({ sets: _, ...report }) => report,
-      'sets must be an object with six sets; it is missing: count the coverage again.',
+      'sets must be an object with six sets, but is missing. Measure coverage again.',
     ],
     [
-      'has a damaged execution',
+      'has a corrupt trace entry',
       (report) => ({ ...report, traces: [{ files: [1] }] }),
-      'traces[0].files[0] must be a text; it is 1: count the coverage again.',
+      'traces[0].files[0] must be a string, but is 1. Measure coverage again.',
     ],
     [
-      'has a set that is cut',
+      'has a truncated set',
       (report) => withSets(report, { stepsTaken: 'AAA=' }),
-      'sets.stepsTaken is not a set of 30 steps in base64: count the coverage again.',
+      'sets.stepsTaken is not a base64 bit set of 30 transitions. Measure coverage again.',
     ],
     [
       'has an unknown action',
       (report) => withSets(report, { actionsTaken: ['Tock'] }),
-      'sets.actionsTaken names "Tock", which is not an action of the graph: count the coverage again.',
+      'sets.actionsTaken lists "Tock", which is not an action of the graph. Measure coverage again.',
     ],
     [
       'names an action twice',
       (report) => withSets(report, { actionsTaken: ['Tick', 'Tick'] }),
-      'sets.actionsTaken names an action twice: count the coverage again.',
+      'sets.actionsTaken lists an action twice. Measure coverage again.',
     ],
     [
-      'has perhaps what is taken',
+      'has overlapping covered and possibly covered sets',
       (report) => withSets(report, { statesPerhaps: report.sets.statesTaken }),
-      'sets.statesPerhaps has some of what statesTaken has: count the coverage again.',
+      'sets.statesPerhaps overlaps statesTaken. Measure coverage again.',
     ],
     [
       'has other counts than its sets',
       (report) => ({ ...report, steps: { ...report.steps, taken: 3 } }),
-      'steps.taken is 3, and its sets have 2: count the coverage again.',
+      'steps.taken is 3, but its sets have 2. Measure coverage again.',
     ],
     [
       'has another total',
       (report) => ({ ...report, states: { ...report.states, total: 3 } }),
-      'states.total is 3, and the graph has 9: count the coverage again.',
+      'states.total is 3, but the graph has 9. Measure coverage again.',
     ],
   ];
 

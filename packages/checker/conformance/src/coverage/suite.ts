@@ -100,9 +100,9 @@ export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOpt
     if (!exact) {
       const reason =
         limits?.expired?.() === true
-          ? 'time ran out before all behaviours that it allows were looked at'
-          : 'it allows too many behaviours to look at all of them';
-      warnings.add(`${files.join(', ')}: ${reason}: only the actions that it names are counted.`);
+          ? 'timed out before all matching behaviours were explored'
+          : 'too many matching behaviours to explore';
+      warnings.add(`${files.join(', ')}: ${reason}; only the actions named in the trace are counted.`);
     }
     return {
       files,

@@ -9,9 +9,9 @@ function report(taken: number, total: number, perhaps = 0) {
 describe('thresholds', () => {
   it('are reported with exact counts, in the order actions, steps, states', () => {
     expect(missedThresholds(report(14_071, 22_994), { states: 62, steps: 95, actions: 100 })).toEqual([
-      'actions: 75 % of 4 were taken (3), and 100 % are asked for.',
-      'steps: 61.1 % of 22,994 were taken (14,071), and 95 % are asked for.',
-      'states: 61.1 % of 22,994 were taken (14,071), and 62 % are asked for.',
+      'actions: 75 % covered (3 of 4), below the threshold of 100 %.',
+      'steps: 61.1 % covered (14,071 of 22,994), below the threshold of 95 %.',
+      'states: 61.1 % covered (14,071 of 22,994), below the threshold of 62 %.',
     ]);
   });
 
@@ -42,13 +42,13 @@ describe('thresholds', () => {
 
   it('are missed if the graph has nothing to cover', () => {
     expect(missedThresholds(report(0, 0), { steps: 1 })).toEqual([
-      'steps: the graph has none, and 1 % are asked for.',
+      'steps: the graph has none, but the threshold is 1 %.',
     ]);
   });
 
   it.each([-1, 100.1, Number.NaN, Infinity])('must be between 0 and 100: %d is rejected', (threshold) => {
     expect(() => missedThresholds(report(1, 1), { steps: threshold })).toThrow(
-      `steps: a percentage is from 0 to 100, and ${threshold} is asked for.`,
+      `steps: expected a percentage from 0 to 100, got ${threshold}.`,
     );
   });
 

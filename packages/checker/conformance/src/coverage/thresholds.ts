@@ -21,15 +21,13 @@ export function missedThresholds(
     const threshold = thresholds[kind];
     if (threshold === undefined) return [];
     if (!(threshold >= 0 && threshold <= 100)) {
-      throw new InputError(
-        'threshold',
-        `${kind}: a percentage is from 0 to 100, and ${threshold} is asked for.`,
-      );
+      throw new InputError('threshold', `${kind}: expected a percentage from 0 to 100, got ${threshold}.`);
     }
     const { total, taken } = report[kind];
-    if (total === 0 && threshold > 0) return `${kind}: the graph has none, and ${threshold} % are asked for.`;
+    if (total === 0 && threshold > 0)
+      return `${kind}: the graph has none, but the threshold is ${threshold} %.`;
     if (meetsThreshold(report[kind], threshold)) return [];
-    return `${kind}: ${rateText(report[kind])} of ${thousands(total)} were taken (${thousands(taken)}), and ${threshold} % are asked for.`;
+    return `${kind}: ${rateText(report[kind])} covered (${thousands(taken)} of ${thousands(total)}), below the threshold of ${threshold} %.`;
   });
 }
 

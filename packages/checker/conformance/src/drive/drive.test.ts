@@ -66,10 +66,10 @@ describe('a conforming implementation', () => {
     const report = await drive({ obeys: false, observe: (_, { sent }) => ({ sent: sent ?? 0 }) });
     expect(report).toMatchObject({
       verdict: 'conforms',
-      warnings: ['observe() never gives last: it is not compared.'],
+      warnings: ['not compared, because observe() never returned a value for: last.'],
     });
     const nothing = await drive({ observe: () => ({}) });
-    expect(nothing.warnings).toEqual(['no state was compared: observe() never gives a variable.']);
+    expect(nothing.warnings).toEqual(['no state was compared: observe() never returned a variable.']);
   });
 
   it('may list a set in a different order after rejecting a step', async () => {
@@ -87,7 +87,7 @@ describe('a conforming implementation', () => {
 describe('driveBehaviours throws a one-line error', () => {
   it('if there is nothing to run', async () => {
     expect(await rejectionOf(() => driveBehaviours(model, systemAdapter(system), []))).toBe(
-      'there are no behaviours to run: a check that ran nothing proves nothing.',
+      'there are no behaviours to run, so nothing would be checked.',
     );
   });
 
@@ -102,11 +102,11 @@ describe('driveBehaviours throws a one-line error', () => {
       );
     const cyclic: unknown[] = [];
     cyclic.push(cyclic);
-    expect(await errorFor(undefined)).toMatch(/^observe\(\) is undefined: the adapter must give JSON/);
+    expect(await errorFor(undefined)).toMatch(/^observe\(\) is undefined: the adapter must return JSON/);
     expect(await errorFor({ sent: new Set([1]) })).toMatch(/^observe\(\)\.sent is a Set: /);
     expect(await errorFor({ sent: 1n })).toMatch(/^observe\(\)\.sent is a bigint: /);
-    expect(await errorFor([1])).toMatch(/^observe\(\) must give an object/);
-    expect(await errorFor({ sent: cyclic })).toContain('is nested deeper than 500 levels');
+    expect(await errorFor([1])).toMatch(/^observe\(\) must return an object/);
+    expect(await errorFor({ sent: cyclic })).toContain('is nested more than 500 levels deep');
     expect(await errorFor({ sant: 1 })).toMatch(
       /^observe\(\)\.sant: Mailbox has no variable sant \(did you mean sent\?\)/,
     );

@@ -79,7 +79,7 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
     break;
   }
   if (total.behaviours === 0) {
-    const message = 'there are no behaviours to run: a check that ran nothing proves nothing.';
+    const message = 'there are no behaviours to run, so nothing would be checked.';
     throw new InputError('no-behaviours', message);
   }
   return {
@@ -106,8 +106,8 @@ function add(total: { steps: number; refusals: number; left: number }, run: RunO
 function notObserved({ observer: { variables }, model }: DriveContext): readonly string[] {
   const missing = model.space.variables.filter((name) => !variables.has(name));
   if (missing.length === 0) return [];
-  if (variables.size === 0) return ['no state was compared: observe() never gives a variable.'];
-  return [`observe() never gives ${missing.join(', ')}: it is not compared.`];
+  if (variables.size === 0) return ['no state was compared: observe() never returned a variable.'];
+  return [`not compared, because observe() never returned a value for: ${missing.join(', ')}.`];
 }
 
 async function failureReport(
@@ -164,7 +164,7 @@ function allLabels(space: StateSpace): readonly Label[] {
     }
   }
   if (labels.size > 0) return [...labels.values()];
-  const message = `the steps of ${spaceName(space)} name no actions, so that there is nothing to ask an implementation for: have TLC write the graph with -dump dot,actionlabels.`;
+  const message = `cannot drive an implementation: the transitions of ${spaceName(space)} have no action labels. Run TLC with -dump dot,actionlabels.`;
   throw new InputError('no-actions', message);
 }
 
@@ -172,13 +172,13 @@ function allLabels(space: StateSpace): readonly Label[] {
 function assertFullyLabelled(space: StateSpace): void {
   const { coarse, actions } = space;
   if (coarse !== undefined) {
-    const message = `an implementation cannot be asked for steps that have no name: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
+    const message = `cannot drive an implementation without action labels: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
     throw new InputError('no-actions', message);
   }
   const bare = [...actions].find(([, { arity, formals = [] }]) => arity === undefined && formals.length > 0);
   if (bare === undefined) return;
   const [name, { formals = [] }] = bare;
-  const message = `an implementation cannot be asked for ${name} without ${formals.join(', ')}, and the steps of ${spaceName(space)} carry no parameters: let "synod export --spec MODULE.tla" write the graph, which names them.`;
+  const message = `cannot drive an implementation: ${name} needs ${formals.join(', ')}, but the transitions of ${spaceName(space)} have no parameters. Export the graph with "synod export --spec MODULE.tla", which includes them.`;
   throw new InputError('no-parameters', message);
 }
 
@@ -192,6 +192,6 @@ function assertFullyLabelled(space: StateSpace): void {
 function assertAritiesKnown(space: StateSpace, message: string): void {
   if (![...space.actions.values()].some(({ arity, formals }) => arity === undefined && formals === undefined))
     return;
-  const explanation = `${message}; but it may have been asked without parameters, for the steps of ${spaceName(space)} carry none: name the module with --spec, so that it is known whether its actions have any.`;
+  const explanation = `${message}. However, the request may have lacked parameters, because the transitions of ${spaceName(space)} have none. Pass the module with --spec to check whether its actions take any.`;
   throw new InputError('no-parameters', explanation);
 }

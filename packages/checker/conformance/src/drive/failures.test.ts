@@ -19,7 +19,7 @@ describe('driving detects an implementation that', () => {
     });
     expect(failure).toMatchObject({
       kind: 'refused',
-      message: 'the implementation refuses Clear, which the specification allows here',
+      message: 'the implementation rejected Clear, which the specification allows here',
       labels: ['Send(3)', expect.stringMatching(/^Take/), 'Clear'],
     });
     expect(failure.report).toBeUndefined();
@@ -34,7 +34,7 @@ describe('driving detects an implementation that', () => {
     });
     expect(failure).toMatchObject({
       kind: 'not-allowed',
-      message: 'the implementation takes Clear, which the specification does not allow here',
+      message: 'the implementation accepted Clear, which the specification does not allow here',
       report: {
         spec: 'Mailbox',
         against: 'the graph',
@@ -47,7 +47,7 @@ describe('driving detects an implementation that', () => {
     expect(failure.labels).toHaveLength(3);
     expect(failure.report?.divergence?.prefixes[0]?.next[0]).toMatchObject({
       kind: 'action',
-      message: 'Clear is not possible in this state',
+      message: 'Clear is not enabled in this state',
     });
     expect(await conforms(failure)).toBe(false);
   });
@@ -72,7 +72,7 @@ describe('driving detects an implementation that', () => {
       report: { verdict: 'diverges', matched: 2, events: 3 },
     });
     expect(failure.message).toMatch(
-      /^after Take\("[ab]"\), the implementation shows a state that the specification does not have: last\["?[ab]"?\] is 1 instead of [23]$/,
+      /^after Take\("[ab]"\), the implementation's state does not match the specification: last\["?[ab]"?\] is 1, expected [23]$/,
     );
     expect(failure.report?.divergence?.prefixes[0]?.next[0]?.kind).toBe('observation');
   });
@@ -82,7 +82,7 @@ describe('driving detects an implementation that', () => {
     expect(failure).toMatchObject({
       kind: 'observation',
       message:
-        'after reset the implementation is not in the initial state: sent is {"#set":[3]} instead of {}',
+        'after reset, the implementation is not in the initial state: sent is {"#set":[3]}, expected {}',
       labels: [],
     });
     expect(failure.report?.divergence?.prefixes[0]?.next[0]?.kind).toBe('init');
@@ -109,7 +109,7 @@ describe('driving detects an implementation that', () => {
     expect(failure).toMatchObject({
       kind: 'changed',
       message:
-        'the implementation refuses Take("a"), as it must, but its state has changed: sent was {"#set":[]} and is {"#set":[1,2,3]}',
+        'the implementation correctly rejected Take("a"), but its state changed: sent changed from {"#set":[]} to {"#set":[1,2,3]}',
       labels: ['Take("a")'],
     });
   });
@@ -121,28 +121,28 @@ describe('driving detects an implementation that', () => {
     const inStep = await failureOf({
       step: (_, action, __, next) => (action === 'Clear' && next.length > 0 ? crash('no\nway') : undefined),
     });
-    expect(inStep).toMatchObject({ kind: 'threw', message: 'the implementation threw at Clear: no' });
+    expect(inStep).toMatchObject({ kind: 'threw', message: 'the implementation threw during Clear: no' });
     expect(inStep.labels.at(-1)).toBe('Clear');
     expect(inStep.thrown).toContain('failures.test.ts');
     const inRefusal = await failureOf({
       step: (_, __, ___, next) => (next.length === 0 ? crash('out') : undefined),
     });
-    expect(inRefusal.message).toBe('the implementation threw at Take("a"), which is not possible: out');
+    expect(inRefusal.message).toBe('the implementation threw during the disabled step Take("a"): out');
     const inObserve = await failureOf({
       observe: ({ sent }, all) => (sent.elements.length > 1 ? crash('ah') : all),
     });
-    expect(inObserve.message).toMatch(/^the implementation threw at observe after Send\(\d\): ah$/);
+    expect(inObserve.message).toMatch(/^the implementation threw during observe after Send\(\d\): ah$/);
     expect(inObserve.labels).toHaveLength(2);
     const adapter = { ...systemAdapter(system), reset: () => crash('off') };
     const { failure } = await driveBehaviours(model, adapter, randomBehaviours);
     expect(failure).toMatchObject({
       kind: 'threw',
-      message: 'the implementation threw at reset: off',
+      message: 'the implementation threw during reset: off',
       labels: [],
     });
   });
 
-  it('fails while several states are possible', async () => {
+  it('fails while several states match', async () => {
     // It exposes only what a has taken, and loses message 3.
     const behaviours = singleBehaviour([
       'Send(1)',

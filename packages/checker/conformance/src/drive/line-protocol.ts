@@ -62,7 +62,7 @@ export function startLineProtocol(
     hasResponded ? new Error(what) : protocolError(`${what} ${protocolHint}`);
   const receive = (line: string): void => {
     if (pending === undefined)
-      return stop(protocolError(`${command} wrote a line that nothing was asked for: ${truncate(line)}`));
+      return stop(protocolError(`${command} wrote a line while no request was pending: ${truncate(line)}`));
     try {
       // .NET programs start their output with a byte order mark.
       const response = JSON.parse(line.replace(/^\ufeff/, '')) as Json;
@@ -71,17 +71,17 @@ export function startLineProtocol(
       pending = undefined;
       request.resolve(response);
     } catch {
-      stop(protocolError(`${command} answered ${truncate(line)}, which is not JSON. ${protocolHint}`));
+      stop(protocolError(`${command} replied with ${truncate(line)}, which is not JSON. ${protocolHint}`));
     }
   };
   listen(child, {
     line: (line) => closedWith === undefined && line.trim() !== '' && receive(line),
     tooLong: () =>
-      stop(protocolError(`${command} answers with more than ${maxResponseLength} characters in a line.`)),
-    spawnFailed: (reason) => stop(protocolError(`${command} cannot be run: ${reason}`)),
+      stop(protocolError(`${command} replied with a line longer than ${maxResponseLength} characters.`)),
+    spawnFailed: (reason) => stop(protocolError(`cannot run ${command}: ${reason}`)),
     end: (status) => {
       removeHandlers();
-      stop(failure(`${command} ended with ${status} instead of answering.`));
+      stop(failure(`${command} exited without replying (${status}).`));
     },
   });
 
@@ -92,7 +92,7 @@ export function startLineProtocol(
     request(message) {
       if (closedWith !== undefined) return Promise.reject(closedWith);
       const text = JSON.stringify(message);
-      const timeoutMessage = `${command} did not answer ${truncate(text)} within ${timeout} s.`;
+      const timeoutMessage = `${command} did not reply to ${truncate(text)} within ${timeout} s.`;
       const timer = setTimeout(() => stop(failure(timeoutMessage)), timeout * 1000);
       const response = new Promise<Json>((resolve, reject) => {
         pending = { resolve, reject };
@@ -101,7 +101,7 @@ export function startLineProtocol(
       return response.finally(() => clearTimeout(timer));
     },
     async close() {
-      closedWith ??= new Error(`${command} was ended.`);
+      closedWith ??= new Error(`${command} was terminated.`);
       await ended(child);
       removeHandlers();
     },
@@ -157,7 +157,7 @@ function lineReader(onLine: (line: string) => void, onTooLong: () => void): (tex
 }
 
 const protocolHint =
-  'Expected is a program that answers each line of JSON on its standard input with one on its standard output, such as {"ok":true}, and writes nothing else there.';
+  'The adapter must reply to each JSON line on stdin with one JSON line on stdout, such as {"ok":true}, and write nothing else to stdout.';
 
 function protocolError(message: string): InputError {
   return new InputError('process', message);

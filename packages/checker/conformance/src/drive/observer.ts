@@ -46,7 +46,7 @@ export function createObserver(space: StateSpace): Observer {
     read(observed) {
       const json = copyJson(observed, 'observe()');
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {
-        const message = 'observe() must give an object with the values of variables, all or some of them.';
+        const message = 'observe() must return an object with the values of some or all variables.';
         throw new InputError('observe', message);
       }
       const name = JSON.stringify(json);
@@ -97,7 +97,7 @@ const maxDepth = 500;
 function copyJson(value: unknown, field: string, depth = 0): Json {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
   if (typeof value === 'number') return value;
-  if (depth > maxDepth) throw invalidObservation(field, `is nested deeper than ${maxDepth} levels`);
+  if (depth > maxDepth) throw invalidObservation(field, `is nested more than ${maxDepth} levels deep`);
   if (Array.isArray(value)) return value.map((element, i) => copyJson(element, `${field}[${i}]`, depth + 1));
   if (typeof value !== 'object')
     throw invalidObservation(field, `is ${typeof value === 'bigint' ? 'a' : ''} ${typeof value}`);
@@ -112,7 +112,7 @@ function copyJson(value: unknown, field: string, depth = 0): Json {
 }
 
 function invalidObservation(field: string, what: string): InputError {
-  const message = `${field} ${what.replaceAll(/ +/g, ' ')}: the adapter must give JSON as traces have it (docs/trace-format.md), such as {"#set":[1,2]} for a set.`;
+  const message = `${field} ${what.replaceAll(/ +/g, ' ')}: the adapter must return JSON in the trace format (docs/trace-format.md), such as {"#set":[1,2]} for a set.`;
   return new InputError('observe', message);
 }
 
@@ -128,7 +128,7 @@ export function differenceText(checks: readonly Check[], states: readonly number
     .slice(0, maxDifferences)
     .map(
       ({ path, trace, specification }) =>
-        `${path} is ${truncate(JSON.stringify(trace))} instead of ${truncate(specification ?? 'nothing')}`,
+        `${path} is ${truncate(JSON.stringify(trace))}, expected ${truncate(specification ?? 'no value')}`,
     );
   const more = nearest.length - texts.length;
   return [...texts, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');

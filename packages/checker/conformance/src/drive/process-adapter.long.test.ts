@@ -32,7 +32,7 @@ describe('an implementation in a child process', () => {
     const { failure } = await drive('errs');
     expect(failure).toMatchObject({
       kind: 'threw',
-      message: 'the implementation threw at Clear: the disk is full',
+      message: 'the implementation threw during Clear: the disk is full',
     });
     expect(failure?.labels).toHaveLength(3);
   });
@@ -40,7 +40,7 @@ describe('an implementation in a child process', () => {
   it('fails if it exits during a step, and is restarted for shrinking', async () => {
     const { failure } = await drive('exits');
     expect(failure?.kind).toBe('threw');
-    expect(failure?.message).toContain('ended with exit code 3 instead of answering');
+    expect(failure?.message).toContain('exited without replying (exit code 3)');
     expect(failure?.labels).toEqual(['Send(3)', expect.stringMatching(/^Take/), 'Clear']);
   });
 
@@ -56,28 +56,28 @@ describe('an implementation in a child process', () => {
 
 describe('a program that violates the protocol causes a one-line error', () => {
   it.each([
-    ['text', / answered ready, which is not JSON\. Expected is a program that answers/],
-    ['array', / answered \[\] to \{"reset":.*: expected is an object\.$/],
+    ['text', / replied with ready, which is not JSON\. The adapter must reply/],
+    ['array', / replied to \{"reset":.* with \[\]; expected an object\.$/],
     ['empty', / answered \{\} to \{"reset":.*: expected is \{"ok":true\}\.$/],
     ['no-ok', / answered \{"okay":true\} to \{"observe":true\}: expected is \{"state":\{…\}\}\.$/],
-    ['twice', / wrote a line that nothing was asked for: \{"ok":true\}$/],
-    ['long', / answers with more than 16000000 characters in a line\.$/],
+    ['twice', / wrote a line while no request was pending: \{"ok":true\}$/],
+    ['long', / replied with a line longer than 16000000 characters\.$/],
   ])('%s', async (bug, message) => {
     expect(await rejectionOf(() => drive(bug))).toMatch(message);
   });
 
   it('if it does not respond', async () => {
     expect(await rejectionOf(() => drive('silent', { timeout: 0.1 }))).toMatch(
-      / did not answer \{"reset":.* within 0\.1 s\. Expected is a program/,
+      / did not reply to \{"reset":.* within 0\.1 s\. The adapter must reply/,
     );
   });
 
   it('if it cannot be started or exits immediately', async () => {
     const run = (command: string, ...args: readonly string[]): Promise<string> =>
       rejectionOf(() => driveBehaviours(model, processAdapter(command, args), randomBehaviours));
-    expect(await run('no-such-program')).toMatch(/^no-such-program cannot be run: .*ENOENT/);
+    expect(await run('no-such-program')).toMatch(/^cannot run no-such-program: .*ENOENT/);
     expect(await run(process.execPath, '-e', '0')).toMatch(
-      / ended with exit code 0 instead of answering\. Expected is/,
+      / exited without replying \(exit code 0\)\. The adapter must reply/,
     );
   });
 });

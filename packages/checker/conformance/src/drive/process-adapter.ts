@@ -47,7 +47,7 @@ export function processAdapter(
     return fields;
   };
   const unexpected = (request: Json, response: Json, expectedForm: string): InputError => {
-    const message = `${command} answered ${truncate(JSON.stringify(response))} to ${truncate(JSON.stringify(request))}: expected is ${expectedForm}.`;
+    const message = `${command} replied to ${truncate(JSON.stringify(request))} with ${truncate(JSON.stringify(response))}; expected ${expectedForm}.`;
     return new InputError('process', message);
   };
   return {
@@ -66,7 +66,7 @@ export function processAdapter(
       const response = await send(request);
       const { ok } = response;
       if (typeof ok !== 'boolean')
-        throw unexpected(request, response, '{"ok":true}, or {"ok":false} to refuse');
+        throw unexpected(request, response, '{"ok":true}, or {"ok":false} to reject the step');
       return ok;
     },
     async observe() {

@@ -106,7 +106,7 @@ function describeThrow(
   const isError = error instanceof Error;
   const [first = ''] = String(isError ? error.message : error).split('\n');
   return {
-    message: `the implementation threw at ${operation}: ${first}`,
+    message: `the implementation threw during ${operation}: ${first}`,
     thrown: isError ? (error.stack ?? error.message) : String(error),
   };
 }
@@ -175,7 +175,7 @@ async function reset(run: RunState, start: number): Promise<Stop> {
   }
   run.init = run.observation.json;
   run.lines.push(JSON.stringify({ state: run.observation.json }));
-  const message = `after reset the implementation is not in the initial state: ${differenceText(run.observation.checks, [start])}`;
+  const message = `after reset, the implementation is not in the initial state: ${differenceText(run.observation.checks, [start])}`;
   return { kind: 'observation', plan, message };
 }
 
@@ -204,22 +204,22 @@ async function attemptDisabledStep(run: RunState, label: Label): Promise<Stop> {
     return {
       kind: 'threw',
       ...failed,
-      ...describeThrow(`${label.key}, which is not possible`, response.error),
+      ...describeThrow(`the disabled step ${label.key}`, response.error),
     };
   }
   const observation = await observe(run);
   if (response.value !== false) {
     run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
-    const message = `the implementation takes ${label.key}, which the specification does not allow here`;
+    const message = `the implementation accepted ${label.key}, which the specification does not allow here`;
     return { kind: 'not-allowed', ...failed, message };
   }
-  const what = `${label.key}, which it refused`;
+  const what = `rejecting ${label.key}`;
   if ('error' in observation)
     return { kind: 'threw', ...failed, ...describeThrow(`observe after ${what}`, observation.error) };
   const before = run.observation;
   if (observation.value !== before && observation.value.text() !== before.text()) {
     run.lines.push(JSON.stringify({ state: observation.value.json }));
-    const message = `the implementation refuses ${label.key}, as it must, but its state has changed: ${changeText(before, observation.value)}`;
+    const message = `the implementation correctly rejected ${label.key}, but its state changed: ${changeText(before, observation.value)}`;
     return { kind: 'changed', ...failed, message };
   }
   run.refusals += 1;
@@ -230,7 +230,7 @@ function changeText(before: Observation, after: Observation): string {
   const names = [...new Set([...Object.keys(before.json), ...Object.keys(after.json)])];
   const changed = names.filter((name) => text(before.json[name]) !== text(after.json[name]));
   return changed
-    .map((name) => `${name} was ${text(before.json[name])} and is ${text(after.json[name])}`)
+    .map((name) => `${name} changed from ${text(before.json[name])} to ${text(after.json[name])}`)
     .join('; ');
 }
 
@@ -259,7 +259,7 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<Stop> {
     return {
       kind: 'refused',
       ...failed,
-      message: `the implementation refuses ${label.key}, which the specification allows here`,
+      message: `the implementation rejected ${label.key}, which the specification allows here`,
     };
   }
   const observation = await observe(run);
@@ -270,7 +270,7 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<Stop> {
   run.candidates = possible.filter(({ state }) => isAsObserved(run.observation.checks, state));
   if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
-    const message = `after ${label.key}, the implementation shows a state that the specification does not have: ${differenceText(run.observation.checks, states)}`;
+    const message = `after ${label.key}, the implementation's state does not match the specification: ${differenceText(run.observation.checks, states)}`;
     return { kind: 'observation', ...failed, message };
   }
   context.observer.matched(run.observation, run.candidates);

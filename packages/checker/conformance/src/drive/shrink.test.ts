@@ -49,7 +49,7 @@ describe('a failing behaviour', () => {
         action === 'Clear' && next.length > 0 && clears++ === 5 ? false : undefined,
     });
     expect(failure.message).toMatch(
-      /^the implementation refuses Clear.* It did not fail again when the same steps were run once more/,
+      /^the implementation rejected Clear.* did not reproduce with the same steps/,
     );
   });
 
@@ -72,7 +72,7 @@ describe('a failing behaviour', () => {
       },
       randomBehaviours,
     );
-    expect(failure?.message).toContain('only if it was asked for other steps that are not allowed');
+    expect(failure?.message).toContain('only if the disabled steps are also attempted');
     expect(failure?.labels).toHaveLength(3);
   });
 });

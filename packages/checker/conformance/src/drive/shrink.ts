@@ -17,9 +17,9 @@ export interface ShrunkFailure {
 }
 
 const needsProbesRemark =
-  'It fails only if it was asked for other steps that are not allowed in every state on the way, and refused them.';
+  'The failure reproduces only if the disabled steps are also attempted, and rejected, in every state along the way.';
 const flakyRemark =
-  'It did not fail again when the same steps were run once more: the implementation depends on more than the steps it takes, such as time, chance or what is left after reset.';
+  'The failure did not reproduce with the same steps: the implementation depends on something else, such as time, randomness or state that survives a reset.';
 
 /**
  * Reproduces a failure, then shrinks it while it fails in the same way: with the same kind, at a step of the same

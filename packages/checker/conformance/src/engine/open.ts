@@ -30,7 +30,7 @@ export interface EngineFiles {
 
 /** A user who did not name a cfg file may not know that one is needed. */
 function missingCfgError(file: string, error: InputError): InputError {
-  const message = `there is no such file. ${basename(file)} needs it: it names Init and Next, and gives each constant a value. --cfg takes a file with another name`;
+  const message = `no such file. ${basename(file)} needs a cfg file that names Init and Next and assigns each constant a value. Use --cfg if the file has a different name`;
   return new InputError(error.code, message, error.place, { cause: error });
 }
 
@@ -79,7 +79,7 @@ export async function openModule(
   keep?: Keep,
 ): Promise<OpenedModule> {
   if (!file.endsWith('.tla'))
-    throw new InputError('spec', '--spec takes a module: a file whose name ends in .tla', { file });
+    throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
   const root = basename(file, '.tla');
   const find = findModules(dirname(file), library);
   const modules = await loadModules(
@@ -153,5 +153,5 @@ function cacheKey({ root, modules, config }: Pick<OpenedModule, 'root' | 'module
 
 function onMissingModule(file: string, isRoot: boolean): undefined {
   if (!isRoot) return undefined;
-  throw new InputError('no-module', 'the module cannot be read: there is no such file', { file });
+  throw new InputError('no-module', 'cannot read the module: no such file', { file });
 }

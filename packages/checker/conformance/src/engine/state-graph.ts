@@ -204,6 +204,6 @@ export function satisfiesConstraints({ constraints }: Engine, words: Int32Array)
 function assertExact({ name, view, representative }: Engine): void {
   const feature = view !== undefined ? 'VIEW' : representative !== undefined ? 'SYMMETRY' : undefined;
   if (feature === undefined) return;
-  const message = `with ${feature} the states of ${name} stand for others, and there is no exact graph of them: use a cfg file without it.`;
+  const message = `cannot build the exact state graph of ${name}, because ${feature} merges states. Use a cfg file without it.`;
   throw new InputError(feature.toLowerCase(), message);
 }

@@ -85,8 +85,8 @@ describe('a diverging implementation', () => {
     const stamped = steps.filter((step) => step.startsWith('Stamp'));
     expect([packed.length, stamped.length, steps.length]).toEqual([3, 3, 7]);
     expect(steps.at(-1)).toMatch(/^Send/);
-    expect(message.startsWith(`after ${steps.at(-1)}, the implementation shows a state`)).toBe(true);
-    expect(message).toContain('logged state not possible');
+    expect(message.startsWith(`after ${steps.at(-1)}, the implementation's state does not match`)).toBe(true);
+    expect(message).toContain('state mismatch');
   });
 
   it('is replayed in isolation from the seed and path in the message', async () => {
@@ -117,7 +117,7 @@ describe('a diverging implementation', () => {
     const eager = shop(({ packed }, action) => (action === 'Look' && packed.size === 2 ? true : undefined));
     const message = await failure(assertDriven(model, eager, { seed: 1 }));
     expect(message).toMatch(
-      /^the implementation takes Look\("[a-f]"\), which the specification does not allow here/,
+      /^the implementation accepted Look\("[a-f]"\), which the specification does not allow here/,
     );
     expect(stepsIn(message)).toHaveLength(2);
     await assertDriven(model, eager, { seed: 1, numRuns: 20, refusals: false });
@@ -126,7 +126,7 @@ describe('a diverging implementation', () => {
   it('is reported with the enabled step that it rejects', async () => {
     const lazy = shop((_, action, { p }) => (action === 'Stamp' && p === 'e' ? false : undefined));
     const message = await failure(assertDriven(model, lazy, { seed: 1 }));
-    expect(message).toContain('the implementation refuses Stamp("e"), which the specification allows here');
+    expect(message).toContain('the implementation rejected Stamp("e"), which the specification allows here');
     expect(stepsIn(message)).toEqual(['Pack("e")', 'Stamp("e")']);
   });
 

@@ -111,9 +111,9 @@ describe('the length of a behaviour', () => {
 
   it('is rejected if it is invalid or no behaviour is that long', () => {
     expect(() => behaviours(paxos, { minLength: 5, maxLength: 4 })).toThrow('minLength 5 and maxLength 4');
-    expect(() => behaviours(paxos, { maxLength: -1 })).toThrow('are not lengths of behaviours');
+    expect(() => behaviours(paxos, { maxLength: -1 })).toThrow('0 <= minLength <= maxLength');
     expect(() => fc.sample(behaviours(deadEnds(), { minLength: 7 }), 1)).toThrow(
-      'no behaviour of Line has 7 steps: give a smaller minLength',
+      'no behaviour of Line has 7 steps; reduce minLength',
     );
   });
 });

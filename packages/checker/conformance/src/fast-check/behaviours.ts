@@ -35,7 +35,7 @@ export function behaviours<V extends Vocabulary = AnyVocabulary>(
 ): fc.Arbitrary<ModelBehaviour<V>> {
   const { minLength = 0, maxLength = Math.max(40, minLength), size = 'max' } = constraints;
   if (!isLength(minLength) || !isLength(maxLength) || minLength > maxLength) {
-    const message = `minLength ${minLength} and maxLength ${maxLength} are not lengths of behaviours: give whole numbers of steps from 0 on, the smaller one first`;
+    const message = `invalid minLength ${minLength} and maxLength ${maxLength}: expected integers with 0 <= minLength <= maxLength`;
     throw new InputError('length', message);
   }
   // Only the lengths of these arrays are used, so that size, bias and global settings work as for `fc.array`.
@@ -65,7 +65,7 @@ class BehaviourArbitrary<V extends Vocabulary> extends fc.Arbitrary<ModelBehavio
     const bounds = { minLength: this.#minLength, length };
     const walk = randomWalk(this.#space, (bound) => random.nextInt(0, bound - 1), bounds);
     if (walk === undefined) {
-      const message = `no behaviour of ${this.#space.name} has ${this.#minLength} steps: give a smaller minLength`;
+      const message = `no behaviour of ${this.#space.name} has ${this.#minLength} steps; reduce minLength`;
       throw new InputError('length', message);
     }
     return this.#value(walk);

@@ -53,7 +53,7 @@ export function modelBehaviour<V extends Vocabulary>(
 }
 
 function behaviourText({ steps }: SpaceBehaviour): string {
-  return steps.length === 0 ? 'no step' : steps.map(({ label }) => label.key).join(', ');
+  return steps.length === 0 ? 'no steps' : steps.map(({ label }) => label.key).join(', ');
 }
 
 /** A step in the form of {@link ModelBehaviour.steps}. */

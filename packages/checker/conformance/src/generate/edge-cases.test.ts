@@ -119,16 +119,18 @@ describe('generation on edge-case graphs', () => {
       }
       return 'nothing';
     };
-    expect(errorMessage(graphOf(2, [0, 1], []))).toBe('nothing can be generated: the graph has no steps');
+    expect(errorMessage(graphOf(2, [0, 1], []))).toBe(
+      'cannot generate behaviours: the graph has no transitions',
+    );
     expect(errorMessage(graphOf(2, [], [[0, 'A', 1]]))).toBe(
-      'nothing can be generated: the graph has no initial states',
+      'cannot generate behaviours: the graph has no initial states',
     );
     expect(errorMessage(graphOf(2, [0], [[1, 'A', 0]]))).toBe(
-      'nothing can be generated: no step begins in an initial state of the graph',
+      'cannot generate behaviours: no initial state of the graph has an outgoing transition',
     );
     for (const length of [0, -1, 1.5, Number.NaN]) {
       expect(errorMessage(graphOf(1, [0], [[0, 'A', 0]]), length)).toBe(
-        `the greatest length is a whole number from 1 up, and not ${length}`,
+        `the maximum length must be a positive integer, got ${length}`,
       );
     }
   });

@@ -31,10 +31,7 @@ import {
 export function generateBehaviours(graph: StateGraph, options: GenerateOptions): Generated {
   const { cover, maxLength = Infinity } = options;
   if (!(maxLength >= 1) || (maxLength !== Infinity && !Number.isSafeInteger(maxLength))) {
-    throw new InputError(
-      'max-length',
-      `the greatest length is a whole number from 1 up, and not ${maxLength}`,
-    );
+    throw new InputError('max-length', `the maximum length must be a positive integer, got ${maxLength}`);
   }
   assertHasSteps(graph);
   const problem = prepareGraph(graph, shortestPaths(graph), maxLength);
@@ -59,15 +56,15 @@ export function generateBehaviours(graph: StateGraph, options: GenerateOptions):
 }
 
 function assertHasSteps({ initial, offsets, targets }: StateGraph): void {
-  if (targets.length === 0) fail('the graph has no steps');
+  if (targets.length === 0) fail('the graph has no transitions');
   if (initial.length === 0) fail('the graph has no initial states');
   if (initial.every((state) => offsets[state] === offsets[state + 1])) {
-    fail('no step begins in an initial state of the graph');
+    fail('no initial state of the graph has an outgoing transition');
   }
 }
 
 function fail(reason: string): never {
-  throw new InputError('no-steps', `nothing can be generated: ${reason}`);
+  throw new InputError('no-steps', `cannot generate behaviours: ${reason}`);
 }
 
 function planFor(cover: Cover, problem: GenerationGraph, goal: Goals): CoveragePlan {

@@ -78,7 +78,7 @@ function stepGoal({ graph, paths, sources }: GenerationGraph): Goals {
     missing: (step) => {
       const from = sources[step] as number;
       const [label, to] = [graph.labels[graph.stepLabels[step] as number], graph.targets[step]];
-      if (label === undefined || to === undefined) throw new Error(`the graph has no step ${step}`);
+      if (label === undefined || to === undefined) throw new Error(`the graph has no transition ${step}`);
       return { type: 'step', from, label, to, needs: stepsNeeded(paths.distances[from] as number, 1) };
     },
   };

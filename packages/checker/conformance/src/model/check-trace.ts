@@ -199,8 +199,8 @@ export function strictReason(
 export function strictReasons({ leftOut = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
   return leftOut.map(({ file, count, lines, reason }) => {
     const subject =
-      count === 1 ? `line ${lines[0]} was` : `${count} lines, the first of them line ${lines[0]}, were`;
-    return `${file}: ${subject} left out (${reason}), and --strict allows nothing to be left out`;
+      count === 1 ? `line ${lines[0]} was` : `${count} lines, starting with line ${lines[0]}, were`;
+    return `${file}: ${subject} skipped (${reason}), which --strict does not allow`;
   });
 }
 

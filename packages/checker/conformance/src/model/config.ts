@@ -32,7 +32,7 @@ export function modelValuesOf({ constants }: Config): ReadonlySet<string> {
  */
 export function assertNoAlias({ alias, places }: Config): void {
   if (alias === undefined) return;
-  const message = `With ALIAS ${alias}, an error trace has other values than the variables': run TLC without it.`;
+  const message = `ALIAS ${alias} replaces the variables' values in an error trace. Run TLC without it.`;
   throw new InputError('alias', message, places.get(alias));
 }
 
@@ -52,7 +52,7 @@ export function headerConstants({ header }: Pick<Trace, 'header'>, names: readon
   const constants: { [name: string]: TlaValue } = {};
   for (const [name, json] of header.constants) {
     if (!names.includes(name)) {
-      const message = `constants.${name}: ${header.spec ?? 'the specification'} has no constant ${name}${didYouMean(name, names)}; it has ${names.join(', ')}.`;
+      const message = `constants.${name}: ${header.spec ?? 'the specification'} has no constant ${name}${didYouMean(name, names)}; its constants are ${names.join(', ')}.`;
       throw new InputError('unknown-constant', message, header.place);
     }
     constants[name] = decodeConstant(json, `constants.${name}`, header.place);
@@ -85,13 +85,13 @@ export function refuseOtherConstants(
   trace: Pick<Trace, 'header'>,
   constants: Constants,
   against: string,
-  advice: string = 'choose the model it was recorded for, or --engine model, which takes the constants of the trace',
+  advice: string = 'Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace',
 ): void {
   for (const [name, value] of Object.entries(headerConstants(trace, Object.keys(constants)))) {
     const expected = constants[name] as TlaValue;
     if (key(value) === key(expected)) continue;
     if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(expected)) continue;
-    const message = `constants.${name}: the trace has ${key(value)}, and ${against} has ${key(expected)}: ${advice}.`;
+    const message = `constants.${name}: the trace has ${key(value)}, but ${against} has ${key(expected)}. ${advice}.`;
     throw new InputError('other-constants', message, trace.header.place);
   }
 }

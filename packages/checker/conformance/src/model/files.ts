@@ -37,7 +37,7 @@ async function* gunzipIfNeeded(input: AsyncIterable<Uint8Array>): AsyncGenerator
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (code?.startsWith('Z_') !== true) throw cause;
-    const problem = code === 'Z_BUF_ERROR' ? 'ends too early: it was cut' : 'is corrupted';
+    const problem = code === 'Z_BUF_ERROR' ? 'is truncated' : 'is corrupt';
     throw new InputError('gzip', `The gzip file ${problem}.`, { file: standardInput }, { cause });
   }
 }

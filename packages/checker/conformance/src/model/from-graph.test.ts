@@ -78,7 +78,7 @@ describe('openModel', () => {
     expect(model.admit?.(await trace('["p1","p2","p3"]'))).toEqual([]);
     // For compatibility, other constants are only a warning unless the cfg file is named.
     const other = await trace('["p1"]');
-    expect(model.admit?.(other)).toEqual([expect.stringMatching(/the trace has \{p1\}, and .*export has/)]);
+    expect(model.admit?.(other)).toEqual([expect.stringMatching(/the trace has \{p1\}, but .*export has/)]);
     const named = await openModel({ graph, spec, cfg });
     expect(() => named.admit?.(other)).toThrow(/the trace has \{p1\}/);
 
@@ -102,7 +102,7 @@ describe('openModel', () => {
 
     writeFileSync(pathIn('MCTwoPhase.cfg'), readFileSync(originalCfg, 'utf8').replace(/, p3\b/, ''));
     expect(await rejectionOf(() => openModel({ ...options, cfg: pathIn('MCTwoPhase.cfg') }))).toMatch(
-      /MCTwoPhase\.cfg: \w+ is \{p1, p2\} here, and \{p1, p2, p3\} in the graph, .* made with \S+small\/two phases\.cfg/,
+      /MCTwoPhase\.cfg: \w+ is \{p1, p2\} here, but \{p1, p2, p3\} in the graph, .* exported with \S+small\/two phases\.cfg/,
     );
     appendFileSync(originalCfg, '\n');
     expect(await rejectionOf(() => openModel(options))).toMatch(
@@ -122,8 +122,8 @@ describe('openModel', () => {
   });
 
   it.each<[string, (pathIn: (file: string) => string) => OpenModelOptions, RegExp]>([
-    ['is not there', (pathIn) => ({ graph: pathIn('nowhere') }), /nowhere: There is no such file/],
-    ['is a folder without a manifest', (pathIn) => ({ graph: pathIn('src') }), /there is no export here/],
+    ['is not there', (pathIn) => ({ graph: pathIn('nowhere') }), /nowhere: No such file/],
+    ['is a directory without a manifest', (pathIn) => ({ graph: pathIn('src') }), /no export found/],
     [
       'has other variables',
       (pathIn) => {
@@ -133,19 +133,19 @@ describe('openModel', () => {
         );
         return { graph: pathIn('export'), spec: pathIn('Other.tla') };
       },
-      /this is a graph of another specification/,
+      /this graph is for a different specification/,
     ],
     [
-      'has a module that is none',
+      'has an invalid module path',
       (pathIn) => ({ graph: pathIn('export'), spec: pathIn('MCTwoPhase.cfg') }),
-      /ends in \.tla/,
+      /ending in \.tla/,
     ],
-    ['has no module', (pathIn) => ({ graph: pathIn('export'), spec: pathIn('No.tla') }), /cannot be read/],
     [
-      'has a cfg that is not there',
-      (pathIn) => ({ graph: pathIn('export'), cfg: pathIn('No.cfg') }),
-      /No\.cfg/,
+      'has no module',
+      (pathIn) => ({ graph: pathIn('export'), spec: pathIn('No.tla') }),
+      /cannot read the module/,
     ],
+    ['has a missing cfg file', (pathIn) => ({ graph: pathIn('export'), cfg: pathIn('No.cfg') }), /No\.cfg/],
   ])('rejects a graph that %s', async (name, options, message) => {
     expect(await rejectionOf(() => openModel(options(copy(name))))).toMatch(message);
   });

@@ -109,9 +109,9 @@ async function openSpec(
 }
 
 const incompleteWarning =
-  'the graph may be incomplete: a step that it lacks would be reported as not allowed (name the output of the run with --tlc-output).';
+  'the graph may be incomplete, so a valid step could be reported as not allowed (pass the output of the TLC run with --tlc-output).';
 function otherModuleWarning(cfg: string, root: string): string {
-  return `${cfg} replaces what ${root} alone does not define, so that nothing of ${root} is evaluated, such as a conjunct that is false: name the module that this cfg file is for with --spec.`;
+  return `${cfg} overrides definitions that are not in ${root}, so ${root} is not evaluated and false conjuncts are not reported. Use --spec to pass the module that this cfg file belongs to.`;
 }
 
 /**
@@ -145,7 +145,7 @@ async function assertSameConstants(
   for (const [name, value] of Object.entries(original.constants ?? {})) {
     const actual = constants?.[name];
     if (actual === undefined || key(actual) === key(value)) continue;
-    const message = `${name} is ${key(actual)} here, and ${key(value)} in the graph, which was made with ${exportCfg}: name that with --cfg`;
+    const message = `${name} is ${key(actual)} here, but ${key(value)} in the graph, which was exported with ${exportCfg}; pass that file with --cfg`;
     throw new InputError('other-constants', message, { file: cfg });
   }
 }
@@ -183,21 +183,21 @@ function assertUsableGraph({ known, kind }: ExportedGraph, file: string): void {
   const fail = (reason: string): never => {
     throw new InputError(
       'no-graph',
-      `traces cannot be checked against this: ${reason}. Have TLC write a graph with -dump dot,actionlabels.`,
+      `cannot validate traces against this file: ${reason}. Run TLC with -dump dot,actionlabels to get a state graph.`,
       { file },
     );
   };
   if (kind === 'error-trace' || kind === 'output')
-    fail('it is a single behaviour that TLC printed, and no graph');
-  if (!known.steps) fail('it has states, and no steps');
-  if (!known.initial) fail('it does not say which states are initial');
-  if (!known.values) fail('its values are not those of the specification');
+    fail('it is a single behaviour printed by TLC, not a state graph');
+  if (!known.steps) fail('it has states, but no transitions');
+  if (!known.initial) fail('it does not identify the initial states');
+  if (!known.values) fail("it does not preserve the specification's values");
 }
 
 function assertSameVariables({ graph }: ExportedGraph, { root, formulas }: OpenedModule, file: string): void {
   const declared = formulas.variables;
   if (declared.toSorted().join() === graph.variables.toSorted().join()) return;
-  const message = `this is a graph of another specification: it has the variables ${graph.variables.join(', ')}, and ${root} declares ${declared.join(', ')}.`;
+  const message = `this graph is for a different specification: it has the variables ${graph.variables.join(', ')}, but ${root} declares ${declared.join(', ')}.`;
   throw new InputError('other-spec', message, { file });
 }
 
@@ -238,7 +238,7 @@ function operatorsOf(
       return (spec.text as NonNullable<typeof spec.text>).evaluate(name, named(variables, values(state)));
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
-      throw new InputError('derived', `derived.${name} cannot be evaluated: ${error.message}`, error.place, {
+      throw new InputError('derived', `cannot evaluate derived.${name}: ${error.message}`, error.place, {
         cause: error,
       });
     }

@@ -79,7 +79,7 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
     return stepGraphOf(engine, { limit });
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
-    const message = `exploring ${file} breaks a rule of TLA+: ${error.message}`;
+    const message = `evaluation error while exploring ${file}: ${error.message}`;
     throw new InputError('evaluation', message, error.place, { cause: error });
   }
 }
@@ -158,7 +158,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
 }
 
 export function stateLimitError(name: string, limit: number): InputError {
-  const message = `${name} has more than ${limit} states with these constants: give smaller constants, or a larger limit.`;
+  const message = `${name} has more than ${limit} states with these constants. Use smaller constants, or raise the limit.`;
   return new InputError('limit', message);
 }
 

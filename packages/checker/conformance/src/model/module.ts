@@ -125,7 +125,7 @@ export function compiledEngine(
   asked: boolean,
 ): OpenedEngine & Pick<CompiledModel, 'programs'> {
   const { modules, root, config, formulas } = spec;
-  if (config === undefined) throw new InputError('no-cfg', 'the cfg file cannot be read', { file });
+  if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file });
   const { engine, lowered, programs } = compileModel({
     modules,
     root,
@@ -136,10 +136,11 @@ export function compiledEngine(
   return { spec, config, file, asked, engine, lowered, programs };
 }
 
-const constantsAdvice = 'check it with the constants that it was recorded with (--cfg, or another --model)';
+const constantsAdvice =
+  'Validate the trace with the constants that it was recorded with (--cfg, or a different --model)';
 
 const uncomparedConstantsWarning = (isNamed: boolean): string =>
-  `the constants of the trace are not compared: name ${isNamed ? 'the cfg file of the module' : 'the module with --spec and its cfg file'} with --cfg.`;
+  `the trace's constants are not compared; pass ${isNamed ? "the module's cfg file" : 'the module with --spec and its cfg file'} with --cfg.`;
 
 /** Rejects a trace of another module or with other constants, and returns warnings about what was not compared. */
 export function admitted(
@@ -157,6 +158,6 @@ export function admitted(
 function assertSameModule({ header }: Pick<Trace, 'header'>, { modules, root }: OpenedModule): void {
   const names = extendedModules(modules, root);
   if (header.spec === undefined || names.includes(header.spec)) return;
-  const message = `spec: this trace is one of ${header.spec}, but is checked against ${root}: name the module of ${header.spec} with --spec.`;
+  const message = `spec: the trace is for ${header.spec}, but is being validated against ${root}. Pass the module ${header.spec} with --spec.`;
   throw new InputError('other-spec', message, header.place);
 }

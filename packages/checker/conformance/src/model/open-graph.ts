@@ -62,12 +62,12 @@ export async function openGraph(path: string, options: OpenGraphOptions = {}): P
   );
   if (exported.kind === 'error-trace') {
     if (config !== undefined) assertNoAlias(config);
-    rejectOption('--tlc-output', options.log, 'an error trace is whole by itself', file);
+    rejectOption('--tlc-output', options.log, 'an error trace is self-contained', file);
   } else if (exported.kind === 'ndjson' || exported.kind === 'json') {
-    rejectOption('--tlc-output', options.log, 'a state graph says itself whether it is complete', file);
+    rejectOption('--tlc-output', options.log, 'a state graph records whether it is complete', file);
     const cfg = options.sharedCfg === true ? undefined : options.cfg;
-    rejectOption('--cfg', cfg, 'a state graph was judged when it was made', file);
-    rejectOption('--variables', options.variables, 'a state graph names its variables itself', file);
+    rejectOption('--cfg', cfg, 'the cfg file was already applied when the state graph was created', file);
+    rejectOption('--variables', options.variables, 'a state graph already names its variables', file);
   }
   return exported;
 }
@@ -88,7 +88,7 @@ async function openExport(
 ): Promise<ExportedGraph> {
   const source = await exportSource(dir);
   if (config !== undefined) exactExport(config);
-  rejectOption('--tlc-output', options.log, 'its manifest has the counts of the run', path);
+  rejectOption('--tlc-output', options.log, "the export's manifest already has TLC's counts", path);
   const variables = options.variables ?? source.variables;
   const read = (): Promise<ExportedGraph> => readGraphAs('dot', { ...source, ...source.steps, variables });
   const inputs = options.keep && exportBytes(dir);
@@ -118,12 +118,16 @@ async function openOutput(
   options: OpenGraphOptions,
   config: Config | undefined,
 ): Promise<ExportedGraph> {
-  rejectOption('--tlc-output', options.log, "the file is TLC's output itself", file);
+  rejectOption('--tlc-output', options.log, "the file is already TLC's output", file);
   const { trace, success, errors } = await readOutcome(chunks);
   if (trace.length === 0) {
     const [error] = errors;
-    const detail = success ? ', as TLC found no error' : error === undefined ? '' : ` (${firstLine(error)})`;
-    const message = `This is TLC's own output, and there is no error trace in it${detail}: TLC writes a graph with -dump.`;
+    const detail = success
+      ? ', because TLC found no error'
+      : error === undefined
+        ? ''
+        : ` (${firstLine(error)})`;
+    const message = `This is TLC console output without an error trace${detail}. Run TLC with -dump to get a state graph.`;
     throw new InputError('no-trace', message, { file });
   }
   if (config !== undefined) assertNoAlias(config);
@@ -143,14 +147,14 @@ async function withConstraintHint<T>(work: Promise<T>, addHint: boolean): Promis
   } catch (error) {
     const differs = error instanceof InputError && (error.code === 'dot-counts' || error.code === 'counts');
     if (!addHint || !differs) throw error;
-    const message = `${error.message} If the model has constraints, name its cfg file with --cfg.`;
+    const message = `${error.message} If the model has constraints, pass its cfg file with --cfg.`;
     throw new InputError(error.code, message, error.place, { cause: error });
   }
 }
 
 function rejectOption(option: string, value: unknown, detail: string, file: string): void {
   if (value !== undefined)
-    throw new InputError('useless-option', `${option} is of no use here: ${detail}.`, { file });
+    throw new InputError('useless-option', `${option} does not apply here: ${detail}.`, { file });
 }
 
 /** Reads TLC's console output, with or without `-tool`. */
@@ -170,7 +174,7 @@ async function readRunLog(file: string): Promise<RunCounts> {
   const outcome = await readOutcome(readBytes(file));
   const { counts, initial } = outcome;
   if (counts === undefined || !isComplete(outcome, 0)) {
-    const message = `${incompleteRunReason(outcome)}: such a run exports only a part. Export again, and give the output of that run.`;
+    const message = `${incompleteRunReason(outcome)}, so the export may be incomplete. Export again, and pass the output of that run.`;
     throw new InputError('incomplete-run', message, { file });
   }
   // TLC's graph has each initial state once, however often it was generated.
@@ -179,12 +183,12 @@ async function readRunLog(file: string): Promise<RunCounts> {
 }
 
 function incompleteRunReason({ version, counts, errors, success }: TlcOutcome): string {
-  if (version === undefined && counts === undefined) return 'This is not the output of a run of TLC';
+  if (version === undefined && counts === undefined) return 'This is not the output of a TLC run';
   const [error] = errors;
-  if (error !== undefined) return `TLC ended with an error (${firstLine(error)})`;
+  if (error !== undefined) return `TLC failed with an error (${firstLine(error)})`;
   if (counts !== undefined && counts.left > 0)
-    return `TLC stopped with ${counts.left} states left to look at`;
-  return success ? 'TLC did not say what it counted' : 'TLC did not say that it finished';
+    return `TLC stopped with ${counts.left} states left on the queue`;
+  return success ? 'TLC did not report its state counts' : 'TLC did not report that it finished';
 }
 
 /** The first line of a message, without its final punctuation. */

@@ -39,7 +39,7 @@ it.each([
   'a number outside the bounds of the model %s is inconclusive, not a divergence',
   async (name, range, cfg, bound) => {
     expect(await rejectionOf(() => verdictFor(name, range, cfg, [1, 5]))).toContain(
-      `Begin has n = 5, and ${bound} there`,
+      `Begin has n = 5, but ${bound} in the model`,
     );
     expect(await verdictFor(name, range, cfg, [1, 0, 5])).toBe('diverges');
     expect(await verdictFor(name, range, cfg, [1, 2])).toBe('conforms');

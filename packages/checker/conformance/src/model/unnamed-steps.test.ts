@@ -63,7 +63,7 @@ describe('a graph with unlabelled transitions', () => {
     const model = await openModel(options);
     for (const events of [[turn, shut], [{ ...turn, state: { open: 0 } }]])
       expect(await rejectionOf(() => verdict(model, ...events))).toBe(
-        'run:2: action: whether Turn is possible cannot be told: the steps of the graph have no label, and do not say which action they are of. Have TLC write the graph with -dump dot,actionlabels, or let "synod export --spec MODULE.tla" do it, which names every step; or leave the actions out of the trace, so that only its states are compared.',
+        'run:2: action: cannot determine whether Turn is enabled: the transitions of the graph have no label, so their actions are unknown. Run TLC with -dump dot,actionlabels, or use "synod export --spec MODULE.tla", which labels every transition. Alternatively, omit the actions from the trace to compare only states.',
       );
   });
 
@@ -78,7 +78,7 @@ describe('a graph in which TLC labelled some transitions Next', () => {
   it('is inconclusive if such a transition may be the one that the trace names', async () => {
     const model = await openModel({ graph: coarse, spec });
     expect(await rejectionOf(() => verdict(model, turn, shut))).toContain(
-      'run:2: action: whether Turn is possible here cannot be told: some steps of the graph are labelled Next',
+      'run:2: action: cannot determine whether Turn is enabled here: some transitions of the graph are labelled Next',
     );
   });
 
@@ -97,14 +97,14 @@ describe('an implementation', () => {
   it.each([
     [
       { graph: nameless, spec },
-      'cannot be asked for steps that have no name: the steps of the graph have no label',
+      'cannot drive an implementation without action labels: the transitions of the graph have no label',
     ],
-    [{ graph: coarse, spec }, 'cannot be asked for steps that have no name: some steps of the graph'],
     [
-      { graph: bare, spec },
-      'cannot be asked for Turn without by, and the steps of the graph carry no parameters',
+      { graph: coarse, spec },
+      'cannot drive an implementation without action labels: some transitions of the graph',
     ],
-    [{ graph: bare }, 'but it may have been asked without parameters'],
+    [{ graph: bare, spec }, 'Turn needs by, but the transitions of the graph have no parameters'],
+    [{ graph: bare }, 'the request may have lacked parameters'],
   ])('is not blamed for a step that %j cannot describe', async (options, message) => {
     expect(await rejectionOf(async () => drive(await openModel(options)))).toContain(message);
   });

@@ -27,7 +27,8 @@ export function checkInvariants(
   const place = { file: validation.order.event(0, 0)?.place.file };
   const { invariants } = space;
   if (invariants === undefined) {
-    const reason = 'a graph does not contain them. Name its module with --spec and its cfg file with --cfg';
+    const reason =
+      'a state graph does not contain them. Pass its module with --spec and its cfg file with --cfg';
     return options.invariants === true ? [uncheckedInvariants([], reason, place)] : [];
   }
   if (invariants.length === 0) return [];

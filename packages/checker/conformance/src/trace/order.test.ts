@@ -104,11 +104,11 @@ describe('the order of events', () => {
   it('is rejected if clocks contradict each other', async () => {
     const events = [clocked('p', 0, { p: 1, q: 1 }), clocked('q', 0, { q: 1, p: 1 })];
     const trace = await ticksTrace(events, { order: 'clock' });
-    expect(() => orderEvents(trace)).toThrow('event 0 of q each come before the other');
+    expect(() => orderEvents(trace)).toThrow('event 0 of q each precede the other');
   });
 
   it('is rejected if times contradict seq', async () => {
     const trace = await ticksTrace([timed('p', 0, 5, 6), timed('p', 1, 1, 2)], { order: 'interval' });
-    expect(() => orderEvents(trace)).toThrow('began after a later event of its process had ended');
+    expect(() => orderEvents(trace)).toThrow('started after a later event of the same process had ended');
   });
 });

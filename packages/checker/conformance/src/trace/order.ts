@@ -136,7 +136,7 @@ function assertTimesFollowSeq(log: readonly TraceEvent[], before: (event: TraceE
   const index = log.findIndex((event, i) => before(event) > i + 1);
   const event = log[index];
   if (event === undefined) return;
-  const message = `start: this event, ${describeEvent(event)}, began after a later event of its process had ended: correct seq or the times.`;
+  const message = `start: this event, ${describeEvent(event)}, started after a later event of the same process had ended. Correct seq or the timestamps.`;
   throw new InputError('trace-order', message, event.place);
 }
 
@@ -174,7 +174,7 @@ function assertAcyclic({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): voi
   const [first, second] = stuck;
   if (first === undefined) return;
   const other = second === undefined ? 'a later event of the same process' : describeEvent(second);
-  const message = `this event and ${other} each come before the other, by what ${first.clock === undefined ? 'start, end and seq' : 'clock and seq'} say: correct them.`;
+  const message = `this event and ${other} each precede the other according to ${first.clock === undefined ? 'start, end and seq' : 'clock and seq'}. Correct these fields.`;
   throw new InputError('trace-order', message, first.place);
 }
 
@@ -198,7 +198,7 @@ export function checkOrder(event: TraceEvent, order: TraceOrder): void {
     fail(`${missing}: with "order": "${order}", every event needs ${formatList(fields)}.`);
   const { process = '', clock } = event;
   if (order === 'clock' && clock?.has(process) !== true) {
-    fail(`clock: it lacks the entry of the process that logged the event, ${describeValue(process)}.`);
+    fail(`clock: missing the entry for ${describeValue(process)}, the process that logged the event.`);
   }
   if (order !== 'interval') return;
   const [start, end] = [timeText(event, 'start'), timeText(event, 'end')];

@@ -90,21 +90,22 @@ describe.each(spaces)('a trace validated against a %s', (_, space) => {
   });
 
   it.each([
-    [{ action: 'Tik' }, 'action: Ticks has no action Tik (did you mean Tick?); it has Tick, Strike, Meet.'],
+    [
+      { action: 'Tik' },
+      'action: Ticks has no action Tik (did you mean Tick?); its actions are Tick, Strike, Meet.',
+    ],
     [
       { action: 'Tick', params: { q: 'a' } },
-      'params.q: Tick has no parameter q (did you mean p?); it has p.',
+      'params.q: Tick has no parameter q (did you mean p?); its parameters are p.',
     ],
-    [{ action: 'Tick', params: ['a', 'b'] }, 'params: Tick has 1 parameter, and 2 are given'],
+    [{ action: 'Tick', params: ['a', 'b'] }, 'params: Tick takes 1 parameter, got 2'],
     [{ action: 'Tick', state: { hand: {} } }, 'state.hand: Ticks has no variable hand (did you mean hands?)'],
   ])('is rejected if it uses an unknown name: %j', async (event, message) => {
     await expect(validate(space, [event])).rejects.toThrow(message);
   });
 
   it('of another specification is rejected', async () => {
-    await expect(validate(space, [tick('a')], { spec: 'Tocks' })).rejects.toThrow(
-      'this trace is one of Tocks',
-    );
+    await expect(validate(space, [tick('a')], { spec: 'Tocks' })).rejects.toThrow('the trace is for Tocks');
   });
 
   it('gives the same result when validated incrementally', async () => {
@@ -116,8 +117,8 @@ describe.each(spaces)('a trace validated against a %s', (_, space) => {
   it('throws at the frontier limit or the deadline', async () => {
     const trace = await ticksTrace([{ action: 'Tick' }, { action: 'Tick' }]);
     expect(validateTrace(trace, space, { maxFrontier: 3 }).outcome.conforms).toBe(true);
-    expect(() => validateTrace(trace, space, { maxFrontier: 2 })).toThrow('more than 2 states are possible');
-    expect(() => validateTrace(trace, space, { expired: () => true })).toThrow('time ran out');
+    expect(() => validateTrace(trace, space, { maxFrontier: 2 })).toThrow('more than 2 states match');
+    expect(() => validateTrace(trace, space, { expired: () => true })).toThrow('timed out');
   });
 });
 
@@ -140,7 +141,7 @@ describe('a graph with incomplete information', () => {
     const bare = graphSpace(graph, { parameters: false });
     expect(await validate(bare, [{ action: 'Tick', params: ['z'] }])).toMatchObject({
       conforms: true,
-      warnings: [expect.stringContaining('the steps of the graph carry none')],
+      warnings: [expect.stringContaining('transitions have none')],
     });
   });
 

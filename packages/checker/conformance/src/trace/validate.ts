@@ -65,7 +65,7 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   const loose = runValidation(trace, order, space, options, coarse.labels);
   if (!loose.outcome.conforms) return loose;
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
-  const message = `action: whether ${action} is possible here cannot be told: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
+  const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
   throw new InputError('no-actions', message, place);
 }
 
@@ -189,7 +189,7 @@ function bindHeader(
 /** Rejects a trace that claims to follow another module. */
 function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
   if (header.spec === undefined || name === '' || header.spec === name) return;
-  const message = `spec: this trace is one of ${header.spec}, but is checked against ${name}: name the model or the graph of ${header.spec}.`;
+  const message = `spec: the trace is for ${header.spec}, but is being validated against ${name}. Pass a model or a graph of ${header.spec}.`;
   throw new InputError('other-spec', message, header.place);
 }
 

@@ -32,10 +32,10 @@ it.each<[string, unknown, unknown, RegExp]>([
     'an incomplete comparison',
     { ...Lock, operators: {} },
     module,
-    /not everything was compared:\n.*Exclusive/,
+    /the comparison is incomplete:\n.*Exclusive/,
   ],
   ['a value that is not a specification', {}, module, /an object with Init and Next/],
-  ['no module', Lock, undefined, /takes the path of a TLA\+ module/],
+  ['no module', Lock, undefined, /expects the path of a TLA\+ module/],
 ])('throws, with or without not, for %s', async (_, specification, path, message) => {
   await expect(expect(specification).toTranscribe(path as string)).rejects.toThrow(message);
   await expect(expect(specification).not.toTranscribe(path as string)).rejects.toThrow(message);

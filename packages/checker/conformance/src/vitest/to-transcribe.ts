@@ -54,14 +54,14 @@ async function runCheck(
 
 function assertArguments(received: unknown, module: unknown): void {
   if (typeof received !== 'object' || received === null || !('Init' in received && 'Next' in received)) {
-    const message = 'toTranscribe is for a specification in TypeScript: an object with Init and Next';
+    const message = 'toTranscribe expects a TypeScript specification: an object with Init and Next';
     throw new InputError('transcription', message);
   }
   if (typeof module === 'string' || (typeof module === 'object' && module !== null && 'href' in module))
     return;
   throw new InputError(
     'transcription',
-    "toTranscribe takes the path of a TLA+ module: toTranscribe('Lock.tla')",
+    "toTranscribe expects the path of a TLA+ module: toTranscribe('Lock.tla')",
   );
 }
 

@@ -57,14 +57,14 @@ describe('toConformTo', () => {
   it.each(forms(good, 'good'))('passes for a conforming trace given as %s', (_, input) => {
     expect(input).toConformTo(model);
     expect(failure(() => expect(input).not.toConformTo(model))).toMatch(
-      /conforms to Counter in TypeScript, and is expected not to: a behaviour takes all of its 3 events$/,
+      /not to conform to Counter in TypeScript, but a behaviour matches all 3 events$/,
     );
   });
 
   it.each(forms(bad, 'bad'))('fails for a diverging trace given as %s', (_, input) => {
     expect(input).not.toConformTo(model);
     expect(failure(() => expect(input).toConformTo(model))).toMatch(
-      /Add\(2\) does not lead to the state that was logged here \(1 of 2 events match\)/,
+      /Add\(2\) does not lead to the logged state \(1 of 2 events match\)/,
     );
   });
 
@@ -72,35 +72,39 @@ describe('toConformTo', () => {
     const path = file('told.ndjson', textOf([header, ...bad]));
     const message = failure(() => expect(path).toConformTo(model));
     expect(message.split('\n')[0]).toBe(
-      `${path}:3: Add(2) does not lead to the state that was logged here (1 of 2 events match)`,
+      `${path}:3: Add(2) does not lead to the logged state (1 of 2 events match)`,
     );
-    expect(message).toMatch(/n: the trace says 4, the specification has 3/);
+    expect(message).toMatch(/n: the trace has 4, the specification has 3/);
     const events = failure(() => expect(bad).toConformTo(model));
-    expect(events.split('\n')[0]).toMatch(/^event 2: Add\(2\) does not lead to the state/);
+    expect(events.split('\n')[0]).toMatch(/^event 2: Add\(2\) does not lead to the logged state/);
   });
 
   it.each<[string, unknown, RegExp]>([
-    ['a missing file', join(dir, 'nowhere.ndjson'), /nowhere\.ndjson: There is no such file\./],
-    ['a folder', dir, /This is a folder/],
+    ['a missing file', join(dir, 'nowhere.ndjson'), /nowhere\.ndjson: No such file\./],
+    ['a directory', dir, /got a directory/],
     ['no events', [], /has no events/],
-    ['an empty string', '', /empty text/],
+    ['an empty string', '', /empty string/],
     ['only a header', textOf([header]), /^the trace: the trace has no events/],
-    ['no trace', '{"a": 1}', /this is not an execution/],
+    ['no trace', '{"a": 1}', /unrecognized format/],
     ['an invalid line', `${textOf([header])}x\n{}\n`, /^the trace:2: this line is not JSON/],
     ['an event with an invalid field', [{ action: 'Add', para: 1 }], /^the trace\[0\]: .*para/],
     ['a value that is not an event', [add(1), undefined], /^the trace\[1\]: /],
     ['a value that is not JSON', [{ action: 'Add', meta: 1n }], /^the trace\[0\]: .*BigInt/],
     ['an unknown action', [{ action: 'Sub' }], /Sub/],
     ['an unknown variable', [{ state: { m: 1 } }], /m/],
-    ['a trace of another specification', textOf([{ trace: 1, spec: 'Other' }, add(1)]), /one of Other/],
+    [
+      'a trace of another specification',
+      textOf([{ trace: 1, spec: 'Other' }, add(1)]),
+      /the trace is for Other/,
+    ],
     [
       'a trace with different constants',
       textOf([{ ...header, constants: { Max: 9 } }, add(1)]),
-      /constants\.Max: the trace has 9, and Counter in TypeScript has 4/,
+      /constants\.Max: the trace has 9, but Counter in TypeScript has 4/,
     ],
-    ['a number', 7, /this is number/],
-    ['nothing', undefined, /this is undefined/],
-    ['null', null, /expected is a path/],
+    ['a number', 7, /got number/],
+    ['nothing', undefined, /got undefined/],
+    ['null', null, /expected a path/],
   ])('throws, with or without not, for %s', (_, input, message) => {
     expect(failure(() => expect(input).toConformTo(model))).toMatch(message);
     expect(failure(() => expect(input).not.toConformTo(model))).toMatch(message);
@@ -108,7 +112,7 @@ describe('toConformTo', () => {
 
   it('throws for a model that was not awaited', () => {
     const pending = Promise.resolve(model) as unknown as Model;
-    expect(failure(() => expect(good).not.toConformTo(pending))).toMatch(/openSpecification must be awaited/);
+    expect(failure(() => expect(good).not.toConformTo(pending))).toMatch(/forget to await/);
   });
 
   it('is synchronous', () => {
@@ -135,13 +139,13 @@ describe('toCover', () => {
     const message = failure(() => expect([all[0] as TraceInput]).toCover(model, { steps: 95 }));
     expect(message.split('\n')).toEqual([
       'the trace does not cover enough of Counter in TypeScript',
-      '  steps: 57.1 % of 7 were taken (4), and 95 % are asked for.',
+      '  steps: 57.1 % covered (4 of 7), below the threshold of 95 %.',
       '',
       'actions: 1 of 1 (100 %)',
-      'steps: 4 of 7 (57.1 %)',
+      'transitions: 4 of 7 (57.1 %)',
       'states: 5 of 5 (100 %)',
       '',
-      'shortest behaviours to a step of each action that was not taken:',
+      'shortest behaviour to an uncovered transition of each action:',
       '  Add(2)',
     ]);
     expect(failure(() => expect(all).not.toCover(model, { steps: 95 }))).toMatch(
@@ -156,19 +160,19 @@ describe('toCover', () => {
       /actions: the graph has none/,
     );
     expect(failure(() => expect([[{ state: { n: 0 } }]]).toCover(model, { actions: 1 }))).toMatch(
-      /actions never surely taken: Add\n/,
+      /actions not definitely covered: Add\n/,
     );
   });
 
   it.each<[string, unknown, object | undefined, RegExp]>([
-    ['no traces', [], { steps: 0 }, /and there are none/],
-    ['one trace instead of several', 'x.ndjson', { steps: 0 }, /this is string/],
-    ['events instead of traces', good, { steps: 0 }, /traces\[0\]: expected is/],
-    ['empty thresholds', all, {}, /is asked for nothing/],
-    ['no thresholds', all, undefined, /is asked for nothing/],
+    ['no traces', [], { steps: 0 }, /got an empty array/],
+    ['one trace instead of several', 'x.ndjson', { steps: 0 }, /got string/],
+    ['events instead of traces', good, { steps: 0 }, /traces\[0\]: expected a path/],
+    ['empty thresholds', all, {}, /at least one threshold/],
+    ['no thresholds', all, undefined, /at least one threshold/],
     ['no percentage', all, { steps: 950 }, /from 0 to 100/],
-    ['a diverging trace', [good, bad], { steps: 1 }, /^event 2: Add\(2\) does not lead to the state/],
-    ['an unreadable trace', [good, join(dir, 'none')], { steps: 1 }, /no such file/],
+    ['a diverging trace', [good, bad], { steps: 1 }, /^event 2: Add\(2\) does not lead to the logged state/],
+    ['an unreadable trace', [good, join(dir, 'none')], { steps: 1 }, /No such file/],
   ])('throws, with or without not, for %s', (_, traces, thresholds, message) => {
     expect(failure(() => expect(traces).toCover(model, thresholds as object))).toMatch(message);
     expect(failure(() => expect(traces).not.toCover(model, thresholds as object))).toMatch(message);

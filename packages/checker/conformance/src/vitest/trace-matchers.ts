@@ -40,7 +40,7 @@ export function toConformTo(
   assertModel(model, 'toConformTo');
   const { report } = validateInput(received, model, 'the trace', options);
   const { verdict, events, against, files } = report;
-  const conforms = `${files.join(', ')} conforms to ${against}, and is expected not to: a behaviour takes all of its ${thousands(events)} events`;
+  const conforms = `expected ${files.join(', ')} not to conform to ${against}, but a behaviour matches all ${thousands(events)} events`;
   return {
     pass: verdict === 'conforms',
     message: () => divergenceText(report) ?? conforms,
@@ -79,19 +79,18 @@ function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>
 
 function assertCoverArguments(traces: readonly TraceInput[], thresholds: Thresholds | undefined): void {
   if (!Array.isArray(traces) || traces.length === 0) {
-    const what = Array.isArray(traces) ? 'there are none' : `this is ${typeof traces}`;
-    throw new InputError('no-traces', `toCover takes an array of traces, and ${what}.`);
+    const what = Array.isArray(traces) ? 'an empty array' : typeof traces;
+    throw new InputError('no-traces', `toCover expects a non-empty array of traces, got ${what}.`);
   }
   if (Object.values(thresholds ?? {}).some((threshold) => threshold !== undefined)) return;
-  const message =
-    'toCover is asked for nothing: name what is to be covered, such as { steps: 95 }, in percent.';
+  const message = 'toCover needs at least one threshold, in percent, such as { steps: 95 }.';
   throw new InputError('threshold', message);
 }
 
 /** Forgetting to await the model is a common error. */
 function assertModel(model: Model<Vocabulary>, matcher: string): void {
   if (typeof (model as Partial<Model> | undefined)?.graph === 'function') return;
-  const message = `${matcher} takes a model, of openSpecification, and this is none: openSpecification must be awaited.`;
+  const message = `${matcher} expects a model from openSpecification. Did you forget to await it?`;
   throw new InputError('no-model', message);
 }
 
@@ -114,22 +113,22 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
     ...missed.map((message) => `  ${message}`),
     '',
     rates('actions', actions),
-    rates('steps', steps),
+    rates('transitions', steps),
     rates('states', states),
-    ...(never.length === 0 ? [] : [`actions never surely taken: ${never.join(', ')}`]),
-    ...(lines.length === 0 ? [] : ['', 'shortest behaviours to a step of each action that was not taken:']),
+    ...(never.length === 0 ? [] : [`actions not definitely covered: ${never.join(', ')}`]),
+    ...(lines.length === 0 ? [] : ['', 'shortest behaviour to an uncovered transition of each action:']),
     ...lines,
     ...(rest > 0 ? [`  and ${thousands(rest)} more`] : []),
   ].join('\n');
 }
 
 function rates(what: string, count: CoverageCount): string {
-  const perhaps = count.perhaps > 0 ? `, and perhaps ${thousands(count.perhaps)} more` : '';
+  const perhaps = count.perhaps > 0 ? `, possibly ${thousands(count.perhaps)} more` : '';
   return `${what}: ${thousands(count.taken)} of ${thousands(count.total)} (${rateText(count)})${perhaps}`;
 }
 
 function behaviourText({ behaviour, perhaps }: MissingStep): string {
-  return `${shorten(behaviour.join(' → '), maxBehaviourLength)}${perhaps ? ' (perhaps taken)' : ''}`;
+  return `${shorten(behaviour.join(' → '), maxBehaviourLength)}${perhaps ? ' (possibly covered)' : ''}`;
 }
 
 /**
@@ -209,11 +208,12 @@ function readInput(input: TraceInput, spec: string, fallbackName: string): Named
   if (typeof input === 'string' && (/^\s*\{/.test(input) || input.includes('\n')))
     return { name: fallbackName, trace: readExecutionSync(input, fallbackName) };
   if (!isReference(input)) {
-    const message = `${fallbackName}: expected is a path, a URL, the text of a trace, an array of events, or a trace, and this is ${typeof input}.`;
+    const message = `${fallbackName}: expected a path, a URL, the text of a trace, an array of events or a parsed trace, got ${typeof input}.`;
     throw new InputError('no-trace', message);
   }
   const file = pathOf(input);
-  if (file === '') throw new InputError('no-trace', `${fallbackName}: this is an empty text, and no trace.`);
+  if (file === '')
+    throw new InputError('no-trace', `${fallbackName}: expected a trace, got an empty string.`);
   return { name: file, trace: readExecutionSync(readBytesSync(file), file) };
 }
 
@@ -243,7 +243,7 @@ function lineText(line: TraceLine, index: number, fallbackName: string): string 
   try {
     return JSON.stringify(line, replaceCollection);
   } catch (cause) {
-    const message = `this is nothing that can stand in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
+    const message = `cannot serialize this value in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
     throw new InputError('json', message, { file: `${fallbackName}[${index}]` }, { cause });
   }
 }

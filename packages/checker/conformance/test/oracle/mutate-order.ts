@@ -6,7 +6,7 @@ export const orderMutations = [
   'drop',
   'swap',
   'swap neighbours',
-  'swap what two say',
+  'swap the payloads of two events',
   'duplicate',
   'another process',
   'known before',
@@ -30,7 +30,7 @@ export function mutateOrder(
       return swapped(draft, index, random.below(events.length));
     case 'swap neighbours':
       return index === 0 ? undefined : swapped(draft, index - 1, index);
-    case 'swap what two say': {
+    case 'swap the payloads of two events': {
       const to = random.below(events.length);
       const other = events[to] as DraftEvent;
       if (to === index) return undefined;

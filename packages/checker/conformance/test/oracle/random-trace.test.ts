@@ -22,7 +22,7 @@ function drafts(run: number): { readonly good: Draft; readonly bad: Draft } {
 function wellFormed({ header, events }: TraceLines): string | undefined {
   if (events.length === 0) return 'no events';
   for (const { action, params, state, derived } of events) {
-    if (action === undefined && state === undefined && derived === undefined) return 'nothing in an event';
+    if (action === undefined && state === undefined && derived === undefined) return 'an empty event';
     if (action === undefined && params !== undefined) return 'params without an action';
   }
   for (const name of new Set(events.map(({ process }) => process))) {
@@ -31,12 +31,12 @@ function wellFormed({ header, events }: TraceLines): string | undefined {
     if (name !== undefined && sorted.some(({ seq }, index) => seq !== index)) return 'a gap in seq';
     const own = sorted.map(({ clock }) => clock?.[name ?? ''] ?? 0);
     if (header.order === 'clock' && own.some((entry, index) => entry <= (own[index - 1] ?? 0))) {
-      return 'an own entry that does not rise';
+      return 'a non-increasing own clock entry';
     }
   }
   if (events.some(({ start, end }) => (start ?? 0) > (end ?? 0))) return 'an end before its start';
   return header.order !== undefined && isCyclic(predecessors([{ header, events }], events))
-    ? 'events that wait for each other'
+    ? 'a dependency cycle'
     : undefined;
 }
 

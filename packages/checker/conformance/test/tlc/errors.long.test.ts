@@ -41,7 +41,7 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
         'tlc-failed 1',
       ]);
       expect(outcomes[7]).toMatchObject({
-        message: expect.stringMatching(/^TLC could not follow the trace \(.*\): .*<<>>/),
+        message: expect.stringMatching(/^TLC could not validate the trace \(.*\): .*<<>>/),
       });
       await expect(validateWithTlc({ ...storeModel(), traces, tlc })).rejects.toMatchObject({
         code: 'unknown-action',

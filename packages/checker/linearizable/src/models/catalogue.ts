@@ -82,7 +82,7 @@ function inferModelName(history: readonly HistoryEvent[]): ModelName {
   const list = [...names].map((name) => `"${name}"`).join(', ');
   throw new HistoryError(
     'model',
-    `no model has the operations ${list}; there are ${modelNames.join(', ')}, or one of your own`,
+    `no built-in model supports the operations ${list}; use one of ${modelNames.join(', ')}, or a custom model`,
   );
 }
 

@@ -32,7 +32,5 @@ it('does not mistake a counter for a set', () => {
     { process: 1, type: 'invoke', f: 'read' },
     { process: 1, type: 'ok', f: 'read', value: 0 },
   ];
-  expect(() => judge(history, valueSet())).toThrow(
-    'a set answers "read" with a list of its values, and not with 0',
-  );
+  expect(() => judge(history, valueSet())).toThrow('"read" on a set must return a list of values, got 0');
 });

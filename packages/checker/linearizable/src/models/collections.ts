@@ -101,7 +101,7 @@ export function valueSet(): Model<readonly unknown[]> {
       if (f !== 'read') throw unknownOperation('set', f, 'add, remove and read');
       if (answer === undefined) return values;
       if (answer !== null && !Array.isArray(answer)) {
-        const message = `a set answers "read" with a list of its values, and not with ${canonical(answer)}; a counter needs a model of your own`;
+        const message = `"read" on a set must return a list of values, got ${canonical(answer)}; a counter needs a custom model`;
         throw new HistoryError('operation', message);
       }
       return hasSameValues(answer ?? [], values) ? values : undefined;

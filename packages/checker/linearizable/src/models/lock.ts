@@ -44,7 +44,7 @@ export function lock(): Model<LockState> {
     },
     answer(state, f) {
       if (f !== 'acquire' && f !== 'lock') return undefined;
-      return state.token === null ? 'any token' : `a token higher than ${state.token}`;
+      return state.token === null ? 'any token' : `a token greater than ${state.token}`;
     },
   };
 }
@@ -54,7 +54,7 @@ function acquire(state: LockState, answer: unknown): LockState | undefined {
   if (answer === false) return state.held === 'no' ? undefined : state;
   const token = tokenOf(answer);
   if (token === undefined) {
-    const message = `"acquire" must answer with a token, a whole number, and has answered ${canonical(answer)}; without tokens, use the model "mutex"`;
+    const message = `"acquire" must return an integer token, got ${canonical(answer)}; for locks without tokens, use the "mutex" model`;
     throw new HistoryError('operation', message);
   }
   return state.token === null || BigInt(token) > BigInt(state.token) ? { token, held: 'yes' } : undefined;

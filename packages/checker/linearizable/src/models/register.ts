@@ -88,6 +88,6 @@ function rankByReads(operations: readonly Operation[]): ReadonlyMap<Operation, n
 
 function parseCas(args: unknown): readonly [unknown, unknown] {
   if (Array.isArray(args) && args.length === 2) return args as [unknown, unknown];
-  const message = `"cas" needs the expected and the new value, [old, new], and has ${canonical(args)}`;
+  const message = `"cas" expects [old, new], got ${canonical(args)}`;
   throw new HistoryError('operation', message);
 }

@@ -58,10 +58,11 @@ export function parseRequest(f: string, args: unknown): Request {
   }
   if (Array.isArray(args))
     return { compare: [], success: args.map(parseListAction), failure: [], isSingle: false };
-  if (!isRecord(args)) throw invalidRequest('a transaction is a list, or has "compare" and "success"', args);
+  if (!isRecord(args))
+    throw invalidRequest('a transaction must be a list, or have "compare" and "success"', args);
   const { compare = [], success = [], failure = [] } = args;
   if (!Array.isArray(compare) || !Array.isArray(success) || !Array.isArray(failure)) {
-    throw invalidRequest('"compare", "success" and "failure" are lists', args);
+    throw invalidRequest('"compare", "success" and "failure" must be lists', args);
   }
   return {
     compare: compare.map(parseComparison),
@@ -132,14 +133,14 @@ function txn(args: object, answer: unknown): OnPart['operations'][number] {
 }
 
 function parseListAction(action: unknown): Action {
-  if (!Array.isArray(action)) throw invalidRequest('each action is [operation, key, value]', action);
+  if (!Array.isArray(action)) throw invalidRequest('each action must be [operation, key, value]', action);
   const [f, ...args] = action as readonly unknown[];
   return parseAction(String(f), args);
 }
 
 function parseObjectAction(action: unknown): Action {
   if (!isRecord(action) || typeof action['type'] !== 'string') {
-    throw invalidRequest('each action has a "type": get, put, append or delete', action);
+    throw invalidRequest('each action needs a "type": get, put, append or delete', action);
   }
   return parseAction(action['type'], action);
 }
@@ -149,9 +150,9 @@ function parseAction(f: string, args: unknown): Action {
   if (type === undefined) throw unknownOperation('store', f, 'get, put, append, delete and txn');
   if (isRecord(args)) {
     const { key, value = null, rangeEnd, revision } = args;
-    if (key === undefined) throw invalidRequest('it needs a "key"', args);
-    if (rangeEnd !== undefined) throw invalidRequest('ranges of keys are not judged', args);
-    if (revision !== undefined) throw invalidRequest('reads of an earlier state are not judged', args);
+    if (key === undefined) throw invalidRequest('missing "key"', args);
+    if (rangeEnd !== undefined) throw invalidRequest('key ranges are not supported', args);
+    if (revision !== undefined) throw invalidRequest('reads at a past revision are not supported', args);
     return { type, key: keyToString(key), value };
   }
   const [key, value = null] = Array.isArray(args) ? (args as readonly unknown[]) : [args];
@@ -163,7 +164,7 @@ function parseComparison(input: unknown): Comparison {
   const { key, target = 'value', result = '=', value = null } = isRecord(input) ? input : {};
   const known = Object.hasOwn(targets, String(target)) ? targets[String(target)] : undefined;
   if (key === undefined || known === undefined || !['=', '!=', '<', '>'].includes(String(result))) {
-    throw invalidRequest('a comparison has "key", "target", "result" (=, !=, < or >) and "value"', input);
+    throw invalidRequest('a comparison needs "key", "target", "result" (=, !=, < or >) and "value"', input);
   }
   return { key: keyToString(key), target: known, result: String(result), value };
 }
@@ -175,7 +176,7 @@ function keyToString(key: unknown): string {
 function invalidRequest(reason: string, input: unknown): HistoryError {
   return new HistoryError(
     'operation',
-    `a store cannot do this (${reason}): ${canonical(input).slice(0, 200)}`,
+    `invalid store request (${reason}): ${canonical(input).slice(0, 200)}`,
   );
 }
 

@@ -129,7 +129,7 @@ function branchOf(request: Request, state: Entries, answer: unknown): readonly A
   if (request.compare.length === 0) return request.success;
   const succeeded = isRecord(answer) ? answer['succeeded'] : answer;
   if (typeof succeeded !== 'boolean') {
-    throw new HistoryError('operation', 'the answer to a transaction with conditions has no "succeeded"');
+    throw new HistoryError('operation', 'the response to a conditional transaction is missing "succeeded"');
   }
   const holds = allHold(request, state);
   if (holds !== undefined && holds !== succeeded) return undefined;

@@ -71,7 +71,7 @@ function read(cursor: Cursor): unknown {
     return readRequired(cursor);
   }
   if (char in closing) return readCollection(cursor, char);
-  return atom(match(token, cursor) ?? fail(cursor, `"${char}" closes nothing`));
+  return atom(match(token, cursor) ?? fail(cursor, `unmatched "${char}"`));
 }
 
 function readTagged(cursor: Cursor): unknown {
@@ -91,7 +91,7 @@ function readTagged(cursor: Cursor): unknown {
     cursor.offset++;
     return read(cursor);
   }
-  const tag = match(token, cursor) ?? fail(cursor, 'a tag is expected after "#"');
+  const tag = match(token, cursor) ?? fail(cursor, 'expected a tag after "#"');
   if (tag === '##NaN' || tag === '##Inf' || tag === '##-Inf') return tag.slice(2);
   return readRequired(cursor);
 }
@@ -104,7 +104,7 @@ function readCollection(cursor: Cursor, open: string): unknown {
   for (;;) {
     if (!skip(cursor)) {
       cursor.offset = start;
-      return fail(cursor, `"${open}" is not closed: the file may be cut`);
+      return fail(cursor, `"${open}" is not closed; the file may be truncated`);
     }
     if (cursor.text[cursor.offset] === end) break;
     const element = read(cursor);
@@ -137,7 +137,7 @@ function textOf(value: unknown): string {
 }
 
 function readString(cursor: Cursor): string {
-  const quoted = match(string, cursor) ?? fail(cursor, 'a string is not closed');
+  const quoted = match(string, cursor) ?? fail(cursor, 'unterminated string');
   return quoted
     .slice(1, -1)
     .replaceAll(/\\(?:u([\da-fA-F]{4})|([^]))/g, (_, code: string | undefined, char: string) => {
@@ -177,7 +177,7 @@ function skip(cursor: Cursor): boolean {
 
 function readRequired(cursor: Cursor): unknown {
   for (;;) {
-    if (!skip(cursor)) return fail(cursor, 'a value is missing at the end: the file may be cut');
+    if (!skip(cursor)) return fail(cursor, 'expected a value at the end of the file; it may be truncated');
     const value = read(cursor);
     if (value !== discarded) return value;
   }

@@ -11,17 +11,17 @@ const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
  */
 export function parseEvent(input: unknown, line: number | undefined): HistoryEvent {
   const fields = Array.isArray(input) ? tuple(input) : input;
-  if (typeof fields !== 'object' || fields === null) throw invalidEvent('an event is an object', input, line);
+  if (typeof fields !== 'object' || fields === null) throw invalidEvent('expected an object', input, line);
   const { process, type, f, value, key, time } = fields as Readonly<Record<string, unknown>>;
   const name = stripColon(type);
-  if (!types.has(name)) throw invalidEvent('its "type" must be invoke, ok, fail or info', input, line);
+  if (!types.has(name)) throw invalidEvent('"type" must be invoke, ok, fail or info', input, line);
   const processId = stripColon(process);
   if (typeof processId !== 'number' && typeof processId !== 'string')
-    throw invalidEvent('it needs a "process"', input, line);
+    throw invalidEvent('missing "process"', input, line);
   // Elle's histories consist only of transactions, and omit `f`.
   const operation = stripColon(f === undefined && isMicroOpList(value) ? 'txn' : f);
   if (typeof operation !== 'string' && processId !== 'nemesis')
-    throw invalidEvent('it needs "f"', input, line);
+    throw invalidEvent('missing "f"', input, line);
   return {
     process: processId,
     type: name as HistoryEvent['type'],
@@ -45,7 +45,7 @@ function stripColon(value: unknown): unknown {
 function invalidEvent(reason: string, input: unknown, line: number | undefined): HistoryError {
   const text = canonical(input);
   const shown = text.length > 100 ? `${text.slice(0, 100)}…` : text;
-  return new HistoryError('syntax', `this is no event of a history (${reason}): ${shown}`, { line });
+  return new HistoryError('syntax', `invalid history event (${reason}): ${shown}`, { line });
 }
 
 /**
@@ -82,7 +82,7 @@ function extractKey(event: HistoryEvent): HistoryEvent {
   }
   // A failure may have its reason instead of the value.
   if (type === 'fail' || type === 'info') return event;
-  const message = 'with independent objects, each value is [key value], and this one is not';
+  const message = 'with independent objects, each value must be [key value]';
   throw new HistoryError('syntax', message, { line });
 }
 

@@ -74,25 +74,22 @@ it('distinguishes integers that JavaScript would round to the same number', () =
 });
 
 it.each([
-  ['', 'there is no event in it'],
+  ['', 'the history has no events'],
   ['{:process 0 :type :invoke :f :read}\n{:process 1', '2: "{" is not closed'],
   ['{"process":0,"type":"invoke","f":"read"}\n{"process":0,"ty', '2: this is not JSON'],
   [
     '[\n{"process":0,"type":"invoke","f":"read"},\n{"process":0,\n"ty',
-    '3: "{" is not closed: the file may be',
+    '3: "{" is not closed; the file may be',
   ],
-  ['[\n{"process":0,"type":"invoke","f":"read"},\n', '2: the array around the events is not closed'],
-  ['[\n{"process":0,"type":"invoke"},\n{"process" 0}]', '2: this is no event of a history (it needs "f")'],
+  ['[\n{"process":0,"type":"invoke","f":"read"},\n', '2: the array of events is not closed'],
+  ['[\n{"process":0,"type":"invoke"},\n{"process" 0}]', '2: invalid history event (missing "f")'],
   ['[\n{"process":0 "type":"ok"}]', '2: this is not JSON'],
-  ['[\n\n{"process":0,"type":"ok","f":"read"}]', '3: process 0 returns from "read", which it has not'],
-  ['{"process":0,"type":"begin","f":"read"}', '1: this is no event of a history (its "type"'],
-  [
-    '0 :invoke :read nil\n0 :invoke :read nil',
-    '2: process 0 calls "read" before its call of "read" in line 1',
-  ],
-  ['0 :invoke :read nil\n\n1 :ok :read 3', '3: process 1 returns from "read", which it has not called'],
-  ['0 :invoke :write 3\n0 :ok :read 3', '2: process 0 returns from "read", but it has called "write"'],
-  ['0 :invoke :write [3', '1: "[" is not closed: the file may be cut: [3'],
+  ['[\n\n{"process":0,"type":"ok","f":"read"}]', '3: process 0 completes "read" without invoking it'],
+  ['{"process":0,"type":"begin","f":"read"}', '1: invalid history event ("type"'],
+  ['0 :invoke :read nil\n0 :invoke :read nil', '2: process 0 invokes "read" before its "read" on line 1'],
+  ['0 :invoke :read nil\n\n1 :ok :read 3', '3: process 1 completes "read" without invoking it'],
+  ['0 :invoke :write 3\n0 :ok :read 3', '2: process 0 completes "read", but invoked "write"'],
+  ['0 :invoke :write [3', '1: "[" is not closed; the file may be truncated: [3'],
 ])('reports the location of the error in %j', (text, message) => {
   let reported = '';
   try {

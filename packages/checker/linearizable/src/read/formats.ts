@@ -28,7 +28,7 @@ export interface HistoryText {
 export function readHistory(text: string, options: ReadOptions = {}): HistoryText {
   checkOptionNames(options, { independent: true } satisfies Record<keyof ReadOptions, true>, 'readHistory');
   const { format, events, otherLines = 0 } = parseAnyFormat(normalize(text));
-  if (events.length === 0) throw new HistoryError('syntax', 'there is no event in it');
+  if (events.length === 0) throw new HistoryError('syntax', 'the history has no events');
   const { events: keyed, isIndependent } = withKeys(events, options.independent);
   return { events: keyed, format, isIndependent, otherLines };
 }
@@ -194,15 +194,15 @@ function* splitFragments(text: string, from: number): Generator<Fragment> {
     }
   }
   if (depth > 0 || outerDepth > 0) {
-    const what = depth > 0 ? `"${text[start.at]}"` : 'the array around the events';
-    const message = `${what} is not closed: the file may be cut`;
+    const what = depth > 0 ? `"${text[start.at]}"` : 'the array of events';
+    const message = `${what} is not closed; the file may be truncated`;
     throw new HistoryError('syntax', message, { line: start.line });
   }
 }
 
 function notJson(text: string, line: number): HistoryError {
   const shown = text.trim().replaceAll(/\s+/g, ' ').slice(0, 80);
-  return new HistoryError('syntax', `this is not JSON; the line may be cut: ${shown}`, { line });
+  return new HistoryError('syntax', `this is not JSON; the line may be truncated: ${shown}`, { line });
 }
 
 /**

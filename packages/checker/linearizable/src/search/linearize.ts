@@ -312,5 +312,5 @@ function dequeue(level: Level): Configuration {
     const configuration = waiting?.pop();
     if (configuration !== undefined) return configuration;
   }
-  throw new Error('a level without a configuration was asked for one');
+  throw new Error('cannot dequeue from a level with no configurations');
 }

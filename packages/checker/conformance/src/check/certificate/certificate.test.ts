@@ -35,22 +35,22 @@ describe('a certificate', () => {
   });
 
   it.each<[string, Change, RegExp]>([
-    ['an extra initial state', { start: [0, 1] }, /2 initial states, where the certificate has 1/],
-    ['a different initial state', { start: [1] }, /other initial states/],
+    ['an extra initial state', { start: [0, 1] }, /2 initial states, but the certificate has 1/],
+    ['a different initial state', { start: [1] }, /initial states that differ/],
     [
       'an extra state',
       { add: (n, by, max) => (n < max ? [n + by] : []) },
-      /6 states, where the certificate has 5/,
+      /6 states, but the certificate has 5/,
     ],
     [
       'a missing step',
       { add: (n, by, max) => (n === 1 && by === 2 ? [] : n + by <= max ? [n + by] : []) },
-      /6 steps/,
+      /6 transitions/,
     ],
     [
       'a redirected step',
       { add: (n, by, max) => (n === 1 && by === 2 ? [2] : n + by <= max ? [n + by] : []) },
-      /other steps than the certificate, 7/,
+      /transitions that differ from the certificate's \(7/,
     ],
   ])('detects %s', (_, change, message) => {
     expect(certificateDifference(certifyGraph(graphOf()), certifyGraph(graphOf(change)))).toMatch(message);

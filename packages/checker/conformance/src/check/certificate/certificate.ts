@@ -84,12 +84,12 @@ export function certificateDifference(
   actual: GraphCertificate,
 ): string | undefined {
   for (const part of ['initial', 'states', 'steps'] as const) {
-    const noun = part === 'initial' ? 'initial states' : part;
+    const noun = { initial: 'initial states', states: 'states', steps: 'transitions' }[part];
     const [expectedTally, actualTally] = [expected[part], actual[part]];
     if (expectedTally.count !== actualTally.count)
-      return `${actualTally.count} ${noun}, where the certificate has ${expectedTally.count}`;
+      return `${actualTally.count} ${noun}, but the certificate has ${expectedTally.count}`;
     if (expectedTally.digest !== actualTally.digest)
-      return `other ${noun} than the certificate, ${expectedTally.count} on both sides`;
+      return `${noun} that differ from the certificate's (${expectedTally.count} on both sides)`;
   }
   return undefined;
 }

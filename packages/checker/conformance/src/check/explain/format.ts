@@ -1,4 +1,4 @@
-import { counted, thousands } from '@synod/tla';
+import { counted } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
 import type { StateValues } from '../../state-values.js';
 import type { Colours } from '../../trace/text/values.js';
@@ -16,9 +16,9 @@ export type SideNames = { readonly [side in Side]: readonly [name: string, label
 
 /** The side names of `synod check`. */
 const defaultNames: SideNames = {
-  expected: ['TLC', 'TLC:     '],
-  compiled: ['the compiled text', 'the text:'],
-  actual: ['the code', 'the code:'],
+  expected: ['TLC', 'TLC:       '],
+  compiled: ['the compiled specification', 'compiled:  '],
+  actual: ['the TypeScript', 'TypeScript:'],
 };
 
 /** Formats a divergence: the path to it, the state, each side's transitions, and the failing conjunct. */
@@ -32,7 +32,7 @@ export function differenceText(
     colours.bold(title),
     ...pathText(path),
     ...sides,
-    ...explained.conjuncts.map((conjunct) => `  ${colours.bold('decided by:')} ${conjunctText(conjunct)}`),
+    ...explained.conjuncts.map((conjunct) => `  ${colours.bold('caused by:')} ${conjunctText(conjunct)}`),
   ].join('\n');
 }
 
@@ -55,7 +55,7 @@ function sections(divergence: Divergence, names: SideNames): Sections {
         title,
         path: undefined,
         sides: [
-          '  the state:',
+          '  state:',
           ...stateText(divergence.state),
           ...outlierHint(hasOf(divergence), lacksOf(divergence)),
         ],
@@ -67,7 +67,7 @@ function sections(divergence: Divergence, names: SideNames): Sections {
       return operatorSections(divergence, names);
     case 'invariant':
       return {
-        title: `the invariant ${divergence.invariant} does not hold in ${names[divergence.side ?? 'actual'][0]} (in ${counted(divergence.count, 'state')})`,
+        title: `invariant ${divergence.invariant} is violated in ${names[divergence.side ?? 'actual'][0]} (${counted(divergence.count, 'state')})`,
         path: divergence.path,
         sides: [],
       };
@@ -87,7 +87,7 @@ function lacksOf({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Si
   return sides?.lacks ?? [onlyIn === 'expected' ? 'actual' : 'expected'];
 }
 
-/** `TLC and the compiled text` */
+/** `TLC and the compiled specification` */
 function joinNames(sides: readonly Side[], names: SideNames): string {
   return sides.map((side) => names[side][0]).join(' and ');
 }
@@ -101,9 +101,11 @@ function outlierHint(...groups: readonly (readonly Side[])[]): readonly string[]
   const [outlier] = groups.find((group) => group.length === 1) ?? [];
   if (!groups.some((group) => group.length === 2)) return [];
   if (outlier === 'compiled')
-    return ['  TLC and the code agree, so the compiler seems to misread the module'];
+    return ['  TLC and the TypeScript agree, so this is probably a bug in the compiler'];
   if (outlier === 'expected')
-    return ['  the compiled text and the code agree, so the export seems to be of another specification'];
+    return [
+      '  the compiled specification and the TypeScript agree, so the export is probably of a different specification',
+    ];
   return [];
 }
 
@@ -118,7 +120,7 @@ function operatorSections(divergence: Extract<Divergence, { type: 'operator' }>,
   );
   const hint = differing.length === 2 && compiled !== actual ? [] : outlierHint(agreeing, differing);
   return {
-    title: `${operator} has another value in ${joinNames(differing, names)} than in ${joinNames(agreeing, names)} (in ${counted(count, 'state')})`,
+    title: `${operator} has a different value in ${joinNames(differing, names)} than in ${joinNames(agreeing, names)} (${counted(count, 'state')})`,
     path,
     sides: [
       `  ${names.expected[1]} ${expected}`,
@@ -137,10 +139,10 @@ function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: 
   const side = (name: Side, targets: readonly StateValues[]): readonly string[] => {
     const lines =
       targets.length === 0
-        ? [`${label.key} is not possible`]
+        ? [`${label.key} is disabled`]
         : targets.flatMap((target) => [`${label.key} leads to`, ...changesText(from, target)]);
     const same = printed.get(lines.join('\n'));
-    if (same !== undefined) return [`  ${names[name][1]} the same as ${names[same][0]}`];
+    if (same !== undefined) return [`  ${names[name][1]} same as ${names[same][0]}`];
     printed.set(lines.join('\n'), name);
     const [first, ...rest] = lines;
     return [
@@ -149,7 +151,7 @@ function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: 
     ];
   };
   return {
-    title: `${joinNames(has, names)} ${verb(has, 'takes', 'take')} the step ${label.key}, and ${joinNames(lacks, names)} ${verb(lacks, 'does', 'do')} not (${thousands(count)} such steps of ${label.action})`,
+    title: `${joinNames(has, names)} ${verb(has, 'allows', 'allow')} the step ${label.key}, but ${joinNames(lacks, names)} ${verb(lacks, 'does', 'do')} not (${counted(count, 'such transition')} of ${label.action})`,
     path,
     sides: [
       ...side('expected', expectedTargets),
@@ -167,7 +169,7 @@ function propertySections(
   const from = path.steps.at(-1)?.state ?? path.initial;
   const subject = label === undefined ? 'an initial state' : label.key;
   return {
-    title: `${property} does not allow ${subject}, in ${names.compiled[0]} (${thousands(count)} such)`,
+    title: `property ${property} is violated by ${subject} in ${names.compiled[0]} (${counted(count, 'violation')})`,
     path,
     sides: target === undefined ? [] : ['  leads to', ...changesText(from, target)],
   };
@@ -176,11 +178,11 @@ function propertySections(
 function refinementSections(divergence: Extract<Divergence, { type: 'refinement' }>): Sections {
   const { above, refinement, label, count, mappedFrom, mappedTo } = divergence;
   if (label === undefined || mappedTo === undefined) {
-    const title = `an initial state, mapped by ${refinement}, is not an initial state of ${above}`;
+    const title = `under the refinement mapping ${refinement}, an initial state is not an initial state of ${above}`;
     return { title, path: divergence.path, sides: [`  in ${above}:`, ...stateText(mappedFrom)] };
   }
   return {
-    title: `${label.key}, mapped by ${refinement}, is not a step of ${above} (${thousands(count)} such steps)`,
+    title: `under the refinement mapping ${refinement}, ${label.key} is not a step of ${above} (${counted(count, 'such transition')})`,
     path: divergence.path,
     sides: [`  in ${above}, from`, ...stateText(mappedFrom), '  to', ...changesText(mappedFrom, mappedTo)],
   };

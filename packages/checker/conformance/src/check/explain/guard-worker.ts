@@ -16,7 +16,7 @@ async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]
   const module = (await import(task.module)) as Record<string, Specification | undefined>;
   const specification = module[task.exportName];
   if (specification === undefined)
-    throw new InputError('no-export', `${task.module} has no ${task.exportName}`);
+    throw new InputError('no-export', `${task.module} does not export ${task.exportName}`);
   const constants = Object.fromEntries(
     Object.entries(task.constants).map(([name, text]): [string, TlaValue] => [name, parseValue(text)]),
   );

@@ -113,7 +113,7 @@ export function operatorColumn(
   if (variable >= 0) return variableColumn(states, variable);
   const operator = findApplied(name, (known) => engine.operator(known));
   if (operator === undefined || operator.formals.length > 0) {
-    const message = `${engine.name} has no variable and no definition without parameters that is called ${name}`;
+    const message = `${engine.name} has no variable or parameterless definition named ${name}`;
     throw new InputError('operator', message);
   }
   return compiledColumns([{ operator, tuples: [[]] }], packStates(engine, states))[0] as OperatorColumn;

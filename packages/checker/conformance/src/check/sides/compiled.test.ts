@@ -21,7 +21,7 @@ Next == \\E i \\in Few :
 i0 == IF seen[1] = {} THEN 0 ELSE 1
 Sum == n * 10 + i0
 IsSeen(i, j) == i \\in seen[j]
-\\* Only where nothing is in range does it break a rule, and that is not known beforehand.
+\\* An evaluation error only if nothing is in range, which is not known statically.
 Apart == <<n, 7>>[IF 4 \\in seen[1] /\\ ~ (0 \\in seen[1]) /\\ ~ (0 \\in seen[2]) THEN 3 ELSE 1]
 Never == <<5, 6>>[n]
 ====

@@ -45,7 +45,7 @@ export function lookAtText(engine: Engine, options: LookAtTextOptions): FoundInT
 function exploreWith(engine: Engine, options: LookAtTextOptions): FoundInText {
   const { expected, operators, domain, onProgress } = options;
   const { limit = maxStates(expected), asked = askedOperators(operators, domain) } = options;
-  onProgress?.('exploring the compiled text');
+  onProgress?.('exploring the compiled specification');
   const explored = stepGraphOf(engine, { limit });
   onProgress?.('evaluating the compiled operators');
   const requests = [
@@ -112,7 +112,7 @@ function requireOperator(
 ): EngineOperator {
   const operator = find(name);
   if (operator === undefined || operator.formals.length !== formals.length) {
-    const message = `the compiled text has no operator ${name} of ${formals.length} arguments, which TLC evaluated; export the model again`;
+    const message = `TLC evaluated ${name} with ${formals.length} arguments, but the compiled specification has no such operator; export the model again`;
     throw new InputError('operators-differ', message);
   }
   return operator;

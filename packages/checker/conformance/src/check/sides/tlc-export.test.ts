@@ -69,14 +69,14 @@ describe('readTlcExport', () => {
     [
       'a state without its operators',
       { states: states.slice(0, states.indexOf('\n') + 1) },
-      /1 states, and the graph has 2/,
+      /1 states, but the graph has 2/,
     ],
     [
       'operator values for an unknown state',
       { states: `${states}<<"S", <<7>>, TRUE, {}>>\n` },
-      /does not have/,
+      /is not in the graph/,
     ],
-    ['a line of another kind', { states: states.replace('"S"', '"T"') }, /is not <<"S"/],
+    ['a line of another kind', { states: states.replace('"S"', '"T"') }, /does not have the form <<"S"/],
     ['an unparsable value', { states: states.replace('FALSE', 'FAL?E') }, /Expected/],
     ['a line with a missing operator', { states: states.replace(', {<<1>>}', '') }, /2 values/],
   ])('rejects %s', async (_, change, message) => {

@@ -59,7 +59,7 @@ async function readOperators(
     { file },
   );
   if (seen !== states.size) {
-    const message = `holds the operators of ${seen} states, and the graph has ${states.size}; export the model again`;
+    const message = `has operator values for ${seen} states, but the graph has ${states.size}; export the model again`;
     throw new InputError('incomplete-export', message, { file });
   }
   return operatorTable(

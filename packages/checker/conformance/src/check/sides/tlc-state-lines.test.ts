@@ -82,13 +82,17 @@ describe('StateLines', () => {
   });
 
   it.each([
-    ['another head', good.replace('"S"', '"T"'), 'is not <<"S", state, 2 values>>'],
-    ['a missing value', good.replace(', TRUE', ''), 'is not <<"S", state, 2 values>>'],
-    ['an extra value', good.replace('TRUE', 'TRUE, 1'), 'is not <<"S", state, 2 values>>'],
-    ['an extra variable', good.replace('<<1>>>>', '<<1>>, 1>>'), 'is not <<"S", state, 2 values>>'],
-    ['trailing text', `${good} `, 'is not <<"S", state, 2 values>>'],
-    ['a missing closing bracket', good.slice(0, -1), 'is not <<"S", state, 2 values>>'],
-    ['an unknown state', good.replace('{1, 2}', '"none"'), 'has a state that the graph does not have'],
+    ['another head', good.replace('"S"', '"T"'), 'does not have the form <<"S", state, 2 values>>'],
+    ['a missing value', good.replace(', TRUE', ''), 'does not have the form <<"S", state, 2 values>>'],
+    ['an extra value', good.replace('TRUE', 'TRUE, 1'), 'does not have the form <<"S", state, 2 values>>'],
+    [
+      'an extra variable',
+      good.replace('<<1>>>>', '<<1>>, 1>>'),
+      'does not have the form <<"S", state, 2 values>>',
+    ],
+    ['trailing text', `${good} `, 'does not have the form <<"S", state, 2 values>>'],
+    ['a missing closing bracket', good.slice(0, -1), 'does not have the form <<"S", state, 2 values>>'],
+    ['an unknown state', good.replace('{1, 2}', '"none"'), 'has a state that is not in the graph'],
   ])('rejects a line with %s and reports its number', (_, other, message) => {
     for (const blocks of [[[other]], [[good, other]], [[good], [other]]]) {
       const result = resultOrError(() => readLines(blocks));

@@ -91,7 +91,7 @@ export class StateLines {
       this.#view = new DataView(block.buffer, block.byteOffset, block.length);
     }
     const state = this.#states.find(this.#components);
-    if (state < 0) throw lineError('has a state that the graph does not have', this.#file, line);
+    if (state < 0) throw lineError('has a state that is not in the graph', this.#file, line);
     return state;
   }
 
@@ -111,7 +111,11 @@ export class StateLines {
   }
 
   #malformed(line: number): InputError {
-    return lineError(`is not <<"S", state, ${this.operators.length} values>>`, this.#file, line);
+    return lineError(
+      `does not have the form <<"S", state, ${this.operators.length} values>>`,
+      this.#file,
+      line,
+    );
   }
 }
 

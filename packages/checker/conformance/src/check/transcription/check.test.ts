@@ -17,7 +17,7 @@ async function reportText(bug: SeededBug, options?: TranscriptionOptions, module
 describe('checkTranscription', () => {
   it('reports conformance and how much was compared', async () => {
     expect(await reportText({})).toBe(
-      'conforms: Loans in TypeScript conforms to Loans.tla: 26 states, 75 steps, 8 operators in 260 values, the invariants Enough, the refinements S',
+      'conforms: Loans in TypeScript conforms to Loans.tla: 26 states, 75 transitions, 8 operators with 260 values, invariants Enough, refinement mappings S',
     );
   });
 
@@ -90,7 +90,7 @@ describe('checkTranscription', () => {
 
   it('applies the constraints and constants of the cfg file', async () => {
     // TLC finds the same counts.
-    expect(await reportText({}, {}, 'MCLoans')).toMatch(/^conforms: .* 19 states, 30 steps/);
+    expect(await reportText({}, {}, 'MCLoans')).toMatch(/^conforms: .* 19 states, 30 transitions/);
   });
 });
 
@@ -99,12 +99,14 @@ describe('parts that were not compared', () => {
 
   it('make the verdict inconclusive and are listed', async () => {
     const text = await reportText(bare);
-    expect(text).toMatch(/^could not tell: .* no difference .* 26 states, 75 steps, but not everything/);
-    expect(text.match(/(?<=^ {2})(the operator \w+|S, an instance of Shelf)/gm)).toEqual([
-      'the operator Must',
-      'the operator Place',
-      'the operator Enough',
-      'S, an instance of Shelf',
+    expect(text).toMatch(
+      /^could not tell: .* matches .*26 states, 75 transitions\), but the comparison is incomplete/,
+    );
+    expect(text.match(/(?<=^ {2})(operator \w+|instance S of Shelf)/gm)).toEqual([
+      'operator Must',
+      'operator Place',
+      'operator Enough',
+      'instance S of Shelf',
     ]);
   });
 
@@ -114,20 +116,20 @@ describe('parts that were not compared', () => {
   });
 
   it.each<[string, SeededBug, TranscriptionOptions, RegExp]>([
-    ['another module', { specification: { name: 'Loan' } }, {}, /is named Loan, and this is Loans/],
+    ['another module', { specification: { name: 'Loan' } }, {}, /is named Loan, but this module is Loans/],
     ['other variables', { specification: { variables: ['lent'] } }, {}, /declares the variables asked, lent/],
     ['an extra constant', { specification: { constantNames: ['Readers'] } }, {}, /did you mean Reader\?/],
     ['more states than the limit', {}, { limit: 10 }, /more than 10 states/],
-    ['no cfg file', {}, { cfg: 'nowhere.cfg' }, /nowhere\.cfg: There is no such file/],
+    ['no cfg file', {}, { cfg: 'nowhere.cfg' }, /nowhere\.cfg: No such file/],
     [
       'a predicate with a non-Boolean result',
       { must: (_, s, r) => s.asked.has(r) && 5 },
       {},
-      /Must is TRUE or FALSE/,
+      /cannot compare Must: it is Boolean/,
     ],
   ])('nothing is compared given %s', async (_, bug, options, reason) => {
     const text = await reportText(bug, options);
-    expect(text).toMatch(/^could not tell: whether Loans? in TypeScript conforms .* could not be told: /);
+    expect(text).toMatch(/^could not tell: cannot determine whether Loans? in TypeScript conforms .*: /);
     expect(text).toMatch(reason);
   });
 });
@@ -137,9 +139,6 @@ describe('a TLC export', () => {
     const { verdict, text } = await checkTranscription(Lock, file('lock/Lock.tla'), {
       graph: file('lock/export'),
     });
-    expect([verdict, text]).toEqual([
-      'conforms',
-      expect.stringMatching(/20 states, .* those that TLC found$/),
-    ]);
+    expect([verdict, text]).toEqual(['conforms', expect.stringMatching(/20 states, .* match TLC's$/)]);
   });
 });

@@ -52,12 +52,12 @@ async function compare(
   options: TranscriptionOptions & { readonly file: string; readonly cfg: string },
 ): Promise<ComparisonResult> {
   const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
-  onProgress?.('compiling the text');
+  onProgress?.('compiling the specification');
   // A TLC export has no values for refinement mappings.
   const sides = await openSides(specification, options, { isMapped: tlc === undefined, source });
   const { variables } = sides.system;
   if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
-    const message = `the export has the variables ${tlc.graph.variables.join(', ')}, and the module ${variables.join(', ')}: export it again`;
+    const message = `the export has the variables ${tlc.graph.variables.join(', ')}, but the module has ${variables.join(', ')}; export the model again`;
     throw new InputError('other-variables', message, { file });
   }
   // With an export, every operator that TLC evaluated must be compared.
@@ -118,7 +118,7 @@ function attributeToTypeScript<T>(work: () => T): T {
     return work();
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
-    const message = `the TypeScript cannot be evaluated: ${error.message}`;
+    const message = `cannot evaluate the TypeScript specification: ${error.message}`;
     throw new InputError('transcription', message, {}, { cause: error });
   }
 }
@@ -154,26 +154,24 @@ function listNotCompared(
   const actions = new Set(text.lowered.actions.map(({ name }) => name));
   const found = new Map([
     ...missing.map(
-      (name) => [name, `the operator ${name}: the TypeScript has it, and the module has not`] as const,
+      (name) => [name, `operator ${name}: defined in the TypeScript, but not in the module`] as const,
     ),
     ...notTranscribed(text, system),
     ...system.invariants
       .filter((name) => !operatorNames.has(name))
-      .map((name) => [name, `the invariant ${name}: it is none of the operators of the TypeScript`] as const),
+      .map((name) => [name, `invariant ${name}: not an operator of the TypeScript specification`] as const),
     ...system.actions
       .filter(({ name }) => !actions.has(name))
-      .map(
-        ({ name }) => [name, `the action ${name}: the TypeScript has it, and the module has not`] as const,
-      ),
+      .map(({ name }) => [name, `action ${name}: defined in the TypeScript, but not in the module`] as const),
     ...text.lowered.unchecked.map(
       ({ name }) =>
-        [name, `the property ${name}: it speaks of whole behaviours, and steps are compared`] as const,
+        [name, `property ${name}: applies to whole behaviours, but only steps are compared`] as const,
     ),
   ]);
   const known = [...found.keys(), ...signatures(system).map(({ name }) => name)];
   const unknown = except.find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    const message = `except names ${unknown}, and there is nothing of that name to leave out${didYouMean(unknown, known)}.`;
+    const message = `"except" lists an unknown name, ${unknown}${didYouMean(unknown, known)}.`;
     throw new InputError('except', message);
   }
   return [...found].filter(([name]) => !except.includes(name)).map(([, message]) => message);

@@ -124,7 +124,7 @@ function booleanOperator(name: string, operator: EngineOperator): EngineOperator
 /** @throws InputError if a value is neither TRUE nor FALSE */
 function assertBoolean(name: string, value: TlaValue): TlaValue {
   if (typeof value === 'boolean') return value;
-  const message = `${name} is TRUE or FALSE for some arguments, and ${key(value)} for others: that is not compared. Name it in "except".`;
+  const message = `cannot compare ${name}: it is Boolean for some arguments and ${key(value)} for others. Add it to "except".`;
   throw new InputError('operator', message);
 }
 
@@ -151,7 +151,7 @@ export function notTranscribed(
   for (const [name, definition] of definitions) {
     if (used.has(name) || name === 'Init' || !lowered.operators.has(name)) continue;
     if (variablesOf(lowered, name).length === 0 || isTupleOfVariables(definition.body, lowered)) continue;
-    found.set(name, `the operator ${name}: the module defines it, and the TypeScript has none of that name`);
+    found.set(name, `operator ${name}: defined in the module, but not in the TypeScript`);
   }
   const refinements = new Set(system.refinements.map(({ name }) => name));
   const instances = extendedModules(modules, root).flatMap((name) => {
@@ -160,7 +160,7 @@ export function notTranscribed(
   });
   for (const { name = '', module, parameters } of instances) {
     if (refinements.has(name) || parameters.length > 0) continue;
-    found.set(name, `${name}, an instance of ${module}: the TypeScript has no refinement of that name`);
+    found.set(name, `instance ${name} of ${module}: the TypeScript has no refinement mapping with that name`);
   }
   return found;
 }

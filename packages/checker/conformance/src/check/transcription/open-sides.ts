@@ -62,12 +62,12 @@ export async function openSides(
 ): Promise<OpenedSides> {
   const spec = await openModule(file, cfg);
   const { root, config } = spec;
-  if (config === undefined) throw new InputError('no-cfg', 'the cfg file cannot be read', { file: cfg });
+  if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file: cfg });
   assertSameModule(specification, spec, file);
   const modules = isMapped ? withMappings(spec.modules) : spec.modules;
   const compiled = once(() => compileModel({ modules, root, config, labels: true }));
   if (spec.constants === undefined || spec.text === undefined) {
-    const message = `the constants of ${root} cannot be evaluated`;
+    const message = `cannot evaluate the constants of ${root}`;
     throw new InputError('constants', message, { file: cfg });
   }
   const constants = constantsFor(specification, spec.constants, file);
@@ -99,12 +99,12 @@ function assertSameModule(
 ): void {
   const names = extendedModules(modules, root);
   if (!names.includes(name)) {
-    const message = `the TypeScript specification is named ${name}, and this is ${names.join(', which extends ')}: give the module that it transcribes.`;
+    const message = `the TypeScript specification is named ${name}, but this module is ${names.join(', which extends ')}. Pass the module that it transcribes.`;
     throw new InputError('other-module', message, { file });
   }
   const declared = formulas.variables;
   if (declared.toSorted().join() === variables.toSorted().join()) return;
-  const message = `${root} declares the variables ${declared.join(', ')}, and the TypeScript has ${variables.join(', ')}.`;
+  const message = `${root} declares the variables ${declared.join(', ')}, but the TypeScript has ${variables.join(', ')}.`;
   throw new InputError('other-variables', message, { file });
 }
 
@@ -117,7 +117,7 @@ function constantsFor(
     constantNames.map((name): readonly [string, TlaValue] => {
       const value = values[name];
       if (value !== undefined) return [name, value];
-      const message = `the TypeScript has a constant ${name}, and the module has none${didYouMean(name, Object.keys(values))}.`;
+      const message = `the TypeScript has a constant ${name} that the module does not declare${didYouMean(name, Object.keys(values))}.`;
       throw new InputError('unknown-constant', message, { file });
     }),
   );

@@ -22,9 +22,9 @@ export interface ComparisonResult {
 }
 
 const names: SideNames = {
-  expected: ['the module', 'the module:'],
-  compiled: ['the module', 'the module:'],
-  actual: ['the code', 'the code:  '],
+  expected: ['the module', 'TLA+:      '],
+  compiled: ['the module', 'TLA+:      '],
+  actual: ['the TypeScript', 'TypeScript:'],
 };
 const tlcSideNames: SideNames = {
   expected: ['TLC', 'TLC:       '],
@@ -51,7 +51,7 @@ export function createReport(name: string, file: string, result: ComparisonResul
       tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
     const more = others.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
     const subject =
-      sides(first) === tlcSideNames ? 'the export of TLC differs from' : `${name} in TypeScript differs from`;
+      sides(first) === tlcSideNames ? 'the TLC export differs from' : `${name} in TypeScript differs from`;
     const text = [
       `${subject} ${file}: ${differenceText(first, noColours, sides(first))}`,
       ...(more.length === 0 ? [] : ['', 'other differences:', ...more]),
@@ -61,9 +61,9 @@ export function createReport(name: string, file: string, result: ComparisonResul
   }
   if (notCompared.length > 0) {
     const text = [
-      `${name} in TypeScript has no difference from ${file} in ${counts}, but not everything was compared:`,
+      `${name} in TypeScript matches ${file} (${counts}), but the comparison is incomplete:`,
       ...notComparedLines,
-      'Add it to the TypeScript, or name it in "except" to leave it out.',
+      'Add the missing definitions to the TypeScript, or list them in "except" to skip them.',
     ].join('\n');
     return { verdict: 'could not tell', text, ...counted, differences, notCompared };
   }
@@ -72,7 +72,7 @@ export function createReport(name: string, file: string, result: ComparisonResul
 }
 
 export function inconclusiveReport(name: string, file: string, reason: string): TranscriptionReport {
-  const text = `whether ${name} in TypeScript conforms to ${file} could not be told: ${reason}`;
+  const text = `cannot determine whether ${name} in TypeScript conforms to ${file}: ${reason}`;
   return { verdict: 'could not tell', text, differences: [], notCompared: [reason] };
 }
 
@@ -103,17 +103,17 @@ function countsText({
 }: TranscriptionCounts): string {
   return [
     `${thousands(states)} states`,
-    `${thousands(steps)} steps`,
-    ...(operators === 0 ? [] : [`${thousands(operators)} operators in ${thousands(values)} values`]),
-    ...(invariants.length === 0 ? [] : [`the invariants ${invariants.join(', ')}`]),
-    ...(refinements.length === 0 ? [] : [`the refinements ${refinements.join(', ')}`]),
+    `${thousands(steps)} transitions`,
+    ...(operators === 0 ? [] : [`${thousands(operators)} operators with ${thousands(values)} values`]),
+    ...(invariants.length === 0 ? [] : [`invariants ${invariants.join(', ')}`]),
+    ...(refinements.length === 0 ? [] : [`refinement mappings ${refinements.join(', ')}`]),
   ].join(', ');
 }
 
 function tlcText(tlc: TlcComparison | undefined): string {
   if (tlc === undefined) return '';
-  const without = tlc.bare.length === 0 ? '' : `, without the parameters of ${tlc.bare.join(', ')}`;
-  return `; states and steps are those that TLC found${without}`;
+  const without = tlc.bare.length === 0 ? '' : `, ignoring the parameters of ${tlc.bare.join(', ')}`;
+  return `; states and transitions match TLC's${without}`;
 }
 
 /** Options for `checkTranscription`. */

@@ -91,7 +91,7 @@ describe('a DOT graph', () => {
     const without = await readSpecimen('ConL-tlchead.dot');
     expect(steps(exported).toSorted()).toEqual(steps(without).toSorted());
     expect(exported.graph.size).toBe(without.graph.size);
-    expect(exported.warnings).toEqual([expect.stringMatching(/^left out: 3 states .* 3 steps/)]);
+    expect(exported.warnings).toEqual([expect.stringMatching(/^omitted 3 states .* 3 transitions/)]);
   });
 
   it('may have unlabelled transitions that precede their states', async () => {
@@ -113,7 +113,7 @@ describe('a DOT graph', () => {
     expect(exported.known).toMatchObject({ parameters: true, complete: true });
     expect(exported.graph.name).toBe('M');
     await expect(read(dotFile(lines), { labels: new Map() })).rejects.toThrow(
-      /A_1, which is not among the labels/,
+      /A_1, which is not in the manifest/,
     );
   });
 
@@ -121,7 +121,7 @@ describe('a DOT graph', () => {
     const exported = await read(dotFile([dotState(1, 'x = 0', true), dotStep(1, 'A[1', 1)]));
     expect(steps(exported)).toEqual(['x=0 A[1 x=0']);
     expect(exported.warnings).toEqual([
-      'the label A[1 does not read as an action and its parameters: it is taken as a name',
+      'cannot parse the label A[1 as an action with parameters; treating it as an action name',
     ]);
   });
 
@@ -130,7 +130,7 @@ describe('a DOT graph', () => {
     expect(exported.graph.variables).toEqual(['x', 'o']);
     expect(steps(exported)).toContain('x=0 o={} Add x=0 o={p2}');
     await expect(read(specimen('ConL-tlc174.dot'), { variables: ['x', 'y'] })).rejects.toThrow(
-      /expected are x, y/,
+      /with the variables x, y/,
     );
   });
 });
@@ -148,7 +148,7 @@ describe('a plain dump', () => {
 
   it("is rejected if TLC's counts differ", async () => {
     await expect(read(specimen('Val-tlc174.dump'), { counts: { distinct: 78 } })).rejects.toThrow(
-      /77 states, TLC counted 78/,
+      /77 states, but TLC counted 78/,
     );
   });
 });
@@ -177,14 +177,18 @@ describe('printed states and transitions', () => {
   });
 
   it.each([
-    ['a different number of states', { distinct: 7 }, /6 states, TLC counted 7/],
-    ['a different number of steps', { distinct: 6, generated: 15, initial: 1 }, /13 steps, TLC counted 14/],
+    ['a different number of states', { distinct: 7 }, /6 states, but TLC counted 7/],
+    [
+      'a different number of steps',
+      { distinct: 6, generated: 15, initial: 1 },
+      /13 transitions, but TLC counted 14/,
+    ],
   ])('are rejected if TLC counted %s', async (_, counts, message) => {
     await expect(read(text, { counts })).rejects.toThrow(message);
   });
 
   it('must have as many variables as are named', async () => {
-    await expect(read(text, { variables: ['x'] })).rejects.toThrow(/2 variables, and 1 are named/);
+    await expect(read(text, { variables: ['x'] })).rejects.toThrow(/2 variables, but 1 names/);
   });
 });
 

@@ -32,7 +32,7 @@ export async function readGraphAs(kind: GraphKind, source: GraphSource): Promise
     case 'error-trace':
       return (await import('./json.js')).readJsonGraph(source);
     case 'output': {
-      const message = "This is TLC's own output: its error trace is read with readPrintedTraces.";
+      const message = 'This is TLC console output. Use readPrintedTraces to read its error trace.';
       throw new InputError('tlc-output', message, { file: source.file });
     }
   }
@@ -66,10 +66,10 @@ function detectKind(head: string, location: Place): GraphKind {
   if (start.startsWith('{')) return hasHeader(start) ? 'ndjson' : 'json';
   if (tlcOutputMarker.test(head)) return 'output';
   const problem = /^(?:di)?graph\b/.test(start)
-    ? 'This is a graph, but not as TLC writes it.'
-    : 'This is not a graph or an error trace in a known format.';
+    ? 'This DOT graph was not written by TLC.'
+    : 'This is not a state graph or an error trace in a known format.';
   const supported =
-    'TLC\'s -dump, with dot or without, lines <<"S", …>> and <<"T", …>>, error traces, and state graphs as NDJSON or JSON are.';
+    'Supported formats: TLC\'s -dump (plain or dot), <<"S", …>> and <<"T", …>> lines, error traces, and NDJSON or JSON state graphs.';
   throw new InputError('unknown-format', `${problem} ${supported}`, location);
 }
 

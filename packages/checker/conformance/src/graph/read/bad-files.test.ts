@@ -28,25 +28,29 @@ describe('a file that is not a complete graph is rejected', () => {
   it.each([
     ['nothing', '', /^-: The file is empty/],
     ['blanks', ' \n\n', /^-: The file is empty/],
-    ['prose', 'Dear reader,\n', /^-: This is not a graph or an error trace/],
-    ['DOT from another tool', 'digraph G { a -> b }\n', /^-: This is a graph, but not as TLC writes it/],
+    ['prose', 'Dear reader,\n', /^-: This is not a state graph or an error trace/],
+    ['DOT from another tool', 'digraph G { a -> b }\n', /^-: This DOT graph was not written by TLC/],
     ['truncated DOT', specimen('ConL-tlc174.dot').slice(0, 500), /^\d+: /],
     [
       'a step with an unknown state',
       dotFile([state, dotStep(1, 'A', 2)]),
-      /^6: State 2 is named by a step but never/,
+      /^6: A transition refers to state 2, which is not in the graph/,
     ],
     ['the option strict', specimen('ConL-strict.dot'), /^-: .*"strict"/],
-    ['one state with two IDs', dotFile([state, dotState(2, 'x = 0')]), /^6: Two states look the same/],
     [
-      'states with different variables',
-      dotFile([state, dotState(2, 'y = 0')]),
-      /^6: .*variables y; expected are x/,
+      'one state with two IDs',
+      dotFile([state, dotState(2, 'x = 0')]),
+      /^6: Two states are indistinguishable/,
     ],
-    ['a truncated dump', specimen('Val-tlc174.dump').slice(0, 200), /^\d+: The dump ends within state/],
+    ['states with different variables', dotFile([state, dotState(2, 'y = 0')]), /^6: .*variables x, got y/],
+    [
+      'a truncated dump',
+      specimen('Val-tlc174.dump').slice(0, 200),
+      /^\d+: The dump ends in the middle of state/,
+    ],
     ['no S or T', '<<"X", <<1>>>>\n', /^1: Expected a state, <<"S"/],
     ['another JSON', '{"a": 1}', /^-: This JSON is neither/],
-    ['truncated JSON', specimen('BadL.json').slice(0, 300), /^-: This is not JSON, or it was cut/],
+    ['truncated JSON', specimen('BadL.json').slice(0, 300), /^-: This is not JSON, or it is truncated/],
     [
       'ITF',
       '{"#meta":{"format":"ITF"},"vars":["x"],"states":[]}',
@@ -75,9 +79,13 @@ describe('an invalid state graph is rejected with its line and field', async () 
     [
       'another version',
       change('"graph":1', '"graph":2'),
-      /^1: The header has "graph": 2, and only version 1/,
+      /^1: The header has "graph": 2, but only version 1/,
     ],
-    ['an unknown field', change('"graph":1', '"graph":1,"colour":1'), /^1: The header has a field "colour"/],
+    [
+      'an unknown field',
+      change('"graph":1', '"graph":1,"colour":1'),
+      /^1: The header has an unknown field "colour"/,
+    ],
     [
       'no variables',
       change('"variables":["o","x"]', '"variables":"x"'),
@@ -86,7 +94,7 @@ describe('an invalid state graph is rejected with its line and field', async () 
     [
       'a duplicate variable',
       change('["o","x"]', '["x","x"]'),
-      /^1: The header's "variables" must be distinct/,
+      /^1: The header's "variables" must be an array of distinct/,
     ],
     ['an invalid count', change('"states":6', '"states":-6'), /^1: The header's "states" must be/],
     ['no count', change('"initial":1,"steps"', '"steps"'), /^1: The header's "initial" must be/],
@@ -103,74 +111,74 @@ describe('an invalid state graph is rejected with its line and field', async () 
       change('"graph":1', '"graph":1,"behaviours":[{"states":[0],"loop":1}]'),
       /"behaviours"/,
     ],
-    ['a missing state', change(`${first}\n`, ''), /^2: Expected state 0, found 1/],
+    ['a missing state', change(`${first}\n`, ''), /^2: Expected state 0, got 1/],
     [
       'a duplicate state',
       change(`${second}\n`, second.replace(/"values".*/, `${first.slice(first.indexOf('"values"'))}\n`)),
-      /^3: State 1 is the same as state 0/,
+      /^3: State 1 is a duplicate of state 0/,
     ],
     [
       'a state without a variable',
       change('{"o":{"#set":[]},"x":0}', '{"x":0}'),
-      /^2: State 0 lacks the variable "o"/,
+      /^2: State 0 is missing the variable "o"/,
     ],
     [
       'an extra variable',
       change('{"o":{"#set":[]},"x":0}', '{"o":[],"x":0,"y":1}'),
-      /^2: "values" has a field "y"/,
+      /^2: "values" has an unknown field "y"/,
     ],
-    ['an invalid value', change('"x":0', '"x":0.5'), /^2: 0.5 is not an exact integer/],
+    ['an invalid value', change('"x":0', '"x":0.5'), /^2: 0.5 is not a safe integer/],
     [
       'a value nested too deeply',
       change('"x":0', `"x":${'['.repeat(100_000)}${']'.repeat(100_000)}`),
-      /^2: A value is nested deeper/,
+      /^2: A value is nested more/,
     ],
     [
       'sets nested too deeply',
       change('"x":0', `"x":${'{"#set":['.repeat(9000)}${']}'.repeat(9000)}`),
       /^2: A value is nested/,
     ],
-    ['an invalid set', change('"x":0', '"x":{"#set":1}'), /^2: #set must have an array/],
+    ['an invalid set', change('"x":0', '"x":{"#set":1}'), /^2: #set must be an array/],
     [
       'a set with an extra field',
       change('"x":0', '"x":{"#set":[],"y":1}'),
-      /^2: An object with #set must have nothing else/,
+      /^2: An object with #set must have no other keys/,
     ],
     ['a flag that is not true', change('"initial":true', '"initial":1'), /^2: "initial" must be true/],
     [
       'a step with an unknown source',
       change('{"from":0', '{"from":6'),
-      /^8: "from" is 6, and there is no such state/,
+      /^8: "from" must be the index of a state, got 6/,
     ],
     [
       'a step with an unknown target',
       change(/"to":\d/, '"to":"0"'),
-      /^8: "to" is "0", and there is no such state/,
+      /^8: "to" must be the index of a state, got "0"/,
     ],
-    ['a step without a target', change(/,"to":\d/, ''), /^8: "to" is nothing/],
+    ['a step without a target', change(/,"to":\d/, ''), /^8: "to" must be the index of a state, got nothing/],
     ['an invalid action', change('"action":"Add"', '"action":1'), /^8: "action" must be a string/],
     ['invalid parameters', change('"params":["p1"]', '"params":"p1"'), /^8: "params" must be an array/],
-    ['a truncated line', valid.slice(0, -5), /^20: This line is not JSON, or it was cut/],
+    ['a truncated line', valid.slice(0, -5), /^20: This line is not JSON, or it is truncated/],
     [
       'missing last lines',
       valid.split('\n').slice(0, -3).join('\n'),
-      /^-: There are 11 steps, and 13 in the header/,
+      /^-: Found 11 transitions, but the header declares 13/,
     ],
-    ['an array', `${header}\n[]\n`, /^2: A step must be an object/],
+    ['an array', `${header}\n[]\n`, /^2: A transition must be an object/],
     [
       'too many initial states',
       change('"initial":1,', '"initial":2,'),
-      /^-: There are 1 initial states, and 2/,
+      /^-: Found 1 initial states, but the header declares 2/,
     ],
   ])('%s', async (_, text, message) => {
     expect(await errorFor(text)).toMatch(message);
   });
 
   it.each([
-    ['no states', '"states":[', '"stats":[', /A state graph has a field "stats"/],
-    ['no list of steps', '"steps":[', '"steps":1,"x":[', /A state graph has a field "x"/],
-    ['an invalid header', '{"header":{', '{"header":1,"x":{', /A state graph has a field "x"/],
-    ['another version', '"graph":1', '"graph":"1"', /"graph": "1", and only version 1/],
+    ['no states', '"states":[', '"stats":[', /A state graph has an unknown field "stats"/],
+    ['no list of steps', '"steps":[', '"steps":1,"x":[', /A state graph has an unknown field "x"/],
+    ['an invalid header', '{"header":{', '{"header":1,"x":{', /A state graph has an unknown field "x"/],
+    ['another version', '"graph":1', '"graph":"1"', /"graph": "1", but only version 1/],
   ])('as one JSON document: %s', async (_, from, to, message) => {
     const document = json(await readSpecimen('ConL-tlchead.dot'));
     expect(document).toContain(from);

@@ -88,12 +88,14 @@ function warnings({ outside, excluded }: DotSummary, labels: LabelReader): strin
   const result: string[] = [];
   if (outside > 0 || excluded > 0) {
     result.push(
-      `left out: ${outside} states that a constraint excludes, and ${excluded} steps that lead to one or are excluded themselves`,
+      `omitted ${outside} states that a constraint excludes, and ${excluded} transitions that are excluded or lead to an excluded state`,
     );
   }
   const unparsed = labels.unparsed();
   if (unparsed !== undefined) {
-    result.push(`the label ${unparsed} does not read as an action and its parameters: it is taken as a name`);
+    result.push(
+      `cannot parse the label ${unparsed} as an action with parameters; treating it as an action name`,
+    );
   }
   return result;
 }
@@ -107,6 +109,7 @@ export function addNewState(builder: GraphBuilder, values: readonly TlaValue[], 
   const before = builder.size;
   const number = builder.state(values);
   if (number === before) return number;
-  const message = 'Two states look the same: an ALIAS or a VIEW hides what differs. Export without it.';
+  const message =
+    'Two states are indistinguishable, because an ALIAS or a VIEW hides their difference. Export the graph without it.';
   throw new InputError('repeated-state', message, place);
 }

@@ -55,10 +55,10 @@ describe("error traces in TLC's console output", () => {
     [[], /no error trace/],
     [[added], /state 2 follows state 0/],
     [[start, added.replace('2:', '3:')], /state 3 follows state 1/],
-    [[start, '2: Back to state: <A>'], /goes back to state 2/],
+    [[start, '2: Back to state: <A>'], /loops back to state 2/],
     [['1: Stuttering'], /states are missing/],
-    [[start, 'State 2\nx = 1'], /"State 2" begins no state/],
-    [[start, `2: <Inc ${position}>\n/\\ x = 1`], /variables x; expected are o, x/],
+    [[start, 'State 2\nx = 1'], /"State 2" is not a state header/],
+    [[start, `2: <Inc ${position}>\n/\\ x = 1`], /variables o, x, got x/],
   ])('are rejected if incomplete: %j', (printed, message) => {
     expect(() => readPrintedTraces(printed, { variables: ['o', 'x'], file: 'f' })).toThrow(message);
   });

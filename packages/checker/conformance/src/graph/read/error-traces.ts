@@ -32,14 +32,14 @@ export function readPrintedTraces(
   for (const text of printed) {
     const { heading, state } = split(text);
     const parts = headingPattern.exec(heading);
-    if (parts === null) throw brokenTrace(`"${heading}" begins no state`, file);
+    if (parts === null) throw brokenTrace(`"${heading}" is not a state header`, file);
     const [, digits, stuttering, back, action = ''] = parts;
     const number = Number(digits);
     if (last === 0 && (stuttering ?? back) !== undefined) throw brokenTrace('its states are missing', file);
     if (stuttering !== undefined) draft.loop(last - 1, undefined);
     else if (back !== undefined) {
       if (number < 1 || number > last)
-        throw brokenTrace(`it goes back to state ${number}, which it does not have`, file);
+        throw brokenTrace(`it loops back to state ${number}, which does not exist`, file);
       draft.loop(number - 1, label(action));
     } else {
       if (number !== 1 && number !== last + 1)
@@ -78,7 +78,7 @@ function split(text: string): { readonly heading: string; readonly state: string
 }
 
 function brokenTrace(problem: string, file: string | undefined): InputError {
-  const message = `TLC's output has an error trace that is not whole: ${problem}.`;
+  const message = `TLC's output has an incomplete error trace: ${problem}.`;
   return new InputError('broken-trace', message, { file });
 }
 

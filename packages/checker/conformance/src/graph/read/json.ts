@@ -31,8 +31,8 @@ export async function readJsonGraph(source: GraphSource): Promise<ExportedGraph>
   }
   const message =
     'vars' in json && 'states' in json
-      ? 'This is a trace in the Informal Trace Format, and no graph: "synod validate" judges it.'
-      : 'This JSON is neither an error trace that TLC wrote with -dumpTrace json nor a state graph.';
+      ? 'This is a trace in the Informal Trace Format, not a state graph. Use "synod validate" to check it.'
+      : 'This JSON is neither a state graph nor an error trace written by TLC with -dumpTrace json.';
   throw new InputError('unknown-format', message, location);
 }
 
@@ -51,7 +51,7 @@ function parse(text: string, location: Place): object {
   try {
     json = JSON.parse(text);
   } catch (cause) {
-    throw new InputError('json', 'This is not JSON, or it was cut.', location, { cause });
+    throw new InputError('json', 'This is not JSON, or it is truncated.', location, { cause });
   }
   if (typeof json === 'object' && json !== null) return json;
   throw new InputError('json', 'Expected an object.', location);
@@ -67,7 +67,11 @@ async function readAllText(chunks: Chunks, location: Place): Promise<string> {
     const part = typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
     length += part.length;
     if (length > maxDocumentBytes) {
-      throw new InputError('too-long', 'The file is too long to be read in one piece: use NDJSON.', location);
+      throw new InputError(
+        'too-long',
+        'The file is too large to read as a single JSON document. Use NDJSON.',
+        location,
+      );
     }
     parts.push(part);
   }
@@ -106,8 +110,8 @@ function readErrorTraceGraph(text: string, source: GraphSource): ExportedGraph {
     },
     formals: formalsOf(trace),
     warnings: [
-      'sets, tuples and empty functions are all tuples in a JSON error trace, and model values are strings: ' +
-        "TLC's own output has them as they are",
+      'a JSON error trace represents sets, tuples and empty functions as tuples, and model values as strings; ' +
+        "TLC's console output preserves their types",
     ],
   };
 }
@@ -145,6 +149,6 @@ function parseLine(text: string, location: Place): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new InputError('json', 'This line is not JSON, or it was cut.', location, { cause });
+    throw new InputError('json', 'This line is not JSON, or it is truncated.', location, { cause });
   }
 }

@@ -62,9 +62,8 @@ function lookUp(
 ): LabelMeaning {
   const meaning = meanings.get(text);
   if (meaning !== undefined) return meaning;
-  const problem =
-    text === '' ? 'has no label' : `is labelled ${text}, which is not among the labels in the manifest`;
-  throw new InputError('unknown-label', `A step ${problem}: export the model again.`, { file });
+  const problem = text === '' ? 'has no label' : `has the label ${text}, which is not in the manifest`;
+  throw new InputError('unknown-label', `A transition ${problem}. Export the model again.`, { file });
 }
 
 function parse(text: string): ReturnType<typeof parseActionLabel> | undefined {

@@ -23,7 +23,7 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
   const numberOf = (state: readonly ValueEntry[], place: Place): number => {
     const names = variables ?? state.map((_, index) => `v${index + 1}`);
     if (names.length !== state.length) {
-      const message = `The states have ${state.length} variables, and ${names.length} are named: ${names.join(', ')}.`;
+      const message = `The states have ${state.length} variables, but ${names.length} names were given: ${names.join(', ')}.`;
       throw new InputError('variables', message, { ...place, file });
     }
     lazyBuilder ??= new GraphBuilder(source.module ?? '', names);
@@ -48,12 +48,13 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
     { file },
   );
   const builder = lazyBuilder;
-  if (builder === undefined) throw new InputError('empty', 'The file has no state and no step.', { file });
+  if (builder === undefined)
+    throw new InputError('empty', 'The file has no states or transitions.', { file });
   checkCount('states', builder.size, counts?.distinct, file);
   const { initial, generated } = counts ?? {};
   const steps = found.steps > 0;
   if (steps && initial !== undefined && generated !== undefined) {
-    checkCount('steps', found.steps, generated - initial, file);
+    checkCount('transitions', found.steps, generated - initial, file);
   }
   const initialKnown = initial !== undefined && initial <= (first ?? builder.size);
   if (initialKnown) for (let state = 0; state < initial; state++) builder.initial(state);
@@ -70,9 +71,9 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
     formals: new Map(),
     behaviours: [],
     warnings: [
-      ...(steps ? [] : ['there are states only, and no line <<"T", …>> with a step']),
-      ...(initialKnown ? [] : ["which states are initial is not in the file: TLC's own output tells"]),
-      ...(source.variables ? [] : ['the lines do not name the variables: they are called v1, v2 and so on']),
+      ...(steps ? [] : ['the file has states, but no transitions (<<"T", …>> lines)']),
+      ...(initialKnown ? [] : ["the file does not identify the initial states; TLC's console output does"]),
+      ...(source.variables ? [] : ['the file does not name the variables; using v1, v2 and so on']),
     ],
   };
 }
@@ -89,7 +90,7 @@ function checkCount(
   file: string | undefined,
 ): void {
   if (counted === undefined || found === counted) return;
-  const message = `The file has ${found} ${noun}, TLC counted ${counted}: it is incomplete, or of another run.`;
+  const message = `The file has ${found} ${noun}, but TLC counted ${counted}: it is incomplete, or from a different run.`;
   throw new InputError('counts', message, { file });
 }
 
@@ -115,7 +116,7 @@ export async function readDumpGraph(source: GraphSource): Promise<ExportedGraph>
   );
   const builder = lazyBuilder;
   if (builder === undefined)
-    throw new InputError('dump', 'The dump has no state: TLC found no initial one.', { file });
+    throw new InputError('dump', 'The dump is empty: TLC found no initial state.', { file });
   checkCount('states', found, counts?.distinct, file);
   const initial = counts?.initial;
   for (let state = 0; state < Math.min(initial ?? 0, found); state++) builder.initial(state);
@@ -132,9 +133,9 @@ export async function readDumpGraph(source: GraphSource): Promise<ExportedGraph>
     formals: new Map(),
     behaviours: [],
     warnings: [
-      'a plain dump has no steps: have TLC write them with -dump dot,actionlabels FILE',
+      'a plain dump has no transitions; run TLC with -dump dot,actionlabels FILE',
       ...(initial === undefined
-        ? ["which states are initial is not in the file: TLC's own output tells"]
+        ? ["the file does not identify the initial states; TLC's console output does"]
         : []),
     ],
   };

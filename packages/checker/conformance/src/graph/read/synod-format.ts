@@ -38,7 +38,7 @@ export function createStateGraphReader(
   let steps = 0;
   const add = (state: number, found: readonly TlaValue[], isInitial: boolean, location: Place): void => {
     const number = builder.state(found);
-    if (number !== state) throw invalidGraph(`State ${state} is the same as state ${number}`, location);
+    if (number !== state) throw invalidGraph(`State ${state} is a duplicate of state ${number}`, location);
     if (isInitial) initial.add(number);
   };
   return {
@@ -63,13 +63,13 @@ export function createStateGraphReader(
         values: byName,
       } = fieldsOf(part, 'A state', ['state', 'initial', 'values'], location);
       if (state !== builder.size)
-        throw invalidGraph(`Expected state ${builder.size}, found ${formatJson(state)}`, location);
+        throw invalidGraph(`Expected state ${builder.size}, got ${formatJson(state)}`, location);
       if (mark !== undefined && mark !== true)
-        throw invalidGraph('"initial" must be true, or absent', location);
+        throw invalidGraph('"initial" must be true or absent', location);
       const fields = fieldsOf(byName, '"values"', header.variables, location);
       const missing = header.variables.find((name) => !Object.hasOwn(fields, name));
       if (missing !== undefined)
-        throw invalidGraph(`State ${state} lacks the variable ${formatJson(missing)}`, location);
+        throw invalidGraph(`State ${state} is missing the variable ${formatJson(missing)}`, location);
       const found = header.variables.map((name, index) =>
         (values[index] as ValueDecoder)(fields[name], location),
       );
@@ -85,7 +85,7 @@ export function createStateGraphReader(
     },
     finish(location) {
       checkCount('states', builder.size, header.states, location);
-      checkCount('steps', steps, header.steps ?? 0, location);
+      checkCount('transitions', steps, header.steps ?? 0, location);
       checkCount('initial states', initial.size, header.initial ?? 0, location);
       for (const state of initial) builder.initial(state);
       return toExportedGraph(header, builder, kind);
@@ -106,12 +106,12 @@ function stepFields(part: unknown, size: number, location: Place): StepFields {
     action = '',
     params = [],
     to,
-  } = fieldsOf(part, 'A step', ['from', 'action', 'params', 'to'], location);
+  } = fieldsOf(part, 'A transition', ['from', 'action', 'params', 'to'], location);
   if (typeof action !== 'string') throw invalidGraph('"action" must be a string', location);
   if (!Array.isArray(params)) throw invalidGraph('"params" must be an array', location);
   for (const [field, state] of Object.entries({ from, to })) {
     if (!isIndex(state, size))
-      throw invalidGraph(`"${field}" is ${formatJson(state)}, and there is no such state`, location);
+      throw invalidGraph(`"${field}" must be the index of a state, got ${formatJson(state)}`, location);
   }
   return { from: from as number, action, params, to: to as number };
 }
@@ -119,7 +119,7 @@ function stepFields(part: unknown, size: number, location: Place): StepFields {
 function checkCount(description: string, found: number, declared: number, location: Place): void {
   if (found !== declared)
     throw invalidGraph(
-      `There are ${found} ${description}, and ${declared} in the header: the file is not whole`,
+      `Found ${found} ${description}, but the header declares ${declared}: the file is incomplete`,
       location,
     );
 }
@@ -158,7 +158,7 @@ function createValueDecoder({ modelValues }: GraphHeader): ValueDecoder {
   };
   return (json, location) => {
     if (isDeeper(json, maxDepth))
-      throw invalidGraph(`A value is nested deeper than ${maxDepth} levels`, location);
+      throw invalidGraph(`A value is nested more than ${maxDepth} levels deep`, location);
     return read(json, location);
   };
 }
@@ -213,10 +213,7 @@ export function fieldsOf(
   }
   const unknown = Object.keys(json).find((name) => !allowed.includes(name));
   if (unknown !== undefined)
-    throw invalidGraph(
-      `${description} has a field ${formatJson(unknown)}, which is not known here`,
-      location,
-    );
+    throw invalidGraph(`${description} has an unknown field ${formatJson(unknown)}`, location);
   return json as Fields;
 }
 
@@ -261,7 +258,7 @@ function readHeader(json: unknown, location: Place): GraphHeader {
   }
   if (json.graph !== 1) {
     throw invalidGraph(
-      `The header has "graph": ${formatJson(json.graph)}, and only version 1 is known here`,
+      `The header has "graph": ${formatJson(json.graph)}, but only version 1 is supported`,
       location,
     );
   }
@@ -271,21 +268,29 @@ function readHeader(json: unknown, location: Place): GraphHeader {
   };
   const { module, variables, states, initial, steps, modelValues, formals, behaviours } = fields;
   check('module', module === undefined || typeof module === 'string', 'a string');
-  check('variables', isNames(variables) && new Set(variables).size === variables.length, 'distinct names');
-  check('states', isIndex(states), 'a whole number');
-  check('initial', initial === null || isIndex(initial), 'a whole number, or null');
-  check('steps', steps === null || isIndex(steps), 'a whole number, or null');
+  check(
+    'variables',
+    isNames(variables) && new Set(variables).size === variables.length,
+    'an array of distinct names',
+  );
+  check('states', isIndex(states), 'a non-negative integer');
+  check('initial', initial === null || isIndex(initial), 'a non-negative integer or null');
+  check('steps', steps === null || isIndex(steps), 'a non-negative integer or null');
   for (const field of ['parameters', 'exact', 'complete'] as const) {
     check(field, typeof fields[field] === 'boolean', 'true or false');
   }
-  check('modelValues', isNames(modelValues), 'a list of names');
+  check('modelValues', isNames(modelValues), 'an array of names');
   const actions = typeof formals === 'object' && formals !== null ? Object.values(formals) : undefined;
-  check('formals', formals === undefined || actions?.every(isNames) === true, 'lists of names by action');
+  check(
+    'formals',
+    formals === undefined || actions?.every(isNames) === true,
+    'an object that maps actions to arrays of names',
+  );
   check(
     'behaviours',
     behaviours === undefined ||
       (Array.isArray(behaviours) && behaviours.every((b) => isBehaviour(b, states))),
-    'a list of {"states": […], "loop": …} whose numbers exist',
+    'an array of {"states": […], "loop": …} with valid indices',
   );
   return fields as unknown as GraphHeader;
 }

@@ -79,7 +79,7 @@ function firstReport({ outcome, order }: Validation, report: EventReporter): Eve
     );
     if (first !== undefined) return report(first.process, first.index);
   }
-  throw new Error('the first event that does not match is next after no longest prefix');
+  throw new Error('the first unmatched event does not follow any longest prefix');
 }
 
 /** Explains why each next event does not match. */

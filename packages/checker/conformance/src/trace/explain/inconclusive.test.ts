@@ -28,7 +28,7 @@ const logged = (process: string, seq: number, clock: object, event: object) => (
 describe('a diverging trace', () => {
   it('is inconclusive if it leaves the bounds of the model, and the bound is named', async () => {
     expect(await outOfBoundsReason([tick('a', 1), tick('z', 1), tick('a', 2)])).toBe(
-      'the run goes beyond the model at run.ndjson:3: Tick has p = z, and Name is {"a", "b"} there. Up to there it conforms. Check it against a model with a larger Name, or, if the specification is a bundled one, against --engine model.',
+      'the trace exceeds the model\'s bounds at run.ndjson:3: Tick has p = z, but Name is {"a", "b"} in the model. It conforms up to that point. Validate it against a model with a larger Name or, for a bundled specification, use --engine model.',
     );
   });
 
@@ -64,6 +64,6 @@ it('a numeric constant in the failing conjunct is suggested as the cause', async
       })),
       constants,
     );
-  expect(because('hour < Hours')).toBe('Hours is 3 in the model: with another value this may be possible');
+  expect(because('hour < Hours')).toBe('Hours is 3 in the model; a different value may enable this step');
   expect(because('hour < OtherHours')).toBeUndefined();
 });

@@ -60,7 +60,7 @@ export function beyondModel(
   excludeDependants(inBounds, order.needs);
   const matchesUpTo = outcome.maximal.some(({ cut }) => cut.every((count, i) => count === inBounds[i]));
   if (!matchesUpTo) return undefined;
-  return `the run goes beyond the model${formatLocation(place)}: ${found.text}. Up to there it conforms. ${advice(found.constant, found.value)}`;
+  return `the trace exceeds the model's bounds${formatLocation(place)}: ${found.text}. It conforms up to that point. ${advice(found.constant, found.value)}`;
 }
 
 function formatLocation(place: Place | undefined): string {
@@ -69,7 +69,7 @@ function formatLocation(place: Place | undefined): string {
 }
 
 function largerModelAdvice(constant: string): string {
-  return `Check it against a model with a larger ${constant}, or, if the specification is a bundled one, against --engine model.`;
+  return `Validate it against a model with a larger ${constant} or, for a bundled specification, use --engine model.`;
 }
 
 /** Shrinks a cut to exclude every event that depends on an excluded one. */
@@ -119,7 +119,7 @@ function outOfBoundsParameter(
       boundingSet(domain, pattern.key, constants) ?? exceededBound(domain, pattern.value, constants);
     if (from === undefined) continue;
     const formal = space.actions.get(action)?.formals?.[i] ?? `parameter ${i + 1}`;
-    const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, and ${from[0]} is ${key(from[1])} there`;
+    const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, but ${from[0]} is ${key(from[1])} in the model`;
     return { constant: from[0], value: pattern.value, text };
   }
   return undefined;
@@ -142,7 +142,7 @@ function unknownKey(
       const from = boundingSet(domain, name, constants);
       if (from === undefined || from[1].elements.length !== domain.size) continue;
       if (Object.values(constants).some((value) => looseKey(value).includes(name))) continue;
-      const text = `${space.variables[index]} has the key ${argument}, and ${from[0]} is ${key(from[1])} there`;
+      const text = `${space.variables[index]} has the key ${argument}, but ${from[0]} is ${key(from[1])} in the model`;
       return { constant: from[0], value: argument, text };
     }
   }
@@ -167,7 +167,7 @@ export function stringKeysReason(validation: Validation): string | undefined {
   const inHeader = mistypedInit(validation);
   const [found, place] = inHeader === undefined ? [inEvent, first.place] : [inHeader, trace.header.place];
   if (found?.kind !== 'keys') return undefined;
-  return `a logged value${formatLocation(place)} cannot be compared: ${found.message}.`;
+  return `cannot compare a logged value${formatLocation(place)}: ${found.message}.`;
 }
 
 /** Returns the smallest constant set that contains the domain, unless it also contains the value. */
@@ -218,7 +218,7 @@ export function nearBound(
   for (const { text } of conjuncts) {
     const bound = numbers.find(({ name }) => text.split(/\W+/).includes(name));
     if (bound !== undefined)
-      return `${bound.name} is ${bound.value} in the model: with another value this may be possible`;
+      return `${bound.name} is ${bound.value} in the model; a different value may enable this step`;
   }
   return undefined;
 }
@@ -239,5 +239,5 @@ export function damagedBefore(
     ({ damaged, file: skippedFile }) => damaged !== undefined && (skippedFile !== file || damaged < line),
   );
   if (missing === undefined) return undefined;
-  return `the run matches up to ${file}:${line}, but ${missing.file}:${missing.damaged} was left out before, a damaged piece of JSON that may be the step that is missing: mend that line, or take it out if it is not an event.`;
+  return `the trace matches up to ${file}:${line}, but ${missing.file}:${missing.damaged} was skipped as corrupt JSON and may be the missing step. Repair that line, or remove it if it is not an event.`;
 }

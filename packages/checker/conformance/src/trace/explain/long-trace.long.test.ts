@@ -39,7 +39,7 @@ async function counted(events: readonly object[]): Promise<{ trace: Trace; made:
     warnings,
     log: countingLog,
     get events(): never {
-      throw new Error('all events were asked for');
+      throw new Error('all events were read');
     },
   };
   return { trace, made: () => made.size };

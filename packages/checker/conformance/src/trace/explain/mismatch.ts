@@ -63,11 +63,11 @@ function stepMismatch(
 ): MismatchReport {
   const { question, steps } = kind;
   if (states.length === 0) {
-    const message = 'no initial state has the values that "init" gives';
+    const message = 'no initial state matches the values in "init"';
     return { event, kind: 'init', message, conjuncts: [], possible: [] };
   }
   if (question === undefined) {
-    const message = `neither ${describeStates(states)} nor any state that a step leads to has the logged values`;
+    const message = `the logged values do not match ${describeStates(states)} or any successor state`;
     return {
       event,
       kind: 'observation',
@@ -87,21 +87,21 @@ function stepMismatch(
   ];
   const action = question.action ?? 'a step';
   if (possible.length === 0 && !leftOut) {
-    const message = `${action} is not possible in ${describeStates(states)}`;
+    const message = `${action} is not enabled in ${describeStates(states)}`;
     return { event, kind: 'action', message, conjuncts: failingConjuncts(), possible };
   }
   if (labelsOf(space, states, exactQuery).length === 0) {
     if (leftOut && !hasAllParameters(space, question)) {
-      const message = `whatever its parameters are, ${action} does not lead from ${describeStates(states)} to the logged state`;
+      const message = `${action} does not lead from ${describeStates(states)} to the logged state with any parameters`;
       return { event, kind: 'observation', message, conjuncts: failingConjuncts(), possible };
     }
     const message =
       possible.length > 0
-        ? `${action} is possible in ${describeStates(states)}, but not with these parameters`
-        : `${action} is not possible in ${describeStates(states)} with these parameters; there are too many others to look at`;
+        ? `${action} is enabled in ${describeStates(states, 'at least one')}, but not with these parameters`
+        : `${action} is not enabled in ${describeStates(states)} with these parameters; there are too many other values to try`;
     return { event, kind: 'parameters', message, conjuncts: failingConjuncts(), possible };
   }
-  const message = `${event.text} is possible in ${describeStates(states)}, but does not lead to the logged state`;
+  const message = `${event.text} is enabled in ${describeStates(states, 'at least one')}, but does not lead to the logged state`;
   // The program may have taken the action with a witness that a guard rules out, while other witnesses are allowed.
   const exact = nearestGuards(space, states, steps, guards, ({ mismatches }) => mismatches === 0);
   return {
@@ -129,8 +129,8 @@ function membershipViolations(
   return state === undefined ? [] : (space.unfound?.(state, query).outside ?? []);
 }
 
-function describeStates(states: readonly number[]): string {
-  return states.length === 1 ? 'this state' : `any of the ${states.length} states`;
+function describeStates(states: readonly number[], quantifier = 'any'): string {
+  return states.length === 1 ? 'this state' : `${quantifier} of the ${states.length} states`;
 }
 
 /** Whether a query has too many transitions to enumerate. */

@@ -44,7 +44,7 @@ function compare(logged: TlaValue, value: TlaValue, path: string): TypeMismatch 
   if (looseKey(logged) === looseKey(value)) return undefined;
   if (value instanceof TlaSet) {
     if (isTuple(logged)) {
-      const message = `${path} is an array in the trace, which stands for a sequence, but a set is expected: write {"#set": [...]}`;
+      const message = `${path} is an array in the trace, which denotes a sequence, but a set is expected; write {"#set": [...]}`;
       return { kind: 'array', message };
     }
     if (!(logged instanceof TlaSet)) return undefined;
@@ -71,8 +71,8 @@ function inElements(
 function compareScalars(logged: TlaValue, value: TlaValue, path: string): TypeMismatch | undefined {
   if (typeof logged === typeof value || spelledType(logged) === undefined) return undefined;
   if (spelledType(logged) !== spelledType(value)) return undefined;
-  const found = typeof logged === 'string' ? 'text' : typeof logged;
-  const expected = typeof value === 'string' ? 'text' : `a ${typeof value}`;
+  const found = typeof logged;
+  const expected = `a ${typeof value}`;
   const message = `${path} is the ${found} ${JSON.stringify(logged)} in the trace, but ${expected} is expected`;
   return { kind: 'scalar', message };
 }
@@ -101,7 +101,7 @@ function compareEntry(
   if (type === undefined || !entries.some(([candidate]) => typeof candidate === type)) return undefined;
   if (entries.some(([candidate]) => typeof candidate === 'string' && spelledType(candidate) === type))
     return undefined;
-  const message = `the keys of ${path} are text in the trace (${key(argument)}), as in every JSON object, but ${type}s are expected: write {"#map": [[${argument.toLowerCase()}, ...], ...]}`;
+  const message = `the keys of ${path} are strings in the trace (${key(argument)}), as in every JSON object, but ${type}s are expected; write {"#map": [[${argument.toLowerCase()}, ...], ...]}`;
   return { kind: 'keys', message };
 }
 

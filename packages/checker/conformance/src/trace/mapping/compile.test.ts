@@ -39,21 +39,21 @@ describe('a mapping file', () => {
   });
 
   it.each([
-    ['no JSON', '{"map": 1', 'This is not JSON, or it was cut'],
+    ['no JSON', '{"map": 1', 'Invalid or truncated JSON'],
     ['nothing', '', 'm.json: The file is empty'],
-    ['an array', '[]', 'm.json: the mapping: expected is an object with "map": 1, "spec" and "lines"'],
-    ['a trace', '{"trace":1,"spec":"S"}', 'm.json: the mapping: expected is an object with "map": 1'],
-    ['another version', '{"map":2,"spec":"S","lines":[{}]}', 'm.json:1: map: must be 1; it is 2.'],
+    ['an array', '[]', 'm.json: the mapping: expected an object with "map": 1, "spec" and "lines"'],
+    ['a trace', '{"trace":1,"spec":"S"}', 'm.json: the mapping: expected an object with "map": 1'],
+    ['another version', '{"map":2,"spec":"S","lines":[{}]}', 'm.json:1: map: must be 1, but is 2.'],
     [
       'nested too deeply',
       `{"map":1,"spec":"S","lines":[{"state":${nested(100_000)}}]}`,
-      'nested deeper than 200',
+      'nested more than 200',
     ],
-    ['no rules', '{"map":1,"spec":"S","lines":[]}', 'lines: must have a rule; it is an array.'],
+    ['no rules', '{"map":1,"spec":"S","lines":[]}', 'lines: must have at least one rule, but is an array.'],
     [
       'a mistyped field',
       '{"map":1,"spec":"S","line":[]}',
-      'm.json:1: line: there is no such field (did you mean lines?)',
+      'm.json:1: line: unknown field (did you mean lines?)',
     ],
     ['rules that are none', '{"map":1,"spec":"S","lines":[[]]}', 'm.json:1: rule 1: '],
   ])('that is %s is rejected', async (_, text, message) => {
@@ -61,144 +61,136 @@ describe('a mapping file', () => {
   });
 
   it.each([
-    ['an unknown field', { line: [] }, 'm.json:1: line: there is no such field (did you mean lines?).'],
+    ['an unknown field', { line: [] }, 'm.json:1: line: unknown field (did you mean lines?).'],
     [
       'an unknown field with no suggestion',
       { xyzzy: 1 },
-      'm.json:1: xyzzy: there is no such field; known are map, spec, constants',
+      'm.json:1: xyzzy: unknown field; expected one of map, spec, constants',
     ],
     [
       'an unknown field of a rule',
       { lines: [rule, { acton: 'A' }] },
-      'rule 2: acton: there is no such field (did you mean action?)',
+      'rule 2: acton: unknown field (did you mean action?)',
     ],
     [
       'an unknown field in every',
       { every: { proces: 'a' } },
-      'every.proces: there is no such field (did you mean process?)',
+      'every.proces: unknown field (did you mean process?)',
     ],
-    ['an action in every', { every: { action: 'a' } }, 'every.action: there is no such field'],
-    ['a non-string spec name', { spec: 3 }, 'spec: must be a name, in quotes; it is 3.'],
+    ['an action in every', { every: { action: 'a' } }, 'every.action: unknown field'],
+    ['a non-string spec name', { spec: 3 }, 'spec: must be a string, but is 3.'],
     ['an empty spec name', { spec: '' }, 'spec must not be empty'],
     ['invalid constants', { constants: { N: null } }, 'constants.N: '],
     ['an invalid initial state', { init: { x: 0.5 } }, 'init.x: '],
     [
       'another order',
       { order: 'partial' },
-      'order: must be "total", "clock" or "interval"; it is "partial".',
+      'order: must be "total", "clock" or "interval", but is "partial".',
     ],
     [
       'hidden actions that are not a list',
       { hidden: 'A' },
-      'hidden: must be an array of names of actions; it is "A".',
+      'hidden: must be an array of action names, but is "A".',
     ],
     [
       'an invalid otherLines',
       { otherLines: 'warn' },
-      'otherLines: must be "count", "refuse" or "ignore"; it is "warn".',
+      'otherLines: must be "count", "refuse" or "ignore", but is "warn".',
     ],
-    ['only ignore rules', { lines: [{ ignore: true }] }, 'm.json:1: lines: all rules ignore their lines'],
+    ['only ignore rules', { lines: [{ ignore: true }] }, 'm.json:1: lines: every rule has "ignore"'],
     ['an invalid table', { tables: { node: ['a'] } }, 'tables.node: '],
     ['a table with a null value', { tables: { node: { a: null } } }, 'tables.node.a: null'],
     ['an invalid name', { let: { 'a b': 1 } }, 'let["a b"]: '],
     [
       'a name used before its definition',
       { let: { a: '$<b>', b: 1 } },
-      'let.a: $<b> is neither in "let" above it nor a group (?<b>…) of the rule: there is none.',
+      'let.a: $<b> is not defined earlier in "let" or by a capture group (?<b>…) of the rule; no names are defined.',
     ],
-    ['a self-referential name', { let: { a: '$<a>' } }, 'let.a: $<a> is neither'],
+    ['a self-referential name', { let: { a: '$<a>' } }, 'let.a: $<a> is not defined'],
   ])('with %s is rejected', async (_, fields, message) => {
     expect(await rejectionOf(() => mapping({ lines: [rule], ...fields }))).toContain(message);
   });
 
   it.each([
-    [
-      'nothing',
-      {},
-      'rule 2: it says nothing of a step: it needs at least one of "action", "state", "derived" and "ignore".',
-    ],
-    ['only a process', { process: 'a' }, 'rule 2: it says nothing of a step'],
+    ['nothing', {}, 'rule 2: needs at least one of "action", "state", "derived" and "ignore".'],
+    ['only a process', { process: 'a' }, 'rule 2: needs at least one of'],
     [
       'ignore and an action',
       { ignore: true, action: 'A' },
-      'rule 2: "ignore" excludes action: such a line says nothing.',
+      'rule 2: "ignore" cannot be combined with action: an ignored line produces no event.',
     ],
-    ['ignore that is not true', { ignore: false }, 'rule 2: ignore: must be true; it is false.'],
-    [
-      'null',
-      { state: { x: null } },
-      'rule 2: state.x: null stands for no value of TLA+: leave the field out.',
-    ],
+    ['ignore that is not true', { ignore: false }, 'rule 2: ignore: must be true, but is false.'],
+    ['null', { state: { x: null } }, 'rule 2: state.x: null is not a TLA+ value; omit the field.'],
     [
       'an invalid path',
       { action: '$.a..b' },
-      'rule 2: action: $.a..b does not read as a path like $.a.b[0] or $["a.b"]',
+      'rule 2: action: $.a..b is not a valid path like $.a.b[0] or $["a.b"]',
     ],
-    ['an invalid field name', { state: { '$.a..b': 1 } }, 'rule 2: state: $.a..b does not read as a path'],
+    ['an invalid field name', { state: { '$.a..b': 1 } }, 'rule 2: state: $.a..b is not a valid path'],
     [
       'an unknown tag',
       { state: { x: { '#sets': [] } } },
-      'rule 2: state.x: #sets is none of #from, #constant, #set',
+      'rule 2: state.x: unknown tag #sets; expected one of #from, #constant, #set',
     ],
     [
       'a tag with an extra field',
       { state: { x: { '#set': [], y: 1 } } },
-      'rule 2: state.x: an object with #set must have nothing else.',
+      'rule 2: state.x: an object with #set must have no other fields.',
     ],
     [
       'a #set without an array',
       { state: { x: { '#set': '$.a' } } },
-      'rule 2: state.x: #set must have an array.',
+      'rule 2: state.x: #set must be an array.',
     ],
     [
       'an unknown step',
       { action: { '#from': '$.a', maps: {} } },
-      'rule 2: action: "maps" is not known beside #from (did you mean map?): match, each, map, as, else, optional are.',
+      'rule 2: action: unknown field "maps" next to #from (did you mean map?); expected one of match, each, map, as, else, optional.',
     ],
     [
       'an unknown table',
       { action: { '#from': '$.a', map: 'nod' } },
-      'rule 2: action.map: there is no "nod" in "tables" (did you mean node?).',
+      'rule 2: action.map: "nod" is not defined in "tables" (did you mean node?).',
     ],
     [
       'an invalid table',
       { action: { '#from': '$.a', map: 1 } },
-      'rule 2: action.map: a table is an object from old values to new ones, and this is 1.',
+      'rule 2: action.map: a table must be an object that maps values to their replacements, but is 1.',
     ],
     [
       'an unknown conversion',
       { action: { '#from': '$.a', as: 'integer' } },
-      'rule 2: action.as: "integer" is none of int, string',
+      'rule 2: action.as: expected one of int, string',
     ],
     [
       'else and optional',
       { action: { '#from': '$.a', else: 1, optional: true } },
-      'rule 2: action: "else" and "optional" exclude each other.',
+      'rule 2: action: "else" and "optional" are mutually exclusive.',
     ],
     [
       'optional that is not true',
       { action: { '#from': '$.a', optional: 'yes' } },
-      'rule 2: action.optional: it must be true, and is "yes".',
+      'rule 2: action.optional: must be true, but is "yes".',
     ],
     [
       'an invalid regular expression',
       { action: { '#from': '$.a', match: '(' } },
-      'rule 2: action.match: this regular expression does not read: ',
+      'rule 2: action.match: invalid regular expression: ',
     ],
     [
       'no expression',
       { action: { '#from': '$.a', match: 1 } },
-      'rule 2: action.match: it must be a regular expression, and is 1.',
+      'rule 2: action.match: must be a regular expression, but is 1.',
     ],
     [
       'an unknown name',
       { action: '$<ode>' },
-      'rule 2: action: $<ode> is neither in "let" above it nor a group (?<ode>…) of the rule: there are id.',
+      'rule 2: action: $<ode> is not defined earlier in "let" or by a capture group (?<ode>…) of the rule; the defined names are id.',
     ],
     [
       'an element outside of each',
       { action: { '#from': '@.a' }, state: { x: { '#from': '$.a', each: '@..' } } },
-      'rule 2: state.x.each: @.. does not read as a path',
+      'rule 2: state.x.each: @.. is not a valid path',
     ],
   ])('with a rule that has %s is rejected', async (_, second, message) => {
     const fields = {
@@ -213,35 +205,39 @@ describe('a mapping file', () => {
     [
       'a name that is not a path',
       { 'msg.id': 1 },
-      'when["msg.id"]: the name of a condition must be a path: write "$.msg.id".',
+      'when["msg.id"]: the key of a condition must be a path: write "$.msg.id".',
     ],
     [
       'a name with a space',
       { 'msg id': 1 },
-      'when["msg id"]: the name of a condition must be a path like $.a.b[0] or $["a.b"].',
+      'when["msg id"]: the key of a condition must be a path like $.a.b[0] or $["a.b"].',
     ],
-    ['an element', { '@.a': 1 }, 'when["@.a"]: the name of a condition must be a path'],
-    ['no alternatives', { '$.a': [] }, 'when["$.a"]: an array here lists the values of which one is asked.'],
-    ['an array', { '$.a': [[1]] }, 'when["$.a"]: an array here lists the values'],
+    ['an element', { '@.a': 1 }, 'when["@.a"]: the key of a condition must be a path'],
+    [
+      'no alternatives',
+      { '$.a': [] },
+      'when["$.a"]: an array of alternatives must be non-empty and contain only scalars.',
+    ],
+    ['an array', { '$.a': [[1]] }, 'when["$.a"]: an array of alternatives must'],
     [
       'an invalid regular expression',
       { '$.a': { match: 'a\n(' } },
-      'when["$.a"]: this regular expression does not read: ',
+      'when["$.a"]: invalid regular expression: ',
     ],
-    ['an invalid escape', { '$.a': { match: '\\-' } }, 'this regular expression does not read: '],
-    ['no expression', { '$.a': { match: 1 } }, '"match" must be a regular expression, and is 1.'],
+    ['an invalid escape', { '$.a': { match: '\\-' } }, 'invalid regular expression: '],
+    ['no expression', { '$.a': { match: 1 } }, '"match" must be a regular expression, but is 1.'],
     [
       'an invalid existence test',
       { '$.a': { exists: 'yes' } },
-      '"exists" must be true or false, and is "yes".',
+      '"exists" must be true or false, but is "yes".',
     ],
     [
       'something unknown',
       { '$.a': { matches: 'a' } },
-      'what is asked must be a constant, an array of them, {"match": …} or {"exists": …} (did you mean match?).',
+      'a condition must be a constant, an array of constants, {"match": …} or {"exists": …} (did you mean match?).',
     ],
-    ['two things', { '$.a': { match: 'a', exists: true } }, 'what is asked must be a constant'],
-    ['nothing', { '$.a': {} }, 'what is asked must be a constant'],
+    ['two things', { '$.a': { match: 'a', exists: true } }, 'a condition must be a constant'],
+    ['nothing', { '$.a': {} }, 'a condition must be a constant'],
   ])('with a condition that has %s is rejected', async (_, when, message) => {
     expect(await rejectionOf(() => mapping({ lines: [rule, { ...rule, when }] }))).toContain(
       `m.json:1: rule 2: `,
@@ -251,7 +247,7 @@ describe('a mapping file', () => {
 
   it('with a duplicate name is rejected', async () => {
     const twice = { '$.a': { match: '(?<x>a)' }, '$.b': { match: '(?<x>a)' } };
-    const message = 'rule 1: the name x is given twice: by two groups, or by "let" and a group.';
+    const message = 'rule 1: the name x is defined twice, by two capture groups or by "let" and a group.';
     expect(await rejectionOf(() => mapping({ lines: [{ ...rule, when: twice }] }))).toContain(message);
     const once = { '$.a': { match: '(?<x>a)' } };
     expect(await rejectionOf(() => mapping({ let: { x: 1 }, lines: [{ ...rule, when: once }] }))).toContain(
@@ -261,7 +257,7 @@ describe('a mapping file', () => {
 
   it('with rules after a catch-all rule is rejected', async () => {
     expect(await rejectionOf(() => mapping({ lines: [{ ignore: true }, rule] }))).toContain(
-      'rule 1: it has no "when" and so fits every line, which leaves none to the rules behind it: make it the last.',
+      'rule 1: has no "when", so it matches every line and the rules after it are unreachable. Move it to the end.',
     );
   });
 
@@ -281,7 +277,7 @@ describe('a mapping file', () => {
     const unknown = text.replace('"action": "$<b>"', '"act": "B"');
     expect(await rejectionOf(() => readMapping(unknown, 'm.json'))).toMatch(/^m\.json:5: rule 2: act: /);
     expect(await rejectionOf(() => readMapping(text.slice(0, -1), 'm.json'))).toMatch(
-      /^m\.json:.* This is not JSON/,
+      /^m\.json:.* Invalid or truncated JSON/,
     );
   });
 });

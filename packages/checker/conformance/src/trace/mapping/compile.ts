@@ -58,18 +58,18 @@ export function readMapping(text: string, file: string): Mapping {
   const names = new Map<string, Template>();
   for (const [name, value] of Object.entries(values)) {
     if (!/^[A-Za-z_]\w*$/.test(name))
-      fail(`let[${JSON.stringify(name)}]`, 'a name has letters, digits and _ only.');
+      fail(`let[${JSON.stringify(name)}]`, 'a name may contain only letters, digits and _.');
     names.set(name, compileTemplate(value, `let.${name}`, scope));
     known.add(name);
   }
   const rules = lines.map((rule, index) => compileRule(rule, every, index + 1, scope));
   if (rules.every(({ ignore }) => ignore))
-    fail('lines', 'all rules ignore their lines: one must say what is an event.');
+    fail('lines', 'every rule has "ignore"; at least one must produce an event.');
   const catchAll = rules.findIndex(({ conditions }) => conditions.length === 0) + 1;
   if (catchAll > 0 && catchAll < rules.length) {
     fail(
       `rule ${catchAll}`,
-      'it has no "when" and so fits every line, which leaves none to the rules behind it: make it the last.',
+      'has no "when", so it matches every line and the rules after it are unreachable. Move it to the end.',
     );
   }
   // A line that is an array is one record if any rule indexes into it, and otherwise a list of records.
@@ -97,20 +97,23 @@ function compileRule(rule: RuleFile, every: CommonFields, number: number, scope:
   const groups = conditions.flatMap(({ names }) => names);
   const duplicate = groups.find((name, index) => groups.indexOf(name) < index || scope.names.has(name));
   if (duplicate !== undefined) {
-    scope.fail(where, `the name ${duplicate} is given twice: by two groups, or by "let" and a group.`);
+    scope.fail(
+      where,
+      `the name ${duplicate} is defined twice, by two capture groups or by "let" and a group.`,
+    );
   }
   const ownFields = eventFields.filter((field) => rule[field] !== undefined);
   if (rule.ignore === true) {
     if (ownFields.length > 0)
-      scope.fail(where, `"ignore" excludes ${ownFields.join(', ')}: such a line says nothing.`);
+      scope.fail(
+        where,
+        `"ignore" cannot be combined with ${ownFields.join(', ')}: an ignored line produces no event.`,
+      );
     return { title: `${where} (ignore)`, conditions, ignore: true, fields: new Map(), counted: false };
   }
   const merged: RuleFile = { ...every, ...rule };
   if (merged.action === undefined && merged.state === undefined && merged.derived === undefined) {
-    scope.fail(
-      where,
-      'it says nothing of a step: it needs at least one of "action", "state", "derived" and "ignore".',
-    );
+    scope.fail(where, 'needs at least one of "action", "state", "derived" and "ignore".');
   }
   const inner = { ...scope, names: new Set([...scope.names, ...groups]) };
   const counted = merged.seq === 'count';
@@ -136,20 +139,20 @@ const maxDepth = 200;
  */
 function checkMapping(json: Json, fail: Fail): MappingFile {
   if (typeof json !== 'object' || json === null || Array.isArray(json) || !Object.hasOwn(json, 'map')) {
-    return fail('the mapping', 'expected is an object with "map": 1, "spec" and "lines", and this is none.');
+    return fail('the mapping', 'expected an object with "map": 1, "spec" and "lines".');
   }
-  if (isDeeper(json, maxDepth)) return fail('the mapping', `it is nested deeper than ${maxDepth} levels.`);
+  if (isDeeper(json, maxDepth)) return fail('the mapping', `nested more than ${maxDepth} levels deep.`);
   const fault = firstFault(json, mappingSchema(parts));
   // Return the original, because zod returns a copy.
   if (fault === undefined) return json as unknown as MappingFile;
   const { issue, found } = fault;
   if (issue.code !== 'unrecognized_keys')
-    return fail(formatPath(issue.path), `${issue.message}; it is ${found}.`);
+    return fail(formatPath(issue.path), `${issue.message}, but is ${found}.`);
   const [key = ''] = issue.keys;
   const known =
     issue.path.length === 0 ? mappingFields : issue.path[0] === 'every' ? commonNames : ruleFields;
-  const advice = didYouMean(key, known) || `; known are ${known.join(', ')}`;
-  return fail(formatPath([...issue.path, key]), `there is no such field${advice}.`);
+  const advice = didYouMean(key, known) || `; expected one of ${known.join(', ')}`;
+  return fail(formatPath([...issue.path, key]), `unknown field${advice}.`);
 }
 
 function isDeeper(json: Json, levels: number): boolean {

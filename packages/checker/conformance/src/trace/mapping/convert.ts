@@ -48,15 +48,15 @@ export function convert(json: Json, as: Conversion): Json | Absent {
     case 'set':
       return isArray(json)
         ? { '#set': json }
-        : new Absent(`a set is made of an array, and this is ${describeValue(json)}`);
+        : new Absent(`expected an array for "set", got ${describeValue(json)}`);
     case 'contains':
       return isArray(json)
         ? { '#contains': json }
-        : new Absent(`"contains" is made of an array, and this is ${describeValue(json)}`);
+        : new Absent(`expected an array for "contains", got ${describeValue(json)}`);
     case 'function':
       return isArray(json) && json.every(isPair)
         ? functionOf(json)
-        : new Absent('a function is made of an array of pairs [argument, value]: make them with "each"');
+        : new Absent('a function needs an array of [argument, value] pairs, which "each" can build');
     case 'microseconds':
       return toTime(json, 6);
     case 'nanoseconds':
@@ -73,7 +73,7 @@ export function toText(json: Json): string | undefined {
 /** Explains why `toText` failed. */
 export function notTextReason(json: Json): string {
   return typeof json === 'number'
-    ? 'is beyond 2^53 and was written with an exponent: the log has to write all of its digits'
+    ? 'exceeds 2^53 and is written with an exponent (the log must contain all of its digits)'
     : 'is not a string or number';
 }
 
@@ -106,7 +106,7 @@ const timestampPattern = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,12}
  * Extra digits are truncated, which never reverses the order of two times.
  */
 function toTime(json: Json, digits: number): Json | Absent {
-  const invalid = new Absent(`${describeValue(json)} is not a time like "2024-05-01T12:00:00.123456Z"`);
+  const invalid = new Absent(`${describeValue(json)} is not a timestamp like "2024-05-01T12:00:00.123456Z"`);
   const parts = typeof json === 'string' ? timestampPattern.exec(json) : null;
   if (parts === null) return invalid;
   const [, date = '', clock = '', fraction = '', zone = ''] = parts;

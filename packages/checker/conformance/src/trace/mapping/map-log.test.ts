@@ -76,8 +76,8 @@ describe('a log', () => {
     ]);
     expect(trace.header.spec).toBe('Spec');
     expect(trace.warnings).toEqual([
-      'log: line 3 was not JSON and left out: panic: oh',
-      'log: line 4 was left out, as no rule of m.json fits: end it with {"ignore": true} if that is meant',
+      'log: line 3 was skipped (not JSON): panic: oh',
+      'log: line 4 was skipped (no matching rule in m.json); if this is intended, add a final rule {"ignore": true}',
     ]);
   });
 
@@ -92,9 +92,9 @@ describe('a log', () => {
       '{"name":',
     );
     expect(trace.warnings).toEqual([
-      'log: 3 lines (4, 5, 6) were not JSON and left out; line 4: a',
-      'log: 2 lines (2, 3) were left out, as no rule of m.json fits: end it with {"ignore": true} if that is meant',
-      'log: no line fits rule 2 (B), rule 3 (X) of m.json',
+      'log: 3 lines (4, 5, 6) were skipped (not JSON); line 4: a',
+      'log: 2 lines (2, 3) were skipped (no matching rule in m.json); if this is intended, add a final rule {"ignore": true}',
+      'log: no line matches rule 2 (B), rule 3 (X) of m.json',
     ]);
   });
 
@@ -118,34 +118,34 @@ describe('a log', () => {
       { t: `${'a'.repeat(10_000)}b`, name: 'B' },
     );
     expect(warnings).toEqual([
-      'log: line 2 was taken to match no regular expression, since a text in it has more than 10000 characters',
+      'log: line 2 was treated as not matching any regular expression, because of a string longer than 10000 characters',
     ]);
   });
 
   it('is rejected for a non-JSON line if otherLines is "refuse"', async () => {
     const fields = { lines, otherLines: 'refuse' };
     expect(await rejectionOf(() => traced(fields, { name: 'A' }, 'panic: oh', { name: 'B' }))).toBe(
-      'log:2: this line is not JSON, and "otherLines" of m.json refuses such: take it out of the log, or that out of the mapping.',
+      'log:2: this line is not JSON, and m.json sets "otherLines" to "refuse". Remove the line from the log, or change that setting.',
     );
     const cut = { chunks: ['{"name":"A"}\n{"name":"B"'], file: 'log' };
     const { warnings } = await readMappedLog(mapping(fields), cut);
-    expect(warnings[0]).toBe('log: line 2 was not JSON and left out: it was cut while it was written');
+    expect(warnings[0]).toBe('log: line 2 was skipped (not JSON): truncated by an incomplete write');
   });
 
   it.each([
-    ['nothing', [], 'log: the file is empty: expected is a log of JSON lines.'],
-    ['no JSON', ['a', 'b'], 'm.json: no line of log is an event by this mapping: none is JSON.'],
+    ['nothing', [], 'log: the file is empty; expected a log of JSON lines.'],
+    ['no JSON', ['a', 'b'], 'm.json: the mapping produces no events from log: no line is JSON.'],
     [
       'other lines',
       [{ nam: 'A', level: 1 }],
-      'm.json: no line of log is an event by this mapping: its first line has nam, level; rule 1 (A) asks for "A" at $.name, where it has nothing. Check the paths and values of "when".',
+      'm.json: the mapping produces no events from log: its first line has nam, level; rule 1 (A) expects "A" at $.name, but found nothing. Check the paths and values in "when".',
     ],
-    ['other values', [{ name: 'a' }], 'asks for "A" at $.name, where it has "a". Check'],
+    ['other values', [{ name: 'a' }], 'expects "A" at $.name, but found "a". Check'],
     ['scalars', [42], 'its first line is 42; rule 1'],
     [
       'only ignored lines',
       [{ name: 'ignored' }],
-      'its first line has name; rule 1 (A) asks for "A" at $.name, where it has "ignored". Check',
+      'its first line has name; rule 1 (A) expects "A" at $.name, but found "ignored". Check',
     ],
   ])('that contains %s is rejected', async (_, content, message) => {
     const ignoring = [...lines, { when: { '$.name': 'ignored' }, ignore: true }];
@@ -155,7 +155,7 @@ describe('a log', () => {
   it('is rejected if an earlier rule ignores all of its lines', async () => {
     const ignoring = [{ when: { '$.name': 'A' }, ignore: true }, byName('A')];
     expect(await rejectionOf(() => traced({ lines: ignoring }, { name: 'A' }))).toContain(
-      'its first line has name; a rule that ignores it stands before all others. Check',
+      'its first line has name; an earlier "ignore" rule matches it. Check',
     );
   });
 
@@ -164,15 +164,15 @@ describe('a log', () => {
     expect(
       await rejectionOf(() => traced({ lines: value }, { name: 'A', x: 1 }, { name: 'A', x: null })),
     ).toMatch(
-      /^log:2: state\.x: .*null.* \(rule 1 \(A\) of m\.json made this of the line\. .*"map": \{"null": "None"\}.*\)$/,
+      /^log:2: state\.x: .*null.* \(The event was produced by rule 1 \(A\) of m\.json\. .*"map": \{"null": "None"\}.*\)$/,
     );
     const deep = `{"name":"A","x":${'['.repeat(9999)}${']'.repeat(9999)}}`;
     expect(await rejectionOf(() => traced({ lines: value }, deep))).toContain(
-      'log:1: state.x: the value is nested deeper',
+      'log:1: state.x: the value is nested more',
     );
     const process = [byName('A', { process: '$.x' })];
     expect(await rejectionOf(() => traced({ lines: process }, { name: 'A', x: 1 }))).toContain(
-      'log:1: process must be a name',
+      'log:1: process must be a string',
     );
   });
 });
@@ -256,7 +256,7 @@ describe('a log of several processes', () => {
       lines: [byName('A', { start: 0, end: 1 })],
     };
     expect(await rejectionOf(() => traced(fields, { name: 'A', p: 'p', n: 1 }))).toContain(
-      'log:1: seq: process p begins with 1',
+      'log:1: seq: process p starts at 1',
     );
     const part = { ...log({ name: 'A', p: 'p', n: 1 }), part: true };
     expect((await readMappedLog(mapping(fields), part)).events).toHaveLength(1);

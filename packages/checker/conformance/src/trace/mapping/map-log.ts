@@ -95,7 +95,7 @@ async function* mapBatches(
 function skipLine(line: NonJsonLine, { otherLines, file }: Mapping, tally: LogTally): void {
   if (otherLines === 'refuse' && !line.cut) {
     const reason = line.cause === undefined ? '' : ` (${line.cause})`;
-    const message = `this line is not JSON${reason}, and "otherLines" of ${file} refuses such: take it out of the log, or that out of the mapping.`;
+    const message = `this line is not JSON${reason}, and ${file} sets "otherLines" to "refuse". Remove the line from the log, or change that setting.`;
     throw new InputError('json', message, line.place);
   }
   // A corrupt line that was meant as an event must not be ignored.
@@ -128,7 +128,7 @@ function createContext({ names, file: _ }: Mapping, line: Json, groups: Groups):
     name(name) {
       const template = names.get(name);
       if (template !== undefined) return template(context);
-      return groups.get(name) ?? new Absent(`the group ${name} has found nothing`);
+      return groups.get(name) ?? new Absent(`the capture group ${name} did not match`);
     },
   };
   return context;
@@ -162,8 +162,8 @@ const maxListedLines = 5;
 /** Tracks how a mapping handled the lines of a log. */
 function createLogTally(mapping: Mapping, file: string) {
   const others: LineGroup = { reason: 'not JSON', count: 0, lines: [] };
-  const unmatched: LineGroup = { reason: `no rule of ${mapping.file} fits`, count: 0, lines: [] };
-  const long: LineGroup = { reason: 'taken to match no regular expression', count: 0, lines: [] };
+  const unmatched: LineGroup = { reason: `no matching rule in ${mapping.file}`, count: 0, lines: [] };
+  const long: LineGroup = { reason: 'too long for regular expressions', count: 0, lines: [] };
   let ignored = 0;
   /** The example of a non-JSON line: the first with a known cause, or else the first. */
   let nonJsonExample: NonJsonLine | undefined;
@@ -203,7 +203,7 @@ function createLogTally(mapping: Mapping, file: string) {
     finish(): { readonly warnings: readonly string[]; readonly leftOut: readonly LeftOut[] } {
       const events = mapping.rules.filter((rule) => !rule.ignore);
       if (used.size + unmatched.count + others.count + ignored === 0) {
-        throw new InputError('empty', 'the file is empty: expected is a log of JSON lines.', { file });
+        throw new InputError('empty', 'the file is empty; expected a log of JSON lines.', { file });
       }
       if (!events.some((rule) => used.has(rule))) {
         throw new InputError('mapping-fits-nothing', oneLine(noEventsMessage(mapping, file, example)), {
@@ -213,12 +213,12 @@ function createLogTally(mapping: Mapping, file: string) {
       const unusedRules = events.filter((rule) => !used.has(rule)).map(({ title }) => title);
       const warnings = [
         others.count > 0 &&
-          `${file}: ${linesText(others)} not JSON and left out${nonJsonExample === undefined ? '' : describeNonJson(nonJsonExample, others.count)}`,
+          `${file}: ${linesText(others)} skipped (not JSON)${nonJsonExample === undefined ? '' : describeNonJson(nonJsonExample, others.count)}`,
         unmatched.count > 0 &&
-          `${file}: ${linesText(unmatched)} left out, as no rule of ${mapping.file} fits: end it with {"ignore": true} if that is meant`,
+          `${file}: ${linesText(unmatched)} skipped (no matching rule in ${mapping.file}); if this is intended, add a final rule {"ignore": true}`,
         long.count > 0 &&
-          `${file}: ${linesText(long)} taken to match no regular expression, since a text in it has more than ${maxRegexInputLength} characters`,
-        unusedRules.length > 0 && `${file}: no line fits ${unusedRules.join(', ')} of ${mapping.file}`,
+          `${file}: ${linesText(long)} treated as not matching any regular expression, because of a string longer than ${maxRegexInputLength} characters`,
+        unusedRules.length > 0 && `${file}: no line matches ${unusedRules.join(', ')} of ${mapping.file}`,
       ].filter((warning) => warning !== false);
       return { warnings, leftOut: leftOut() };
     },
@@ -227,7 +227,7 @@ function createLogTally(mapping: Mapping, file: string) {
 
 /** Explains why no line is an event, by comparing the first line with the first rule. */
 function noEventsMessage({ rules }: Mapping, file: string, example: Json | undefined): string {
-  if (example === undefined) return `no line of ${file} is an event by this mapping: none is JSON.`;
+  if (example === undefined) return `the mapping produces no events from ${file}: no line is JSON.`;
   const has =
     typeof example === 'object' && example !== null
       ? `has ${fieldNames(example)}`
@@ -237,8 +237,8 @@ function noEventsMessage({ rules }: Mapping, file: string, example: Json | undef
   const reason =
     rule && match?.type === 'not'
       ? describeNonMatch(rule, match.condition, example)
-      : 'a rule that ignores it stands before all others';
-  return `no line of ${file} is an event by this mapping: its first line ${has}; ${reason}. Check the paths and values of "when".`;
+      : 'an earlier "ignore" rule matches it';
+  return `the mapping produces no events from ${file}: its first line ${has}; ${reason}. Check the paths and values in "when".`;
 }
 
 function add(to: LineGroup, { line }: Place): void {
@@ -254,6 +254,6 @@ function linesText({ count, lines: named }: LineGroup): string {
 
 /** `; line 17: panic: oh`: why the line is not JSON, or else its start. A single line's number is not repeated. */
 function describeNonJson({ place, cause, text, cut }: NonJsonLine, count: number): string {
-  const reason = cut ? 'it was cut while it was written' : (cause ?? printable(text.trim()));
+  const reason = cut ? 'truncated by an incomplete write' : (cause ?? printable(text.trim()));
   return `${count === 1 ? '' : `; line ${place.line}`}: ${reason}`;
 }

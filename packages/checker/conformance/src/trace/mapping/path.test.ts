@@ -37,10 +37,10 @@ describe('a path', () => {
   );
 
   it.each([
-    ['$.b', 'there is no $.b ($ has a, , x-y, length)'],
-    ['$.a.b', 'there is no $.a.b ($.a has b.c)'],
-    ['$.a["b.c"][5].d', 'there is no $.a["b.c"][5].d ($.a["b.c"] is an array of 2)'],
-    ['$.a["b.c"][1].d', 'there is no $.a["b.c"][1].d ($.a["b.c"][1] is 7)'],
+    ['$.b', '$.b is missing ($ has a, , x-y, length)'],
+    ['$.a.b', '$.a.b is missing ($.a has b.c)'],
+    ['$.a["b.c"][5].d', '$.a["b.c"][5].d is missing ($.a["b.c"] is an array of length 2)'],
+    ['$.a["b.c"][1].d', '$.a["b.c"][1].d is missing ($.a["b.c"][1] is 7)'],
   ])('%s that selects nothing reports where the lookup failed', (text, message) => {
     const path = parsePath(text);
     expect(path && describeMissing(line, path)).toBe(message);

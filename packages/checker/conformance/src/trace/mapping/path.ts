@@ -56,21 +56,21 @@ function stepInto(json: Json, key: string | number): Json | undefined {
   return Object.hasOwn(json, name) ? (json as { readonly [name: string]: Json })[name] : undefined;
 }
 
-/** Explains why a path selects nothing: `there is no $.event.msg ($.event has name, nid, state)`. */
+/** Explains why a path selects nothing: `$.event.msg is missing ($.event has name, nid, state)`. */
 export function describeMissing(json: Json, path: FieldPath): string {
   let found: Json = json;
   let text: string = path.root;
   for (const key of path.steps) {
     const next = stepInto(found, key);
-    if (next === undefined) return `there is no ${path.text} (${text} ${description(found)})`;
+    if (next === undefined) return `${path.text} is missing (${text} ${description(found)})`;
     found = next;
     text += typeof key === 'number' ? `[${key}]` : /^\w+$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
   }
-  return `there is no ${path.text}`;
+  return `${path.text} is missing`;
 }
 
 function description(json: Json): string {
-  if (Array.isArray(json)) return `is an array of ${json.length}`;
+  if (Array.isArray(json)) return `is an array of length ${json.length}`;
   return typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
 }
 

@@ -47,10 +47,10 @@ function createEventReader({ header, file }: Mapping, { part }: LogSource) {
         event = readEvent(json, values, place);
       } catch (error) {
         if (!(error instanceof InputError)) throw error;
-        const advice = /: null is not a value/.test(error.message)
-          ? ' {"#from": …, "map": {"null": "None"}} gives it one.'
+        const advice = /: null is not a TLA\+ value/.test(error.message)
+          ? ' Replace null with {"#from": …, "map": {"null": "None"}}.'
           : '';
-        const message = `${error.message} (${rule.title} of ${file} made this of the line.${advice})`;
+        const message = `${error.message} (The event was produced by ${rule.title} of ${file}.${advice})`;
         throw new InputError(error.code, message, error.place, { cause: error });
       }
       checkOrder(event, header.order);

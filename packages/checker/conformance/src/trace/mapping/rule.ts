@@ -42,9 +42,9 @@ export function matchRule({ conditions }: Rule, line: Json): Match {
   return { type: 'fits', groups };
 }
 
-/** Explains why a line does not match a rule: `rule 1 (Vote) asks for "trace" at $.msg, where it has "boot"`. */
+/** Explains why a line does not match a rule: `rule 1 (Vote) expects "trace" at $.msg, but found "boot"`. */
 export function describeNonMatch({ title }: Rule, { path, text }: Condition, line: Json): string {
-  return `${title} asks for ${text} at ${path.text}, where it has ${describeValue(valueAt(line, path)).replace('missing', 'nothing')}`;
+  return `${title} expects ${text} at ${path.text}, but found ${describeValue(valueAt(line, path)).replace('missing', 'nothing')}`;
 }
 
 /**
@@ -62,7 +62,7 @@ export function buildEvent(
     const value = template(context);
     if (!(value instanceof Absent)) event.push([field, value]);
     else if (!value.allowed) {
-      const message = `${value.reason}, which ${title} of ${file} takes for ${field}: correct the rule, or say there what to do without it ("when", "else", "optional").`;
+      const message = `${value.reason}; ${title} of ${file} needs this value for ${field}. Correct the rule, or handle the case with "when", "else" or "optional".`;
       throw new InputError('mapped-line', oneLine(message), place);
     }
   }
@@ -91,13 +91,13 @@ export function readCondition(field: string, json: unknown, fail: (message: stri
   const path = parsePath(field);
   if (path?.root !== '$') {
     const hint = /^[\w.[\]]+$/.test(field) ? `: write "$.${field}"` : ' like $.a.b[0] or $["a.b"]';
-    return fail(`the name of a condition must be a path${hint}.`);
+    return fail(`the key of a condition must be a path${hint}.`);
   }
   if (Array.isArray(json)) {
     const values = json as readonly unknown[];
     const nonScalar = values.find((value) => !isScalar(value));
     if (nonScalar !== undefined || values.length === 0)
-      return fail('an array here lists the values of which one is asked.');
+      return fail('an array of alternatives must be non-empty and contain only scalars.');
     return constantCondition(path, values, `one of ${values.map(describeValue).join(', ')}`);
   }
   if (isScalar(json)) return constantCondition(path, [json], describeValue(json));
@@ -120,27 +120,27 @@ function operatorCondition(
   if (others.length > 0 || !['match', 'exists'].includes(key)) {
     const advice = didYouMean(key, ['match', 'exists']);
     return fail(
-      `what is asked must be a constant, an array of them, {"match": …} or {"exists": …}${advice}.`,
+      `a condition must be a constant, an array of constants, {"match": …} or {"exists": …}${advice}.`,
     );
   }
   const operand = json[key];
   if (key === 'exists') {
     if (typeof operand !== 'boolean')
-      return fail(`"exists" must be true or false, and is ${describeValue(operand)}.`);
+      return fail(`"exists" must be true or false, but is ${describeValue(operand)}.`);
     return {
       path,
-      text: operand ? 'anything' : 'nothing',
+      text: operand ? 'any value' : 'no value',
       names: [],
       holds: (value) => (value !== undefined) === operand,
     };
   }
   if (typeof operand !== 'string')
-    return fail(`"match" must be a regular expression, and is ${describeValue(operand)}.`);
+    return fail(`"match" must be a regular expression, but is ${describeValue(operand)}.`);
   const regex = readRegex(operand);
-  if (typeof regex === 'string') return fail(`this regular expression does not read: ${regex}.`);
+  if (typeof regex === 'string') return fail(`invalid regular expression: ${regex}.`);
   return {
     path,
-    text: `a match of ${operand}`,
+    text: `a match for ${operand}`,
     names: regex.names,
     holds(value) {
       const text = value === undefined ? undefined : toText(value);

@@ -45,7 +45,7 @@ export interface PartSchemas {
 }
 
 const object = 'must be an object';
-const comment = z.unknown().optional().describe('Anything: for people.');
+const comment = z.unknown().optional().describe('A free-form comment. Ignored.');
 
 /** The schema of a mapping file. */
 export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
@@ -57,71 +57,82 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
       when: z
         .record(z.string(), condition, object)
         .optional()
-        .describe('What all must hold of a line, by path: $.a.b[0], $["a.b"]. Absent: any line.'),
-      ignore: z.literal(true, 'must be true').optional().describe('Such a line says nothing.'),
-      action: template.optional().describe('The action taken.'),
-      params: template.optional().describe("The action's parameters: an object, or an array of all."),
+        .describe(
+          'Conditions that a line must all satisfy, keyed by path: $.a.b[0], $["a.b"]. Default: matches every line.',
+        ),
+      ignore: z.literal(true, 'must be true').optional().describe('Matching lines produce no event.'),
+      action: template.optional().describe('The name of the action.'),
+      params: template
+        .optional()
+        .describe("The action's parameters: an object keyed by name, or an array of all of them."),
       ...common,
     })
     .meta({
       id: 'rule',
-      description: 'Which lines are what. Of the rules that fit a line, the first counts.',
+      description: 'Maps matching lines to events. The first rule that matches a line applies.',
     });
   return z
     .strictObject({
-      map: z.literal(1, 'must be 1').describe("The format's version."),
-      $schema: z.unknown().optional().describe('Where this schema is: for editors.'),
+      map: z.literal(1, 'must be 1').describe('The format version.'),
+      $schema: z.unknown().optional().describe('The location of this schema, for editors.'),
       comment,
-      spec: z
-        .string('must be a name, in quotes')
-        .describe('The TLA+ module that the execution claims to follow.'),
-      constants: z.record(z.string(), value, object).optional().describe('Its constants, as in a trace.'),
-      model: z
-        .string('must be a name, in quotes')
+      spec: z.string('must be a string').describe('The TLA+ module that the trace should conform to.'),
+      constants: z
+        .record(z.string(), value, object)
         .optional()
-        .describe('The bounded model it is held against.'),
+        .describe("The module's constants, as in a trace header."),
+      model: z.string('must be a string').optional().describe('The bounded model to validate against.'),
       init: z.record(z.string(), observed, object).optional().describe('What is said of the initial state.'),
       hidden: z
-        .array(z.string(), 'must be an array of names of actions')
+        .array(z.string(), 'must be an array of action names')
         .optional()
-        .describe('Actions that may happen without being logged.'),
+        .describe('Actions that may occur without being logged.'),
       order: z
         .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
         .optional()
-        .describe('How events are ordered: by their lines (the default), by vector clocks, or by times.'),
+        .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
       tables: z
         .record(z.string(), z.record(z.string(), value, object), object)
         .optional()
-        .describe('New values by the texts of old ones, for "map".'),
+        .describe(
+          'Named lookup tables for "map". Each maps input values, as strings, to their replacements.',
+        ),
       let: z
         .record(z.string().regex(/^[A-Za-z_]\w*$/), template, object)
         .optional()
-        .describe('Values with names, for $<name>; each may use those before it.'),
-      every: z.strictObject(common, object).optional().describe('Defaults for rules that lack these fields.'),
-      lines: z.array(rule, 'must be an array of rules').min(1, 'must have a rule').describe('The rules.'),
+        .describe('Named values, referenced as $<name>. Each may refer to earlier ones.'),
+      every: z.strictObject(common, object).optional().describe('Defaults for rules that omit these fields.'),
+      lines: z
+        .array(rule, 'must be an array of rules')
+        .min(1, 'must have at least one rule')
+        .describe('The rules, in order of precedence.'),
       otherLines: z
         .enum(['count', 'refuse', 'ignore'], 'must be "count", "refuse" or "ignore"')
         .optional()
         .describe(
-          'What is done with lines that are not JSON: they are counted (the default), an error, or said to mean nothing.',
+          'How to handle lines that are not JSON: count them in a warning (the default), fail, or ignore them.',
         ),
     })
     .meta({
-      title: 'Synod mapping of logs, version 1',
-      description: 'Which lines of a log are which events.',
+      title: 'Synod log mapping, version 1',
+      description: 'Maps the lines of a log to trace events.',
     });
 }
 
 function commonFields(template: z.ZodType): { readonly [name in keyof CommonFields]-?: z.ZodType } {
   return {
-    state: template.optional().describe('Variables immediately after the step, by their names.'),
-    derived: template.optional().describe('Operators without arguments, there.'),
-    process: template.optional().describe('Which process logged the line.'),
+    state: template.optional().describe('Values of variables immediately after the step, keyed by name.'),
+    derived: template
+      .optional()
+      .describe('Values of parameterless operators immediately after the step, keyed by name.'),
+    process: template.optional().describe('The process that logged the line.'),
     seq: template
       .optional()
-      .describe('Its position in the log of that process, from 0. "count": as many as came before.'),
-    clock: template.optional().describe('A vector clock: whole numbers by the names of processes.'),
-    start: template.optional().describe('When the step began.'),
-    end: template.optional().describe('When it had ended.'),
+      .describe(
+        'The event\'s sequence number within its process, from 0. "count" numbers the events automatically.',
+      ),
+    clock: template.optional().describe('A vector clock: non-negative integers keyed by process name.'),
+    start: template.optional().describe('The time at which the step started.'),
+    end: template.optional().describe('The time by which the step had ended.'),
   };
 }

@@ -176,15 +176,15 @@ describe('a line is rejected if its rule cannot get', () => {
     [
       'a field',
       '$.nothing',
-      'there is no $.nothing ($ has id, text, node, big, flag, none, list, peers, progress, from, tag)',
+      '$.nothing is missing ($ has id, text, node, big, flag, none, list, peers, progress, from, tag)',
     ],
-    ['an element of a set', { '#set': ['$.nothing'] }, 'there is no $.nothing'],
-    ['an argument', { '$.nothing': 1 }, 'there is no $.nothing'],
-    ['a value', { a: ['$.nothing'] }, 'there is no $.nothing'],
+    ['an element of a set', { '#set': ['$.nothing'] }, '$.nothing is missing'],
+    ['an argument', { '$.nothing': 1 }, '$.nothing is missing'],
+    ['a value', { a: ['$.nothing'] }, '$.nothing is missing'],
     [
       'a field of an element',
       { '#from': '$.peers', each: '@.nothing' },
-      'there is no @.nothing (@ has id, match)',
+      '@.nothing is missing (@ has id, match)',
     ],
     ['an integer', { '#from': '$.text', as: 'int' }, '"node 12 at term 7" is not an integer'],
     [
@@ -192,75 +192,77 @@ describe('a line is rejected if its rule cannot get', () => {
       { '#from': '$.text', as: 'int', else: 1 },
       '"node 12 at term 7" is not an integer',
     ],
-    ['a text', { '#from': '$.list', as: 'string' }, 'an array is not a string or number'],
+    ['a string', { '#from': '$.list', as: 'string' }, 'an array is not a string or number'],
     ['a Boolean', { '#from': '$.id', as: 'boolean' }, '3 is neither true nor false'],
-    ['an array', { '#from': '$.id', as: 'set' }, 'a set is made of an array, and this is 3'],
+    ['an array', { '#from': '$.id', as: 'set' }, 'expected an array for "set", got 3'],
     [
       'pairs',
       { '#from': '$.list', as: 'function' },
-      'a function is made of an array of pairs [argument, value]: make them with "each"',
+      'a function needs an array of [argument, value] pairs, which "each" can build',
     ],
     [
       'a time',
       { '#from': '$.text', as: 'microseconds' },
-      '"node 12 at term 7" is not a time like "2024-05-01T12:00:00.123456Z"',
+      '"node 12 at term 7" is not a timestamp like "2024-05-01T12:00:00.123456Z"',
     ],
     [
       'a time with a zone',
       { '#from': { '#constant': '2024-05-01T12:00:00' }, as: 'microseconds' },
-      '"2024-05-01T12:00:00" is not a time like',
+      '"2024-05-01T12:00:00" is not a timestamp like',
     ],
     [
       'a valid date',
       { '#from': { '#constant': '2024-99-01T12:00:00Z' }, as: 'microseconds' },
-      '"2024-99-01T12:00:00Z" is not a time like',
+      '"2024-99-01T12:00:00Z" is not a timestamp like',
     ],
     ['a match', { '#from': '$.text', match: '^x' }, '"node 12 at term 7" does not match ^x'],
     [
       'a non-empty capture group',
       { '#from': '$.text', match: 'node|(x)' },
-      '"node 12 at term 7" leaves the group of node|(x) empty',
+      'the capture group of node|(x) matches nothing in "node 12 at term 7"',
     ],
     [
       'a scalar to match',
       { '#from': '$.list', match: '^x' },
-      'an array is not a string or number, and cannot be matched',
+      'an array is not a string or number, so it cannot be matched',
     ],
     [
       'a mapped value',
       { '#from': '$.node', map: { a: 'n1', c: 'n3' } },
-      '"b" is not among what is mapped (a, c)',
+      '"b" is not a key of the table (a, c)',
     ],
     [
       'a scalar to map',
       { '#from': '$.list', map: { a: 'n1' } },
-      'an array is not a string or number, and cannot be mapped: for elements, use "each"',
+      'an array is not a string or number, so it cannot be mapped (use "each" to map elements)',
     ],
-    ['elements', { '#from': '$.id', each: '@' }, '3 has no elements for "each"'],
+    ['elements', { '#from': '$.id', each: '@' }, '"each" needs an array or an object, got 3'],
   ])('%s', async (_, template, message) => {
     const text = await rejectionOf(() => evaluate(template, line));
     expect(text).toContain(`log:1: ${message}`);
-    expect(text).toContain('which rule 1 of m.json takes for state: ');
+    expect(text).toContain('rule 1 of m.json needs this value for state. ');
   });
 
   it('a match on a string that is too long for regular expressions', async () => {
     const text = await rejectionOf(() => evaluate({ '#from': '$.t', match: 'x' }, { t: 'x'.repeat(10_001) }));
-    expect(text).toContain('log:1: no expression is run on a text of more than 10000 characters');
+    expect(text).toContain(
+      'log:1: cannot match a regular expression against a string longer than 10000 characters',
+    );
   });
 
   it('the digits of a number that was written with an exponent', async () => {
     const text = await rejectionOf(() => evaluate({ '#from': '$.n', as: 'string' }, '{"n":1e22}'));
-    expect(text).toContain('1e+22 is beyond 2^53 and was written with an exponent');
+    expect(text).toContain('1e+22 exceeds 2^53 and is written with an exponent');
   });
 
   it('a string value for a name', async () => {
     const lines = [{ when: { '$.node': { match: 'x?(?<g>y)?' } }, action: 'A$<g>' }];
     expect(await rejectionOf(() => mapped({ lines }, line))).toContain(
-      'the group g has found nothing, which rule 1 of m.json takes for action',
+      'the capture group g did not match; rule 1 of m.json needs this value for action',
     );
     const list = { let: { l: '$.list' }, lines: [{ action: 'A$<l>' }] };
     expect(await rejectionOf(() => mapped(list, line))).toContain(
-      '$<l> is not a text that could stand in "A$<l>"',
+      '$<l> is not a string, so it cannot be interpolated into "A$<l>"',
     );
   });
 });

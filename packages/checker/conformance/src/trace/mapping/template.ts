@@ -47,7 +47,7 @@ export function compileTemplate(json: unknown, where: string, scope: Scope): Tem
     return arrayOf(json.map((element, index) => compileTemplate(element, `${where}[${index}]`, scope)));
   }
   if (typeof json !== 'object' || json === null) {
-    return scope.fail(where, 'null stands for no value of TLA+: leave the field out.');
+    return scope.fail(where, 'null is not a TLA+ value; omit the field.');
   }
   const object = json as { readonly [name: string]: unknown };
   const tag = Object.keys(object).find((name) => name.startsWith('#'));
@@ -63,14 +63,15 @@ function compileTagged(
   const content = object[tag];
   if (tag === '#from') return compileFrom(object, where, scope);
   const known = tags.find((candidate) => candidate === tag);
-  if (known === undefined) return scope.fail(where, `${tag} is none of ${tags.join(', ')}.`);
+  if (known === undefined)
+    return scope.fail(where, `unknown tag ${tag}; expected one of ${tags.join(', ')}.`);
   if (Object.keys(object).length > 1)
-    return scope.fail(where, `an object with ${tag} must have nothing else.`);
+    return scope.fail(where, `an object with ${tag} must have no other fields.`);
   if (tag === '#constant' || tag === '#bigint') {
     const constant = readConstant(tag === '#constant' ? content : object, where, scope.fail);
     return () => constant;
   }
-  if (!Array.isArray(content)) return scope.fail(where, `${tag} must have an array.`);
+  if (!Array.isArray(content)) return scope.fail(where, `${tag} must be an array.`);
   const inner = content.map((element, index) => compileTemplate(element, `${where}.${tag}[${index}]`, scope));
   if (tag === '#tup') return arrayOf(inner);
   return (context) => {
@@ -139,8 +140,11 @@ function compileText(text: string, where: string, scope: Scope): Template {
   const names = parts.filter((_, index) => index % 2 === 1);
   const unknown = names.find((name) => !scope.names.has(name));
   if (unknown !== undefined) {
-    const available = scope.names.size === 0 ? 'there is none' : `there are ${[...scope.names].join(', ')}`;
-    const message = `$<${unknown}> is neither in "let" above it nor a group (?<${unknown}>…) of the rule: ${available}.`;
+    const available =
+      scope.names.size === 0
+        ? 'no names are defined'
+        : `the defined names are ${[...scope.names].join(', ')}`;
+    const message = `$<${unknown}> is not defined earlier in "let" or by a capture group (?<${unknown}>…) of the rule; ${available}.`;
     return scope.fail(where, message);
   }
   const [only = ''] = names;
@@ -151,7 +155,8 @@ function compileText(text: string, where: string, scope: Scope): Template {
       const value = index % 2 === 0 ? part : context.name(part);
       if (value instanceof Absent) return value;
       const inner = toText(value);
-      if (inner === undefined) return new Absent(`$<${part}> is not a text that could stand in "${text}"`);
+      if (inner === undefined)
+        return new Absent(`$<${part}> is not a string, so it cannot be interpolated into "${text}"`);
       result += inner;
     }
     return result;
@@ -161,7 +166,7 @@ function compileText(text: string, where: string, scope: Scope): Template {
 function compilePath(text: string, where: string, scope: Scope): Template {
   const path = parsePath(text);
   if (path === undefined) {
-    const message = `${text} does not read as a path like $.a.b[0] or $["a.b"]: correct it, or write {"#constant": …} if it is text.`;
+    const message = `${text} is not a valid path like $.a.b[0] or $["a.b"]. Correct it, or write {"#constant": …} for a literal string.`;
     return scope.fail(where, message);
   }
   return (context) => {
@@ -186,7 +191,7 @@ function compileFrom(from: { readonly [name: string]: unknown }, where: string, 
     (name) => name !== '#from' && !transformNames.some((step) => step === name),
   );
   if (unknown !== undefined) {
-    const message = `${JSON.stringify(unknown)} is not known beside #from${didYouMean(unknown, transformNames)}: ${transformNames.join(', ')} are.`;
+    const message = `unknown field ${JSON.stringify(unknown)} next to #from${didYouMean(unknown, transformNames)}; expected one of ${transformNames.join(', ')}.`;
     return scope.fail(where, message);
   }
   const part = <T>(name: string, read: (json: unknown, where: string, scope: Scope) => T): T | undefined =>
@@ -201,7 +206,7 @@ function compileFrom(from: { readonly [name: string]: unknown }, where: string, 
   const otherwise = part('else', compileTemplate);
   const optional = part('optional', flag) === true;
   if (optional && otherwise !== undefined)
-    return scope.fail(where, '"else" and "optional" exclude each other.');
+    return scope.fail(where, '"else" and "optional" are mutually exclusive.');
   return (context) => {
     let value = source(context);
     for (const step of pipeline) if (!(value instanceof Absent)) value = step(value, context);
@@ -213,21 +218,23 @@ function compileFrom(from: { readonly [name: string]: unknown }, where: string, 
 
 function matchStep(json: unknown, where: string, scope: Scope): Step {
   if (typeof json !== 'string')
-    return scope.fail(where, `it must be a regular expression, and is ${describeValue(json)}.`);
+    return scope.fail(where, `must be a regular expression, but is ${describeValue(json)}.`);
   const regex = readRegex(json);
-  if (typeof regex === 'string') return scope.fail(where, `this regular expression does not read: ${regex}.`);
+  if (typeof regex === 'string') return scope.fail(where, `invalid regular expression: ${regex}.`);
   return (value) => {
     const text = toText(value);
     if (text === undefined)
-      return new Absent(`${describeValue(value)} ${notTextReason(value)}, and cannot be matched`);
+      return new Absent(`${describeValue(value)} ${notTextReason(value)}, so it cannot be matched`);
     if (text.length > maxRegexInputLength)
-      return new Absent(`no expression is run on a text of more than ${maxRegexInputLength} characters`);
+      return new Absent(
+        `cannot match a regular expression against a string longer than ${maxRegexInputLength} characters`,
+      );
     const found = regex.expression.exec(text);
     if (found === null) return new Absent(`${describeValue(value)} does not match ${json}`);
     // The first group or, without groups, the entire match.
     return (
       (found.length > 1 ? found[1] : found[0]) ??
-      new Absent(`${describeValue(value)} leaves the group of ${json} empty`)
+      new Absent(`the capture group of ${json} matches nothing in ${describeValue(value)}`)
     );
   };
 }
@@ -235,7 +242,7 @@ function matchStep(json: unknown, where: string, scope: Scope): Step {
 function eachStep(element: Template): Step {
   return (value, context) => {
     if (typeof value !== 'object' || value === null || longNumberText(value) !== undefined) {
-      return new Absent(`${describeValue(value)} has no elements for "each"`);
+      return new Absent(`"each" needs an array or an object, got ${describeValue(value)}`);
     }
     // The elements of an object are its [name, value] entries.
     const elements: readonly Json[] = Array.isArray(value)
@@ -255,17 +262,17 @@ function mapStep(json: unknown, where: string, scope: Scope): Step {
   const table = typeof json === 'string' ? scope.tables.get(json) : readTable(json, where, scope.fail);
   if (table === undefined) {
     const advice = didYouMean(json as string, [...scope.tables.keys()]);
-    return scope.fail(where, `there is no ${describeValue(json)} in "tables"${advice}.`);
+    return scope.fail(where, `${describeValue(json)} is not defined in "tables"${advice}.`);
   }
   return (value) => {
     const text = value === null ? 'null' : toText(value);
     if (text === undefined) {
       return new Absent(
-        `${describeValue(value)} ${notTextReason(value)}, and cannot be mapped: for elements, use "each"`,
+        `${describeValue(value)} ${notTextReason(value)}, so it cannot be mapped (use "each" to map elements)`,
       );
     }
     const known = [...table.keys()].slice(0, 12).join(', ');
-    return table.get(text) ?? new Absent(`${describeValue(value)} is not among what is mapped (${known})`);
+    return table.get(text) ?? new Absent(`${describeValue(value)} is not a key of the table (${known})`);
   };
 }
 
@@ -278,7 +285,7 @@ export function readTable(json: unknown, where: string, fail: Fail): ValueTable 
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     return fail(
       where,
-      `a table is an object from old values to new ones, and this is ${describeValue(json)}.`,
+      `a table must be an object that maps values to their replacements, but is ${describeValue(json)}.`,
     );
   }
   const entries = Object.entries(json as { readonly [name: string]: unknown });
@@ -288,10 +295,10 @@ export function readTable(json: unknown, where: string, fail: Fail): ValueTable 
 function asStep(json: unknown, where: string, scope: Scope): Step {
   const as = conversions.find((name) => name === json);
   if (as === undefined)
-    return scope.fail(where, `${describeValue(json)} is none of ${conversions.join(', ')}.`);
+    return scope.fail(where, `expected one of ${conversions.join(', ')}, got ${describeValue(json)}.`);
   return (value) => convert(value, as);
 }
 
 function flag(json: unknown, where: string, scope: Scope): true {
-  return json === true ? true : scope.fail(where, `it must be true, and is ${describeValue(json)}.`);
+  return json === true ? true : scope.fail(where, `must be true, but is ${describeValue(json)}.`);
 }

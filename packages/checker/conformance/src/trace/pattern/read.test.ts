@@ -80,54 +80,57 @@ describe('an invalid value is rejected with its path', () => {
   it.each([
     [
       'null',
-      'state.x: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'state.x: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
-    ['0.5', 'state.x: 0.5 is not an exact integer: write {"#bigint": "…"}.'],
-    ['9007199254740993', 'state.x: 9007199254740992 is not an exact integer: write {"#bigint": "…"}.'],
+    ['0.5', 'state.x: 0.5 is not a safe integer: write large integers as {"#bigint": "…"}.'],
+    [
+      '9007199254740993',
+      'state.x: 9007199254740992 is not a safe integer: write large integers as {"#bigint": "…"}.',
+    ],
     [
       '{"a":[1,{"b":null}]}',
-      'state.x.a[1].b: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'state.x.a[1].b: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       '{"a 1":{"":null}}',
-      'state.x["a 1"][""]: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'state.x["a 1"][""]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       '{"a\\nb":[{"c\\nd":null}]}',
-      'state.x["a\\nb"][0].c\\u000ad: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'state.x["a\\nb"][0].c\\u000ad: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['{"#bigint":7}', 'state.x: #bigint must be a string of digits.'],
-    ['{"#bag":[]}', 'state.x: #bag is not known here.'],
-    ['{"#set":[{"#contains":[1]}]}', 'state.x[0]: #contains is not known here.'],
-    ['[{"#contains":[1]}]', 'state.x[0]: #contains is not known here.'],
-    ['{"#set":1}', 'state.x: #set must have an array.'],
-    ['{"#contains":{}}', 'state.x: #contains must have an array.'],
+    ['{"#bag":[]}', 'state.x: Unknown tag #bag.'],
+    ['{"#set":[{"#contains":[1]}]}', 'state.x[0]: Unknown tag #contains.'],
+    ['[{"#contains":[1]}]', 'state.x[0]: Unknown tag #contains.'],
+    ['{"#set":1}', 'state.x: #set must be an array.'],
+    ['{"#contains":{}}', 'state.x: #contains must be an array.'],
     [
       '{"#contains":[1,null]}',
-      'state.x.#contains[1]: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'state.x.#contains[1]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
-    ['{"#contains":[1],"a":1}', 'state.x: an object with #contains must have nothing else.'],
-    ['{"a":1,"#map":[]}', 'state.x: an object with #map must have nothing else.'],
-    ['{"#set":[],"a":1}', 'state.x: An object with #set must have nothing else.'],
-    ['{"#map":{}}', 'state.x: #map must have an array.'],
-    ['{"#map":[[1,2],[3]]}', 'state.x.#map[1]: #map has pairs only.'],
-    ['{"#map":[[1,2],[3,4,5]]}', 'state.x.#map[1]: #map has pairs only.'],
-    ['{"#map":[1]}', 'state.x.#map[0]: #map has pairs only.'],
+    ['{"#contains":[1],"a":1}', 'state.x: an object with #contains must have no other fields.'],
+    ['{"a":1,"#map":[]}', 'state.x: an object with #map must have no other fields.'],
+    ['{"#set":[],"a":1}', 'state.x: An object with #set must have no other keys.'],
+    ['{"#map":{}}', 'state.x: #map must be an array.'],
+    ['{"#map":[[1,2],[3]]}', 'state.x.#map[1]: #map must contain only [key, value] pairs.'],
+    ['{"#map":[[1,2],[3,4,5]]}', 'state.x.#map[1]: #map must contain only [key, value] pairs.'],
+    ['{"#map":[1]}', 'state.x.#map[0]: #map must contain only [key, value] pairs.'],
     [
       '{"#map":[[null,1]]}',
-      'state.x.#map[0][0]: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'state.x.#map[0][0]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       '{"#map":[[1,null]]}',
-      'state.x.#map[0][1]: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'state.x.#map[0][1]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
-    ['{"#map":[[{"#contains":[]},1]]}', 'state.x.#map[0][0]: #contains is not known here.'],
-    ['{"#map":[[1,2],[1,2]]}', 'state.x.#map[1][0]: #map has this argument twice.'],
-    ['{"#map":[[{"#set":[1,2]},2],[{"#set":[2,1]},3]]}', 'state.x.#map[1][0]: #map has this argument twice.'],
-    ['{"#a\\nb":[]}', 'state.x: #a\\u000ab is not known here.'],
+    ['{"#map":[[{"#contains":[]},1]]}', 'state.x.#map[0][0]: Unknown tag #contains.'],
+    ['{"#map":[[1,2],[1,2]]}', 'state.x.#map[1][0]: duplicate key in #map.'],
+    ['{"#map":[[{"#set":[1,2]},2],[{"#set":[2,1]},3]]}', 'state.x.#map[1][0]: duplicate key in #map.'],
+    ['{"#a\\nb":[]}', 'state.x: Unknown tag #a\\u000ab.'],
     [
       '{"#unserializable":"Nat"}',
-      'state.x: #unserializable stands for a value that a checker could not write: leave it out.',
+      'state.x: #unserializable marks a value that a model checker could not serialize; omit it.',
     ],
   ])('%s', (json, message) => {
     expect(errorFor(json)).toBe(message);
@@ -159,14 +162,14 @@ describe('nesting', () => {
     };
     const maxDepth = Math.floor((deepestOfTla - 1) / levels) * levels + levels;
     expect(() => pattern(nested(maxDepth))).not.toThrow();
-    expect(errorFor(nested(maxDepth + levels))).toMatch(/nested deeper than 500 levels/);
+    expect(errorFor(nested(maxDepth + levels))).toMatch(/nested more than 500 levels deep/);
   });
 
   it.each(shapes)('of %s without bound does not overflow the stack', (_, around) => {
     const [before = '', after = ''] = around('\0').split('\0');
     const times = 50_000;
     expect(errorFor(before.repeat(times) + 1 + after.repeat(times))).toMatch(
-      /^state\.x.*nested deeper than 500/,
+      /^state\.x.*nested more than 500/,
     );
   });
 });

@@ -17,7 +17,7 @@ const maxDepth = 500;
 export function readPattern(json: Json, field: string, place: Place): Pattern {
   if (typeof json !== 'object') return readPart(json, field, place);
   if (nestsDeeper(json, maxDepth))
-    throw invalidValue(`the value is nested deeper than ${maxDepth} levels`, field, place);
+    throw invalidValue(`the value is nested more than ${maxDepth} levels deep`, field, place);
   return readPart(json, field, place);
 }
 
@@ -34,9 +34,9 @@ function readPart(json: Json, field: string, place: Place): Pattern {
   }
   const content = json[tag] as Json;
   if (tag !== '#contains' && tag !== '#map') return readWholePattern(json, field, place);
-  if (names.length > 1) throw invalidValue(`an object with ${tag} must have nothing else`, field, place);
+  if (names.length > 1) throw invalidValue(`an object with ${tag} must have no other fields`, field, place);
   const inner = fieldStep(field, tag);
-  if (!isArray(content)) throw invalidValue(`${tag} must have an array`, field, place);
+  if (!isArray(content)) throw invalidValue(`${tag} must be an array`, field, place);
   if (tag === '#map') return { type: 'at', json, entries: readPairs(content, inner, place) };
   const elements = content.map((element, index) => readPart(element, `${inner}[${index}]`, place));
   return { type: 'contains', elements, json };
@@ -46,10 +46,11 @@ function readPairs(pairs: readonly Json[], field: string, place: Place): readonl
   const seen = new Set<string>();
   return pairs.map((pair, index) => {
     const pairPath = `${field}[${index}]`;
-    if (!isArray(pair) || pair.length !== 2) throw invalidValue('#map has pairs only', pairPath, place);
+    if (!isArray(pair) || pair.length !== 2)
+      throw invalidValue('#map must contain only [key, value] pairs', pairPath, place);
     const argument = readWhole(pair[0] as Json, `${pairPath}[0]`, place);
     const found = entry(argument, readPart(pair[1] as Json, `${pairPath}[1]`, place));
-    if (seen.has(found.key)) throw invalidValue('#map has this argument twice', `${pairPath}[0]`, place);
+    if (seen.has(found.key)) throw invalidValue('duplicate key in #map', `${pairPath}[0]`, place);
     seen.add(found.key);
     return found;
   });
@@ -89,10 +90,10 @@ export function readWhole(json: Json, field: string, place: Place): TlaValue {
 const errorAdvice = [
   [
     'null is',
-    'null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None"',
+    'null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None"',
   ],
-  ['#decimal', 'a fraction is not a value of TLA+: leave it out'],
-  ['#unserializable', '#unserializable stands for a value that a checker could not write: leave it out'],
+  ['#decimal', 'a fraction is not a TLA+ value; omit it'],
+  ['#unserializable', '#unserializable marks a value that a model checker could not serialize; omit it'],
 ] as const;
 
 /** Whether a value is nested more deeply than this. A tag object and its array count as one level. */

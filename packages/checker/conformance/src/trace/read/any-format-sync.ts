@@ -27,6 +27,6 @@ function decode(content: Uint8Array, file: string): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(content);
   } catch (cause) {
-    throw new InputError('encoding', 'this is not UTF-8 text.', { file }, { cause });
+    throw new InputError('encoding', 'the file is not valid UTF-8.', { file }, { cause });
   }
 }

@@ -8,7 +8,7 @@ const read = (text: string, size = 1_000_000): Promise<Trace> =>
   readExecution({ chunks: inChunks(new TextEncoder().encode(text), size), file: 'log' });
 
 const expected =
-  'expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.';
+  'expected a trace that starts with {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace written by TLC with -dumpTrace json.';
 
 describe('the trace format is detected from the content', () => {
   const trace = '{"trace":1,"spec":"P"}\n{"action":"A"}\n';
@@ -45,36 +45,36 @@ describe('the trace format is detected from the content', () => {
   });
 
   it.each([
-    ['nothing', '', 'log: the file is empty: expected is an execution.'],
-    ['blanks', ' \n\n', 'log: the file is empty: expected is an execution.'],
-    ['prose', 'Dear reader,\n', `log: this is not an execution: ${expected}`],
-    ['gzip', '\x1f\x8b\x08', `log: this is not an execution: ${expected}`],
-    ['an array', '[{"a":1}]', `log: this is not an execution: ${expected}`],
-    ['another JSON', '{"a":1}', `log: this is not an execution: ${expected}`],
+    ['nothing', '', 'log: the file is empty; expected a trace.'],
+    ['blanks', ' \n\n', 'log: the file is empty; expected a trace.'],
+    ['prose', 'Dear reader,\n', `log: unrecognized format; ${expected}`],
+    ['gzip', '\x1f\x8b\x08', `log: unrecognized format; ${expected}`],
+    ['an array', '[{"a":1}]', `log: unrecognized format; ${expected}`],
+    ['another JSON', '{"a":1}', `log: unrecognized format; ${expected}`],
     [
       'a state graph',
       '{"graph":1,"variables":["x"],"states":0}\n',
-      `log: this is a state graph, not an execution: ${expected}`,
+      `log: this is a state graph, not a trace; ${expected}`,
     ],
     [
       'a state graph as one JSON document',
       '{"header":{},"states":[],"steps":[]}',
-      `log: this is a state graph, not an execution: ${expected}`,
+      `log: this is a state graph, not a trace; ${expected}`,
     ],
     [
       'a trace without its header',
       '{"action":"A","state":{}}\n',
-      'log:1: the first line must be the header, an object with "trace": 1 and "spec": the name of the TLA+ module.',
+      'log:1: the first line must be the header: an object with "trace": 1 and the name of the TLA+ module in "spec".',
     ],
     [
       'a trace with a field of another format',
       '{"trace":1,"spec":"P","states":[]}\n{"action":"A"}\n',
-      'log:1: the header has an unknown field "states"; what is not compared goes into "meta".',
+      'log:1: the header has an unknown field "states"; put custom data in "meta".',
     ],
     [
       'a trace after unrelated lines',
       'Attaching to node1\n{"trace":1,"spec":"P"}\n{"action":"A"}\n',
-      'log:1: this line is not JSON, or it was cut: a trace has one JSON object a line.',
+      'log:1: this line is not JSON, or it is truncated; expected one JSON object per line.',
     ],
   ])('%s is rejected', async (_, text, message) => {
     for (const size of [1, 1_000_000]) expect(await rejectionOf(() => read(text, size))).toBe(message);
@@ -90,7 +90,7 @@ describe('the trace format is detected from the content', () => {
         for (; bytes < 80 * 1024 * 1024; bytes += chunk.length) yield chunk;
       }
       expect(await rejectionOf(() => readExecution({ chunks: long(), file: 'log' }))).toMatch(
-        /^log(?::1)?: this (?:line is longer than 16 MiB|file is longer than 64 MiB|is not an execution)/,
+        /^log(?::1)?: (?:this line is longer than 16 MiB|the file is larger than 64 MiB|unrecognized format)/,
       );
       expect(bytes).toBeLessThan(66 * 1024 * 1024);
     }

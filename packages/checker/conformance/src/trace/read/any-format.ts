@@ -37,13 +37,13 @@ async function readAllText(chunks: Chunks, file: string): Promise<string> {
     try {
       return bytes === undefined ? decoder.decode() : decoder.decode(bytes, { stream: true });
     } catch (cause) {
-      throw new InputError('encoding', 'this is not UTF-8 text.', { file }, { cause });
+      throw new InputError('encoding', 'the file is not valid UTF-8.', { file }, { cause });
     }
   };
   for await (const chunk of chunks) {
     length += chunk.length;
     if (length > maxDocumentBytes) {
-      const message = `this file is longer than ${maxDocumentBytes / 1024 / 1024} MiB, and is not a trace with one event a line: only such a trace may be as long.`;
+      const message = `the file is larger than ${maxDocumentBytes / 1024 / 1024} MiB, which is supported only for traces with one event per line.`;
       throw new InputError('too-long', message, { file });
     }
     parts.push(typeof chunk === 'string' ? chunk : decode(chunk));
@@ -118,8 +118,7 @@ const headerPattern = /"trace"\s*:\s*\d+\s*[,}]/;
 
 /** Detects the format from the start of a file; see {@link recogniseExecution}. */
 export function detectFormat(head: string, place: Place): ExecutionKind {
-  if (head.trim() === '')
-    throw new InputError('empty', 'the file is empty: expected is an execution.', place);
+  if (head.trim() === '') throw new InputError('empty', 'the file is empty; expected a trace.', place);
   const fields = members(head.replace(/^\ufeff/, ''));
   const has = (...names: readonly string[]): boolean => fields.some(({ name }) => names.includes(name));
   const isArray = (name: string): boolean => fields.some((f) => f.name === name && head[f.offset] === '[');
@@ -132,7 +131,7 @@ export function detectFormat(head: string, place: Place): ExecutionKind {
   const first = fields.length > 0 ? -1 : head.indexOf('{');
   if (first > 0 && members(head.slice(first)).some(({ name }) => traceFields.includes(name))) return 'trace';
   if (!isGraph && headerPattern.test(head)) return 'trace';
-  const problem = isGraph ? 'this is a state graph, not an execution' : 'this is not an execution';
-  const message = `${problem}: expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.`;
+  const problem = isGraph ? 'this is a state graph, not a trace' : 'unrecognized format';
+  const message = `${problem}; expected a trace that starts with {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace written by TLC with -dumpTrace json.`;
   throw new InputError('unknown-format', message, place);
 }

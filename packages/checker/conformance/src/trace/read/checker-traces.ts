@@ -42,7 +42,7 @@ export function readItf(text: string, file: string): Trace {
       const added = new Set(itf.vars.filter((name) => addedBy(name) === tool));
       if (added.size === 0) return [];
       return [
-        `${file}: ${[...added].map(printable).join(', ')}: not compared, since ${tool} adds them to a trace.`,
+        `${file}: ${[...added].map(printable).join(', ')}: not compared, because ${tool} adds them to its traces.`,
       ];
     }),
   });
@@ -72,7 +72,11 @@ function observe(
   return new Map(
     [...variables].map((name): [string, Pattern] => {
       if (!Object.hasOwn(state, name)) {
-        throw new InputError('itf', `${field} lacks ${printable(name)}, which "vars" names.`, place);
+        throw new InputError(
+          'itf',
+          `${field} is missing ${printable(name)}, which is listed in "vars".`,
+          place,
+        );
       }
       const json = state[name] as Json;
       return [name, typedPattern(readWhole(json, fieldStep(field, name), place), json)];
@@ -83,7 +87,7 @@ function observe(
 function checkNames(names: readonly string[], known: readonly string[], field: string, place: Place): void {
   const unknown = names.find((name) => !name.startsWith('#') && !known.includes(name));
   if (unknown === undefined) return;
-  throw new InputError('itf', `${field} has ${printable(unknown)}, which "vars" does not name.`, place);
+  throw new InputError('itf', `${field} has ${printable(unknown)}, which is not listed in "vars".`, place);
 }
 
 function constantsOf(
@@ -113,7 +117,7 @@ function moduleOf({ '#meta': meta }: ItfFile): string | undefined {
   return name === undefined || name.startsWith('MC') ? undefined : name;
 }
 
-const nameSchema = z.string('must be a name, in quotes').min(1, 'must not be empty');
+const nameSchema = z.string('must be a string').min(1, 'must not be empty');
 /** The structure of an ITF file. Values are not checked here. */
 const schema = z.looseObject(
   {
@@ -140,7 +144,7 @@ type ItfFile = z.infer<typeof schema>;
 function readItfFile(text: string, place: Place): ItfFile {
   const file = checkFields(parse(text, place), schema, { what: 'the trace', known: [], place });
   if (file.loop === undefined || file.loop < file.states.length) return file;
-  const message = `loop must be the index of a state, of which there are ${file.states.length}; it is ${file.loop}.`;
+  const message = `loop must be a state index below ${file.states.length}, but is ${file.loop}.`;
   throw new InputError('trace-field', message, place);
 }
 
@@ -151,7 +155,9 @@ function parse(text: string, place: Place): Json {
     const fault = jsonFault(text);
     const [line] = fault === undefined ? [] : linesOf(text, [fault.at]);
     const message =
-      fault?.cause === undefined ? 'this is not JSON, or it was cut.' : `this is not JSON: ${fault.cause}.`;
+      fault?.cause === undefined
+        ? 'this is not JSON, or it is truncated.'
+        : `this is not JSON: ${fault.cause}.`;
     throw new InputError('json', message, { ...place, line }, { cause });
   }
 }

@@ -21,7 +21,7 @@ export function checkFields<T>(
   const message =
     issue.code === 'custom'
       ? issue.message
-      : `${fieldText(issue.path) || what} ${issue.message}; it is ${found}.`;
+      : `${fieldText(issue.path) || what} ${issue.message}, but is ${found}.`;
   throw new InputError('trace-field', message, place);
 }
 
@@ -42,7 +42,7 @@ export function firstFault(
 
 function unknownField(name: string, what: string, known: readonly string[], place: Place): InputError {
   const short = truncate(name);
-  const message = `${what} has an unknown field ${JSON.stringify(short)}${didYouMean(short, known)}; what is not compared goes into "meta".`;
+  const message = `${what} has an unknown field ${JSON.stringify(short)}${didYouMean(short, known)}; put custom data in "meta".`;
   return new InputError('trace-field', message, place);
 }
 

@@ -120,7 +120,7 @@ describe('a trace in the Informal Trace Format', () => {
     const { events, warnings } = await read(itf({ vars, states: [{ x: 0, ...added }] }));
     expect(events.map(({ state }) => observedJson(state))).toEqual([{ x: 0 }]);
     expect(warnings).toEqual([
-      'log: __InLoop, __saved_x, __temporal_t_1, __saved___temporal_t_1, __Live_init: not compared, since Apalache adds them to a trace.',
+      'log: __InLoop, __saved_x, __temporal_t_1, __saved___temporal_t_1, __Live_init: not compared, because Apalache adds them to its traces.',
     ]);
     // A variable of the specification may also start with __. It is recognized by its saved copy.
     const own = await read(
@@ -131,7 +131,7 @@ describe('a trace in the Informal Trace Format', () => {
     const { __InLoop: _, ...rest } = added;
     const plain = await read(itf({ vars: vars.slice(1), states: [{ x: 0, ...rest }] }));
     expect([...(plain.events[0]?.state.keys() ?? [])]).toEqual(vars.slice(1));
-    expect(await rejectionOf(() => read(itf({ vars, states: [added] })))).toContain('lacks x');
+    expect(await rejectionOf(() => read(itf({ vars, states: [added] })))).toContain('is missing x');
     expect(await rejectionOf(() => read(itf({ vars, states: [{ x: 0, z: 1, ...added }] })))).toContain(
       'has z',
     );
@@ -143,7 +143,7 @@ describe('a trace in the Informal Trace Format', () => {
       itf({ vars: ['x', 'mbt::actionTaken', 'x', 'mbt::actionTaken'], states: [{ x: 0, ...added }] }),
     );
     expect([...(events[0]?.state.keys() ?? [])]).toEqual(['x']);
-    expect(warnings).toEqual(['log: mbt::actionTaken: not compared, since Quint adds them to a trace.']);
+    expect(warnings).toEqual(['log: mbt::actionTaken: not compared, because Quint adds them to its traces.']);
   });
 
   it("matches names with or without Apalache's type suffixes", async () => {
@@ -167,44 +167,40 @@ describe('a trace in the Informal Trace Format', () => {
   });
 
   it.each([
-    ['no states', { states: [] }, 'log: states must not be empty; it is an array.'],
-    ['invalid states', { states: 'x' }, 'log: states must be an array of states; it is "x".'],
-    ['an invalid state', { states: [1] }, 'log: states[0] must be an object; it is 1.'],
-    ['no variables', { vars: [] }, 'log: vars must not be empty; it is an array.'],
-    ['invalid variables', { vars: 'x' }, 'log: vars must be an array of names; it is "x".'],
-    ['an invalid variable', { vars: ['x', 1] }, 'log: vars[1] must be a name, in quotes; it is 1.'],
+    ['no states', { states: [] }, 'log: states must not be empty, but is an array.'],
+    ['invalid states', { states: 'x' }, 'log: states must be an array of states, but is "x".'],
+    ['an invalid state', { states: [1] }, 'log: states[0] must be an object, but is 1.'],
+    ['no variables', { vars: [] }, 'log: vars must not be empty, but is an array.'],
+    ['invalid variables', { vars: 'x' }, 'log: vars must be an array of names, but is "x".'],
+    ['an invalid variable', { vars: ['x', 1] }, 'log: vars[1] must be a string, but is 1.'],
     [
       'a missing variable',
       { states: [{ x: 0, y: 0 }, { x: 0 }] },
-      'log:1: states[1] lacks y, which "vars" names.',
+      'log:1: states[1] is missing y, which is listed in "vars".',
     ],
-    ['an extra variable', { vars: ['x'] }, 'log:1: states[0] has y, which "vars" does not name.'],
-    [
-      'a loop index out of range',
-      { loop: 1 },
-      'log: loop must be the index of a state, of which there are 1; it is 1.',
-    ],
-    ['an invalid loop', { loop: -1 }, 'log: loop must be the index of a state; it is -1.'],
-    ['invalid parameters', { params: 'N' }, 'log: params must be an array of names; it is "N".'],
+    ['an extra variable', { vars: ['x'] }, 'log:1: states[0] has y, which is not listed in "vars".'],
+    ['a loop index out of range', { loop: 1 }, 'log: loop must be a state index below 1, but is 1.'],
+    ['an invalid loop', { loop: -1 }, 'log: loop must be the index of a state, but is -1.'],
+    ['invalid parameters', { params: 'N' }, 'log: params must be an array of names, but is "N".'],
     [
       'a parameter without a value',
       { params: ['N'], states: [{ x: 0, y: 0, N: null }] },
-      'log:1: states[0].N: null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None".',
+      'log:1: states[0].N: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       'an invalid value',
       { states: [{ x: 0, y: { a: 0.5 } }] },
-      'log:1: states[0].y.a: 0.5 is not an exact integer: write {"#bigint": "…"}.',
+      'log:1: states[0].y.a: 0.5 is not a safe integer: write large integers as {"#bigint": "…"}.',
     ],
     [
       'a partial value',
       { states: [{ x: 0, y: { '#contains': [] } }] },
-      'log:1: states[0].y: #contains is not known here.',
+      'log:1: states[0].y: Unknown tag #contains.',
     ],
     [
       'a value that Apalache could not write',
       { states: [{ x: 0, y: { '#unserializable': 'Int' } }] },
-      'log:1: states[0].y: #unserializable stands for a value that a checker could not write: leave it out.',
+      'log:1: states[0].y: #unserializable marks a value that a model checker could not serialize; omit it.',
     ],
   ])('with %s is rejected', async (_, fields, message) => {
     expect(await rejectionOf(() => read(itf(fields)))).toBe(message);
@@ -213,7 +209,7 @@ describe('a trace in the Informal Trace Format', () => {
   it('that is truncated or malformed is rejected', async () => {
     const text = JSON.stringify(JSON.parse(itf({ states })), undefined, 2);
     expect(await rejectionOf(() => read(text.slice(0, -10)))).toMatch(
-      /^log(?::\d+)?: this is not JSON, or it was cut\.$/,
+      /^log(?::\d+)?: this is not JSON, or it is truncated\.$/,
     );
     expect(await rejectionOf(() => read(text.replace('"x": 1', '"x": 1 1')))).toMatch(
       /^log:\d+: this is not JSON/,
@@ -224,7 +220,7 @@ describe('a trace in the Informal Trace Format', () => {
     const deep = `${'['.repeat(100_000)}${']'.repeat(100_000)}`;
     const text = `{"vars":["x"],"states":[{"x":${deep}}]}`;
     expect(await rejectionOf(() => read(text))).toMatch(
-      /^log:1: states\[0\]\.x.*nested deeper than 500 levels/,
+      /^log:1: states\[0\]\.x.*nested more than 500 levels deep/,
     );
   });
 });

@@ -20,7 +20,7 @@ function part(file: string, header: object, ...events: readonly object[]): Promi
 }
 const join = async (...parts: readonly Promise<Trace>[]): Promise<Trace> =>
   joinTraces(await Promise.all(parts));
-const numbered = 'for a log is numbered from 0 without gaps or repeats.';
+const numbered = 'Events are numbered from 0, without gaps or duplicates.';
 
 describe('joined traces', () => {
   it('have one header and all events, file by file', async () => {
@@ -35,7 +35,7 @@ describe('joined traces', () => {
 
   it('may be a single file', async () => {
     expect((await join(part('one', {}, event('a', 0)))).events).toHaveLength(1);
-    expect(await rejectionOf(() => joinTraces([]))).toBe('There are no traces to be joined.');
+    expect(await rejectionOf(() => joinTraces([]))).toBe('There are no traces to join.');
   });
 
   it('have no model if they name several', async () => {
@@ -59,45 +59,45 @@ describe('joined traces', () => {
       file: 'two',
     });
     expect((await join(part('one', {}, event('a', 0)), cut)).warnings).toEqual([
-      expect.stringMatching(/^two:3: the last line has no newline/),
+      expect.stringMatching(/^two:3: skipped the last line/),
     ]);
   });
 });
 
 describe('incompatible files are rejected', () => {
-  const agree = 'files that are one execution agree on it.';
+  const agree = 'all files of one run must agree.';
   it.each<[string, object, object, string]>([
-    ['modules', {}, { spec: 'Q' }, `two:1: spec: it is Q here and P in one; ${agree}`],
-    ['orders', {}, { order: 'interval' }, `two:1: order: it is "interval" here and "clock" in one; ${agree}`],
+    ['modules', {}, { spec: 'Q' }, `two:1: spec: Q here, but P in one; ${agree}`],
+    ['orders', {}, { order: 'interval' }, `two:1: order: "interval" here, but "clock" in one; ${agree}`],
     [
       'constants',
       { constants: { N: 3 } },
       { constants: { N: 4 } },
-      `two:1: constants.N: it is 4 here and 3 in one; ${agree}`,
+      `two:1: constants.N: 4 here, but 3 in one; ${agree}`,
     ],
     [
       'sets',
       { constants: { V: ['a'] } },
       { constants: { V: ['a', 'b'] } },
-      `two:1: constants.V: it is {"a", "b"} here and {"a"} in one; ${agree}`,
+      `two:1: constants.V: {"a", "b"} here, but {"a"} in one; ${agree}`,
     ],
     [
       'constants, given only in the first file',
       { constants: { N: 3 } },
       {},
-      `two:1: constants.N: it is not given here and 3 in one; ${agree}`,
+      `two:1: constants.N: not set here, but 3 in one; ${agree}`,
     ],
     [
       'constants, given only in the second file',
       {},
       { constants: { N: 3 } },
-      `two:1: constants.N: it is 3 here and not given in one; ${agree}`,
+      `two:1: constants.N: 3 here, but not set in one; ${agree}`,
     ],
     [
       'initial states',
       { init: { x: { a: 1 } } },
       { init: { x: { b: 1, a: 2 } } },
-      'two:1: init.x: it contradicts one.',
+      'two:1: init.x: contradicts one.',
     ],
   ])('different %s', async (_, one, two, message) => {
     const time = { process: 'b', seq: 0, start: 0, end: 0, action: 'A', clock: { b: 1 } };
@@ -116,7 +116,7 @@ describe('incompatible files are rejected', () => {
   it('contradicting initial states, naming the right file', async () => {
     const inits = [{ x: {} }, { x: { a: 1 } }, { x: { b: 1 } }, { x: { a: 2 } }];
     const parts = inits.map((init, i) => part(`${i}`, { init }, event(`p${i}`, 0)));
-    expect(await rejectionOf(() => join(...parts))).toBe('3:1: init.x: it contradicts 1.');
+    expect(await rejectionOf(() => join(...parts))).toBe('3:1: init.x: contradicts 1.');
   });
 });
 
@@ -134,31 +134,31 @@ describe('a process whose events are in several files', () => {
       'repeats',
       [event('a', 0), event('a', 1)],
       [event('a', 1)],
-      `two:2: seq: process a has 1 twice (one:3); expected is 2, ${numbered}`,
+      `two:2: seq: process a repeats 1 (one:3); expected 2. ${numbered}`,
     ],
     [
       'repeats a seq',
       [event('b', 0), event('a', 3)],
       [event('a', 3)],
-      `two:2: seq: process a has 3 twice (one:3); expected is 0, ${numbered}`,
+      `two:2: seq: process a repeats 3 (one:3); expected 0. ${numbered}`,
     ],
     [
       'has a gap',
       [event('a', 0)],
       [event('a', 2)],
-      `two:2: seq: process a goes from 0 (one:2) to 2; expected is 1, ${numbered}`,
+      `two:2: seq: process a jumps from 0 (one:2) to 2; expected 1. ${numbered}`,
     ],
     [
       'does not start at 0',
       [event('b', 0)],
       [event('a', 2)],
-      `two:2: seq: process a begins with 2; expected is 0, ${numbered}`,
+      `two:2: seq: process a starts at 2; expected 0. ${numbered}`,
     ],
     [
       'has decreasing clocks',
       [event('a', 0, 5)],
       [event('a', 1, 4)],
-      'two:2: clock: the own entry of process a is 4 at seq 1, and 5 at seq 0 (one:2): it must rise with every event.',
+      'two:2: clock: the entry of process a for itself is 4 at seq 1, but 5 at seq 0 (one:2); it must increase with every event.',
     ],
   ])('is rejected if it %s', async (_, one, two, message) => {
     expect(await rejectionOf(() => join(part('one', {}, ...one), part('two', {}, ...two)))).toBe(message);
@@ -170,6 +170,6 @@ describe('a process whose events are in several files', () => {
       chunks: [fileOf('{"trace":1,"spec":"P","order":"clock"}', JSON.stringify(event('a', 7)))],
       file: 'one',
     });
-    expect(await rejectionOf(() => alone)).toMatch(/begins with 7/);
+    expect(await rejectionOf(() => alone)).toMatch(/starts at 7/);
   });
 });

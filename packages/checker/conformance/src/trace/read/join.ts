@@ -17,7 +17,7 @@ import { type FindPosition, logPositions } from './sequence-numbers.js';
  */
 export function joinTraces(traces: readonly Trace[]): Trace {
   const [first, ...others] = traces;
-  if (first === undefined) throw new InputError('no-files', 'There are no traces to be joined.');
+  if (first === undefined) throw new InputError('no-files', 'There are no traces to join.');
   for (const part of others) {
     checkAgreement(first.header, part.header);
     assertPartialOrder(first, part);
@@ -61,21 +61,21 @@ function sourceLocation({ header: { place }, events }: Trace): Place {
 function checkAgreement(first: TraceHeader, part: TraceHeader): void {
   const { place } = part;
   const firstFile = first.place.file ?? 'the other file';
-  const agree = 'files that are one execution agree on it';
+  const agree = 'all files of one run must agree';
   if (part.order !== first.order) {
     throw disagreement(
       ['order'],
-      `it is "${part.order}" here and "${first.order}" in ${firstFile}; ${agree}`,
+      `"${part.order}" here, but "${first.order}" in ${firstFile}; ${agree}`,
       place,
     );
   }
-  const [partSpec, firstSpec] = [part.spec, first.spec].map((spec) => printable(spec ?? 'not given'));
+  const [partSpec, firstSpec] = [part.spec, first.spec].map((spec) => printable(spec ?? 'not set'));
   if (partSpec !== firstSpec)
-    throw disagreement(['spec'], `it is ${partSpec} here and ${firstSpec} in ${firstFile}; ${agree}`, place);
+    throw disagreement(['spec'], `${partSpec} here, but ${firstSpec} in ${firstFile}; ${agree}`, place);
   for (const name of new Set([...first.constants.keys(), ...part.constants.keys()])) {
     const [value, before] = [constantText(part, name), constantText(first, name)];
     if (value === before) continue;
-    const message = `it is ${printable(value)} here and ${printable(before)} in ${firstFile}; ${agree}`;
+    const message = `${printable(value)} here, but ${printable(before)} in ${firstFile}; ${agree}`;
     throw disagreement(['constants', name], message, place);
   }
 }
@@ -83,7 +83,7 @@ function checkAgreement(first: TraceHeader, part: TraceHeader): void {
 function constantText({ constants, place }: TraceHeader, name: string): string {
   const value = constants.get(name);
   return value === undefined
-    ? 'not given'
+    ? 'not set'
     : key(asSets(readWhole(value, fieldText(['constants', name]), place)));
 }
 
@@ -104,8 +104,8 @@ function joinInit(traces: readonly Trace[]): Observation {
         const conflicting = traces
           .slice(0, index)
           .findLast(({ header }) => contradicts(header.init.get(name), pattern));
-        const file = conflicting?.header.place.file ?? 'what the files before';
-        throw disagreement(['init', name], `it contradicts ${file}`, place);
+        const file = conflicting?.header.place.file ?? 'the preceding files';
+        throw disagreement(['init', name], `contradicts ${file}`, place);
       }
       joined.set(name, both);
     }

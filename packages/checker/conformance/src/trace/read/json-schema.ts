@@ -9,7 +9,7 @@ export function traceSchema(): Json {
   const line = z.union([headerSchema(z, values), eventSchema(z, values)]).meta({
     title: 'Synod execution trace, version 1',
     description:
-      'A line of a trace: the header ($defs/header) as the first one, an event ($defs/event) as any other.',
+      'One line of a trace. The first line is the header ($defs/header), and every other line is an event ($defs/event).',
   });
   return JSON.parse(JSON.stringify(z.toJSONSchema(line))) as Json;
 }

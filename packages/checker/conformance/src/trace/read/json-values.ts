@@ -82,7 +82,7 @@ export class JsonValueScanner {
     const [pending, last] = [this.#pending, this.#last];
     if (pending !== undefined) return [invalidValueLine(pending, last?.open === true)];
     if (this.#arrays === 0 || last === undefined) return [];
-    const cause = 'the array has no end';
+    const cause = 'unterminated array';
     return [{ place: last.place, text: last.text, damaged: true, cut: true, cause }];
   }
 

@@ -49,10 +49,10 @@ export type Zod = Pick<
 /** The field schemas that headers and events share. */
 function sharedFields(z: Zod) {
   return {
-    name: z.string('must be a name, in quotes').min(1, 'must not be empty'),
+    name: z.string('must be a string').min(1, 'must not be empty'),
     byName: (value: z.ZodType, noun: string): z.ZodRecord<z.ZodString, z.ZodType> =>
-      z.record(z.string(), value, `must be an object: values by the names of ${noun}`),
-    meta: z.unknown().optional().describe('Anything. Never compared.'),
+      z.record(z.string(), value, `must be an object that maps ${noun} to values`),
+    meta: z.unknown().optional().describe('Arbitrary metadata. Never compared.'),
   };
 }
 
@@ -62,26 +62,30 @@ export function headerSchema(z: Zod, { whole, observed }: ValueSchemas): z.ZodTy
   return z
     .strictObject(
       {
-        trace: z.literal(1, 'must be 1').describe("The format's version."),
-        spec: name.describe('The TLA+ module that the execution claims to follow.'),
+        trace: z.literal(1, 'must be 1').describe('The format version.'),
+        spec: name.describe('The TLA+ module that the trace should conform to.'),
         constants: byName(whole, 'constants')
           .optional()
-          .describe('The constants of this execution. Absent: those of the model it is held against.'),
-        model: name.optional().describe('The bounded model it was recorded for.'),
-        init: byName(observed, 'variables').optional().describe('What is said of the initial state.'),
-        hidden: z
-          .array(name, 'must be an array of names of actions')
+          .describe(
+            'The constants of this run. Default: those of the model that the trace is validated against.',
+          ),
+        model: name.optional().describe('The bounded model that the trace was recorded for.'),
+        init: byName(observed, 'variables')
           .optional()
-          .describe('Actions that may happen without being logged, any number of times, at any place.'),
+          .describe('Observed values of variables in the initial state.'),
+        hidden: z
+          .array(name, 'must be an array of action names')
+          .optional()
+          .describe('Actions that may occur without being logged, any number of times and at any point.'),
         order: z
           .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
           .optional()
-          .describe('How events are ordered: by their lines (the default), by vector clocks, or by times.'),
+          .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
         meta,
       },
       'must be an object',
     )
-    .meta({ id: 'header', description: 'The first line.' });
+    .meta({ id: 'header', description: 'The first line of a trace.' });
 }
 
 /** The fields that constrain a step. An event needs at least one. */
@@ -90,42 +94,52 @@ const payloadFields = ['action', 'state', 'derived'] as const;
 /** The schema of every later line. */
 export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<EventLine> {
   const { name, byName, meta } = sharedFields(z);
-  const count = z.int('must be a whole number').min(0, 'must not be negative').max(Number.MAX_SAFE_INTEGER);
+  const count = z.int('must be an integer').min(0, 'must not be negative').max(Number.MAX_SAFE_INTEGER);
   const time = z.number('must be a number');
   return z
     .strictObject(
       {
-        action: name.optional().describe('The action taken. Absent: any one action, or no step at all.'),
+        action: name
+          .optional()
+          .describe(
+            'The name of the action. If omitted, the event matches any one action or a stuttering step.',
+          ),
         params: z
           .union([z.record(z.string(), observed), z.array(observed)], {
-            error: 'must be an object, parameters by their names, or an array, all of them in their order',
+            error: 'must be an object keyed by parameter name or an array of all parameters in order',
           })
           .optional()
-          .describe("The action's parameters: all or some by their names, or all of them in their order."),
-        state: byName(observed, 'variables').optional().describe('Variables immediately after the step.'),
-        derived: byName(observed, 'operators').optional().describe('Operators without arguments, there.'),
-        process: name.optional().describe('Which process logged the event.'),
-        seq: count.optional().describe("Its position in that process's own log, from 0, without gaps."),
-        clock: z
-          .record(z.string(), count, 'must be an object: whole numbers by the names of processes')
+          .describe("The action's parameters: some or all of them by name, or all of them by position."),
+        state: byName(observed, 'variables')
           .optional()
-          .describe('A vector clock, for the order "clock". Absent entries are 0.'),
-        start: time.optional().describe('When the step began, for the order "interval".'),
-        end: time.optional().describe('When it had ended.'),
+          .describe('Values of variables immediately after the step.'),
+        derived: byName(observed, 'operators')
+          .optional()
+          .describe('Values of parameterless operators immediately after the step.'),
+        process: name.optional().describe('The process that logged the event.'),
+        seq: count
+          .optional()
+          .describe("The event's sequence number within its process, from 0, without gaps."),
+        clock: z
+          .record(z.string(), count, 'must be an object that maps process names to integers')
+          .optional()
+          .describe('A vector clock, for "order": "clock". Missing entries are 0.'),
+        start: time.optional().describe('The time at which the step started, for "order": "interval".'),
+        end: time.optional().describe('The time by which the step had ended.'),
         meta,
       },
       'must be an object',
     )
     .refine((event) => payloadFields.some((field) => isNonEmpty(event[field])), {
-      error:
-        'there is nothing in this event: it needs at least one of "action", "state" and "derived", not empty.',
+      error: 'the event is empty: it needs a non-empty "action", "state" or "derived".',
     })
     .refine(({ action, params }) => params === undefined || action !== undefined, {
-      error: 'params has no "action" whose parameters they are: name the action, or leave them out.',
+      error: '"params" requires "action". Name the action, or omit the parameters.',
     })
     .meta({
       id: 'event',
-      description: 'Any later line: a step of an action, or, without one, any step or none.',
+      description:
+        'Every line after the header: a step of the named action or, without "action", any step or a stuttering step.',
       // The refinements above, restated for JSON Schema.
       anyOf: [
         { required: ['action'] },

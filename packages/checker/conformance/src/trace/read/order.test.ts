@@ -7,7 +7,7 @@ const read = (order: string, ...events: readonly object[]): ReturnType<typeof re
   const chunks = [fileOf(JSON.stringify({ trace: 1, spec: 'P', order }), ...lines)];
   return readTrace({ chunks, file: 'log' });
 };
-const numbered = 'for a log is numbered from 0 without gaps or repeats.';
+const numbered = 'Events are numbered from 0, without gaps or duplicates.';
 
 /** An event of process p or q, with the given own clock entry. */
 const p = (seq: number, own: number = seq + 1): object => ({ process: 'p', seq, clock: { p: own } });
@@ -36,7 +36,7 @@ describe('in a total order', () => {
     [
       'does not begin with 0',
       [{ process: 'p', seq: 1 }],
-      `log:2: seq: process p begins with 1; expected is 0, ${numbered}`,
+      `log:2: seq: process p starts at 1; expected 0. ${numbered}`,
     ],
     [
       'has a gap',
@@ -45,27 +45,27 @@ describe('in a total order', () => {
         { process: 'q', seq: 0 },
         { process: 'p', seq: 3 },
       ],
-      `log:4: seq: process p goes from 0 (line 2) to 3; expected is 1, ${numbered}`,
+      `log:4: seq: process p jumps from 0 (line 2) to 3; expected 1. ${numbered}`,
     ],
     [
       'has a gap that lines without it do not fill',
       [{ seq: 0 }, {}, { seq: 3 }],
-      `log:4: seq: the log without a process goes from 0 (line 2) to 3; expected is 1, ${numbered}`,
+      `log:4: seq: the unnamed process jumps from 0 (line 2) to 3; expected 1. ${numbered}`,
     ],
     [
       'has a gap after one that was filled',
       [{ seq: 0 }, {}, { seq: 1 }, { seq: 3 }],
-      `log:5: seq: the log without a process goes from 1 (line 4) to 3; expected is 2, ${numbered}`,
+      `log:5: seq: the unnamed process jumps from 1 (line 4) to 3; expected 2. ${numbered}`,
     ],
     [
       'repeats',
       [{ seq: 0 }, { seq: 0 }],
-      `log:3: seq: the log without a process goes back to 0 from 0 (line 2); expected is 1, ${numbered}`,
+      `log:3: seq: the unnamed process goes back from 0 (line 2) to 0; expected 1. ${numbered}`,
     ],
     [
       'goes back',
       [{ seq: 0 }, { seq: 1 }, { seq: 0 }],
-      `log:4: seq: the log without a process goes back to 0 from 1 (line 3); expected is 2, ${numbered}`,
+      `log:4: seq: the unnamed process goes back from 1 (line 3) to 0; expected 2. ${numbered}`,
     ],
   ])('a seq that %s is rejected', async (_, events, message) => {
     expect(await rejectionOf(() => read('total', ...events))).toBe(message);
@@ -86,38 +86,34 @@ describe('in clock order', () => {
     [
       'no entry for its own process',
       [{ process: 'p', seq: 0, clock: { q: 1 } }],
-      'log:2: clock: it lacks the entry of the process that logged the event, "p".',
+      'log:2: clock: missing the entry for "p", the process that logged the event.',
     ],
     [
       'an inherited property as its own entry',
       [{ process: 'toString', seq: 0, clock: { q: 1 } }],
-      'log:2: clock: it lacks the entry of the process that logged the event, "toString".',
+      'log:2: clock: missing the entry for "toString", the process that logged the event.',
     ],
     [
       'an own entry that does not advance',
       [p(0, 4), p(1, 4)],
-      'log:3: clock: the own entry of process p is 4 at seq 1, and 4 at seq 0 (line 2): it must rise with every event.',
+      'log:3: clock: the entry of process p for itself is 4 at seq 1, but 4 at seq 0 (line 2); it must increase with every event.',
     ],
     [
       'an own entry that decreases',
       [q(0), p(1, 3), p(0, 4)],
-      'log:3: clock: the own entry of process p is 3 at seq 1, and 4 at seq 0 (line 4): it must rise with every event.',
+      'log:3: clock: the entry of process p for itself is 3 at seq 1, but 4 at seq 0 (line 4); it must increase with every event.',
     ],
-    [
-      'a seq that starts above 0',
-      [p(1), p(2)],
-      `log:2: seq: process p begins with 1; expected is 0, ${numbered}`,
-    ],
+    ['a seq that starts above 0', [p(1), p(2)], `log:2: seq: process p starts at 1; expected 0. ${numbered}`],
     [
       'a gap',
       [p(0), q(0), p(4), p(3)],
-      `log:5: seq: process p goes from 0 (line 2) to 3; expected is 1, ${numbered}`,
+      `log:5: seq: process p jumps from 0 (line 2) to 3; expected 1. ${numbered}`,
     ],
-    ['a duplicate seq', [p(0), p(1), p(0)], `log:4: seq: process p has 0 twice; expected is 2, ${numbered}`],
+    ['a duplicate seq', [p(0), p(1), p(0)], `log:4: seq: process p repeats 0; expected 2. ${numbered}`],
     [
       'a duplicate out-of-order seq',
       [p(0), p(2), p(2)],
-      `log:4: seq: process p has 2 twice (line 3); expected is 1, ${numbered}`,
+      `log:4: seq: process p repeats 2 (line 3); expected 1. ${numbered}`,
     ],
   ])('%s is rejected', async (_, events, message) => {
     expect(await rejectionOf(() => read('clock', ...events))).toBe(message);
@@ -128,7 +124,7 @@ describe('in clock order', () => {
     expect((await read('clock', ...events.toReversed())).events).toHaveLength(100);
     const gap = events.filter((_, seq) => seq !== 50).toReversed();
     expect(await rejectionOf(() => read('clock', ...gap))).toMatch(
-      /process p goes from 49 \(line 51\) to 51; expected is 50/,
+      /process p jumps from 49 \(line 51\) to 51; expected 50/,
     );
   });
 });
@@ -155,7 +151,7 @@ describe('in interval order', () => {
     [
       'a gap',
       [event(0, 0, 1), event(2, 2, 3)],
-      `log:3: seq: process p goes from 0 (line 2) to 2; expected is 1, ${numbered}`,
+      `log:3: seq: process p jumps from 0 (line 2) to 2; expected 1. ${numbered}`,
     ],
   ])('%s is rejected', async (_, events, message) => {
     expect(await rejectionOf(() => read('interval', ...events))).toBe(message);

@@ -73,12 +73,12 @@ function hasValidFields(json: unknown, fields: { readonly [field: string]: Check
 export function readHeader(json: unknown, values: PatternReader, place: Place): TraceHeader {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) {
     const message =
-      'the first line must be the header, an object with "trace": 1 and "spec": the name of the TLA+ module.';
+      'the first line must be the header: an object with "trace": 1 and the name of the TLA+ module in "spec".';
     throw new InputError('trace-header', message, place);
   }
   const version = (json as { readonly trace: unknown }).trace;
   if (version !== 1) {
-    const message = `trace: this is format version ${describeValue(version)}; this program reads 1.`;
+    const message = `trace: unsupported format version ${describeValue(version)}; expected 1.`;
     throw new InputError('trace-version', message, place);
   }
   const context = { what: 'the header', known: Object.keys(headerFields), place };
@@ -135,7 +135,7 @@ export function readEvent(json: unknown, values: PatternReader, place: Place): T
 function readClock(clock: NonNullable<EventLine['clock']>, place: Place): ReadonlyMap<string, number> {
   // zod does not validate this key.
   if (Object.hasOwn(clock, '__proto__')) {
-    throw new InputError('trace-field', 'clock: no process can be called __proto__ here.', place);
+    throw new InputError('trace-field', 'clock: __proto__ is not a valid process name.', place);
   }
   return new Map(Object.entries(clock));
 }

@@ -108,7 +108,7 @@ function checkOwnClock(
   { ownClock, place }: Position,
 ): void {
   if (ownClock === undefined || last?.ownClock === undefined || ownClock > last.ownClock) return;
-  const message = `clock: the own entry of process ${printable(process)} is ${ownClock} at seq ${next}, and ${last.ownClock} at seq ${next - 1}${formatPrevious(place, last.place)}: it must rise with every event.`;
+  const message = `clock: the entry of process ${printable(process)} for itself is ${ownClock} at seq ${next}, but ${last.ownClock} at seq ${next - 1}${formatPrevious(place, last.place)}; it must increase with every event.`;
   throw new InputError('trace-clock', message, place);
 }
 
@@ -118,14 +118,14 @@ function seqError(
   problem: 'gap' | 'back' | 'twice',
   before: Place | undefined,
 ): InputError {
-  const subject = process === undefined ? 'the log without a process' : `process ${printable(process)}`;
+  const subject = process === undefined ? 'the unnamed process' : `process ${printable(process)}`;
   const previous = formatPrevious(place, before);
   const found = {
-    gap: expected === 0 ? `begins with ${seq}` : `goes from ${expected - 1}${previous} to ${seq}`,
-    back: `goes back to ${seq} from ${expected - 1}${previous}`,
-    twice: `has ${seq} twice${previous}`,
+    gap: expected === 0 ? `starts at ${seq}` : `jumps from ${expected - 1}${previous} to ${seq}`,
+    back: `goes back from ${expected - 1}${previous} to ${seq}`,
+    twice: `repeats ${seq}${previous}`,
   };
-  const message = `seq: ${subject} ${found[problem]}; expected is ${expected}, for a log is numbered from 0 without gaps or repeats.`;
+  const message = `seq: ${subject} ${found[problem]}; expected ${expected}. Events are numbered from 0, without gaps or duplicates.`;
   return new InputError('trace-seq', message, place);
 }
 

@@ -60,19 +60,19 @@ describe('invalid UTF-8 is rejected with its line', () => {
   it.each([1, 4, 1000])('in chunks of %i bytes', async (size) => {
     const bytes = Uint8Array.of(...fileOf('a', 'ä'), ...invalid, ...fileOf('b'));
     expect(await rejectionOf(() => linesOf(inChunks(bytes, size)))).toMatch(
-      /^log:3: this line is not UTF-8: /,
+      /^log:3: this line is not valid UTF-8; /,
     );
   });
 
   it('only after the earlier lines are yielded', async () => {
     const lines = readLines([Uint8Array.of(...fileOf('a'), ...invalid)], 'log');
     expect((await lines.next()).value).toMatchObject({ text: 'a' });
-    expect(await rejectionOf(() => lines.next())).toMatch(/^log:2: this line is not UTF-8/);
+    expect(await rejectionOf(() => lines.next())).toMatch(/^log:2: this line is not valid UTF-8/);
   });
 
   it('in a last line without a newline too', async () => {
     expect(await rejectionOf(() => linesOf(['a\n', invalid.subarray(0, 3)]))).toMatch(
-      /^log:2: this line is not UTF-8/,
+      /^log:2: this line is not valid UTF-8/,
     );
   });
 

@@ -193,11 +193,11 @@ export class LineSplitter {
 }
 
 function encodingError(place: Place): InputError {
-  const message = 'this line is not UTF-8: a trace is UTF-8 text, one JSON object a line, not compressed.';
+  const message = 'this line is not valid UTF-8; expected uncompressed text with one JSON object per line.';
   return new InputError('encoding', message, place);
 }
 
 function tooLongError(place: Place): InputError {
-  const message = `this line is longer than ${maxLineBytes / 1024 / 1024} MiB: a trace has one event a line.`;
+  const message = `this line is longer than ${maxLineBytes / 1024 / 1024} MiB; expected one event per line.`;
   return new InputError('long-line', message, place);
 }

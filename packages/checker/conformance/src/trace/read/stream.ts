@@ -96,12 +96,12 @@ export class TraceLineReader {
     const events = this.#events(this.#scanner.end());
     const place = { file: this.#file };
     if (this.header === undefined) {
-      const message = 'the file is empty: expected is a trace, with a header as its first line.';
+      const message = 'the file is empty; expected a trace that starts with a header line.';
       throw new InputError('empty', message, place);
     }
     this.#positions?.finish();
     if (this.#count > 0) return events;
-    const message = 'the trace has no events: a check that compared nothing proves nothing.';
+    const message = 'the trace has no events, so there is nothing to validate.';
     throw new InputError('no-events', message, place);
   }
 
@@ -135,7 +135,7 @@ export class TraceLineReader {
    */
   #skipLine({ place, cut, cause }: NonJsonLine): void {
     if (!cut || this.header === undefined) {
-      const reason = cause ?? 'or it was cut: a trace has one JSON object a line';
+      const reason = cause ?? 'or it is truncated; expected one JSON object per line';
       throw new InputError(
         'json',
         `this line is not JSON${cause === undefined ? ', ' : ': '}${reason}.`,
@@ -143,10 +143,10 @@ export class TraceLineReader {
       );
     }
     const message =
-      'the last line has no newline and is not JSON: it was cut while it was written, and is left out.';
+      'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
     this.warnings.push(describe(new InputError('json', message, place)));
     const { file = this.#file, line = 0 } = place;
-    this.leftOut.push({ file, count: 1, lines: [line], reason: 'cut while it was written' });
+    this.leftOut.push({ file, count: 1, lines: [line], reason: 'truncated by an incomplete write' });
   }
 }
 
@@ -157,6 +157,6 @@ function withoutMeta(header: Json): string {
 /** Otherwise a second header would be reported, confusingly, as an event with unknown fields. */
 function rejectSecondHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) return;
-  const message = `this is a second header, after that of line ${first.line}: another execution begins here. Each needs a file of its own: perhaps the program added to the file of an earlier run.`;
+  const message = `found a second header (the first is on line ${first.line}). Each run needs its own file; the program may have appended to the trace of an earlier run.`;
   throw new InputError('second-header', message, place);
 }

@@ -118,7 +118,7 @@ describe('a trace', () => {
     for await (const { action } of stream.events) events.push(String(action));
     expect(events).toEqual(['wrote half a line', 'A', 'B', 'wrote two']);
     expect(stream.warnings).toEqual([
-      'log:4: the last line has no newline and is not JSON: it was cut while it was written, and is left out.',
+      'log:4: skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.',
     ]);
   });
 

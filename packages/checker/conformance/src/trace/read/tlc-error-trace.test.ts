@@ -76,23 +76,19 @@ describe('a TLC error trace', () => {
     [
       'null',
       specimen('BadA.json').replaceAll('"odd":true', '"odd":null'),
-      /^log: state 2\.odd: null is not a value of TLA\+: /,
+      /^log: state 2\.odd: null is not a TLA\+ value; /,
     ],
     [
       'an invalid parameter',
       trace({ parameters: ['a'], context: { a: null } }),
-      /^log: step 1\.a: null is not a value/,
+      /^log: step 1\.a: null is not a TLA\+ value/,
     ],
     [
       'a name over two lines',
       '{"state":[[1,{"x":1}]],"action":[],"vars":["y\\nz"]}',
-      /^log: State 1 lacks y\\u000az/,
+      /^log: State 1 has no value for y\\u000az/,
     ],
-    [
-      'a truncated end',
-      specimen('BadL.json').slice(0, 300),
-      /^log(?::\d+)*: This is not JSON, or it was cut\./,
-    ],
+    ['a truncated end', specimen('BadL.json').slice(0, 300), /^log(?::\d+)*: Invalid or truncated JSON\./],
   ])('with %s is rejected', async (_, text, message) => {
     expect(await rejectionOf(() => read(text))).toMatch(message);
   });

@@ -7,7 +7,7 @@ import * as z from 'zod';
 const untagged = z.string().regex(/^(?!#)/);
 const scalars = [
   z.boolean(),
-  z.string().describe('A string, and the model value of this name.'),
+  z.string().describe('A string, or the model value with this name.'),
   z.int(),
   z.strictObject({ '#bigint': z.string().regex(/^-?\d{1,10000}$/) }).describe('An integer of any size.'),
 ] as const;
@@ -17,36 +17,38 @@ export const wholeValue: z.ZodType = z
   .lazy(() =>
     z.union([
       ...scalars,
-      z.array(wholeValue).describe('A tuple or sequence; the empty function.'),
+      z.array(wholeValue).describe('A tuple or sequence. [] is also the empty function.'),
       z.strictObject({ '#tup': z.array(wholeValue) }).describe('A tuple or sequence.'),
       z.strictObject({ '#set': z.array(wholeValue) }).describe('A set.'),
       z
         .strictObject({ '#map': z.array(z.tuple([wholeValue, wholeValue])) })
-        .describe('A function: pairs of an argument and a value.'),
-      z.record(untagged, wholeValue).describe('A record, or a function on strings or model values.'),
+        .describe('A function, as [argument, value] pairs.'),
+      z
+        .record(untagged, wholeValue)
+        .describe('A record, or a function whose domain consists of strings or model values.'),
     ]),
   )
-  .meta({ id: 'value', description: 'A value of TLA+, in the JSON of the Informal Trace Format.' });
+  .meta({ id: 'value', description: 'A TLA+ value, in the JSON encoding of the Informal Trace Format.' });
 
 /** A complete or partial value. */
 export const observedValue: z.ZodType = z
   .lazy(() =>
     z.union([
       ...scalars,
-      z.array(wholeValue).describe('A tuple or sequence, all of it; the empty function.'),
-      z.strictObject({ '#tup': z.array(wholeValue) }).describe('A tuple or sequence, all of it.'),
-      z.strictObject({ '#set': z.array(wholeValue) }).describe('A set, all of it.'),
+      z.array(wholeValue).describe('A complete tuple or sequence. [] is also the empty function.'),
+      z.strictObject({ '#tup': z.array(wholeValue) }).describe('A complete tuple or sequence.'),
+      z.strictObject({ '#set': z.array(wholeValue) }).describe('A complete set.'),
       z
         .strictObject({ '#contains': z.array(observedValue) })
-        .describe('A set that has, for each of these, an element like it.'),
+        .describe('A set that contains a matching element for each of these patterns.'),
       z
         .strictObject({ '#map': z.array(z.tuple([wholeValue, observedValue])) })
-        .describe(
-          'A function, at these arguments: pairs of an argument and what is said of the value there.',
-        ),
+        .describe('A function, as [argument, observed value] pairs. Only these arguments are compared.'),
       z
         .record(untagged, observedValue)
-        .describe('A record, or a function on strings or model values, at these keys.'),
+        .describe(
+          'A record, or a function whose domain consists of strings or model values. Only these keys are compared.',
+        ),
     ]),
   )
-  .meta({ id: 'observed', description: 'What is said of a value of TLA+: all of it, or a part.' });
+  .meta({ id: 'observed', description: 'A complete or partial observation of a TLA+ value.' });

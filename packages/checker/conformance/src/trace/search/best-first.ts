@@ -154,7 +154,7 @@ export class BestFirstSearch {
     const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
     if (this.#frontierSize > maxFrontier) throw hiddenLimitError(maxFrontier);
     if (this.#pairs.size <= maxPairs) return;
-    const message = `hidden steps lead to more states than there is memory for: log more of what happens.`;
+    const message = 'hidden steps lead to more states than fit in memory. Log more actions or state.';
     throw limitError(message, undefined);
   }
 }

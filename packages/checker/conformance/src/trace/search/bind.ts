@@ -99,7 +99,7 @@ export class Binder {
     return Array.from(observation, ([name, pattern]) => {
       const index = variables.indexOf(name);
       if (index < 0) {
-        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; it has ${variables.join(', ')}.`;
+        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; its variables are ${variables.join(', ')}.`;
         throw new InputError('unknown-variable', message, place);
       }
       return { name, pattern, read: (state) => this.#space.values(state)[index] as TlaValue };
@@ -130,7 +130,7 @@ export class Binder {
     const found = this.#find(name);
     if (found !== undefined) return found;
     const known = [...actions.keys()];
-    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, known)}; it has ${known.join(', ')}.`;
+    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, known)}; its actions are ${known.join(', ')}.`;
     throw new InputError('unknown-action', message, place);
   }
 
@@ -140,7 +140,7 @@ export class Binder {
     if (this.#format === 'tlc' && (isNameless || this.#find(action) === undefined)) {
       // TLC names some steps after the formula that contains them.
       this.#warnings.add(
-        `TLC calls a step ${action}, which is not an action here: any step is taken for it.`,
+        `TLC labels a step ${action}, which is not a known action; it is treated as any step.`,
       );
       return { action: undefined, parameters: [] };
     }
@@ -154,7 +154,7 @@ export class Binder {
   #assertLabelled(name: string, field: string, place: TraceEvent['place']): void {
     const { coarse } = this.#space;
     if (coarse?.all !== true || coarse.labels.has(name)) return;
-    const message = `${field}: whether ${name} is possible cannot be told: ${describeUnlabelled(this.#name, coarse)}. ${labelledExportAdvice}; or leave the actions out of the trace, so that only its states are compared.`;
+    const message = `${field}: cannot determine whether ${name} is enabled: ${describeUnlabelled(this.#name, coarse)}. ${labelledExportAdvice}. Alternatively, omit the actions from the trace to compare only states.`;
     throw new InputError('no-actions', message, place);
   }
 
@@ -168,27 +168,28 @@ export class Binder {
     if (parameters.by === 'position') {
       const actualCount = parameters.values.length;
       if (count !== undefined && actualCount !== count) {
-        const message = `params: ${action} has ${count} parameter${count === 1 ? '' : 's'}, and ${actualCount} are given; give all of them, or some by name.`;
+        const message = `params: ${action} takes ${count} parameter${count === 1 ? '' : 's'}, got ${actualCount}. List all of them, or pass some by name.`;
         throw new InputError('parameters', message, place);
       }
     } else if (formals !== undefined) {
       for (const name of parameters.values.keys()) {
         if (formals.includes(name) || this.#format === 'tlc') continue;
-        const has = formals.length === 0 ? 'it has none' : `it has ${formals.join(', ')}`;
+        const has =
+          formals.length === 0 ? 'it takes no parameters' : `its parameters are ${formals.join(', ')}`;
         const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${has}.`;
         throw new InputError('parameters', message, place);
       }
     }
     if (arity === undefined) {
       this.#warnings.add(
-        `parameters are not compared: the steps of the graph carry none (an export that names each step with its parameters does).`,
+        "parameters are not compared, because the graph's transitions have none. Use an export that labels each transition with its parameters.",
       );
       return [];
     }
     if (parameters.by === 'position') return parameters.values;
     if (formals !== undefined) return formals.map((formal) => parameters.values.get(formal));
     this.#warnings.add(
-      `the parameters of ${action} are not compared: their names are not known. Name the module with --spec, or give them by position.`,
+      `the parameters of ${action} are not compared, because their names are unknown. Pass the module with --spec, or log them by position.`,
     );
     return [];
   }
@@ -197,14 +198,14 @@ export class Binder {
     const { operators } = this.#space;
     if (operators === undefined) {
       this.#warnings.add(
-        `derived operators are not compared: the graph does not carry them. To have them evaluated, name the module with --spec and its cfg file with --cfg.`,
+        'derived operators are not compared, because the graph does not contain them. To evaluate them, pass the module with --spec and its cfg file with --cfg.',
       );
       return [];
     }
     const name = qualifyOperator(requested, operators);
     const read = name === undefined ? undefined : this.#space.operator(name);
     if (read !== undefined) return [{ name: requested, pattern, read }];
-    const message = `derived.${requested}: ${this.#name} has no operator ${requested} without arguments${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
+    const message = `derived.${requested}: ${this.#name} has no parameterless operator ${requested}${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
     throw new InputError('unknown-operator', message, place);
   }
 }
@@ -218,12 +219,12 @@ export function spaceName({ name, called = 'the graph' }: Pick<StateSpace, 'name
 export function describeUnlabelled(name: string, { all, labels }: CoarseLabels): string {
   const called = [...labels].filter((label) => label !== '').toSorted();
   const description = called.length === 0 ? 'have no label' : `are labelled ${called.join(' or ')}`;
-  return `${all ? 'the' : 'some'} steps of ${name} ${description}, and do not say which action they are of`;
+  return `${all ? 'the' : 'some'} transitions of ${name} ${description}, so their actions are unknown`;
 }
 
 /** Advice on how to get a graph with action labels. */
 export const labelledExportAdvice =
-  'Have TLC write the graph with -dump dot,actionlabels, or let "synod export --spec MODULE.tla" do it, which names every step';
+  'Run TLC with -dump dot,actionlabels, or use "synod export --spec MODULE.tla", which labels every transition';
 
 function lastPart(operator: string): string {
   return operator.split('!').at(-1) ?? operator;

@@ -55,7 +55,7 @@ describe('a partial-order search', () => {
     const trace = await ticksTrace(events, { order: 'clock' });
     const search = { patience: 50, expired: (): boolean => ++checks >= last };
     expect(() => validateTrace(trace, space, search)).toThrow(
-      /^time ran out when \d+ events had been matched: give a longer --timeout\.$/,
+      /^timed out after matching \d+ events\. Increase --timeout\.$/,
     );
     expect(checks).toBe(last);
   });
@@ -69,12 +69,12 @@ describe('a partial-order search', () => {
     const commute = commuting(matcher, space.initial, kinds);
     expect(commute?.(0, 5)).toBe(true);
     isLate = true;
-    expect(() => kinds.map((kind) => commute?.(kind, 6))).toThrow('time ran out');
+    expect(() => kinds.map((kind) => commute?.(kind, 6))).toThrow('timed out');
   });
 
   it('checks the deadline while selecting maximal cuts', () => {
     const stuck = [{ cut: [1, 0], state: 0, walk: () => undefined }];
-    expect(() => maximalCuts(stuck, { expired: () => true })).toThrow('time ran out when 1 event had');
+    expect(() => maximalCuts(stuck, { expired: () => true })).toThrow('timed out after matching 1 event.');
   });
 });
 
@@ -97,7 +97,7 @@ describe('coverage', () => {
       checks = 0;
       const late = count(() => ++checks >= last);
       expect(late.traces).toMatchObject([{ exact: false, steps: 0 }]);
-      expect(late.warnings).toEqual([expect.stringContaining('time ran out before all behaviours')]);
+      expect(late.warnings).toEqual([expect.stringContaining('timed out before all matching behaviours')]);
     }
   });
 });

@@ -256,7 +256,7 @@ function searchByLevels(
       stuck.push(found);
     }
     if (next.size > maxFrontier) {
-      const message = `more than ${maxFrontier} pairs of a cut and a state are possible after ${moves.size(pair) + 1} of ${moves.events} events: give a greater --max-frontier, or log more of what happens.`;
+      const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${moves.size(pair) + 1} of ${moves.events} events. Increase --max-frontier, or log more actions or state.`;
       throw limitError(message, place);
     }
     level = keep(next);

@@ -30,19 +30,19 @@ export function limitError(message: string, place: Place | undefined): InputErro
 /** The timeout error, with the search's progress. */
 export function timeoutError(matched: number, place: Place | undefined): InputError {
   return limitError(
-    `time ran out when ${matched === 1 ? '1 event' : `${matched} events`} had been matched: give a longer --timeout.`,
+    `timed out after matching ${matched === 1 ? '1 event' : `${matched} events`}. Increase --timeout.`,
     place,
   );
 }
 
 /** The error for hidden steps that exceed the frontier limit. */
 export function hiddenLimitError(maxFrontier: number): InputError {
-  const message = `hidden steps lead to more than ${maxFrontier} states: give a greater --max-frontier, or log more of what happens.`;
+  const message = `hidden steps lead to more than ${maxFrontier} states. Increase --max-frontier, or log more actions or state.`;
   return limitError(message, undefined);
 }
 
 /** The timeout message for code that does not know the search's progress. {@link withLimitLocation} replaces it. */
-export const timeoutMessage = 'time ran out: give a longer --timeout.';
+export const timeoutMessage = 'timed out. Increase --timeout.';
 
 /**
  * Runs a task, and adds a location to any `limit` error that lacks one.

@@ -122,7 +122,7 @@ export class TotalSearch {
     if (reached === undefined) return undefined;
     const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
     if (reached.size > maxFrontier) {
-      const message = `more than ${maxFrontier} states are possible after this event: give a greater --max-frontier, or log more of what happens.`;
+      const message = `more than ${maxFrontier} states match the trace after this event. Increase --max-frontier, or log more actions or state.`;
       throw limitError(message, place);
     }
     const next = reached.size === 0 ? -1 : this.#intern([...reached]);

@@ -146,7 +146,7 @@ function createStepFinder(
     );
     count += steps.length;
     if (count > maxSteps) {
-      const message = `following the trace takes more memory than there is: ${states.size} states of ${engine.name} are possible. Log more of what happens, or give a smaller --max-frontier.`;
+      const message = `not enough memory to validate the trace: ${states.size} states of ${engine.name} are candidates. Log more actions or state, or reduce --max-frontier.`;
       throw new InputError('limit', message);
     }
     return steps;
@@ -238,7 +238,7 @@ function withEvaluationContext<T>(subject: string, evaluate: () => T): T {
     return evaluate();
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
-    const message = `${subject} cannot be evaluated: ${error.message}`;
+    const message = `cannot evaluate ${subject}: ${error.message}`;
     throw new InputError('evaluation', message, error.place, { cause: error });
   }
 }

@@ -114,7 +114,7 @@ class StateTable<S> {
     if (known !== undefined) return known;
     this.#chars += text.length;
     if (this.#chars > maxStateChars) {
-      const message = `following the trace takes more memory than there is: ${this.#states.length} states of ${this.#system.name} are possible. Log more of what happens, or give a smaller --max-frontier.`;
+      const message = `not enough memory to validate the trace: ${this.#states.length} states of ${this.#system.name} are candidates. Log more actions or state, or reduce --max-frontier.`;
       throw new InputError('limit', message);
     }
     this.#numbers.set(text, this.#states.length);

@@ -35,9 +35,9 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
     const reference = index === 0 ? undefined : ordered[0]?.states[0];
     const text = index < maxFullPrefixes ? prefixText(divergence, prefix, reference, colours) : [];
     if (prefixCount === 1) return text;
-    const next = prefix.next.map(({ event }) => eventText(event)).join(' nor ');
+    const next = prefix.next.map(({ event }) => eventText(event)).join(' or ');
     return [
-      `  ${heading(index)} ${cut}${index < maxFullPrefixes || next === '' ? '' : `, then not ${next}`}`,
+      `  ${heading(index)} ${cut}${index < maxFullPrefixes || next === '' ? '' : `, cannot continue with ${next}`}`,
       ...text,
     ];
   });
@@ -57,7 +57,7 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
   // Neither a missing line nor a shorter trace can fix `init`.
   if (divergence === undefined || contradictsInit(divergence)) return [];
   return [
-    ...(divergence.bound === undefined ? [] : [`  ${colours.bold('the bound?')} ${divergence.bound}`]),
+    ...(divergence.bound === undefined ? [] : [`  ${colours.bold('model bound?')} ${divergence.bound}`]),
     ...suggestionsText(divergence, report.events, colours),
     ...(divergence.shrunk === undefined ? [] : shrunkText(divergence.shrunk, report.events, colours)),
   ];
@@ -66,14 +66,14 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
 function suggestionsText(divergence: DivergenceReport, events: number, colours: Colours): readonly string[] {
   const { suggestions } = divergence;
   if (suggestions === undefined) return [];
-  const head = `  ${colours.bold('is a line missing?')}`;
-  if (suggestions.length === 0) return [`${head} no single missing line explains this`];
+  const head = `  ${colours.bold('missing event?')}`;
+  if (suggestions.length === 0) return [`${head} no single missing event explains the divergence`];
   const lines = suggestions.map((suggestion) => `      ${suggestionText(suggestion, divergence, events)}`);
-  return [head, ...truncateList(lines, maxSuggestions, '      ', 'such steps')];
+  return [head, ...truncateList(lines, maxSuggestions, '      ', 'suggestions')];
 }
 
 /**
- * Formats a suggestion, such as `if the log lacks a step Phase1a(1) before trace.ndjson:7, the whole trace conforms`.
+ * Formats a suggestion, such as `if Phase1a(1) is inserted before trace.ndjson:7, the whole trace conforms`.
  */
 export function suggestionText(
   { type, step, matched, conforms }: SuggestionReport,
@@ -83,8 +83,8 @@ export function suggestionText(
   const name = shorten(step, 60);
   const cause =
     type === 'once'
-      ? `if the log lacks a step ${name} before ${whereText(divergence)}`
-      : `if ${name} is an action that is never logged (hidden)`;
+      ? `if ${name} is inserted before ${whereText(divergence)}`
+      : `if ${name} is declared hidden (never logged)`;
   const effect = conforms
     ? 'the whole trace conforms'
     : `${thousands(matched)} of ${thousands(events)} events match`;
@@ -95,8 +95,8 @@ export function suggestionText(
 export function shrunkTitle({ shortest, events }: ShrunkReport, total: number): string {
   const size = `${thousands(events.length)} of ${thousands(total)} ${total === 1 ? 'event' : 'events'}`;
   return shortest
-    ? `a shortest sub-trace that diverges in the same way: ${size}`
-    : `a sub-trace that diverges in the same way and needs each of its events: ${size}`;
+    ? `shortest sub-trace with the same divergence: ${size}`
+    : `minimized sub-trace with the same divergence (no single event can be removed): ${size}`;
 }
 
 function shrunkText(shrunk: ShrunkReport, total: number, colours: Colours): readonly string[] {
@@ -139,7 +139,7 @@ function prefixText(
   ]);
   const isInit = contradictsInit(divergence);
   return [
-    ...truncateList(explanations, maxMismatches, '  ', 'events that do not match'),
+    ...truncateList(explanations, maxMismatches, '  ', 'mismatches'),
     ...(isInit ? [] : lanesText(divergence, prefix, colours)),
     ...(isInit ? [] : enabledText(prefix)),
     ...statesText(prefix, reference),
@@ -157,9 +157,9 @@ export function firstFirst(
 
 function enabledText({ enabled, enabledMore }: PrefixReport): readonly string[] {
   if (enabled === undefined) return [];
-  const none = enabledMore === true ? 'too many steps to look at' : 'no step at all';
-  if (enabled.length === 0) return [`  possible here: ${none}`];
-  const heading = enabledMore === true ? 'possible here, among others:' : 'possible here:';
+  const none = enabledMore === true ? 'too many steps to list' : 'none';
+  if (enabled.length === 0) return [`  enabled here: ${none}`];
+  const heading = enabledMore === true ? 'enabled here (partial list):' : 'enabled here:';
   return formatList(heading, enabled, 'step', maxEnabledLines);
 }
 
@@ -193,19 +193,19 @@ function statesText(
   const fullState = wholeState(firstState).map((line) => shorten(line, maxLineLength));
   const shown = others.slice(0, maxStates);
   const rest = stateCount - 1 - shown.length;
-  const many = `in one of ${thousands(stateCount)} states; the first is`;
+  const many = `state 1 of ${thousands(stateCount)} candidates`;
   return [
     ...(reference === undefined
       ? [
-          `  ${stateCount === 1 ? 'in the state' : many}`,
+          `  ${stateCount === 1 ? 'state' : many}:`,
           ...truncateList(fullState, maxStateLines, '      ', 'lines'),
         ]
       : [
-          `  ${stateCount === 1 ? 'in the state' : many} of the first prefix, but`,
+          `  ${stateCount === 1 ? 'state' : many}, compared with prefix 1:`,
           ...differencesText(reference, firstState),
         ]),
     ...shown.flatMap((state, index) => [
-      `  state ${index + 2}: like the first, but`,
+      `  state ${index + 2}, compared with state 1:`,
       ...differencesText(firstState, state),
     ]),
     ...(rest > 0 ? [`  and ${thousands(rest)} more ${rest === 1 ? 'state' : 'states'}`] : []),
@@ -215,6 +215,6 @@ function statesText(
 function differencesText(from: StateReport, to: StateReport): readonly string[] {
   const lines = stateDifferences(from, to).map((line) => `      ${shorten(line, maxLineLength)}`);
   return lines.length === 0
-    ? ['      nothing differs']
+    ? ['      no differences']
     : truncateList(lines, maxDiffLines, '      ', 'differences');
 }

@@ -7,10 +7,10 @@ const maxEventLength = 80;
 
 /** A short label for each kind of mismatch. */
 export const kinds: { readonly [kind in MismatchReport['kind']]: string } = {
-  init: 'initial state not possible',
-  action: 'action not possible',
-  parameters: 'parameters not possible',
-  observation: 'logged state not possible',
+  init: 'initial state mismatch',
+  action: 'disabled action',
+  parameters: 'parameter mismatch',
+  observation: 'state mismatch',
 };
 
 /** An abbreviated list of a trace's files. */
@@ -90,7 +90,7 @@ export function headline(report: TraceReport): string | undefined {
     const { reason } = report;
     if (reason !== undefined && report.invariants !== undefined) return reason;
     if (reason !== undefined) return `${filesText(report)}: ${reason}`;
-    return `${filesText(report)}: ${spec} does not allow this execution (${matchedText(report)})`;
+    return `${filesText(report)}: the trace does not conform to ${spec} (${matchedText(report)})`;
   }
   return `${whereText(divergence)}: ${summary(divergence, spec)} (${processText(divergence.first)}${matchedText(report)})`;
 }
@@ -98,9 +98,9 @@ export function headline(report: TraceReport): string | undefined {
 function summary(divergence: DivergenceReport, spec: string): string {
   const { first } = divergence;
   const kind = firstMismatch(divergence)?.mismatch.kind;
-  if (kind === 'init') return `no initial state of ${spec} has the values that "init" gives`;
-  if (first.action === undefined) return `${spec} cannot be in the state that was logged here`;
-  if (kind === 'observation') return `${eventText(first)} does not lead to the state that was logged here`;
+  if (kind === 'init') return `no initial state of ${spec} matches the values in "init"`;
+  if (first.action === undefined) return `${spec} cannot be in the logged state here`;
+  if (kind === 'observation') return `${eventText(first)} does not lead to the logged state`;
   return `${spec} does not allow ${eventText(first)} here`;
 }
 

@@ -47,7 +47,7 @@ export function lanesText(
 
 function legend(before: readonly LaneRow[]): string {
   const hidden = before.some(({ type }) => type === 'hidden') ? '   ~ not logged' : '';
-  return `        + matches   x does not match here   . not reached${hidden}`;
+  return `        + matched   x mismatch   . not reached${hidden}`;
 }
 
 type Drawing = ReturnType<typeof layOut>;

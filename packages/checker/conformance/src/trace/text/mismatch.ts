@@ -24,7 +24,7 @@ export function mismatchText(mismatch: MismatchReport, colours: Colours): readon
     ...(nearest === undefined ? [] : nearestText(nearest)),
     ...(possible.length === 0
       ? []
-      : formatList(`possible steps of ${shorten(event.action ?? 'any action', 40)}:`, possible, 'step', 2)),
+      : formatList(`enabled steps of ${shorten(event.action ?? 'any action', 40)}:`, possible, 'step', 2)),
   ];
 }
 
@@ -44,14 +44,14 @@ const maxValueLength = 300;
 function nearestText({ label, differences }: NearestReport): readonly string[] {
   const head =
     label === undefined
-      ? '  closest possible state:'
-      : `  closest possible step: ${shorten(label, maxInlineLength - 25)}`;
+      ? '  closest state:'
+      : `  closest enabled step: ${shorten(label, maxInlineLength - 25)}`;
   return [head, ...truncateList(differences.map(differenceText), 8, '      ', 'differences')];
 }
 
 function differenceText(difference: Difference): readonly string[] {
   const { path, trace, specification } = difference;
-  const short = `${path}: the trace says ${traceText(trace)}, the specification has ${specification ?? 'nothing there'}`;
+  const short = `${path}: the trace has ${traceText(trace)}, the specification has ${specification ?? 'no value'}`;
   if (short.length <= maxInlineLength) return [`      ${short}`];
   return [`      ${path}`, ...sidesText(difference)];
 }
@@ -60,21 +60,21 @@ function sidesText(difference: Difference): readonly string[] {
   const sets = setDifference(difference);
   if (sets?.type === 'contains') {
     return [
-      side('the trace says that it contains:', sets.missing),
+      side('missing element:', sets.missing),
       sets.closest === undefined
-        ? `        the specification has ${thousands(sets.size)} elements there, none like it`
-        : side('the closest element there is:   ', sets.closest),
+        ? `        none of the ${thousands(sets.size)} elements in the specification is similar`
+        : side('closest element:', sets.closest),
     ];
   }
   if (sets !== undefined && sets.onlyTrace.length + sets.onlySpecification.length > 0) {
     return [
-      ...elements('only the trace has:        ', sets.onlyTrace),
-      ...elements('only the specification has:', sets.onlySpecification),
+      ...elements('only in the trace:        ', sets.onlyTrace),
+      ...elements('only in the specification:', sets.onlySpecification),
     ];
   }
   return [
-    side('the trace says:        ', traceText(difference.trace)),
-    side('the specification has: ', difference.specification ?? 'nothing there'),
+    side('trace:        ', traceText(difference.trace)),
+    side('specification:', difference.specification ?? 'no value'),
   ];
 }
 

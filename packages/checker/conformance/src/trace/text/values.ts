@@ -128,7 +128,7 @@ export function changesText(from: StateValues, to: StateValues): readonly string
     if (before === undefined || key(before) === key(value)) return [];
     return [`    /\\ ${variable}' = ${changed(variable, before, value)}`];
   });
-  return lines.length === 0 ? ['    the same state'] : lines;
+  return lines.length === 0 ? ['    (unchanged)'] : lines;
 }
 
 function changed(variable: string, before: TlaValue, after: TlaValue): string {
@@ -214,7 +214,7 @@ function countEqualFields(recorded: Json, value: TlaValue): number {
 export function traceText(trace: Json): string {
   const contains = elementsOf(trace, '#contains');
   if (contains === undefined) return JSON.stringify(trace);
-  return `that it contains ${contains.map((element) => JSON.stringify(element)).join(', ')}`;
+  return `a set containing ${contains.map((element) => JSON.stringify(element)).join(', ')}`;
 }
 
 function keyOf(json: Json): string {

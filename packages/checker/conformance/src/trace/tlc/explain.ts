@@ -94,15 +94,15 @@ function classify(
   matchesWithoutObservations: boolean,
   matchesOtherParameters: boolean,
 ): Pick<MismatchReport, 'kind' | 'message'> {
-  if (!hasStates) return { kind: 'init', message: 'no initial state has the values that "init" gives' };
+  if (!hasStates) return { kind: 'init', message: 'no initial state matches the values in "init"' };
   if (matchesWithoutObservations)
     return {
       kind: 'observation',
-      message: `${text} is possible here, but does not lead to the logged state`,
+      message: `${text} is enabled here, but does not lead to the logged state`,
     };
   if (matchesOtherParameters)
-    return { kind: 'parameters', message: `${action} is possible here, but not with these parameters` };
-  return { kind: 'action', message: `${action} is not possible here` };
+    return { kind: 'parameters', message: `${action} is enabled here, but not with these parameters` };
+  return { kind: 'action', message: `${action} is not enabled here` };
 }
 
 function stateOf(

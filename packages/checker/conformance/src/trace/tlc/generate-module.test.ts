@@ -148,7 +148,7 @@ describe('traceModule', () => {
     const refused = await modelOf(counter, unknown);
     const traces = [await ordered({}, { action: 'Pass' })];
     expect(() => traceModule(refused, traces)).toThrow(
-      'constants.Nodes: the module has no constant Nodes; it has Node, Max.',
+      'constants.Nodes: the module has no constant Nodes; its constants are Node, Max.',
     );
     expect(() => traceModule({ ...refused, constants: new Map([['Node', '{']]) }, traces)).toThrow(
       'constants.Node: Expected a value',

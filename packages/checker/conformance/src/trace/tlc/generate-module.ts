@@ -136,7 +136,7 @@ function constantTexts(
   const values = new Map(Object.entries(config.constants));
   for (const [name, text] of overriding) {
     if (!known.includes(name)) {
-      const message = `constants.${name}: the module has no constant ${name}; it has ${known.join(', ')}.`;
+      const message = `constants.${name}: the module has no constant ${name}; its constants are ${known.join(', ')}.`;
       throw new InputError('unknown-constant', message);
     }
     values.set(name, valueOf(name, text));
@@ -151,7 +151,8 @@ function constantTexts(
     const cfgValue = configValue(value);
     if (cfgValue !== undefined) return `${name} = ${cfgValue}`;
     const text = valueText(value, modelValues, call);
-    if (text === undefined) throw new InputError('tla-constant', `constants.${name}: TLC has no such value.`);
+    if (text === undefined)
+      throw new InputError('tla-constant', `constants.${name}: TLC cannot represent this value.`);
     const definition = names.fresh(`ValueOf${name}`);
     definitions.push(`${definition} == ${text}`);
     return `${name} <- ${definition}`;

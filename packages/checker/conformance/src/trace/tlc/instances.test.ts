@@ -43,6 +43,6 @@ it('an event names an action with its INSTANCE prefix, or without it if that is 
   expect(await stepsOf('Reset')).toEqual(["Step1 == (K!Reset /\\ (a' = a))"]);
   await expect(stepsOf('Set')).rejects.toMatchObject({
     code: 'unknown-action',
-    message: expect.stringContaining('it has J!Set, K!Set, K!Reset, Next') as string,
+    message: expect.stringContaining('its actions are J!Set, K!Set, K!Reset, Next') as string,
   });
 });

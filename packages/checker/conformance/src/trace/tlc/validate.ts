@@ -197,7 +197,7 @@ async function withTimeout(
     await work(AbortSignal.any(signals));
   } catch (error) {
     if (deadline?.aborted !== true || interrupted.aborted || signal?.aborted === true) throw error;
-    const message = 'time ran out before TLC had followed all traces: give a longer --timeout.';
+    const message = 'timed out before TLC had validated all traces. Increase --timeout.';
     throw new InputError('limit', message);
   }
 }
@@ -318,7 +318,7 @@ function failure(
   const number = new RegExp(`^/\\\\ ${trace} = (\\d+)$`, 'm').exec(states.at(-1) ?? '')?.[1];
   const place: Place = traces[Number(number) - 1]?.trace.header.place ?? {};
   const details = errors.map((error) => error.replaceAll(/\s+/g, ' ')).join(' ');
-  const summary = `TLC could not follow the trace${place.file === undefined ? 's' : ''} (${exitMeaning})`;
+  const summary = `TLC could not validate the trace${place.file === undefined ? 's' : ''} (${exitMeaning})`;
   return new InputError(
     'tlc-failed',
     details === '' ? summary : `${summary}: ${details.slice(0, 600)}`,
