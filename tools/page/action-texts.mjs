@@ -69,7 +69,7 @@ function addProductionLines(rows, program) {
   const unmatched = quoting.find(({ quoted }) => !rows.some((row) => isQuoted(row, quoted)));
   if (unmatched !== undefined)
     throw new Error(
-      `${unmatched.file}:${unmatched.line} quotes "${unmatched.quoted}", and no line of the action says so`,
+      `${unmatched.file}:${unmatched.line} quotes "${unmatched.quoted}", which matches no line of the action`,
     );
   return rows.map((row) => ({
     ...row,

@@ -90,16 +90,12 @@ async function bundledFiles() {
 function offered() {
   const { algorithms } = JSON.parse(readFileSync(join(workspace, 'specs/study/study.json'), 'utf8'));
   const models = [
-    [
-      'MCPaxosTiny',
-      'Paxos',
-      'Three acceptors, of which any two are a quorum; two values; the ballots 0 and 1.',
-    ],
-    ['MCVoting', 'Voting', "Paxos without its messages: acceptors see each other's votes."],
-    ['MCConsensus', 'Consensus', 'All that is asked for: one value is chosen.'],
-    ['MCMultiPaxosOne', 'MultiPaxos', 'Paxos for the slots of a log.'],
-    ['MCReplicatedLog', 'ReplicatedLog', 'The replicated log, as a cluster runs it.'],
-    ['MCRaft', 'Raft', 'Another algorithm for a replicated log.'],
+    ['MCPaxosTiny', 'Paxos', 'Three acceptors (any two are a quorum), two values, and ballots 0 and 1.'],
+    ['MCVoting', 'Voting', "Paxos without messages: acceptors read each other's votes directly."],
+    ['MCConsensus', 'Consensus', 'The consensus problem itself: a single value is chosen.'],
+    ['MCMultiPaxosOne', 'MultiPaxos', 'One Paxos instance for each slot of a log.'],
+    ['MCReplicatedLog', 'ReplicatedLog', 'The replicated log, as implemented by the cluster.'],
+    ['MCRaft', 'Raft', 'An alternative algorithm for log replication.'],
   ];
   const failing = algorithms.map(({ model, title, alone = title }) => ({
     root: model,
@@ -107,6 +103,6 @@ function offered() {
   }));
   return [
     { group: 'Specifications', models: models.map(([root, title, about]) => ({ root, title, about })) },
-    { group: 'Simpler algorithms, and how they fail', models: failing },
+    { group: 'Simpler algorithms that fail', models: failing },
   ];
 }

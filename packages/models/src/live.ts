@@ -71,8 +71,8 @@ export function chooseLiveModels(names: readonly string[]): readonly LiveEntry[]
     if (model !== undefined) return model;
     const known = liveModels.map((candidate) => candidate.name);
     const suggestion = nearest(name, known);
-    const hint = suggestion === undefined ? `there is ${known.join(' and ')}` : `did you mean ${suggestion}?`;
-    throw new InputError('unknown-model', `liveness is not checked in a model ${name}; ${hint}`);
+    const hint = suggestion === undefined ? `expected ${known.join(' or ')}` : `did you mean ${suggestion}?`;
+    throw new InputError('unknown-model', `unknown liveness model ${name}; ${hint}`);
   });
 }
 
@@ -107,7 +107,7 @@ export interface CheckedLiveModel {
 export function checkLiveModel(model: LiveModel, onProgress: (states: number) => void): CheckedLiveModel {
   const { entry, file, system } = model;
   const buildClaim = claims[entry.module];
-  if (buildClaim === undefined) throw new Error(`nothing is claimed of ${entry.module}`);
+  if (buildClaim === undefined) throw new Error(`no liveness property is defined for ${entry.module}`);
   const exploration = explore(system, { onProgress });
   const claim = inFile(file, () => buildClaim(model, exploration));
   return { graph: claim.graph, rows: checkLiveness(claim) };
@@ -143,6 +143,6 @@ function splitConstants(config: Config): Pick<LiveModel, 'constants' | 'paramete
 }
 
 function invalidDroppedError({ places }: Config): InputError {
-  const message = 'must have the line Dropped = {}; what is dropped in each run is filled in there';
+  const message = 'must contain the line Dropped = {}; each run fills in the conjunct that it drops';
   return new InputError('dropped', message, places.get('Dropped'));
 }

@@ -60,7 +60,7 @@ export async function readCfg(
   const file = join(folderOf(project, entry), `${entry.name}.cfg`);
   const text = await readText(file).catch((cause: unknown) => {
     if (cause instanceof InputError) throw cause;
-    const message = `the model ${entry.name} has no cfg file that can be read`;
+    const message = `cannot read the cfg file of model ${entry.name}`;
     throw new InputError('no-cfg', message, { file }, { cause });
   });
   return { file, text };
@@ -86,7 +86,7 @@ function formatConstants(constants: Constants): { readonly [name: string]: strin
 export function constantsOf({ constants, substitutions }: Config): Constants {
   const [first] = substitutions;
   if (first !== undefined) {
-    const message = `${first.constant} is given by an operator; the TypeScript side needs its value written out`;
+    const message = `${first.constant} is overridden by an operator, but the TypeScript transcription needs a literal value`;
     throw new InputError('constant-operator', message, first.place);
   }
   return constants;
@@ -101,7 +101,7 @@ function applyConfig(
   if (next !== 'Next' && next !== 'NoStep') {
     throw new InputError(
       'unknown-next',
-      `NEXT must be Next, or NoStep for a model without steps`,
+      `NEXT must be Next, or NoStep for a model without transitions`,
       places.get(next),
     );
   }
@@ -111,7 +111,7 @@ function applyConfig(
   const names = invariants.map((name) => name.replace(/Holds$/, ''));
   const unknown = names.find((name) => !system.operators.some((operator) => operator.name === name));
   if (unknown !== undefined) {
-    const message = `the invariant ${unknown} is not an operator of ${system.name} in TypeScript`;
+    const message = `invariant ${unknown} is not defined in the TypeScript transcription of ${system.name}`;
     throw new InputError('unknown-invariant', message, places.get(unknown));
   }
   return { system: { ...started, invariants: names }, startsAnywhere, steps: next === 'Next' };

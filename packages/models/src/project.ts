@@ -59,7 +59,7 @@ function bundledRoot(): string {
     const parent = dirname(folder);
     if (parent === folder) {
       const message =
-        'there are no specifications beside this program; name a folder with specs/models.json with --project';
+        'cannot find the bundled specifications; use --project with a directory that contains specs/models.json';
       throw new InputError('no-project', message);
     }
     folder = parent;
@@ -73,23 +73,23 @@ async function readModels(file: string): Promise<readonly ModelEntry[]> {
     text = await readFile(file, 'utf8');
   } catch (cause) {
     const message =
-      'cannot be read: --project takes a clone of synod; for a specification of your own, use --spec';
+      'cannot be read: --project expects a clone of Synod; for your own specification, use --spec';
     throw new InputError('no-models', message, { file }, { cause });
   }
   let list: unknown;
   try {
     list = JSON.parse(text);
   } catch (cause) {
-    throw new InputError('bad-models', `is not JSON: ${(cause as Error).message}`, { file }, { cause });
+    throw new InputError('bad-models', `invalid JSON: ${(cause as Error).message}`, { file }, { cause });
   }
   const models = isObject(list) ? list['models'] : undefined;
-  if (!Array.isArray(models)) throw new InputError('bad-models', 'has no list "models"', { file });
+  if (!Array.isArray(models)) throw new InputError('bad-models', 'must contain a "models" array', { file });
   return models.map((entry: unknown, index) => readEntry(entry, index, file));
 }
 
 type FieldCheck = readonly [isValid: (value: unknown) => boolean, expected: string];
 
-const name: FieldCheck = [(value) => typeof value === 'string' && /^\w+$/.test(value), 'a name'];
+const name: FieldCheck = [(value) => typeof value === 'string' && /^\w+$/.test(value), 'an identifier'];
 const count: FieldCheck = [
   (value) => Number.isSafeInteger(value) && (value as number) > 0,
   'a positive integer',
@@ -97,7 +97,7 @@ const count: FieldCheck = [
 const flag: FieldCheck = [(value) => typeof value === 'boolean', 'true or false'];
 const subdirectory: FieldCheck = [
   (value) => value === undefined || (typeof value === 'string' && /^\w[\w-]*(\/\w[\w-]*)*$/.test(value)),
-  'a folder within specs/, such as "study"',
+  'a subdirectory of specs/, such as "study"',
 ];
 
 const fields: { readonly [Field in keyof ModelEntry]-?: FieldCheck } = {

@@ -15,11 +15,11 @@ import { StoriesView } from './views/stories.js';
 import { type TraceSelection, TracesView } from './views/traces.js';
 
 const views = {
-  stories: 'Stories',
+  stories: 'Scenarios',
   cluster: 'Cluster',
   specification: 'Specification',
   code: 'Code',
-  logs: 'Logs',
+  logs: 'Traces',
 };
 
 type ViewName = keyof typeof views | 'start' | 'coverage';
@@ -210,10 +210,10 @@ function NavigationBar({
       ))}
       <OpenFiles label="Open files" open={open} />
       <button type="button" class="theme" onClick={toggleTheme}>
-        Dark or light
+        Toggle theme
       </button>
       <button type="button" onClick={() => document.querySelector('dialog')?.showModal()}>
-        Keys
+        Shortcuts
       </button>
     </nav>
   );
@@ -263,18 +263,18 @@ function parseScenario(text: string): Scenario {
 function KeysDialog(): JSX.Element {
   return (
     <dialog aria-labelledby="keys">
-      <h2 id="keys">Keys</h2>
+      <h2 id="keys">Keyboard shortcuts</h2>
       <dl>
         <dt>← →</dt>
-        <dd>one step back or forward</dd>
+        <dd>go one step back or forward</dd>
         <dt>↑ ↓</dt>
-        <dd>within a list</dd>
+        <dd>move within a list</dd>
         <dt>Enter</dt>
-        <dd>take the step, deliver the message, or open the fold</dd>
+        <dd>take the step, deliver the message, or expand the collapsed steps</dd>
         <dt>Delete</dt>
-        <dd>lose the message</dd>
+        <dd>drop the message</dd>
         <dt>Tab</dt>
-        <dd>everything else</dd>
+        <dd>move to the next control</dd>
       </dl>
       <form method="dialog">
         <button type="submit" class="do">

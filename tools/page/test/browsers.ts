@@ -66,7 +66,7 @@ export async function expectText(page: Page, text: string): Promise<void> {
   const isShown = (expected: string): boolean => document.body.innerText.includes(expected);
   await page.waitForFunction(isShown, { polling: 50 }, text).catch(async () => {
     throw new Error(
-      `the page never said "${text}", but:\n${await page.evaluate(() => document.body.innerText)}`,
+      `timed out waiting for "${text}"; the page shows:\n${await page.evaluate(() => document.body.innerText)}`,
     );
   });
 }
@@ -82,6 +82,6 @@ export async function press(page: Page, text: string): Promise<void> {
     return match !== undefined;
   };
   await page.waitForFunction(clicked, { polling: 50 }, text).catch(() => {
-    throw new Error(`there is no button "${text}"`);
+    throw new Error(`button "${text}" not found`);
   });
 }

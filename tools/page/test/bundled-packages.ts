@@ -33,7 +33,7 @@ export const expected: readonly unknown[] = [
   2 ** 16,
   'conforms',
   'Max(s \\cup {0}) < n',
-  'action must be a name, in quotes; it is 5.',
+  'action must be a string, but is 5.',
 ];
 
 /** Bundles the program and all exports of the entry points, with no option other than the browser platform. */

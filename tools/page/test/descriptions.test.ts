@@ -90,34 +90,30 @@ it('keeps the cause of a divergence visible for any specification, and omits sta
 
 it('reports that a trace is allowed only if it conforms', async () => {
   const { report, steps, allowed } = await validate('paxos.ndjson');
-  expect(verdictText(report)).toBe('Paxos allows all 7 steps of this log.');
+  expect(verdictText(report)).toBe('The trace conforms to Paxos (7 events).');
   expect(steps).toHaveLength(allowed);
-  const inconclusive = { ...report, verdict: 'could not tell' as const, reason: 'a line is damaged' };
-  expect(verdictText(inconclusive)).toBe('It could not be told: a line is damaged');
+  const inconclusive = { ...report, verdict: 'could not tell' as const, reason: 'a line is corrupt' };
+  expect(verdictText(inconclusive)).toBe('Inconclusive: a line is corrupt');
 });
 
 it('explains a proposal of an unsafe value', async () => {
   const { report, ...result } = await validate('paxos-other-value.ndjson');
   const board = toBallotBoard(stateAfter({ report, ...result }, result.allowed) ?? {});
   expect(report.divergence && explainDivergence(report.divergence, board).text).toBe(
-    'Ballot 1 proposed v2 although a promise named another vote.',
+    'Ballot 1 proposed v2 although a promise reported a vote for another value.',
   );
 });
 
 it('finds a shortest counterexample, and lists enabled and disabled steps', async () => {
   const session = await ModelSession.open(source('Majority'));
   const { outcome, labels = [], isComplete } = session.findCounterexample();
-  expect([outcome, labels.length, isComplete]).toEqual([
-    'Nothing can be decided any more, whatever happens next,',
-    4,
-    true,
-  ]);
+  expect([outcome, labels.length, isComplete]).toEqual(['No value can ever be decided', 4, true]);
   const paxos = await ModelSession.open(source('MCPaxosTiny'));
   const [start] = paxos.opened.initial;
   const { next } = paxos.inspect(start?.to ?? 0);
   expect(next.map(({ label, state }) => describeStep(label, state).description)).toEqual([
-    'ballot 0 begins',
-    'ballot 1 begins',
+    'ballot 0 starts',
+    'ballot 1 starts',
   ]);
   const [refused] = paxos.disabledSteps(start?.to ?? 0);
   expect(refused?.conditions[0]?.text).toBe('\\E m \\in msgs');
@@ -136,7 +132,7 @@ it('replays a schedule in a simulated cluster', () => {
   });
   const { rows, ballots } = simulate(cluster, delivered);
   expect(rows.map(({ description, lane, reads }) => [description, lane, reads])).toEqual([
-    ['ballot 0 begins', 'p0', []],
+    ['ballot 0 starts', 'p0', []],
     ['a1 promises ballot 0', 'a1', [0]],
   ]);
   expect(ballots).toBe(2);

@@ -13,7 +13,7 @@ const root = join(import.meta.dirname, '../../..');
 
 it('has both browsers available in CI', () => {
   const missing = browsers.filter(({ path }) => path === undefined).map(({ name }) => name);
-  if (missing.length > 0) console.warn(`the page is not tried in ${missing.join(' and ')}: install it`);
+  if (missing.length > 0) console.warn(`the page is not tested in ${missing.join(' and ')}: install it`);
   expect(process.env['CI'] === 'true' ? missing : []).toEqual([]);
 });
 
@@ -43,13 +43,13 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
 
   it('steps through Paxos, and restores the position from the URL', async () => {
     const { page, errors } = await open(browser, '#specification');
-    await expectText(page, 'ballot 0 begins');
-    await press(page, 'ballot 0 begins');
+    await expectText(page, 'ballot 0 starts');
+    await press(page, 'ballot 0 starts');
     await expectText(page, 'a1 promises ballot 0');
     await press(page, 'a1 promises ballot 0');
-    await expectText(page, 'a1 has promised ballot 0, and no higher one has begun');
+    await expectText(page, 'a1 has promised ballot 0, and no higher ballot has started');
     const again = await open(browser, await page.evaluate(() => location.hash));
-    await expectText(again.page, 'a1 has promised ballot 0, and no higher one has begun');
+    await expectText(again.page, 'a1 has promised ballot 0, and no higher ballot has started');
     await again.page.evaluate(() => location.assign('#specification/MCPaxosTiny/0/Phase1a(1)'));
     await expectText(again.page, 'a1 promises ballot 1');
     expect([...errors, ...again.errors]).toEqual([]);
@@ -57,11 +57,11 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
 
   it('finds a counterexample for a simpler algorithm', async () => {
     const { page } = await open(browser, '#specification/FixedRule');
-    await expectText(page, 'What may come next');
-    await press(page, 'Find how it fails');
-    await expectText(page, 'Agreement is false now.');
+    await expectText(page, 'Enabled steps');
+    await press(page, 'Find counterexample');
+    await expectText(page, 'Agreement is violated.');
     // The graph also labels the remaining value with text.
-    await press(page, 'Start again');
+    await press(page, 'Reset');
     await page.waitForSelector('.reach text');
   });
 
@@ -80,7 +80,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       'Own.tla': "---- MODULE Own ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = x\n====",
       'Own.cfg': 'INIT Init NEXT Next CONSTANT N = 1',
     });
-    await expectText(page, 'Nothing: this is an end.');
+    await expectText(page, 'No enabled step changes the state.');
     await press(page, 'Edit');
     const type = async (name: string, up: number, text: string): Promise<void> => {
       await (await page.waitForSelector(`[aria-label="${name}"]`))?.click();
@@ -89,12 +89,12 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       await page.keyboard.type(text);
     };
     await type('Own.tla', 2, ' \\/ x = 0');
-    await expectText(page, 'Other beginnings');
+    await expectText(page, 'Other initial states');
     await type('Own.cfg', 0, '7');
     await page.waitForFunction(() =>
       /17/.test(document.querySelector<HTMLElement>('.three')?.innerText ?? ''),
     );
-    await expectText(page, 'Other beginnings');
+    await expectText(page, 'Other initial states');
   });
 
   it('opens another model while the previous one hangs', async () => {
@@ -106,7 +106,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     });
     await expectText(page, 'Slow, step by step.');
     await page.select('select', 'MCPaxosTiny');
-    await expectText(page, 'ballot 0 begins');
+    await expectText(page, 'ballot 0 starts');
   });
 
   it('stays responsive when a model is too large to explore', async () => {
@@ -115,7 +115,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       "---- MODULE Large ----\nEXTENDS Naturals\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == (x' = x + 1 /\\ y' = y) \\/ (y' = y + 1 /\\ x' = x)\n====";
     await drop(page, { 'Large.tla': module, 'Large.cfg': 'INIT Init NEXT Next' });
     await expectText(page, 'Large, step by step.');
-    await expectText(page, 'What may come next');
+    await expectText(page, 'Enabled steps');
     await press(page, 'Next');
     await expectText(page, '1 of 1');
   });
@@ -124,10 +124,10 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     const { page, errors } = await open(browser, '#cluster');
     await expectText(page, 'Propose A');
     await press(page, 'Propose A');
-    for (const node of ['a1', 'a2']) await press(page, `deliver "promise ballot 0?" from p0 to ${node}`);
+    for (const node of ['a1', 'a2']) await press(page, `deliver "prepare 0" from p0 to ${node}`);
     for (const node of ['a1', 'a2']) await press(page, `deliver "promise 0" from ${node} to p0`);
-    for (const node of ['a1', 'a2']) await press(page, `deliver "vote for A in 0?" from p0 to ${node}`);
-    for (const node of ['a1', 'a2']) await press(page, `deliver "voted A in 0" from ${node} to p0`);
+    for (const node of ['a1', 'a2']) await press(page, `deliver "propose A in 0" from p0 to ${node}`);
+    for (const node of ['a1', 'a2']) await press(page, `deliver "vote A in 0" from ${node} to p0`);
     await expectText(page, 'A is chosen.');
     const saved = await page.evaluate(async () => {
       const captured = new Promise<string>((resolve) => {
@@ -138,48 +138,48 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
         };
       });
       [...document.querySelectorAll('button')]
-        .find((button) => button.innerText === 'Save this play')
+        .find((button) => button.innerText === 'Save schedule')
         ?.click();
       return captured;
     });
     expect(replay(readSchedule(saved)).learned.map(({ val }) => val)).toContain('A');
     const other = await open(browser, '');
-    await drop(other.page, { 'play.ndjson': saved });
+    await drop(other.page, { 'schedule.ndjson': saved });
     await expectText(other.page, 'A is chosen.');
     expect(errors).toEqual([]);
   });
 
   it('runs a replicated log with a store', async () => {
     const { page } = await open(browser, '#cluster');
-    await expectText(page, 'A log with a store');
-    await press(page, 'A log with a store');
-    await press(page, 'Let time pass');
+    await expectText(page, 'Replicated log');
+    await press(page, 'Replicated log');
+    await press(page, 'Advance time');
     await page.click('.slots tbody tr:last-child [aria-pressed]');
-    await press(page, 'Deliver everything');
-    await press(page, 'for it');
-    await press(page, 'Deliver everything');
+    await press(page, 'Deliver all');
+    await press(page, 'Submit to');
+    await press(page, 'Deliver all');
     await expectText(page, 'm1: Execute(');
     const stores = (): Promise<unknown> =>
       page.$$eval('.slots td:last-child', (all) => all.map((cell) => cell.textContent));
     expect(await stores()).toEqual(['x=1', expect.anything(), '']);
-    await press(page, 'join');
-    await press(page, 'Deliver everything');
+    await press(page, 'rejoin');
+    await press(page, 'Deliver all');
     await expectText(page, 'm3: Phase2b(');
   });
 
   it('plays a story and lets the user leave it', async () => {
     const { page } = await open(browser, '#stories/duel');
-    await expectText(page, 'Two proposers duel for ever.');
+    await expectText(page, 'Duelling proposers livelock.');
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
     await expectText(page, '3 of ');
     await press(page, 'crash');
-    await expectText(page, 'Save this play');
+    await expectText(page, 'Save schedule');
   });
 
   it('shows each line of an action next to its code', async () => {
     const { page } = await open(browser, '#code/Phase2b/117');
-    await expectText(page, 'in a ballot that is not below the acceptor');
+    await expectText(page, 'whose ballot is not below the acceptor');
     await expectText(page, 'if (!(m.bal >= at(s.maxBal, a))) continue;');
     await expectText(page, 'function vote(');
   });
@@ -187,20 +187,20 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
   it('can be used with the keyboard alone', async () => {
     const { page } = await open(browser, '#specification');
     // The graph renders last, and adds the last tab stop.
-    await expectText(page, 'up to three steps on');
+    await expectText(page, 'up to three steps ahead');
     expect(await page.$$eval('.reach a', (all) => all.filter((link) => link.tabIndex === 0).length)).toBe(1);
     const focused = (): Promise<string> =>
       page.evaluate(() => document.querySelector<HTMLElement>('button:focus')?.innerText ?? '');
-    for (let count = 0; count < 40 && !(await focused()).includes('ballot 0 begins'); count++)
+    for (let count = 0; count < 40 && !(await focused()).includes('ballot 0 starts'); count++)
       await page.keyboard.press('Tab');
     await page.keyboard.press('ArrowDown');
-    expect(await focused()).toContain('ballot 1 begins');
+    expect(await focused()).toContain('ballot 1 starts');
     await page.keyboard.press('Enter');
     await expectText(page, '1 of 1');
     await page.keyboard.press('ArrowLeft');
     await expectText(page, '0 of 1');
     await page.keyboard.press('?');
-    await expectText(page, 'lose the message');
+    await expectText(page, 'drop the message');
   });
 
   it('escapes HTML in a trace', async () => {
@@ -233,12 +233,12 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       /ballot 0 proposes v1.*show 1,802 steps.*a2 promises ballot 1.*show 1,195 steps/s,
     );
     await page.click('.fold button');
-    await expectText(page, 'fold 1,803 steps');
+    await expectText(page, 'hide 1,803 steps');
     expect(await visibleText()).toMatch(/^4\s+Phase1a\(0\)/m);
     await page.keyboard.press('Enter');
     await expectText(page, 'show 1,803 steps');
     for (const key of ['ArrowDown', 'ArrowDown', 'Space'] as const) await page.keyboard.press(key);
-    await expectText(page, 'fold 1,802 steps');
+    await expectText(page, 'hide 1,802 steps');
     for (const key of ['ArrowDown', 'Enter', 'ArrowUp', 'Enter', 'ArrowRight'] as const)
       await page.keyboard.press(key);
     await expectText(page, 'line 1807 of');
@@ -250,13 +250,13 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
   it('shows a trace of 100,000 events, rendering only the visible rows', async () => {
     const { page } = await open(browser, '');
     await drop(page, doors(100_000));
-    await expectText(page, 'Line 99992 takes a step that is not allowed');
+    await expectText(page, 'Line 99992 diverges from the specification');
     await expectText(
       page,
-      'Line 22 was the last to change something that this step depends on: Shut(front).',
+      'Line 22 is the last step that changed a value that this step depends on: Shut(front).',
     );
     await press(page, 'show 99,963 steps');
-    await expectText(page, 'fold 99,963 steps');
+    await expectText(page, 'hide 99,963 steps');
     await page.evaluate(() => document.querySelector('.run')?.scrollTo(0, 31 * 50_000));
     await expectText(page, '50030');
     expect(await page.evaluate(() => document.querySelectorAll('.run li').length)).toBeLessThan(100);

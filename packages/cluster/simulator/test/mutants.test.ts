@@ -90,7 +90,7 @@ describe.each(mutants)('$name', ({ protocol, finds, moves }) => {
       const candidate = run(seed, { protocol });
       if (fails(candidate)) return candidate;
     }
-    throw new Error('it was not found in 500 seeds');
+    throw new Error('the bug was not detected in 500 seeds');
   };
 
   it(`is detected, and shrinks to a 1-minimal run of at most ${moves} moves`, () => {

@@ -31,7 +31,7 @@ test.each([
   ['logAdapter', () => logAdapter({} as never, unknownOption)],
   ['savings', () => savings(unknownOption)],
 ])('%s rejects an unknown option', (name, call) => {
-  expect(call).toThrow(new RegExp(`^${name} does not know "`));
+  expect(call).toThrow(new RegExp(`^${name} has no option "`));
 });
 
 test("a log node accepts a peer's handshake, and stops when a sync fails", () => {

@@ -180,7 +180,7 @@ function confirm(world: ReadWorld, id: NodeId): boolean {
     (effect) => effect.type === 'send' && effect.message.type === 'alive',
   );
   if ((response !== undefined) !== isConfirmed)
-    throw new Error(`${id} tells the client and the leader different things`);
+    throw new Error(`${id} sent different responses to the client and the leader`);
   if (response?.type !== 'send') return false;
   world.read = { ...read, responses: new Map(read.responses).set(id, received(id, response.message)) };
   return true;
@@ -218,7 +218,7 @@ function answer(world: ReadWorld): boolean {
       effect.outcome.index === leader.member.replica.status.index,
   );
   if (read.heartbeat !== undefined && isAnswered !== isEnough)
-    throw new Error('the leader and the client come to different things');
+    throw new Error('the leader and the client reached different results');
   if (isEnough) world.read = { call: 'answered', bal: 0, seen: read.ran, responses: new Map() };
   return isEnough;
 }

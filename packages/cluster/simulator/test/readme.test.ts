@@ -12,5 +12,5 @@ test('the README contains the tested example', () => {
 test('the example behaves as the README says', () => {
   expect(new Set(learned).size).toBe(1);
   expect(trace[0]).toContain('"spec":"Paxos"');
-  expect(findBug()).toMatch(/^[56] moves: a\d had taken part in ballot \d, and started again with -1\.$/u);
+  expect(findBug()).toMatch(/^[56] moves: a\d had promised ballot \d, but restarted with maxBal -1\.$/u);
 });

@@ -56,7 +56,7 @@ describe('determinism', () => {
   });
 
   it('rejects an empty list of values', () => {
-    expect(() => run(0, { values: [] })).toThrow('there is no value to propose');
+    expect(() => run(0, { values: [] })).toThrow('at least one value');
   });
 });
 
@@ -134,7 +134,7 @@ it('an exception in a role is reported as a violation', () => {
     node(id, cluster) {
       const role = deployed.node(id, cluster);
       const step: typeof role.step = (state, input) => {
-        if (input.type === 'message' && input.message.type === '2b') throw new Error('no idea');
+        if (input.type === 'message' && input.message.type === '2b') throw new Error('injected failure');
         return role.step(state, input);
       };
       return { ...role, step };
@@ -146,5 +146,5 @@ it('an exception in a role is reported as a violation', () => {
     faults: noFaults,
     protocol,
   });
-  expect(violations).toEqual([{ type: 'crash', message: 'a1 failed: no idea', moves: 12 }]);
+  expect(violations).toEqual([{ type: 'crash', message: 'a1 failed: injected failure', moves: 12 }]);
 });

@@ -12,7 +12,7 @@ import { claim, type Part, type Story } from '../src/stories/story.js';
 
 const storyNamed = (name: string): Story => {
   const story = stories.find((candidate) => candidate.name === name);
-  if (story === undefined) throw new Error(`there is no story ${name}`);
+  if (story === undefined) throw new Error(`unknown story ${name}`);
   return story;
 };
 
@@ -72,7 +72,7 @@ describe('claims are checked against the run', () => {
           count += 1;
           return count - 1 === i ? claim(part.text, (state) => !part.holds(state)) : part;
         });
-        expect(() => tellStory(negated)).toThrow(`the story ${story.name} claims what is not so`);
+        expect(() => tellStory(negated)).toThrow(`false claim in story ${story.name}`);
       }
     });
   }
@@ -80,11 +80,11 @@ describe('claims are checked against the run', () => {
   it('the duel repeats with a ballot offset of 2 and no other', () => {
     for (const offset of [0, 1, 3, 4]) {
       const story = withClaims(storyNamed('duel'), (part) =>
-        part.text.startsWith('Now everything')
+        part.text.startsWith('The state has repeated')
           ? claim(part.text, ({ everything, remembered }) => everything(offset) === remembered('round'))
           : part,
       );
-      expect(() => tellStory(story)).toThrow('Now everything is as it was');
+      expect(() => tellStory(story)).toThrow('The state has repeated');
     }
   });
 
@@ -98,7 +98,7 @@ describe('claims are checked against the run', () => {
           }
         : part,
     );
-    expect(() => tellStory({ ...story, parts })).toThrow('K is chosen: a value is chosen when');
+    expect(() => tellStory({ ...story, parts })).toThrow('K is chosen, although no node');
   });
 
   it('stories that depend on adopting a reported value throw if proposers ignore reported votes', () => {
@@ -115,7 +115,7 @@ describe('claims are checked against the run', () => {
     const affected = stories.filter(({ name }) => !['free-choice', 'duel', 'back-off'].includes(name));
     expect(affected).toHaveLength(6);
     for (const story of affected) {
-      expect(() => tellStory(story, { protocol: { ...deployed, node } })).toThrow('claims what is not so');
+      expect(() => tellStory(story, { protocol: { ...deployed, node } })).toThrow('false claim in story');
     }
   });
 
@@ -135,7 +135,7 @@ describe('claims are checked against the run', () => {
     };
     for (const name of ['duel', 'free-choice', 'six-acceptors']) {
       expect(() => tellStory(storyNamed(name), { protocol: { ...deployed, node } })).toThrow(
-        'claims what is not so',
+        'false claim in story',
       );
     }
   });

@@ -57,7 +57,7 @@ export async function matchLog(
   if (open.length === 0) merge.finish();
   const [awaited] = merge.awaited();
   if (open.length > 0 && awaited !== undefined) {
-    const message = `more than ${thousands(maxPending)} events wait for the next one of ${awaited}: give each process a file of its own.`;
+    const message = `more than ${thousands(maxPending)} events are waiting for the next event of ${awaited}: write each process's trace to a separate file.`;
     throw new InputError('limit', message, { file: logs[0]?.file });
   }
   const refused = merge.waiting === 0 ? [] : merge.refused();

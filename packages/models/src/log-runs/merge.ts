@@ -154,7 +154,7 @@ export class Merge {
     if (!('a' in params)) return undefined;
     const logger = madeOnce(this.#loggers, params.a, () => ({ process, own: 0 }));
     if (logger.process === process || (clock[logger.process] ?? 0) >= logger.own) return logger;
-    const message = `params.a: ${logger.process} logs steps of ${params.a} too, and the clocks don't say which came first: the steps of a member are logged by its own process.`;
+    const message = `params.a: ${logger.process} also records steps of ${params.a}, and the clocks do not order them: each member's steps must be recorded by its own process.`;
     throw new InputError('window', message, { file, line });
   }
 
@@ -168,8 +168,9 @@ export class Merge {
       if (head !== undefined && (head.clock[other] ?? 0) > known) continue;
       if (head !== undefined || this.#isOpen(other)) return other;
       if ((lane?.early.size ?? 0) > 0) this.finish();
-      const detail = lane === undefined ? 'there is none of them' : `the last one here is ${lane.own}`;
-      const message = `clock: this event knows of event ${known} of ${other}, and ${detail}: a file was cut, or is missing (--together takes all files of a run).`;
+      const detail =
+        lane === undefined ? 'that process has no events' : `its last recorded event is ${lane.own}`;
+      const message = `clock: this event depends on event ${known} of ${other}, but ${detail}: a file is truncated or missing (pass all files of the run to --together).`;
       throw new InputError('missing-events', message, { file, line });
     }
     return undefined;
@@ -188,7 +189,7 @@ export class Merge {
     });
     const [first] = heads;
     if (next.length > 0 || first === undefined) return next;
-    const message = `this event and one of ${this.#awaited(first)} each come before the other, by what clock and seq say: correct them.`;
+    const message = `this event and an event of ${this.#awaited(first)} form a causal cycle: correct their clock and seq fields.`;
     throw new InputError('trace-order', message, first);
   }
 

@@ -57,7 +57,7 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
   const file = name === '-' ? standardInput : name;
   const { kind, chunks } = await recogniseExecution(graphBytes(name), file);
   if (kind !== 'trace') {
-    const message = `this is not a trace in the format of synod, and --engine window reads no other: ${otherEngineHint}.`;
+    const message = `--engine window reads only Synod's trace format: ${otherEngineHint}.`;
     throw new InputError('window', message, { file });
   }
   const reader = new TraceLineReader({ file, part });
@@ -120,16 +120,16 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
 /** Rejects headers that the window engine does not support. */
 function assertSupported({ spec, hidden, init, order, place }: TraceHeader): void {
   if (spec !== 'ReplicatedLog') {
-    const message = `spec: it is ${spec}, and --engine window judges ReplicatedLog only: leave --engine out.`;
+    const message = `spec: --engine window supports only ReplicatedLog, got ${spec}: omit --engine.`;
     throw new InputError('options', message, place);
   }
   if (order === 'interval') {
-    const message = 'order: --engine window needs vector clocks, or a single order.';
+    const message = 'order: --engine window requires vector clocks or a total order.';
     throw new InputError('window', message, place);
   }
   if (hidden.length > 0 || init.size > 0) {
     const field = hidden.length > 0 ? 'hidden' : 'init';
-    const message = `${field}: --engine window doesn't take this into account: name the module with --spec, and its cfg file with --cfg.`;
+    const message = `${field}: not supported by --engine window: pass the module with --spec and its cfg file with --cfg.`;
     throw new InputError('window', message, place);
   }
 }
@@ -208,13 +208,16 @@ function isCount(value: unknown): value is number {
 function convertEvent(event: TraceEvent, index: number, isTotal: boolean): LoggedEvent {
   const { action, parameters, state, derived, place } = event;
   if (action === undefined || state.size > 0 || derived.size > 0) {
-    const what = action === undefined ? 'this event has no action' : 'this event tells a part of the state';
+    const what =
+      action === undefined
+        ? '--engine window does not support events without an action'
+        : '--engine window does not support events that record state';
     throw new InputError('window', `${what}: ${otherEngineHint}.`, place);
   }
   const names = Object.hasOwn(formals, action) ? formals[action as LogEvent['action']] : undefined;
   if (names === undefined) {
     const known = Object.keys(formals);
-    const message = `action: ReplicatedLog has no action ${action}${didYouMean(action, known)}; it has ${known.join(', ')}.`;
+    const message = `action: ReplicatedLog has no action ${action}${didYouMean(action, known)}; expected one of ${known.join(', ')}.`;
     throw new InputError('unknown-action', message, place);
   }
   const given: [string, Json][] =
@@ -223,7 +226,7 @@ function convertEvent(event: TraceEvent, index: number, isTotal: boolean): Logge
       : Array.from(parameters?.values ?? [], ([name, { json }]) => [name, json]);
   const params = Object.fromEntries(given);
   if (!hasValidParams(action, params)) {
-    const message = `params: ${action} has the parameters ${names.join(', ')}: a and v are names, and b and s are whole numbers. If some are not known, ${otherEngineHint}.`;
+    const message = `params: ${action} requires the parameters ${names.join(', ')} (a and v are strings, b and s are non-negative integers). If some were not recorded, ${otherEngineHint}.`;
     throw new InputError('parameters', message, place);
   }
   // A total order is the log of one process.
@@ -242,4 +245,4 @@ function convertEvent(event: TraceEvent, index: number, isTotal: boolean): Logge
   };
 }
 
-const otherEngineHint = 'another engine can judge it, such as --engine spec with the module and a cfg file';
+const otherEngineHint = 'use another engine, such as --engine spec with the module and a cfg file';

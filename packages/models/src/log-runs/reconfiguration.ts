@@ -58,15 +58,15 @@ function checkReconfiguration(earlier: ConfigurationBoundaries, later: Configura
     to !== from + 1
       ? `the traces of configuration ${from + 1} are missing`
       : earlier.ends.length === 0
-        ? `no trace of configuration ${from} has the stop that ends it: a file was cut, or its members crashed there`
+        ? `no trace of configuration ${from} contains its stop command: a file is truncated, or the members crashed at that point`
         : undefined;
   if (missing !== undefined) {
-    const reason = `whether configuration ${to} began with the state of configuration ${from} can't be told: ${missing}.`;
+    const reason = `cannot determine whether configuration ${to} started from the final state of configuration ${from}: ${missing}.`;
     return { ...report, verdict: 'could not tell', reason, matched: 0 };
   }
   const problem = seamProblem(earlier.ends, later.starts);
   if (problem === undefined) return { ...report, verdict: 'conforms', matched: events };
-  const reason = `configuration ${to} doesn't go on where configuration ${from} has ended (${problem.property} in Members.tla): ${problem.because}`;
+  const reason = `configuration ${to} does not start from the final state of configuration ${from} (${problem.property} in Members.tla): ${problem.because}`;
   return { ...report, verdict: 'diverges', reason, matched: 0 };
 }
 

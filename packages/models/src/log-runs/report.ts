@@ -25,7 +25,7 @@ export function divergenceReport(
     return {
       event: report(event),
       kind: 'parameters',
-      message: `${event.event.action} is not possible here with these parameters`,
+      message: `${event.event.action} is not enabled with these parameters`,
       conjuncts: guards.map(({ guard, because }) => ({
         text: guard,
         note: because,
@@ -36,7 +36,7 @@ export function divergenceReport(
     };
   });
   const [first] = next;
-  if (first === undefined) throw new Error('a run that diverges has an event that is refused');
+  if (first === undefined) throw new Error('expected a diverging run to have a rejected event');
   return {
     first: first.event,
     prefixes: [{ matched, cut: lanes.map(({ taken }) => taken), states: [], stateCount: 1, next }],

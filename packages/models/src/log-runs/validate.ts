@@ -67,7 +67,7 @@ export async function validateLog(
     const onProgress = (events: number): void => {
       progress(`${files.join(', ')}: ${events} events match`);
       if (!expired()) return;
-      const message = `time ran out when ${counted(events, 'event')} had been matched: give a longer --timeout.`;
+      const message = `timed out after matching ${counted(events, 'event')}: increase --timeout.`;
       throw new InputError('limit', message, { file: files[0] });
     };
     const constants = constantsOf(header);
@@ -87,7 +87,8 @@ export async function validateLog(
     const reason = strictReason({ leftOut }, { warnings, conforms: report.verdict === 'conforms' }, options);
     if (reason !== undefined) report = { ...report, verdict: 'could not tell', reason };
     if (options.invariants === true) {
-      const why = 'the engine window has no cfg file. Omit --invariants, or name the module with --spec';
+      const why =
+        'the window engine does not use a cfg file. Omit --invariants, or pass the module with --spec';
       report = withInvariants(report, [uncheckedInvariants([], why, { file: files[0] })], true);
     }
   } catch (error) {
@@ -123,7 +124,7 @@ function commonHeader(logs: readonly LogFile[]): { readonly header: TraceHeader 
   for (const other of others) {
     const [here, there] = [configurationText(other.header), configurationText(first.header)];
     if (here === there) continue;
-    const message = `meta.configuration: it is ${here} here and ${there} in ${first.file}: each configuration of members is a run of its own.`;
+    const message = `meta.configuration: ${here} here, but ${there} in ${first.file}: each cluster configuration is a separate run.`;
     throw new InputError('together', message, other.header.place);
   }
   return { header };
@@ -131,13 +132,13 @@ function commonHeader(logs: readonly LogFile[]): { readonly header: TraceHeader 
 
 function configurationText({ meta }: TraceHeader): string {
   const given = typeof meta === 'object' && meta !== null && 'configuration' in meta;
-  return given ? JSON.stringify(meta['configuration']) : 'not given';
+  return given ? JSON.stringify(meta['configuration']) : 'not set';
 }
 
 function constantsOf(header: TraceHeader): LogConstants {
   const { Acceptor, Quorum, Noop } = headerConstants({ header }, constantNames);
   const fail = (name: string, what: string): never => {
-    throw new InputError('no-constants', `constants.${name}: the header must have ${what}.`, header.place);
+    throw new InputError('no-constants', `constants.${name}: the header must list ${what}.`, header.place);
   };
   const namesIn = (value: TlaValue | undefined): readonly string[] | undefined => {
     const names = value instanceof TlaSet ? value.elements.map(nameOf) : [undefined];
@@ -146,7 +147,7 @@ function constantsOf(header: TraceHeader): LogConstants {
   const acceptors = namesIn(Acceptor) ?? fail('Acceptor', 'the names of all members');
   const quorums = Quorum instanceof TlaSet ? Quorum.elements.map(namesIn) : [undefined];
   if (!quorums.every((quorum) => quorum !== undefined))
-    return fail('Quorum', 'the sets of members that can choose');
+    return fail('Quorum', 'the quorums, as sets of member names');
   const noop = nameOf(Noop);
   return { acceptors, quorums, ...(noop === undefined ? {} : { noop }) };
 }
@@ -168,8 +169,8 @@ async function verdictOf(
     if (problem.type !== 'unjudged' && !isUnknownMember) continue;
     const because = problem.type === 'unjudged' ? problem.because : problem.guards[0]?.because;
     const message = isUnknownMember
-      ? `params.a: this is none of the members that constants.Acceptor names: ${because}.`
-      : `the run matches up to here, and of this event it can't be told: ${because}.`;
+      ? `params.a: not a member listed in constants.Acceptor: ${because}.`
+      : `the trace conforms up to this event, which cannot be checked: ${because}.`;
     return { verdict: 'could not tell', reason: describe(new InputError('window', message, { file, line })) };
   }
   const gap = logs.find((log) => log.gap !== undefined)?.gap;
@@ -196,9 +197,11 @@ function skippedWork(
 ): readonly string[] {
   const asked = shrink === true || suggestHidden === true;
   return [
-    ...unread.map((file) => `${file}: the end was not read, because the run diverges long before it.`),
+    ...unread.map(
+      (file) => `${file}: the rest of the file was not read, because the trace diverges much earlier.`,
+    ),
     ...(asked && refused.length > 0
-      ? ['--shrink and --suggest-hidden are for other engines than window: nothing was looked for.']
+      ? ['--shrink and --suggest-hidden were ignored: the window engine does not support them.']
       : []),
   ];
 }

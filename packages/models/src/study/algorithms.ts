@@ -54,6 +54,11 @@ async function readStudy({ specs }: Project): Promise<Study> {
   try {
     return JSON.parse(await readFile(file, 'utf8')) as Study;
   } catch (cause) {
-    throw new InputError('study', 'cannot be read: the study is part of synod', { file }, { cause });
+    throw new InputError(
+      'study',
+      'cannot be read: the study requires the specifications that ship with Synod',
+      { file },
+      { cause },
+    );
   }
 }

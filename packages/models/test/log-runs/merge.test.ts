@@ -41,7 +41,7 @@ describe('a run of several processes', () => {
       for (let order = 0; order < 2; order += 1) {
         // The lightest enabled event is taken first, so random weights give a random order.
         const found = verdict(run.map((event) => ({ ...event, weight: pick(1000) })));
-        if (found !== expected) differ.push(`seed ${seed}: ${found}, not ${expected}`);
+        if (found !== expected) differ.push(`seed ${seed}: expected ${expected}, got ${found}`);
       }
     }
     expect(differ.slice(0, 3)).toEqual([]);

@@ -97,7 +97,7 @@ describe('the slot window, compared with the compiled module with three acceptor
       const found = matchedIn(run);
       if (!outcome.conforms) diverging += 1;
       if (found !== undefined && found !== outcome.matched)
-        wrong.push(`seed ${seed}: ${found} events match, not ${outcome.matched}`);
+        wrong.push(`seed ${seed}: expected ${outcome.matched} matching events, got ${found}`);
     }
     expect(wrong).toEqual([]);
     expect(diverging).toBeGreaterThan(20);

@@ -92,16 +92,16 @@ export function BoardLegend(): JSX.Element {
   return (
     <p class="legend">
       <span>
-        <i class="bar" /> promised: closed to the left
+        <i class="bar" /> promise (excludes lower ballots)
       </span>
       <span>
-        <i class="mark ring" /> proposed
+        <i class="mark ring" /> proposal
       </span>
       <span>
-        <i class="mark" /> voted for
+        <i class="mark" /> vote
       </span>
       <span>
-        <i class="shade" /> shaded: chosen
+        <i class="shade" /> chosen
       </span>
     </p>
   );
@@ -113,10 +113,10 @@ function describeBoard({ acceptors, promised, votes, chosen }: BallotBoard): str
     const promise = promised.get(acceptor) ?? -1;
     const acceptorVotes = votes.filter((vote) => vote.acceptor === acceptor);
     const voteTexts = acceptorVotes.map(({ ballot, value }) => `voted for ${value} in ballot ${ballot}`);
-    return `${acceptor} has ${[promise < 0 ? 'promised nothing' : `promised ballot ${promise}`, ...voteTexts].join(', ')}`;
+    return `${acceptor} has ${[promise < 0 ? 'made no promise' : `promised ballot ${promise}`, ...voteTexts].join(', ')}`;
   });
   return [
     ...rows,
-    chosen.size === 0 ? 'nothing is chosen' : `${[...new Set(chosen.values())].join(' and ')} is chosen`,
+    chosen.size === 0 ? 'no value is chosen' : `${[...new Set(chosen.values())].join(' and ')} is chosen`,
   ].join('; ');
 }

@@ -49,11 +49,11 @@ export function Stepper(props: StepperProps): JSX.Element {
   const { at, of, position = `${at} of ${of}`, go } = props;
   return (
     <span class="stepper">
-      <button type="button" aria-label="one step back" disabled={at <= 0} onClick={() => go(at - 1)}>
+      <button type="button" aria-label="Previous step" disabled={at <= 0} onClick={() => go(at - 1)}>
         ←
       </button>
       {position}
-      <button type="button" aria-label="one step forward" disabled={at >= of} onClick={() => go(at + 1)}>
+      <button type="button" aria-label="Next step" disabled={at >= of} onClick={() => go(at + 1)}>
         →
       </button>
     </span>
@@ -74,7 +74,7 @@ export function ConditionLine({ condition }: { condition: Conjunct }): JSX.Eleme
     left !== undefined && right !== undefined && text.startsWith(left.text) && text.endsWith(right.text);
   const between = isSplit ? text.slice(left.text.length, text.length - right.text.length) : '';
   const pieces = isSplit ? [left, { text: between, value: '' }, right] : [{ text, value: '' }];
-  const bound = Object.entries(bindings).map(([name, value]) => `${name} is ${value}`);
+  const bound = Object.entries(bindings).map(([name, value]) => `${name} = ${value}`);
   return (
     <div class="condition">
       <p>

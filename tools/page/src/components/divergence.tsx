@@ -34,15 +34,15 @@ export function DivergencePanels({
   const enabled = prefixes[0]?.enabled ?? [];
   return (
     <div class="then">
-      <Panel title="What to look at">
+      <Panel title="What to check">
         <ol class="todo">
           {promiseRow !== undefined && (
             <li>
               <button type="button" class="link" onClick={() => go(promiseRow + 1)}>
                 Line {rows[promiseRow]?.number}
               </button>
-              , where {rows[promiseRow]?.description}. What did the program keep of that? It must be on the
-              disk before anybody hears of it, or a restart forgets it.
+              , where {rows[promiseRow]?.description}. Did the implementation persist this promise? It must be
+              durable before the reply is sent, or it is lost on restart.
             </li>
           )}
           {promiseRow === undefined &&
@@ -51,19 +51,20 @@ export function DivergencePanels({
                 <button type="button" class="link" onClick={() => go(rowIndex + 1)}>
                   Line {rows[rowIndex]?.number}
                 </button>{' '}
-                was the last to change something that this step depends on: {rows[rowIndex]?.description}.
+                is the last step that changed a value that this step depends on: {rows[rowIndex]?.description}
+                .
               </li>
             ))}
           <li>
-            {first.line === undefined ? 'The step' : `Line ${first.line}`}, as it was logged:
+            {first.line === undefined ? 'The step' : `Line ${first.line}`}, as recorded:
             <code class="raw">{rawEventText(first)}</code>
           </li>
           {suggestions.map((suggestion, index) => (
-            <li key={index}>Is a line missing? {suggestionText(suggestion, divergence, report.events)}.</li>
+            <li key={index}>Is an event missing? {suggestionText(suggestion, divergence, report.events)}.</li>
           ))}
         </ol>
       </Panel>
-      <Panel title={`Allowed instead of ${first.line === undefined ? 'it' : `line ${first.line}`}`}>
+      <Panel title={`Enabled instead of ${first.line === undefined ? 'this step' : `line ${first.line}`}`}>
         <ul class="labels">
           {enabled.map((label) => (
             <li key={label}>
@@ -71,7 +72,7 @@ export function DivergencePanels({
             </li>
           ))}
         </ul>
-        {enabled.length === 0 && <p class="quiet">Nothing.</p>}
+        {enabled.length === 0 && <p class="quiet">No action is enabled.</p>}
       </Panel>
       <DivergenceDetails report={report} />
     </div>
@@ -90,13 +91,13 @@ function DivergenceDetails({ report }: { report: TraceReport }): JSX.Element | n
   const { prefixes, prefixCount, shrunk, bound } = divergence;
   return (
     <details class="part">
-      <summary>In the words of the specification</summary>
+      <summary>Full divergence report</summary>
       {bound !== undefined && <p>{bound}</p>}
       {prefixes.map((prefix, index) => (
         <PrefixDetails key={index} {...{ divergence, prefix }} isOpen={index === 0} />
       ))}
       {prefixCount > prefixes.length && (
-        <p class="quiet">and {thousands(prefixCount - prefixes.length)} more ways to read the log</p>
+        <p class="quiet">and {thousands(prefixCount - prefixes.length)} more matching prefixes</p>
       )}
       {shrunk !== undefined && (
         <details>
@@ -124,9 +125,7 @@ function PrefixDetails({ divergence, prefix, isOpen }: PrefixProps): JSX.Element
         <MismatchDetails key={index} mismatch={mismatch} />
       ))}
       {stateCount > 1 && (
-        <p class="quiet small">
-          {thousands(stateCount)} states are possible there; the picture has one of them.
-        </p>
+        <p class="quiet small">{thousands(stateCount)} states match this prefix; one of them is shown.</p>
       )}
     </details>
   );
@@ -149,14 +148,14 @@ function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Elemen
           <table>
             <caption>
               {nearest.label === undefined
-                ? 'The closest possible state'
-                : `The closest possible step, ${nearest.label}`}
+                ? 'Closest allowed state'
+                : `Closest enabled step: ${nearest.label}`}
             </caption>
             <thead>
               <tr>
-                <th scope="col">where</th>
-                <th scope="col">the log says</th>
-                <th scope="col">the specification has</th>
+                <th scope="col">variable</th>
+                <th scope="col">trace</th>
+                <th scope="col">specification</th>
               </tr>
             </thead>
             <tbody>
@@ -164,14 +163,14 @@ function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Elemen
                 <tr key={path}>
                   <th scope="row">{path}</th>
                   <td class="wrong">{traceText(trace)}</td>
-                  <td>{specification ?? 'nothing there'}</td>
+                  <td>{specification ?? '(absent)'}</td>
                 </tr>
               ))}
             </tbody>
           </table>
         </div>
       )}
-      {possible.length > 0 && <p class="quiet small">Possible: {possible.join(', ')}</p>}
+      {possible.length > 0 && <p class="quiet small">Enabled: {possible.join(', ')}</p>}
     </div>
   );
 }

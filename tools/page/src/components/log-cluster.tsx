@@ -42,7 +42,7 @@ export function LogStage({ scenario, go }: LogStageProps): JSX.Element {
         <table class="slots">
           <thead>
             <tr>
-              {['member', ...shownSlots, 'its store'].map((name) => (
+              {['member', ...shownSlots, 'store'].map((name) => (
                 <th scope="col" key={name}>
                   {name}
                 </th>
@@ -92,7 +92,7 @@ function LogTools({
   return (
     <p class="tools">
       <input
-        aria-label="a command for the store"
+        aria-label="Store command"
         value={command}
         onInput={({ currentTarget: { value } }) => setCommand(value)}
       />
@@ -104,14 +104,10 @@ function LogTools({
           leader !== undefined && applyMoves({ move: 'propose', node: leader, commands: [command] })
         }
       >
-        {leader === undefined
-          ? 'Nobody leads yet'
-          : isProposed
-            ? 'Asked: type another'
-            : `Ask ${leader} for it`}
+        {leader === undefined ? 'No leader yet' : isProposed ? 'Already submitted' : `Submit to ${leader}`}
       </button>
       <button type="button" class="do" onClick={() => go(withTicks(scenario))}>
-        Let time pass
+        Advance time
       </button>
       <button
         type="button"
@@ -119,7 +115,7 @@ function LogTools({
         disabled={isNetworkEmpty}
         onClick={() => go(withAllDelivered(scenario, partitioned))}
       >
-        Deliver everything
+        Deliver all
       </button>
     </p>
   );
@@ -149,7 +145,7 @@ function MemberRow({
   return (
     <tr class={isUp ? '' : 'down'}>
       <th scope="row">
-        <span>{node}</span> {node === board.leader && <small>leads</small>}{' '}
+        <span>{node}</span> {node === board.leader && <small>leader</small>}{' '}
         <button
           type="button"
           class="link"
@@ -158,7 +154,7 @@ function MemberRow({
           {isUp ? 'crash' : 'restart'}
         </button>{' '}
         <button type="button" class="link" aria-pressed={isPartitioned} onClick={() => toggle(node)}>
-          {isPartitioned ? 'join' : 'cut off'}
+          {isPartitioned ? 'rejoin' : 'isolate'}
         </button>
       </th>
       {shownSlots.map((slot) => {
@@ -166,7 +162,7 @@ function MemberRow({
         return (
           <td key={slot} class={entry?.isExecuted === true ? 'executed' : ''}>
             {entry?.command}{' '}
-            {entry && <small>{entry.isExecuted ? 'executed' : `voted in ${entry.ballot}`}</small>}
+            {entry && <small>{entry.isExecuted ? 'executed' : `voted in ballot ${entry.ballot}`}</small>}
           </td>
         );
       })}
@@ -188,7 +184,7 @@ function InFlightMessages({
   const hiddenCount = network.flights.length - maxMessages;
   return (
     <div class="elsewhere">
-      <h3>{network.flights.length === 0 ? 'No message is on its way.' : 'On their way'}</h3>
+      <h3>{network.flights.length === 0 ? 'No messages in flight' : 'Messages in flight'}</h3>
       {network.flights.slice(0, maxMessages).map((packet, index) => {
         const name = network.nameOf(packet);
         const { from, to, type, bal, slot } = name;
@@ -214,14 +210,14 @@ function InFlightMessages({
             </button>
             <button
               type="button"
-              aria-label={`double ${description}`}
+              aria-label={`duplicate ${description}`}
               onClick={() => applyMoves({ move: 'duplicate', ...name })}
             >
               ×2
             </button>
             <button
               type="button"
-              aria-label={`lose ${description}`}
+              aria-label={`drop ${description}`}
               onClick={({ detail }) => detail < 2 && lose()}
             >
               ×
@@ -239,7 +235,7 @@ function LogSteps({ world }: { world: LogWorld }): JSX.Element | null {
   const { events } = world.run();
   if (events.length === 0) return null;
   return (
-    <Panel title="The last steps in the specification" aside="ReplicatedLog">
+    <Panel title="Latest specification steps" aside="ReplicatedLog">
       <ol class="steps" start={Math.max(1, events.length - maxSteps + 1)}>
         {events.slice(-maxSteps).map(({ process, seq, action, params }) => (
           <li key={`${process} ${seq}`}>

@@ -19,7 +19,7 @@ export function NextSteps({ at, details, values, take }: NextProps): JSX.Element
   const stutteringCount = (next?.length ?? 0) - changing.length;
   const valence = decidable?.[0] ?? [];
   return (
-    <Panel title="What may come next">
+    <Panel title="Enabled steps">
       <ul class="choices">
         {changing.map((step) => {
           const valenceAfter = decidable?.[(next?.indexOf(step) ?? 0) + 1];
@@ -37,8 +37,12 @@ export function NextSteps({ at, details, values, take }: NextProps): JSX.Element
           );
         })}
       </ul>
-      {next !== undefined && changing.length === 0 && <p class="quiet">Nothing: this is an end.</p>}
-      {stutteringCount > 0 && <p class="quiet small">{stutteringCount} more would change nothing.</p>}
+      {next !== undefined && changing.length === 0 && <p class="quiet">No enabled step changes the state.</p>}
+      {stutteringCount > 0 && (
+        <p class="quiet small">
+          {stutteringCount} stuttering {stutteringCount === 1 ? 'step' : 'steps'} not shown.
+        </p>
+      )}
     </Panel>
   );
 }
@@ -58,7 +62,7 @@ function StepButton({ step, take, remaining, values }: StepProps): JSX.Element {
       <span>{description}</span>
       {remaining !== undefined && (
         <span class="leaves">
-          {remaining.length === 0 ? 'nothing' : 'only'}
+          {remaining.length === 0 ? 'no value' : 'only'}
           {remaining.map((value) => (
             <ValueMark key={value} value={value} values={values} />
           ))}
@@ -72,13 +76,13 @@ function StepButton({ step, take, remaining, values }: StepProps): JSX.Element {
 /** Lists the steps that are disabled in this state. Each expands to show its false conjuncts. */
 export function DisabledSteps({ state, details }: { state: StateText; details: StateDetails }): JSX.Element {
   return (
-    <Panel title="What may not, and why">
+    <Panel title="Disabled steps">
       <div class="refusals">
         {details.disabled === undefined && <p class="quiet">…</p>}
         {details.disabled?.map(({ label, description, conditions }) => {
           const reason =
             explainDisabledStep(label, state) ??
-            (description === undefined ? undefined : `Not now: ${description}`);
+            (description === undefined ? undefined : `Disabled: ${description}`);
           return (
             <details key={label}>
               <summary>

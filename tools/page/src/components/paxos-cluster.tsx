@@ -42,7 +42,7 @@ export function ClusterStage({ cluster, simulation, applyMove }: StageProps): JS
                 <ProposerPanel node={node} stage={stage} />
                 {cluster.proposers.length > 2 && (
                   <select
-                    aria-label="another proposer"
+                    aria-label="Proposer to show"
                     value={node}
                     onChange={({ currentTarget: { value } }) =>
                       pick(side === 0 ? [value, sides[1]] : [sides[0], value])
@@ -72,7 +72,7 @@ export function ClusterStage({ cluster, simulation, applyMove }: StageProps): JS
       <BoardLegend />
       {otherMessages.length > 0 && (
         <div class="elsewhere">
-          <h3>Also on their way</h3>
+          <h3>Other messages in flight</h3>
           {otherMessages.map((packet, index) => (
             <span key={index}>
               <small>
@@ -137,7 +137,7 @@ function AcceptorRow({ acceptor, sides, stage, board, ballots, toggle }: Accepto
           {up ? 'crash' : 'restart'}
         </button>
         <button type="button" class="link" aria-pressed={partitioned.has(acceptor)} onClick={toggle}>
-          {partitioned.has(acceptor) ? 'join' : 'cut off'}
+          {partitioned.has(acceptor) ? 'rejoin' : 'isolate'}
         </button>
       </span>
       <AcceptorTrack {...{ board, acceptor, ballots, values }} />
@@ -159,15 +159,15 @@ function shownProposers({ proposers }: Cluster, world: World, picked: Sides): Si
 function phaseText(phase: Phase | undefined, ballot: number): string {
   switch (phase?.type) {
     case 'preparing':
-      return `asks for promises in ballot ${ballot}`;
+      return `collecting promises for ballot ${ballot}`;
     case 'proposing':
-      return `asks for votes in ballot ${ballot}`;
+      return `collecting votes for ballot ${ballot}`;
     case 'waiting':
-      return `has given up ballot ${ballot}, and waits`;
+      return `backing off after ballot ${ballot}`;
     case 'decided':
-      return 'has heard what is chosen';
+      return 'learned the chosen value';
     default:
-      return ballot < 0 ? 'has begun no ballot' : `its last ballot was ${ballot}`;
+      return ballot < 0 ? 'no ballot started' : `last ballot: ${ballot}`;
   }
 }
 
@@ -186,12 +186,12 @@ function ProposerPanel({ node, stage }: { node: NodeId; stage: Stage }): JSX.Ele
         {node}
         {value !== undefined && (
           <>
-            <small>wants</small> <ValueMark value={value} values={values} ring />
+            <small>value</small> <ValueMark value={value} values={values} ring />
           </>
         )}
         {learned !== undefined && (
           <>
-            <small>knows</small> <ValueMark value={learned} values={values} />
+            <small>learned</small> <ValueMark value={learned} values={values} />
           </>
         )}
       </h3>
@@ -205,7 +205,7 @@ function ProposerPanel({ node, stage }: { node: NodeId; stage: Stage }): JSX.Ele
             title={
               learned === undefined
                 ? undefined
-                : 'it knows what is chosen: start it before the others have voted'
+                : 'This node has already learned the chosen value. Propose before the acceptors vote.'
             }
             onClick={() => applyMove({ move: 'propose', node, value: defaultValue })}
           >
@@ -218,7 +218,7 @@ function ProposerPanel({ node, stage }: { node: NodeId; stage: Stage }): JSX.Ele
             class="do"
             onClick={() => applyMove({ move: 'timeout', node, of: 'proposer' })}
           >
-            Time out: ask again
+            Time out and retry
           </button>
         )}
         <button
@@ -274,14 +274,14 @@ function MessageToken({
       </button>
       <button
         type="button"
-        aria-label={`double "${text}" from ${from} to ${to}`}
+        aria-label={`duplicate "${text}" from ${from} to ${to}`}
         onClick={() => applyMove({ move: 'duplicate', ...name })}
       >
         ×2
       </button>
       <button
         type="button"
-        aria-label={`lose "${text}" from ${from} to ${to}`}
+        aria-label={`drop "${text}" from ${from} to ${to}`}
         onClick={({ detail }) => detail < 2 && lose()}
       >
         ×

@@ -144,7 +144,7 @@ function FoldItem({ rows, fold, item, isOpen, toggle }: FoldProps): JSX.Element 
           {isOpen ? '–' : '+'}
         </span>
         <span class="says">
-          {isOpen ? 'fold' : 'show'} {thousands(last - first + 1)}{' '}
+          {isOpen ? 'hide' : 'show'} {thousands(last - first + 1)}{' '}
           {rows[first]?.marker === 'unread' && 'later '}steps
         </span>
       </button>

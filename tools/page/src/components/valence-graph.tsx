@@ -32,7 +32,7 @@ export function ValenceGraph({ levels, values, go }: ValenceGraphProps): JSX.Ele
         width={80 + (levels.length - 1) * columnWidth}
         height={rows * rowHeight}
         role="group"
-        aria-label="states that can be reached"
+        aria-label="Reachable states"
       >
         {levels.flat().flatMap(({ to, from }) =>
           from.map((predecessor) => {
@@ -44,7 +44,7 @@ export function ValenceGraph({ levels, values, go }: ValenceGraphProps): JSX.Ele
           const [x, y] = positions.get(node.to) ?? [0, 0];
           const text =
             node.valence.length === 0
-              ? 'nothing can be decided'
+              ? 'no value can be decided'
               : `${node.valence.join(' or ')} can be decided`;
           return (
             <a

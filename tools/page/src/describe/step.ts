@@ -44,7 +44,7 @@ export function describeStep(
   const ofBallot = { ...generic, lane: `p${ballot}`, ballot };
   switch (name) {
     case 'Phase1a':
-      return { ...ofBallot, description: `ballot ${who} begins`, marker: 'begins' };
+      return { ...ofBallot, description: `ballot ${who} starts`, marker: 'begins' };
     case 'Phase1b':
       return { ...generic, description: `${who} promises ballot ${ballot}`, marker: 'promises', ballot };
     case 'Phase2a': {
@@ -115,22 +115,22 @@ export function explainDisabledStep(label: string, state: StateText): string | u
     case 'Phase1b':
       return board.started.size === 0
         ? `${who} has no ballot to promise`
-        : `${who} has promised ballot ${promised}, and no higher one has begun`;
+        : `${who} has promised ballot ${promised}, and no higher ballot has started`;
     case 'Phase2a':
-      if (proposed !== undefined) return `ballot ${who} has proposed ${proposed} already`;
+      if (proposed !== undefined) return `ballot ${who} has already proposed ${proposed}`;
       if (2 * promises <= board.acceptors.length)
-        return `ballot ${who} may not propose ${second} without the promises of a quorum`;
-      return `ballot ${who} may not propose ${second}: a promise names another vote`;
+        return `ballot ${who} cannot propose ${second} without a quorum of promises`;
+      return `ballot ${who} cannot propose ${second}: a promise reports a vote for another value`;
     case 'Phase2b':
       return board.proposed.size === 0
-        ? `${who} has nothing to vote for`
-        : `${who} may not vote: it has promised ballot ${promised}`;
+        ? `${who} has no proposal to vote for`
+        : `${who} cannot vote: it has promised ballot ${promised}`;
     case 'IncreaseMaxBal':
-      return `${who} has promised ballot ${promised} already`;
+      return `${who} has already promised ballot ${promised}`;
     case 'VoteFor':
       if (Number(second) < promised)
-        return `${who} may not vote in ballot ${second}: it has promised ballot ${promised}`;
-      return `${who} may not vote for ${third} in ballot ${second}`;
+        return `${who} cannot vote in ballot ${second}: it has promised ballot ${promised}`;
+      return `${who} cannot vote for ${third} in ballot ${second}`;
     default:
       return undefined;
   }

@@ -21,13 +21,16 @@ export interface DivergenceExplanation {
   readonly brokenPromise?: { readonly acceptor: string; readonly ballot: number } | undefined;
 }
 
+/** The verdict as it appears in tables. */
+export function verdictLabel(verdict: TraceReport['verdict']): string {
+  return verdict === 'could not tell' ? 'inconclusive' : verdict;
+}
+
 /** States the verdict on a trace in one sentence. */
 export function verdictText({ verdict, reason, spec, events }: TraceReport): string {
   if (verdict === 'conforms')
-    return `${spec || 'The specification'} allows all ${thousands(events)} steps of this log.`;
-  return reason === undefined
-    ? 'Whether this log is allowed could not be told.'
-    : `It could not be told: ${reason}`;
+    return `The trace conforms to ${spec || 'the specification'} (${thousands(events)} ${events === 1 ? 'event' : 'events'}).`;
+  return reason === undefined ? 'The result is inconclusive.' : `Inconclusive: ${reason}`;
 }
 
 /** The false conjuncts that disable the diverging step. */
@@ -45,7 +48,7 @@ export function explainDivergence(
 ): DivergenceExplanation {
   const { text, line, index, action, params } = first;
   const where = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
-  const generic = { text: `${where} takes a step that is not allowed: ${text}.`, row: text };
+  const generic = { text: `${where} diverges from the specification: ${text}.`, row: text };
   const args = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
   const [who = '', second = '', third = ''] = args;
   if (board === undefined) return generic;
@@ -74,7 +77,7 @@ export function explainDivergence(
         row,
         illegalVote,
         brokenPromise,
-        consequence: `Whoever leads ballot ${promised} counts on that promise, and may propose another value: two could be chosen.`,
+        consequence: `The proposer of ballot ${promised} relies on that promise and may propose a different value, so two values could be chosen.`,
       };
     const proposed = board.proposed.get(ballot);
     if (action === 'Phase2b' && proposed !== value)
@@ -93,7 +96,7 @@ export function explainDivergence(
   const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(who)).length;
   const lacksQuorum = 2 * promises <= board.acceptors.length;
   return {
-    text: `Ballot ${who} proposed ${second} ${lacksQuorum ? 'without the promises of a quorum' : 'although a promise named another vote'}.`,
+    text: `Ballot ${who} proposed ${second} ${lacksQuorum ? 'without a quorum of promises' : 'although a promise reported a vote for another value'}.`,
     row,
   };
 }
@@ -113,7 +116,7 @@ export function traceRows(
 ): readonly RunRow[] {
   const { verdict } = report;
   const described = steps.map(({ text, process, state, isHidden }) => {
-    const step = describeStep(text, state, isHidden === true ? `${text}, which nobody logged` : text);
+    const step = describeStep(text, state, isHidden === true ? `${text} (hidden step)` : text);
     return process === undefined ? step : { ...step, lane: process };
   });
   const reads = messageSources(described.slice(0, allowed));

@@ -113,25 +113,25 @@ export function messageSelector({ from, to, message }: InFlight): {
 export function messageText(message: Message): string {
   switch (message.type) {
     case '1a':
-      return `promise ballot ${message.bal}?`;
+      return `prepare ${message.bal}`;
     case '1b':
       return message.mval === undefined
         ? `promise ${message.bal}`
-        : `promise ${message.bal}, ${message.mval} in ${message.mbal}`;
+        : `promise ${message.bal} (${message.mval} in ${message.mbal})`;
     case '2a':
-      return `vote for ${message.val} in ${message.bal}?`;
+      return `propose ${message.val} in ${message.bal}`;
     case '2b':
-      return `voted ${message.val} in ${message.bal}`;
+      return `vote ${message.val} in ${message.bal}`;
     case 'rejected':
-      return `no, ballot ${message.maxBal}`;
+      return `reject (ballot ${message.maxBal})`;
     case 'chosen':
       return `${message.val} is chosen`;
     case 'ask':
-      return 'what is chosen?';
+      return 'query';
     case 'finish':
-      return 'please finish';
+      return 'request proposal';
     case 'nothing':
-      return 'nothing is chosen';
+      return 'no value chosen';
   }
 }
 
@@ -168,21 +168,21 @@ function describeStutteringMove(move: Move, message: Message | undefined, world:
     case 'deliver':
       return message && describeDelivery(move, message, world);
     case 'lose':
-      return `the message "${message && messageText(message)}" to ${move.to} is lost`;
+      return `"${message && messageText(message)}" to ${move.to} is dropped`;
     case 'duplicate':
-      return `the message "${message && messageText(message)}" to ${move.to} is there twice`;
+      return `"${message && messageText(message)}" to ${move.to} is duplicated`;
     case 'crash':
       return `${move.node} crashes`;
     case 'restart':
-      return `${move.node} starts again`;
+      return `${move.node} restarts`;
     case 'empty':
       return `${move.node} loses its disk`;
     case 'timeout':
-      return `${move.node} has waited long enough`;
+      return `${move.node} times out`;
     case 'propose':
       return undefined;
     case 'query':
-      return `a client asks ${move.node} what is chosen`;
+      return `a client queries ${move.node} for the chosen value`;
   }
 }
 
@@ -193,10 +193,10 @@ function describeDelivery(
 ): string | undefined {
   const { proposer, learner } = world.node(to).state;
   if (message.type === '1b' && proposer?.phase.type === 'preparing')
-    return `${to} hears ${from}: ${proposer.phase.promises.size} so far`;
-  if (message.type === 'rejected') return `${to} hears that ${from} is in ballot ${message.maxBal}`;
+    return `${to} receives ${from}'s promise (${proposer.phase.promises.size} so far)`;
+  if (message.type === 'rejected') return `${to} is rejected: ${from} has promised ballot ${message.maxBal}`;
   const chosen = learner?.chosen?.val;
   if (chosen !== undefined && (message.type === '2b' || message.type === 'chosen'))
-    return `${to} knows that ${chosen} is chosen`;
-  return `${to} hears ${from}: ${messageText(message)}`;
+    return `${to} learns that ${chosen} is chosen`;
+  return `${to} receives "${messageText(message)}" from ${from}`;
 }

@@ -54,7 +54,7 @@ export function ClusterView(props: ClusterProps): JSX.Element {
   const { moves } = scenario;
   const save = (): void =>
     saveFile(
-      'play.ndjson',
+      'schedule.ndjson',
       scenario.of === 'value'
         ? scheduleText(scenario)
         : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} }),
@@ -65,20 +65,21 @@ export function ClusterView(props: ClusterProps): JSX.Element {
         headline={scenario.of === 'value' ? paxosHeadline(scenario) : logHeadline(scenario)}
         about={
           <>
-            Press a message to deliver it, ×2 to double it, or × to lose it. Two values are never chosen;{' '}
+            Click a message to deliver it, ×2 to duplicate it, or × to drop it. Paxos never chooses two
+            values, but{' '}
             <button type="button" class="link" onClick={() => showCounterexample('FixedRule')}>
-              with a simpler algorithm
+              a simpler algorithm
             </button>{' '}
-            they are.
+            can.
           </>
         }
       >
         <div class="pick">
           <button type="button" aria-pressed={scenario.of === 'value'} onClick={() => begin(newCluster)}>
-            One value
+            Single-decree Paxos
           </button>
           <button type="button" aria-pressed={scenario.of === 'log'} onClick={() => begin(newLog)}>
-            A log with a store
+            Replicated log
           </button>
         </div>
         <button
@@ -89,14 +90,14 @@ export function ClusterView(props: ClusterProps): JSX.Element {
             begin(scenario.of === 'value' ? { ...scenario, moves: [] } : { ...scenario, moves: [] })
           }
         >
-          Start again
+          Reset
         </button>
         <button type="button" class="do" disabled={moves.length === 0} onClick={save}>
-          Save this play
+          Save schedule
         </button>
         {previous !== undefined && (
           <button type="button" class="do" onClick={() => begin(previous)}>
-            Back to the earlier play
+            Restore previous run
           </button>
         )}
       </ViewHeader>
@@ -134,7 +135,7 @@ function PaxosCluster({ cluster, moves, go, applyMove }: PaxosProps): JSX.Elemen
   return (
     <div class="two">
       <Panel
-        title="So far"
+        title="Steps"
         aside={
           rows.length > 0 && (
             <button type="button" class="link" onClick={() => backTo(rows.length - 2)}>
@@ -143,7 +144,7 @@ function PaxosCluster({ cluster, moves, go, applyMove }: PaxosProps): JSX.Elemen
           )
         }
       >
-        {rows.length === 0 && <p class="quiet">Let p0 or p1 propose something.</p>}
+        {rows.length === 0 && <p class="quiet">Click Propose on p0 or p1 to start.</p>}
         <RunList
           order={laneOrder(cluster)}
           rows={rows}
@@ -151,14 +152,14 @@ function PaxosCluster({ cluster, moves, go, applyMove }: PaxosProps): JSX.Elemen
           values={values}
           go={(at) => backTo(at - 1)}
         />
-        {rows.length > 0 && <p class="quiet small">A dot or a dash changes nothing in the specification.</p>}
+        {rows.length > 0 && <p class="quiet small">Small dots and dashes mark stuttering steps.</p>}
       </Panel>
       <div class="now">
-        <Panel title="Now">
+        <Panel title="Current state">
           <ClusterStage {...{ cluster, simulation, applyMove }} />
         </Panel>
         {last !== undefined && (
-          <Panel title="The last step in the specification" aside={last.label}>
+          <Panel title="Latest specification step" aside={last.label}>
             <StateTables state={last.state} before={before} />
           </Panel>
         )}
@@ -177,14 +178,16 @@ function paxosHeadline({ cluster, moves }: PaxosScenario): string {
   const { world, rows, start } = simulate(cluster, moves);
   const learned = new Set(world.run().learned.map(({ val }) => val));
   const [value] = toBallotBoard(rows.at(-1)?.state ?? start)?.chosen.values() ?? [];
-  if (learned.size > 1) return `${[...learned].join(' and ')} are both taken for chosen.`;
+  if (learned.size > 1) return `Agreement is violated: both ${[...learned].join(' and ')} were learned.`;
   if (learned.size === 1) return `${[...learned].join('')} is chosen.`;
-  return value === undefined ? 'Nothing is chosen yet.' : `${value} is chosen, but nobody knows it yet.`;
+  return value === undefined
+    ? 'No value is chosen yet.'
+    : `${value} is chosen, but no node has learned it yet.`;
 }
 
 function logHeadline(scenario: LogScenario): string {
   const { log } = simulateLog(scenario).run();
   return log.length === 0
-    ? 'The log is empty. Let time pass, and somebody will lead.'
-    : `${log.length} ${log.length === 1 ? 'command is' : 'commands are'} executed.`;
+    ? 'The log is empty. Advance time to elect a leader.'
+    : `${log.length} ${log.length === 1 ? 'command' : 'commands'} executed.`;
 }

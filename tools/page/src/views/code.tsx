@@ -43,7 +43,7 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
     <>
       <ViewHeader
         headline={`${action.says}.`}
-        about="Each line of the specification stands beside the code that says the same."
+        about="Each line of the specification is shown next to the code that implements it."
       >
         <div class="pick">
           {actions.map((option) => (
@@ -61,15 +61,15 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
       <table class="texts">
         <thead>
           <tr>
-            <th scope="col">In words</th>
+            <th scope="col">Description</th>
             <th scope="col">
-              In TLA+ <small>{action.module}.tla</small>
+              TLA+ <small>{action.module}.tla</small>
             </th>
             <th scope="col">
-              In TypeScript <small>{action.typeScript}</small>
+              TypeScript transcription <small>{action.typeScript}</small>
             </th>
             <th scope="col">
-              In the running program <small>{action.program[0]?.file}</small>
+              Production code <small>{action.program[0]?.file}</small>
             </th>
           </tr>
         </thead>
@@ -83,7 +83,7 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
               <td data-title="TypeScript">
                 <CodeLines lines={typeScript} />
               </td>
-              <td data-title="Program">
+              <td data-title="Production code">
                 <CodeLines lines={program} />
               </td>
             </tr>
@@ -93,7 +93,7 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
       {action.program.map(({ file, lines }) => (
         <section class="part program" key={`${file} ${lines[0]?.line}`}>
           <h2>
-            All of it in the running program <small>{file}</small>
+            Full production code <small>{file}</small>
           </h2>
           <CodeLines lines={lines} />
         </section>

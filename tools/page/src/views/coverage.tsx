@@ -3,6 +3,7 @@ import { filesText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { Panel, ViewHeader } from '../components/common.js';
+import { verdictLabel } from '../describe/trace.js';
 
 /** Limits the rows of the trace table, to keep the page usable. */
 const maxTraceRows = 1000;
@@ -19,8 +20,8 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
   return (
     <>
       <ViewHeader
-        headline={`${percentText(steps)} % of the steps of ${spec} are taken.`}
-        about={`Counted in ${against}; ${thousands(traces.length)} logs.`}
+        headline={`${percentText(steps)}% of the transitions of ${spec} are covered.`}
+        about={`${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}, measured against ${against}.`}
       />
       {warnings.map((warning) => (
         <p class="quiet" key={warning}>
@@ -28,33 +29,33 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
         </p>
       ))}
       <div class="columns">
-        <Panel title="All">
-          <CountTable rows={Object.entries({ actions, steps, states })} />
+        <Panel title="Total">
+          <CountTable rows={Object.entries({ actions, transitions: steps, states })} />
         </Panel>
-        <Panel title="Steps by action">
+        <Panel title="Transitions by action">
           <CountTable
-            rows={byAction.map((row) => [row.action === '' ? '(no name)' : row.action, row.steps])}
+            rows={byAction.map((row) => [row.action === '' ? '(unnamed)' : row.action, row.steps])}
           />
         </Panel>
-        <Panel title="States by depth" aside="steps from an initial state">
+        <Panel title="States by depth" aside="distance from an initial state">
           <CountTable rows={byDepth.map((row) => [String(row.depth), row.states])} />
         </Panel>
-        <Panel title="Steps by the depth that they begin at">
+        <Panel title="Transitions by source depth">
           <CountTable rows={byDepth.map((row) => [String(row.depth), row.steps])} />
         </Panel>
       </div>
-      <Panel title="The shortest way to a step not taken" aside="one for each action">
-        {missing.length === 0 && <p>Every step was surely taken.</p>}
+      <Panel title="Shortest paths to uncovered transitions" aside="one per action">
+        {missing.length === 0 && <p>Every transition is covered.</p>}
         <ul class="behaviours">
           {missing.map(({ behaviour, perhaps }) => (
             <li key={behaviour.join()}>
               {behaviour.map((label, index) => (
                 <code key={index}>{label}</code>
               ))}
-              {perhaps && <span class="quiet small">perhaps taken</span>}
+              {perhaps && <span class="quiet small">possibly covered</span>}
               {openBehaviour && (
                 <button type="button" class="link" onClick={() => openBehaviour(behaviour)}>
-                  Follow it
+                  Step through
                 </button>
               )}
             </li>
@@ -68,12 +69,12 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
 
 function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Element {
   return (
-    <Panel title="What each log adds" aside="steps that none before it had surely taken">
+    <Panel title="Coverage by trace" aside="new: transitions that no earlier trace definitely covered">
       <div class="scroll">
         <table>
           <thead>
             <tr>
-              {['log', 'verdict', 'events', 'steps', 'adds'].map((name) => (
+              {['trace', 'verdict', 'events', 'transitions', 'new'].map((name) => (
                 <th scope="col" key={name}>
                   {name}
                 </th>
@@ -87,9 +88,9 @@ function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Elemen
                 <tr key={index}>
                   <th scope="row">{filesText(trace)}</th>
                   <td class={trace.verdict === 'diverges' ? 'wrong' : ''}>
-                    {trace.verdict}
+                    {verdictLabel(trace.verdict)}
                     {trace.reason !== undefined && `: ${trace.reason}`}
-                    {isCounted && !trace.exact && ', not all orders looked at'}
+                    {isCounted && !trace.exact && ', not all interleavings explored'}
                   </td>
                   <td>{thousands(trace.events)}</td>
                   <td>{isCounted ? thousands(trace.steps) : '–'}</td>
@@ -101,7 +102,7 @@ function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Elemen
         </table>
       </div>
       {traces.length > maxTraceRows && (
-        <p class="quiet">and {thousands(traces.length - maxTraceRows)} more, which --json has</p>
+        <p class="quiet">and {thousands(traces.length - maxTraceRows)} more; use --json for the full list</p>
       )}
     </Panel>
   );
@@ -131,16 +132,16 @@ function CountTable({
                 <span
                   class="share"
                   role="img"
-                  aria-label={`${thousands(taken)} of ${thousands(total)} taken, ${thousands(perhaps)} perhaps`}
+                  aria-label={`${thousands(taken)} of ${thousands(total)} covered, ${thousands(perhaps)} possibly covered`}
                 >
                   <i style={width(taken)} />
                   <i class="perhaps" style={width(perhaps)} />
                 </span>
               </td>
-              <td>{percentText(count)} %</td>
+              <td>{percentText(count)}%</td>
               <td>
                 {thousands(taken)} of {thousands(total)}
-                {perhaps > 0 && `, ${thousands(perhaps)} perhaps`}
+                {perhaps > 0 && `, ${thousands(perhaps)} possibly`}
               </td>
             </tr>
           );

@@ -51,9 +51,9 @@ export function SpecificationView(props: SpecificationProps): JSX.Element {
 }
 
 function searchResultText({ outcome, states, isComplete }: SearchResult): string {
-  if (outcome !== undefined) return `${outcome} after these steps. There is no shorter way.`;
-  const all = `${isComplete ? 'all' : 'the first'} ${thousands(states)} states`;
-  return `It fails in none of ${all}.${isComplete ? '' : ' There are more: "synod explore" looks at all of them.'}`;
+  if (outcome !== undefined) return `${outcome} after these steps. This is a shortest counterexample.`;
+  const all = `${isComplete ? 'any of the' : 'the first'} ${thousands(states)} states`;
+  return `No violation found in ${all}.${isComplete ? '' : ' Run "synod explore" to check the full state space.'}`;
 }
 
 interface HeaderProps extends SpecificationProps {
@@ -69,11 +69,11 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
   const isBundled = bundled.modelGroups.some(({ models }) => models.some((model) => model.root === root));
   return (
     <ViewHeader
-      headline={first === undefined ? `${title}, step by step.` : `${first.label} is false now.`}
+      headline={first === undefined ? `${title}, step by step.` : `${first.label} is violated.`}
       about={about}
     >
       <select
-        aria-label="specification"
+        aria-label="Specification"
         value={root}
         onChange={({ currentTarget: { value } }) => go({ source: bundled.source(value), path: [] })}
       >
@@ -89,17 +89,17 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
         ))}
       </select>
       <OpenFiles
-        label="Open your own"
+        label="Open specification"
         open={(files) => go({ source: bundled.sourceForFiles(files), path: [] })}
       />
       <button type="button" class="do" aria-pressed={isEditing} onClick={edit}>
         Edit
       </button>
       <button type="button" class="do" onClick={stepped.search}>
-        Find how it fails
+        Find counterexample
       </button>
       <button type="button" class="do" onClick={() => stepped.go(0)}>
-        Start again
+        Reset
       </button>
     </ViewHeader>
   );
@@ -115,29 +115,29 @@ function SteppedView({ stepped, state }: { stepped: SteppedSpecification; state:
   const colours = values.length > 0 ? values : [...new Set(decidable?.flat())].toSorted();
   return (
     <div class="three">
-      <Panel title="So far" aside={<Stepper at={at} of={run.length - 1} go={go} />}>
-        {rows.length === 0 && <p class="quiet">Nothing has happened yet.</p>}
+      <Panel title="Behaviour" aside={<Stepper at={at} of={run.length - 1} go={go} />}>
+        {rows.length === 0 && <p class="quiet">No steps taken yet.</p>}
         <RunList {...{ rows, at, values, go }} />
       </Panel>
       <div class="now">
         {violated.map(({ label, conditions }) => (
-          <Panel key={label} title={`${label} is false`}>
+          <Panel key={label} title={`Violation of ${label}`}>
             {conditions.map((condition, index) => (
               <ConditionLine key={index} condition={condition} />
             ))}
           </Panel>
         ))}
         {board !== undefined && (
-          <Panel title="Now">
+          <Panel title="Current state">
             <BoardPicture {...{ board, values, ballots }} />
             <BoardLegend />
           </Panel>
         )}
-        <Panel title={board === undefined ? 'Now' : 'The same in the specification'} aside={opened?.name}>
+        <Panel title={board === undefined ? 'Current state' : 'Variables'} aside={opened?.name}>
           <StateTables state={state.state} before={at > 0 ? run[at - 1]?.state : undefined} />
           {valence !== undefined && (
             <p class="still">
-              {valence.length === 0 ? 'Nothing can be decided any more.' : 'May still be decided: '}
+              {valence.length === 0 ? 'No value can be decided from this state.' : 'Can still be decided: '}
               {valence.map((value) => (
                 <ValueMark key={value} value={value} values={colours} />
               ))}
@@ -145,7 +145,7 @@ function SteppedView({ stepped, state }: { stepped: SteppedSpecification; state:
           )}
         </Panel>
         {reach !== undefined && reach.length > 1 && (
-          <Panel title="What can still be decided, up to three steps on">
+          <Panel title="Decidable values, up to three steps ahead">
             <ValenceGraph
               levels={reach}
               values={colours}
@@ -180,7 +180,7 @@ function InitialStates({
       .map(([name, value]) => `${name} = ${value}`)
       .join(', ');
   return (
-    <Panel title="Other beginnings" aside={`${initial.length} in all`}>
+    <Panel title="Other initial states" aside={`${initial.length} in total`}>
       <ul class="choices">
         {initial
           .filter(({ to }) => to !== run[0]?.to)

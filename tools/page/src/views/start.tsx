@@ -7,11 +7,11 @@ import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
 import type { JudgedLog } from '../types.js';
 
 const entryPoints = [
-  ['logs', 'My CI job is red', 'Look at a log that fails'],
-  ['stories', 'I have never seen TLA+', 'Follow a story, and leave it anywhere'],
-  ['cluster', 'I want to break something', 'Play a cluster: deliver, lose, crash'],
-  ['specification', 'I read specifications', 'Take Paxos step by step'],
-  ['code', 'I read code', 'See an action beside its TypeScript'],
+  ['logs', 'My CI job failed', 'Debug a diverging trace'],
+  ['stories', 'I am new to TLA+', 'Follow a narrated scenario'],
+  ['cluster', 'I want to break something', 'Inject faults into a cluster'],
+  ['specification', 'I read specifications', 'Step through Paxos'],
+  ['code', 'I read code', 'Compare TLA+ with TypeScript'],
 ] as const;
 
 /** The start screen: steps through one example bug, and links to the other views. */
@@ -32,13 +32,12 @@ export function StartView({ judged }: { judged: JudgedLog }): JSX.Element {
   return (
     <div class="start">
       <div>
-        <h1>See the specification, the code and the run.</h1>
+        <h1>Explore the specification, the code and its traces.</h1>
         <p class="lead">
-          Several machines are to agree on one value, though some fail and messages get lost. Paxos does it,
-          and this page shows how: what may happen, what may not and why, and which line of code takes care of
-          it.
+          Paxos lets several machines agree on one value despite crashes and message loss. This page shows
+          how: which steps are allowed, which are not and why, and which line of code enforces each rule.
         </p>
-        <nav aria-label="Where to begin">
+        <nav aria-label="Getting started">
           {entryPoints.map(([view, who, what]) => (
             <a key={view} href={`#${view}`}>
               <span>{who}</span>
@@ -53,7 +52,7 @@ export function StartView({ judged }: { judged: JudgedLog }): JSX.Element {
             {isAtDivergence
               ? explanation?.text
               : at === 0
-                ? 'Three machines vote in numbered rounds, the ballots.'
+                ? 'Three acceptors vote in numbered rounds called ballots.'
                 : `${rows[at - 1]?.description}.`}
           </p>
           <Stepper at={at} of={allowed + 1} go={setAt} />
@@ -74,7 +73,7 @@ export function StartView({ judged }: { judged: JudgedLog }): JSX.Element {
         )}
       </figure>
       <p class="quiet small">
-        This page is one file. It works offline, and what you open in it stays on your machine.
+        This page is a single file. It works offline, and the files that you open stay on your machine.
       </p>
     </div>
   );

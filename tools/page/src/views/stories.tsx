@@ -27,7 +27,7 @@ export function StoriesView({ route, bundled, go, leave, showCounterexample }: S
   const failing = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
   const logStory = logStories.find((story) => story.name === name);
   const { title } = logStory ??
-    stories.find((story) => story.name === name) ?? { title: 'There is no such story' };
+    stories.find((story) => story.name === name) ?? { title: 'Scenario not found' };
   const goTo = (at: number): void => go([name, String(at), ...(branch === undefined ? [] : [branch])]);
   const choose = (value: string): void =>
     failing.models.some(({ root }) => root === value) ? showCounterexample(value) : go([value]);
@@ -35,9 +35,9 @@ export function StoriesView({ route, bundled, go, leave, showCounterexample }: S
     <>
       <ViewHeader
         headline={`${title}.`}
-        about="Proposers ask for votes, and acceptors vote. A ballot is a numbered attempt: who promises ballot 1 takes part in no lower one. What a majority votes for in one ballot is chosen. You can leave at any point: do something else in the picture, and the run is yours."
+        about="Proposers request votes, and acceptors cast them. A ballot is a numbered attempt to choose a value, and an acceptor that promises a ballot no longer votes in lower ones. A value is chosen when a majority votes for it in one ballot. Click a message or a control in the diagram at any point to take over the run."
       >
-        <select aria-label="story" value={name} onChange={({ currentTarget: { value } }) => choose(value)}>
+        <select aria-label="Scenario" value={name} onChange={({ currentTarget: { value } }) => choose(value)}>
           {[...stories, ...logStories].map((story) => (
             <option key={story.name} value={story.name}>
               {story.title}
@@ -93,15 +93,12 @@ function PaxosStory({
   const branches = storyBranches(story);
   return (
     <div class="two">
-      <Panel
-        title="The story"
-        aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}
-      >
+      <Panel title="Scenario" aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}>
         <StoryText items={items} at={at} go={goTo} />
         {at === items.length - 1 && branches.length > 0 && (
           <div class="choices on">
             <p class="quiet">
-              {branch === undefined ? 'How it may go on:' : 'The other cases, from the same point:'}
+              {branch === undefined ? 'Choose a continuation:' : 'Other continuations from the same point:'}
             </p>
             {branches.map((ending) => (
               <button
@@ -117,7 +114,7 @@ function PaxosStory({
         )}
       </Panel>
       <div class="now">
-        <Panel title="Now">
+        <Panel title="Current state">
           <ClusterStage
             {...{ cluster, simulation }}
             applyMove={(move: Move) =>
@@ -140,14 +137,11 @@ function LogStory({ name, position, goTo, leave }: StoryProps): JSX.Element | nu
   if (item === undefined) return null;
   return (
     <div class="two">
-      <Panel
-        title="The story"
-        aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}
-      >
+      <Panel title="Scenario" aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}>
         <StoryText items={items.map(({ text }) => ({ type: 'text', text }))} at={at} go={goTo} />
       </Panel>
       <div class="now">
-        <Panel title="Now">
+        <Panel title="Current state">
           <LogStage scenario={item.scenario} go={(route) => leave({ of: 'log', ...route })} />
         </Panel>
       </div>

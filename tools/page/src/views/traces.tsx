@@ -16,6 +16,7 @@ import {
   stateAfter,
   traceFolds,
   traceRows,
+  verdictLabel,
   verdictText,
 } from '../describe/trace.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
@@ -62,7 +63,7 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
   }, [selection]);
   const results = selection.judged ?? validated;
   if (results === undefined) {
-    const headline = problem === undefined ? 'Reading …' : 'This log could not be read.';
+    const headline = problem === undefined ? 'Validating…' : 'Cannot read this trace.';
     return (
       <>
         <ViewHeader headline={headline} about={traces.map(({ name }) => name).join(', ')} />
@@ -103,7 +104,7 @@ function VerdictTable(props: {
                 {files.join(', ')}
               </button>
             </th>
-            <td class={verdict === 'diverges' ? 'wrong' : ''}>{verdict}</td>
+            <td class={verdict === 'diverges' ? 'wrong' : ''}>{verdictLabel(verdict)}</td>
             <td>
               {thousands(matched)} of {thousands(events)} events match
             </td>
@@ -157,7 +158,7 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
       >
         {start !== undefined && (
           <button type="button" class="do" onClick={() => continueFrom(['0', ...path()])}>
-            Try other steps from here
+            Explore from here
           </button>
         )}
       </ViewHeader>
@@ -168,11 +169,11 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
       ))}
       <div class="three">
         <Panel
-          title="The log"
+          title="Trace"
           aside={<Stepper at={at} of={end} position={positionText(rows, at)} go={setAt} />}
         >
           <RunList {...{ rows, folds, at, values }} go={(next) => setAt(Math.min(next, end))} />
-          {steps.length > end && <p class="quiet small">What comes after it was not looked at.</p>}
+          {steps.length > end && <p class="quiet small">Events after the divergence were not checked.</p>}
         </Panel>
         <CurrentState {...{ judged, at }} {...derived} />
         {divergence !== undefined && (
@@ -189,7 +190,7 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
 
 /** Gives the position in a trace as a line number rather than a step number. */
 function positionText(rows: readonly RunRow[], at: number): string {
-  return at === 0 ? 'before it' : `line ${rows[at - 1]?.number} of ${rows.at(-1)?.number}`;
+  return at === 0 ? 'start' : `line ${rows[at - 1]?.number} of ${rows.at(-1)?.number}`;
 }
 
 function TraceSummary({
@@ -224,7 +225,7 @@ function CurrentState({ judged, at, explanation, rows, values, ballots }: TraceP
   return (
     <div class="now">
       {board !== undefined && (
-        <Panel title={isAtDivergence ? 'When it happened' : when}>
+        <Panel title={isAtDivergence ? 'State at the divergence' : when}>
           <BoardPicture
             {...{ board, values, ballots }}
             illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}
@@ -233,15 +234,13 @@ function CurrentState({ judged, at, explanation, rows, values, ballots }: TraceP
         </Panel>
       )}
       {conditions.length > 0 && (
-        <Panel
-          title={conditions.length === 1 ? 'The condition that is false' : 'The conditions that are false'}
-        >
+        <Panel title={conditions.length === 1 ? 'Failed condition' : 'Failed conditions'}>
           {conditions.map((condition, index) => (
             <ConditionLine key={index} condition={condition} />
           ))}
           {spec === 'Paxos' && (
             <a href={`#code/${divergence?.first.action ?? ''}/${conditions[0]?.line ?? ''}`}>
-              See this line in the code
+              Show this condition in the code
             </a>
           )}
         </Panel>
@@ -249,12 +248,13 @@ function CurrentState({ judged, at, explanation, rows, values, ballots }: TraceP
       {state === undefined && judged.start !== undefined && (
         <Panel title={when}>
           <p class="quiet">
-            This state was not kept. Those of the last 500 steps are, and those that a fault depends on.
+            This state was not retained. States are kept only for the last 500 steps and for the steps that
+            the divergence depends on.
           </p>
         </Panel>
       )}
       {state !== undefined && (
-        <Panel title="The same in the specification" aside={spec}>
+        <Panel title="Variables" aside={spec}>
           <StateTables
             state={state}
             before={shown < at || shown === 0 ? undefined : stateAfter(judged, shown - 1)}

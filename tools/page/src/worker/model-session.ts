@@ -170,10 +170,10 @@ export class ModelSession {
     for (const state of incoming.keys()) {
       const violated = invariants.find(({ holds }) => !holds(this.#words(state), 0));
       if (violated !== undefined)
-        return { ...searched, outcome: `${violated.name} is false`, labels: this.#labelsTo(state) };
+        return { ...searched, outcome: `${violated.name} is violated`, labels: this.#labelsTo(state) };
     }
     const stuck = [...incoming.keys()].find((state) => this.decidable([state])?.[0]?.length === 0);
-    const outcome = 'Nothing can be decided any more, whatever happens next,';
+    const outcome = 'No value can ever be decided';
     return stuck === undefined ? searched : { ...searched, outcome, labels: this.#labelsTo(stuck) };
   }
 
@@ -292,7 +292,7 @@ export class ModelSession {
 
   #words(number: number): Int32Array {
     const words = this.#states[number];
-    if (words === undefined) throw new RangeError(`there is no state ${number}`);
+    if (words === undefined) throw new RangeError(`unknown state ${number}`);
     return words;
   }
 

@@ -62,7 +62,7 @@ export class LogChecker {
   answer(node: NodeId, id: number, outcome: Outcome): void {
     const request = this.requests[id - 1];
     if (request === undefined || this.pending.get(node)?.delete(id) !== true) {
-      this.violate('answer', `${node} answers request ${id}, for which no client waits there.`);
+      this.violate('answer', `${node} responded to request ${id}, which is not pending on that node.`);
       return;
     }
     request.outcome = outcome;
@@ -74,11 +74,11 @@ export class LogChecker {
   private checkCommandOutcome({ command = '', outcome }: ClientRequest): string | undefined {
     const logIndex = this.indices.get(command);
     if (outcome?.type === 'executed' && logIndex !== outcome.index) {
-      const actual = logIndex === undefined ? 'nobody has executed it' : `it has the index ${logIndex}`;
-      return `says that ${command} was executed with the index ${outcome.index}, and ${actual}.`;
+      const actual = logIndex === undefined ? 'no member has executed it' : `its index is ${logIndex}`;
+      return `reported that ${command} was executed at index ${outcome.index}, but ${actual}.`;
     }
     return outcome?.type === 'not-executed' && logIndex !== undefined
-      ? `says that ${command} was not executed, and it has the index ${logIndex}.`
+      ? `reported that ${command} was not executed, but it was executed at index ${logIndex}.`
       : undefined;
   }
 
@@ -86,10 +86,10 @@ export class LogChecker {
   private checkReadOutcome({ asked, outcome }: ClientRequest): string | undefined {
     if (outcome?.type !== 'executed') return undefined;
     if (outcome.index < asked) {
-      return `says that a read is current from index ${outcome.index} on, and ${asked} commands had been executed when it was asked.`;
+      return `returned the stale read index ${outcome.index}: ${asked} commands had been executed before the read started.`;
     }
     return outcome.index > this.log.length
-      ? `says that a read is current from index ${outcome.index} on, and there are ${this.log.length} commands.`
+      ? `returned the read index ${outcome.index}, but the log has only ${this.log.length} commands.`
       : undefined;
   }
 
@@ -105,14 +105,14 @@ export class LogChecker {
   /** Checks and records that a node's state machine executes a slot. */
   execute(node: NodeId, before: MachineState, slot: number, batch: Batch, index: number): MachineState {
     if (slot !== before.slot + 1 || index !== before.index + 1) {
-      const actual = `its program has executed ${before.slot} slots with ${before.index} commands`;
-      this.violate('execution', `${node} executes slot ${slot} from index ${index} on, and ${actual}.`);
+      const actual = `its state machine is at slot ${before.slot}, index ${before.index}`;
+      this.violate('execution', `${node} executed slot ${slot} starting at index ${index}, but ${actual}.`);
     }
     const existing = this.slots[slot - 1];
     if (existing === undefined) this.add(node, slot, batch);
     else if (!equalBatches(existing.batch, batch)) {
       const names = `${batchName(batch)} in slot ${slot}, where ${batchName(existing.batch)}`;
-      this.violate('agreement', `${node} executes ${names} was executed before.`);
+      this.violate('agreement', `${node} executed ${names} had already been executed.`);
     }
     return { slot, index: before.index + batch.commands.length };
   }
@@ -125,11 +125,14 @@ export class LogChecker {
       const index = this.log.push(command);
       if (logIndex === undefined) this.indices.set(command, index);
       else
-        this.violate('execution', `${node} executes ${command} with the indices ${logIndex} and ${index}.`);
+        this.violate('execution', `${node} executed ${command} twice, at indexes ${logIndex} and ${index}.`);
       if (request === undefined)
-        this.violate('execution', `${node} executes ${command}, which nobody proposed.`);
+        this.violate('execution', `${node} executed ${command}, which was never proposed.`);
       if (request?.outcome?.type === 'not-executed')
-        this.violate('answer', `${node} executes ${command}; its client was told that it never will be.`);
+        this.violate(
+          'answer',
+          `${node} executed ${command} after it was reported to the client as not executed.`,
+        );
     }
     this.slots[slot - 1] = { batch, index: this.log.length };
   }
@@ -137,8 +140,8 @@ export class LogChecker {
   /** Checks that a node's state machine restores the state that belongs to the snapshot's log position. */
   restore(node: NodeId, { state }: LogSnapshot, { slot, index }: MachineState): MachineState {
     if (state.slot !== slot || state.index !== index) {
-      const actual = `has the state after ${state.slot} slots with ${state.index} commands`;
-      this.violate('execution', `${node} goes on after slot ${slot} and index ${index}, and ${actual}.`);
+      const actual = `its snapshot is at slot ${state.slot}, index ${state.index}`;
+      this.violate('execution', `${node} resumed after slot ${slot}, index ${index}, but ${actual}.`);
     }
     return state;
   }

@@ -79,18 +79,19 @@ export function checkDurability(
     if (record.type === 'vote') votes.set(record.slot, { bal: record.bal, v: batchName(record.batch) });
   }
   if (maxBal < traced.maxBal) {
-    return `${id} had taken part in ballot ${traced.maxBal}, and started again with ${maxBal}.`;
+    return `${id} had promised ballot ${traced.maxBal}, but restarted with maxBal ${maxBal}.`;
   }
   if (base < traced.base) {
-    return `${id} had forgotten its votes for the slots up to ${traced.base}, and started again with a snapshot of ${base}.`;
+    return `${id} had discarded its votes up to slot ${traced.base}, but restarted with a snapshot at slot ${base}.`;
   }
   for (const [slot, { bal, v }] of traced.votes) {
     const recovered = votes.get(slot);
     if (slot <= base) continue;
     if (recovered !== undefined && (recovered.bal > bal || (recovered.bal === bal && recovered.v === v)))
       continue;
-    const found = recovered === undefined ? 'no vote' : `${recovered.v} in ballot ${recovered.bal}`;
-    return `${id} had voted for ${v} in slot ${slot} in ballot ${bal}, and started again with ${found} there.`;
+    const found =
+      recovered === undefined ? 'no vote' : `a vote for ${recovered.v} in ballot ${recovered.bal}`;
+    return `${id} had voted for ${v} in slot ${slot}, ballot ${bal}, but restarted with ${found} for that slot.`;
   }
   return undefined;
 }

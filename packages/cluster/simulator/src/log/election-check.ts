@@ -56,9 +56,9 @@ function electionCheck(
   return (ticks) => {
     for (; seen < events.length; seen += 1) if (events[seen]?.action === 'Phase1a') ballots += 1;
     if (ballots > max.ballots)
-      return `the election after the last fault took more than ${max.ballots} ballots, with syncs of ${syncMs} ms.`;
+      return `the election after the last fault took more than ${max.ballots} ballots (sync latency: ${syncMs} ms).`;
     if (ticks > max.ticks && !world.cluster.acceptors.some(isLeader))
-      return `there is no leader ${max.ticks} ticks after the last fault, with syncs of ${syncMs} ms.`;
+      return `no leader was elected within ${max.ticks} ticks of the last fault (sync latency: ${syncMs} ms).`;
     return undefined;
   };
 }

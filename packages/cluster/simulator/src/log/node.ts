@@ -207,7 +207,7 @@ export class LogNode extends SimulatedNode {
     const { protocol, cluster, journal } = this.env;
     const bytes = this.disk.read();
     const { records, rest } = protocol.readRecords(bytes);
-    if (rest === 'damaged') throw new Error('its ledger is damaged.');
+    if (rest === 'damaged') throw new Error('its write-ahead log is corrupt.');
     const intact = new Disk();
     for (const record of records) intact.write(() => protocol.encodeRecord(record));
     this.disk.replace(intact.read(), protocol.replaceSteps);

@@ -172,8 +172,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
     const { program, replica } = this.world.node(id);
     const { role, leader = 'nobody', ballot } = replica.status;
     const seconds = ((this.now - this.lastFault) / 1000).toFixed(0);
-    const state = `${id} (${role}, follows ${leader}, ballot ${ballot})`;
-    return `${seconds} s after the last fault, ${state} has executed ${program.slot} of ${this.world.journal.slots.length} slots, and its client still waits.`;
+    const state = `${id} (role ${role}, leader ${leader}, ballot ${ballot})`;
+    return `${seconds} s after the last fault, ${state} has executed ${program.slot} of ${this.world.journal.slots.length} slots, and its client is still waiting.`;
   }
 
   /** Schedules the ticks, client requests, snapshots and faults. */

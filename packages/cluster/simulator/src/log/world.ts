@@ -72,7 +72,7 @@ export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): L
   const hosts = new Map(cluster.acceptors.map((id) => [id, new LogNode(id, env)]));
   const node = (id: NodeId): LogNode => {
     const host = hosts.get(id);
-    if (host === undefined) throw new RangeError(`there is no node ${id} in the cluster ${cluster.name}.`);
+    if (host === undefined) throw new RangeError(`unknown node ${id} in cluster ${cluster.name}.`);
     return host;
   };
   const context = { hosts, network, journal, push, received: onReceived ?? (() => {}) };

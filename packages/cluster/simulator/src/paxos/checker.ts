@@ -43,11 +43,11 @@ export class PaxosChecker {
     this.events.push({ ...learnedEvent(val), ...state, ...origin });
     const conflicting = this.learned.find((before) => before.val !== val);
     this.learned.push({ node, val, bal });
-    const knows = `${node} knows that ${val} is chosen,`;
+    const knows = `${node} learned that ${val} is chosen,`;
     if (conflicting !== undefined)
-      this.violate('agreement', `${knows} ${conflicting.node} knew ${conflicting.val}.`);
-    if (!this.proposed.includes(val)) this.violate('validity', `${knows} which nobody proposed.`);
-    if (!isChosen(this.mapped, val)) this.violate('refinement', `${knows} and no quorum voted for it.`);
+      this.violate('agreement', `${knows} but ${conflicting.node} had learned ${conflicting.val}.`);
+    if (!this.proposed.includes(val)) this.violate('validity', `${knows} but it was never proposed.`);
+    if (!isChosen(this.mapped, val)) this.violate('refinement', `${knows} but no quorum voted for it.`);
   }
 
   violate(type: Violation['type'], message: string): void {

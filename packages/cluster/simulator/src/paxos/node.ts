@@ -166,7 +166,8 @@ export class PaxosNode extends SimulatedNode {
   private recover(): readonly LedgerRecord[] {
     const bytes = this.disk.read();
     const reading = this.protocol.readLedger(bytes);
-    if (reading.rest === 'damaged') throw new Error(`its ledger is damaged: ${reading.reason ?? ''}`);
+    if (reading.rest === 'damaged')
+      throw new Error(`its write-ahead log is corrupt: ${reading.reason ?? ''}`);
     this.disk.replace(
       reading.rest === 'torn' ? this.protocol.mendLedger(bytes, reading) : bytes,
       this.protocol.replaceSteps ?? replaceSteps,

@@ -56,15 +56,15 @@ export function checkDurability(
   traced: Traced,
 ): string | undefined {
   if (proposer !== undefined && proposer.ballot < traced.ballot) {
-    return `${id} had begun ballot ${traced.ballot}, and started again with ${proposer.ballot}.`;
+    return `${id} had started ballot ${traced.ballot}, but restarted with ballot ${proposer.ballot}.`;
   }
   const before = mapped.acceptors.get(id);
   if (acceptor === undefined || before === undefined) return undefined;
   if (acceptor.maxBal < before.maxBal) {
-    return `${id} had taken part in ballot ${before.maxBal}, and started again with ${acceptor.maxBal}.`;
+    return `${id} had promised ballot ${before.maxBal}, but restarted with maxBal ${acceptor.maxBal}.`;
   }
   if (acceptor.maxVBal === before.maxVBal && acceptor.maxVal === before.maxVal) return undefined;
-  return `${id} had voted for ${before.maxVal ?? 'nothing'} in ballot ${before.maxVBal}, and started again with ${acceptor.maxVal ?? 'nothing'} in ${acceptor.maxVBal}.`;
+  return `${id} had voted for ${before.maxVal ?? 'None'} in ballot ${before.maxVBal}, but restarted with ${acceptor.maxVal ?? 'None'} in ballot ${acceptor.maxVBal}.`;
 }
 
 /** Checks that an acceptor with no pending effects has the state that its actions imply. */
@@ -78,7 +78,7 @@ export function checkAcceptorState(
   const { maxBal, maxVBal, maxVal } = acceptor;
   if (maxBal === expected.maxBal && maxVBal === expected.maxVBal && maxVal === expected.maxVal)
     return undefined;
-  return `${id} has ${formatAcceptor(acceptor)}; its steps make it ${formatAcceptor(expected)}.`;
+  return `${id} has ${formatAcceptor(acceptor)}, but its recorded steps imply ${formatAcceptor(expected)}.`;
 }
 
 function formatAcceptor({ maxBal, maxVBal, maxVal }: AcceptorState): string {
@@ -88,7 +88,7 @@ function formatAcceptor({ maxBal, maxVBal, maxVal }: AcceptorState): string {
 /** Checks that a Paxos message is sent only if an action has added it to `msgs`. */
 export function checkSend(id: NodeId, message: Message, mapped: PaxosMapping): string | undefined {
   if (!isPaxosMessage(message) || wasSent(mapped, message)) return undefined;
-  return `${id} sends ${message.type} of ballot ${message.bal}, and no step did.`;
+  return `${id} sent a ${message.type} message for ballot ${message.bal} without a corresponding specification step.`;
 }
 
 function isPaxosMessage(message: Message): message is PaxosMessage {
@@ -124,11 +124,12 @@ function wasSent({ msgs }: Pick<StateBefore, 'msgs'>, message: PaxosMessage): bo
 
 function checkPhase1b(before: StateBefore, { acc, bal, mbal, mval }: Message1b): string | undefined {
   const state = before.acceptors.get(acc);
-  if (state === undefined) return `${acc} promises, and is not an acceptor.`;
-  if (!wasSent(before, { type: '1a', bal })) return `${acc} promises ballot ${bal}, which nobody has begun.`;
-  if (bal <= state.maxBal) return `${acc} promises ballot ${bal} after it took part in ${state.maxBal}.`;
+  if (state === undefined) return `${acc} sent a promise, but is not an acceptor.`;
+  if (!wasSent(before, { type: '1a', bal })) return `${acc} promised ballot ${bal}, which was never started.`;
+  if (bal <= state.maxBal)
+    return `${acc} promised ballot ${bal} after it had promised ballot ${state.maxBal}.`;
   if (mbal === state.maxVBal && mval === state.maxVal) return undefined;
-  return `${acc} reports ${formatVote(mbal, mval)} with its promise of ballot ${bal}; it was ${formatVote(state.maxVBal, state.maxVal)}.`;
+  return `${acc} reported ${formatVote(mbal, mval)} in its promise for ballot ${bal}; expected ${formatVote(state.maxVBal, state.maxVal)}.`;
 }
 
 function checkPhase2b(
@@ -136,23 +137,23 @@ function checkPhase2b(
   { acc, bal, val }: PaxosMessage & { readonly type: '2b' },
 ): string | undefined {
   const state = before.acceptors.get(acc);
-  if (state === undefined) return `${acc} votes, and is not an acceptor.`;
+  if (state === undefined) return `${acc} voted, but is not an acceptor.`;
   if (!wasSent(before, { type: '2a', bal, val }))
-    return `${acc} votes for ${val} in ballot ${bal}, which nobody proposed there.`;
+    return `${acc} voted for ${val} in ballot ${bal}, but it was not proposed in that ballot.`;
   return bal < state.maxBal
-    ? `${acc} votes in ballot ${bal} after it took part in ${state.maxBal}.`
+    ? `${acc} voted in ballot ${bal} after it had promised ballot ${state.maxBal}.`
     : undefined;
 }
 
 function checkPhase2a({ msgs, quorums }: StateBefore, bal: number, val: string): string | undefined {
   const other = msgs.find((message) => message.type === '2a' && message.bal === bal);
   if (other?.type === '2a')
-    return `${val} is proposed in ballot ${bal}, in which ${other.val} was proposed before.`;
+    return `${val} was proposed in ballot ${bal}, which had already proposed ${other.val}.`;
   const promises = msgs.filter((message) => message.type === '1b' && message.bal === bal) as Message1b[];
   const isSafe = quorums.some((quorum) => showsSafe(promises, quorum, val));
   return isSafe
     ? undefined
-    : `${val} is proposed in ballot ${bal}, and no quorum shows that it is safe there.`;
+    : `${val} was proposed in ballot ${bal}, but no quorum shows that it is safe at that ballot.`;
 }
 
 /** Whether all members of the quorum have promised, and their last votes allow the value. */
@@ -179,7 +180,7 @@ export function isChosen({ msgs, quorums }: Omit<StateBefore, 'acceptors'>, val:
 }
 
 function formatVote(bal: number, val: string | undefined): string {
-  return bal < 0 ? 'no vote' : `a vote for ${val ?? 'nothing'} in ballot ${bal}`;
+  return bal < 0 ? 'no vote' : `a vote for ${val ?? 'None'} in ballot ${bal}`;
 }
 
 function equalMessages(a: PaxosMessage, b: PaxosMessage): boolean {

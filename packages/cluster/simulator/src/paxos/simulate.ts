@@ -44,7 +44,7 @@ const optionNames: Record<keyof SimulateOptions, true> = {
  */
 export function simulate(seed: number, options: SimulateOptions): Run {
   validateOptions(options, optionNames, 'simulate');
-  if (options.values.length === 0) throw new RangeError('there is no value to propose: give at least one.');
+  if (options.values.length === 0) throw new RangeError('values must contain at least one value to propose.');
   return new PaxosScheduler(seed, options).run(seed, options.moves ?? 2000);
 }
 

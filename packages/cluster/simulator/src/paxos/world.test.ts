@@ -182,7 +182,10 @@ describe('a failed sync', () => {
       protocol: { ...deployed, replaceSteps: ['sync'] },
     }).run();
     expect(violations).toContainEqual(
-      expect.objectContaining({ type: 'agreement', message: 'a3 knows that w is chosen, a1 knew v.' }),
+      expect.objectContaining({
+        type: 'agreement',
+        message: 'a3 learned that w is chosen, but a1 had learned v.',
+      }),
     );
   });
 });
@@ -245,5 +248,5 @@ it('a corrupt ledger stops the node', () => {
 });
 
 it('node() throws for an unknown id', () => {
-  expect(() => openWorld(cluster).node('b')).toThrow('there is no node b in the cluster synod.');
+  expect(() => openWorld(cluster).node('b')).toThrow('unknown node b in cluster synod');
 });

@@ -112,7 +112,7 @@ export function openWorldWithHooks(cluster: Cluster, options: WorldOptions, hook
   const context = { hosts, cluster, messages, push, journal };
   const node = (id: NodeId): PaxosNode => {
     const host = hosts.get(id);
-    if (host === undefined) throw new RangeError(`there is no node ${id} in the cluster ${cluster.name}.`);
+    if (host === undefined) throw new RangeError(`unknown node ${id} in cluster ${cluster.name}.`);
     return host;
   };
   return {

@@ -35,7 +35,7 @@ class Timeline {
    */
   next(): void {
     const event = this.queue.take();
-    if (event === undefined) throw new Error('nothing is left to happen, and the run is not at its end');
+    if (event === undefined) throw new Error('the event queue is empty, but the run has not finished');
     this.now = event.time;
     event.event();
   }
@@ -126,5 +126,5 @@ export function costOfCommand(
 
 /** Measurements from a run with a violation would not be measurements of Paxos. */
 function assertNoViolations([violation]: readonly { readonly message: string }[]): void {
-  if (violation !== undefined) throw new Error(`a run that was measured is wrong: ${violation.message}`);
+  if (violation !== undefined) throw new Error(`safety violation in a measured run: ${violation.message}`);
 }

@@ -54,5 +54,5 @@ it('measuring a run with a violation throws', () => {
   const unsafe = { ...cluster, quorums: { type: 'explicit', quorums: [['n1'], ['n2'], ['n3']] } } as const;
   const protocol: Protocol = { ...deployed, node: (id) => deployed.node(id, unsafe) };
   const moves = [{ time: 0, move: { move: 'propose', node: 'n1', value: 'A' } }] as const;
-  expect(() => costOfValue({ cluster, protocol, moves }, 0)).toThrow('a run that was measured is wrong: ');
+  expect(() => costOfValue({ cluster, protocol, moves }, 0)).toThrow('safety violation in a measured run: ');
 });

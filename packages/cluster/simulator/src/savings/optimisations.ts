@@ -41,7 +41,7 @@ function distinguishedProposer(runs: number): Saving {
     average(runs, (seed) => costOfValue({ cluster, moves: clients(seed, nodeOf) }, seed));
   return {
     optimisation: 'one proposer for all clients',
-    situation: 'five clients come within four delays',
+    situation: 'five clients within four message delays',
     without: cost((node) => node),
     with: cost(() => first),
   };
@@ -77,7 +77,7 @@ function rejections(): Saving {
   ];
   return {
     optimisation: 'acceptors that refuse',
-    situation: 'a proposer has crashed in a higher ballot',
+    situation: 'a proposer crashed in a higher ballot',
     without: costOfValue({ cluster, moves, protocol: silentAcceptors }, 0),
     with: costOfValue({ cluster, moves }, 0),
   };
@@ -86,7 +86,7 @@ function rejections(): Saving {
 function phase1Once(): Saving {
   return {
     optimisation: 'phase 1 once for all slots',
-    situation: 'a command of a log, on average of ten',
+    situation: 'per log command, averaged over ten',
     without: costOfCommand({ cluster, protocol: logWithPhase1('each time') }, commands),
     with: costOfCommand({ cluster, protocol: logWithPhase1('once') }, commands),
   };
@@ -112,7 +112,7 @@ const distance = (from: NodeId, to: NodeId): number => (isNear(from) === isNear(
 function smallerQuorums(): Saving {
   return {
     optimisation: 'smaller quorums for phase 2',
-    situation: 'the same log, with three nodes far away',
+    situation: 'the same log, with three distant nodes',
     without: costWithQuorums(3, 3),
     with: costWithQuorums(4, 2),
   };

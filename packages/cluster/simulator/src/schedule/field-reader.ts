@@ -20,8 +20,8 @@ export interface FieldReader {
 /** @param prefix the object's path for error messages, with a trailing dot; empty at the top level */
 export function fieldReader(value: unknown, line: number, prefix = ''): FieldReader {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    const what = prefix === '' ? 'a line' : prefix.slice(0, -1);
-    throw new ScheduleError('field', `${what} must be an object {"…": …}.`, line);
+    const what = prefix === '' ? 'each line' : prefix.slice(0, -1);
+    throw new ScheduleError('field', `${what} must be a JSON object.`, line);
   }
   const all = new Map<string, unknown>(Object.entries(value));
   const consumed = new Set<string>();
@@ -32,7 +32,7 @@ export function fieldReader(value: unknown, line: number, prefix = ''): FieldRea
   const invalid = (name: string, expected: string): ScheduleError =>
     new ScheduleError(
       'field',
-      `${prefix}${name} must be ${expected}, and ${describeValue(all.get(name))}.`,
+      `${prefix}${name} must be ${expected}, ${describeValue(all.get(name))}.`,
       line,
     );
   const fields: FieldReader = {
@@ -41,19 +41,19 @@ export function fieldReader(value: unknown, line: number, prefix = ''): FieldRea
     names: () => [...all.keys()],
     string(name) {
       const found = get(name);
-      if (typeof found !== 'string') throw invalid(name, 'a text');
+      if (typeof found !== 'string') throw invalid(name, 'a string');
       return found;
     },
     integer(name, min) {
       const found = get(name);
       if (!Number.isSafeInteger(found) || (found as number) < min) {
-        throw invalid(name, `a whole number from ${min} up`);
+        throw invalid(name, `an integer >= ${min}`);
       }
       return found as number;
     },
     nonNegative(name) {
       const found = get(name);
-      if (typeof found !== 'number' || !(found >= 0)) throw invalid(name, 'a number from 0 up');
+      if (typeof found !== 'number' || !(found >= 0)) throw invalid(name, 'a non-negative number');
       return found;
     },
     oneOf(name, choices) {
@@ -70,13 +70,13 @@ export function fieldReader(value: unknown, line: number, prefix = ''): FieldRea
     },
     list(name, each) {
       const found = get(name);
-      if (!Array.isArray(found)) throw invalid(name, 'a list');
+      if (!Array.isArray(found)) throw invalid(name, 'an array');
       return found.map((item, at) => each(item, `${prefix}${name}[${at}]`));
     },
     end() {
       const unknown = [...all.keys()].find((name) => !consumed.has(name));
       if (unknown === undefined) return;
-      throw new ScheduleError('field', `${prefix}${unknown} is not a field that is known here.`, line);
+      throw new ScheduleError('field', `unknown field ${prefix}${unknown}.`, line);
     },
   };
   return fields;
@@ -84,11 +84,11 @@ export function fieldReader(value: unknown, line: number, prefix = ''): FieldRea
 
 export function expectString(value: unknown, path: string, line: number): string {
   if (typeof value === 'string') return value;
-  throw new ScheduleError('field', `${path} must be a text, and ${describeValue(value)}.`, line);
+  throw new ScheduleError('field', `${path} must be a string, ${describeValue(value)}.`, line);
 }
 
 function describeValue(value: unknown): string {
-  if (value === undefined) return 'is missing';
+  if (value === undefined) return 'but is missing';
   const text = JSON.stringify(value);
-  return `is ${text.length > 40 ? `${text.slice(0, 40)}…` : text}`;
+  return `got ${text.length > 40 ? `${text.slice(0, 40)}…` : text}`;
 }

@@ -49,54 +49,51 @@ describe('reports an invalid schedule in one line, with its line number', () => 
   const changed = (change: object): string => `${JSON.stringify({ ...JSON.parse(header), ...change })}\n`;
   const withCluster = (change: object): string => changed({ cluster: { ...cluster, ...change } });
   const invalid: readonly (readonly [string, string])[] = [
-    ['', 'line 1: a schedule begins with {"schedule":1,"cluster":…}; here there is nothing.'],
-    ['{"trace":1}', 'line 1: a schedule begins with {"schedule":1,"cluster":…}: this is not a schedule.'],
-    ['hello', 'line 1: this is not JSON; every line of a schedule is one object.'],
-    ['[]', 'line 1: a line must be an object {"…": …}.'],
-    [changed({ schedule: 2 }), 'line 1: the schedule has version 2; only version 1 is known here.'],
-    [changed({ seed: -1 }), 'line 1: seed must be a whole number from 0 up, and is -1.'],
-    [changed({ more: 1 }), 'line 1: more is not a field that is known here.'],
-    [changed({ cluster: 5 }), 'line 1: cluster must be an object {"…": …}.'],
-    [withCluster({ name: 5 }), 'line 1: cluster.name must be a text, and is 5.'],
-    [withCluster({ acceptors: 'a1' }), 'line 1: cluster.acceptors must be a list, and is "a1".'],
-    [withCluster({ acceptors: ['a1', 2] }), 'line 1: cluster.acceptors[1] must be a text, and is 2.'],
-    [withCluster({ acceptors: [] }), 'line 1: with this cluster, there are no acceptors.'],
+    ['', 'line 1: the schedule is empty; expected a header line {"schedule":1,"cluster":…}.'],
+    ['{"trace":1}', 'line 1: not a schedule; expected a header line {"schedule":1,"cluster":…}.'],
+    ['hello', 'line 1: invalid JSON; expected one object per line.'],
+    ['[]', 'line 1: each line must be a JSON object.'],
+    [changed({ schedule: 2 }), 'line 1: unsupported schedule version 2; expected version 1.'],
+    [changed({ seed: -1 }), 'line 1: seed must be an integer >= 0, got -1.'],
+    [changed({ more: 1 }), 'line 1: unknown field more.'],
+    [changed({ cluster: 5 }), 'line 1: cluster must be a JSON object.'],
+    [withCluster({ name: 5 }), 'line 1: cluster.name must be a string, got 5.'],
+    [withCluster({ acceptors: 'a1' }), 'line 1: cluster.acceptors must be an array, got "a1".'],
+    [withCluster({ acceptors: ['a1', 2] }), 'line 1: cluster.acceptors[1] must be a string, got 2.'],
+    [withCluster({ acceptors: [] }), 'line 1: invalid cluster: there are no acceptors.'],
     [
       withCluster({ quorums: { type: 'half' } }),
-      'line 1: cluster.quorums.type must be one of majority, weighted, grid, explicit, and is "half".',
+      'line 1: cluster.quorums.type must be one of majority, weighted, grid, explicit, got "half".',
     ],
     [
       withCluster({ quorums: { type: 'explicit', quorums: [['a1'], 'a2'] } }),
-      'line 1: cluster.quorums.quorums[1] must be a list.',
+      'line 1: cluster.quorums.quorums[1] must be an array.',
     ],
     [
       withCluster({ timing: { retry: 1, tries: 3 } }),
-      'line 1: cluster.timing.backoff must be an object {"…": …}.',
+      'line 1: cluster.timing.backoff must be a JSON object.',
     ],
     [
       withCluster({ acceptors: Array.from({ length: 13 }, (_, i) => `a${i}`) }),
-      'line 1: a simulated cluster has at most 12 acceptors, 100 proposers and 100 learners.',
+      'line 1: the cluster is too large: the simulator supports at most 12 acceptors, 100 proposers and 100 learners.',
     ],
-    [`${header}{"move":"sync"}`, 'line 2: node must be a text, and is missing.'],
-    [`${header}{"move":"sync","node":"b"}`, 'line 2: node is "b", and there is no such node.'],
-    [`${header}{"move":"sync","node":"a1","kept":1}`, 'line 2: kept is not a field that is known here.'],
+    [`${header}{"move":"sync"}`, 'line 2: node must be a string, but is missing.'],
+    [`${header}{"move":"sync","node":"b"}`, 'line 2: node: unknown node "b".'],
+    [`${header}{"move":"sync","node":"a1","kept":1}`, 'line 2: unknown field kept.'],
     [
       `${header}{"move":"jump"}`,
-      'line 2: move must be one of propose, query, deliver, lose, duplicate, timeout, sync, crash, restart, empty, greet, and is "jump".',
+      'line 2: move must be one of propose, query, deliver, lose, duplicate, timeout, sync, crash, restart, empty, greet, got "jump".',
     ],
     [
       `${header}{"move":"query","node":"a1","chance":1}`,
-      'line 2: chance must be from 0 up to 1 (excluded), and is 1.',
+      'line 2: chance must be at least 0 and less than 1, got 1.',
     ],
-    [
-      `${header}{"move":"crash","node":"a1","kept":1.5}`,
-      'line 2: kept must be a whole number from 0 up, and is 1.5.',
-    ],
+    [`${header}{"move":"crash","node":"a1","kept":1.5}`, 'line 2: kept must be an integer >= 0, got 1.5.'],
     [
       `${header}{"move":"crash","node":"a1","between":"disk"}`,
-      'line 2: between must be one of ledger, trace, and is "disk".',
+      'line 2: between must be one of ledger, trace, got "disk".',
     ],
-    [`${header}\n{"move":"sync"}`, 'line 3: node must be a text, and is missing.'],
+    [`${header}\n{"move":"sync"}`, 'line 3: node must be a string, but is missing.'],
   ];
   it.each(invalid.map(([text, message]) => ({ text, message })))('$message', ({ text, message }) => {
     expect(() => readSchedule(text)).toThrow(expect.objectContaining({ name: 'ScheduleError', message }));

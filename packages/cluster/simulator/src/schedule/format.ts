@@ -26,15 +26,15 @@ export function openSchedule(text: string): ParsedSchedule {
   );
   const headerError = (code: string, message: string): ScheduleError =>
     new ScheduleError(code, message, first?.lineNumber ?? 1);
-  const expected = 'a schedule begins with {"schedule":1,"cluster":…}';
-  if (first === undefined) throw headerError('empty', `${expected}; here there is nothing.`);
-  if (rest.length > maxMoves) throw new ScheduleError('limit', `a schedule has at most ${maxMoves} moves.`);
+  const expected = 'expected a header line {"schedule":1,"cluster":…}';
+  if (first === undefined) throw headerError('empty', `the schedule is empty; ${expected}.`);
+  if (rest.length > maxMoves) throw new ScheduleError('limit', `too many moves: the limit is ${maxMoves}.`);
   const header = fieldReader(parseLine(first.line, first.lineNumber), first.lineNumber);
-  if (!header.has('schedule')) throw headerError('version', `${expected}: this is not a schedule.`);
+  if (!header.has('schedule')) throw headerError('version', `not a schedule; ${expected}.`);
   const version = header.value('schedule');
   if (version !== scheduleVersion) {
-    const supported = `only version ${scheduleVersion} is known here`;
-    throw headerError('version', `the schedule has version ${JSON.stringify(version)}; ${supported}.`);
+    const supported = `expected version ${scheduleVersion}`;
+    throw headerError('version', `unsupported schedule version ${JSON.stringify(version)}; ${supported}.`);
   }
   const seed = header.has('seed') ? { seed: header.integer('seed', 0) } : {};
   const cluster = header.object('cluster', (fields) => readCluster(fields, first.lineNumber));
@@ -51,7 +51,7 @@ function parseLine(line: string, lineNumber: number): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new ScheduleError('json', 'this is not JSON; every line of a schedule is one object.', lineNumber);
+    throw new ScheduleError('json', 'invalid JSON; expected one object per line.', lineNumber);
   }
 }
 
@@ -92,11 +92,7 @@ function moveField(fields: FieldReader, name: string, nodes: ReadonlySet<string>
     case 'to': {
       const node = fields.string(name);
       if (nodes.has(node)) return node;
-      throw new ScheduleError(
-        'field',
-        `${name} is ${JSON.stringify(node)}, and there is no such node.`,
-        line,
-      );
+      throw new ScheduleError('field', `${name}: unknown node ${JSON.stringify(node)}.`, line);
     }
     case 'type':
     case 'value':
@@ -112,7 +108,7 @@ function moveField(fields: FieldReader, name: string, nodes: ReadonlySet<string>
     case 'chance': {
       const chance = fields.nonNegative(name);
       if (chance < 1) return chance;
-      throw new ScheduleError('field', `chance must be from 0 up to 1 (excluded), and is ${chance}.`, line);
+      throw new ScheduleError('field', `chance must be at least 0 and less than 1, got ${chance}.`, line);
     }
     default:
       return fields.integer(name, 0);
@@ -141,16 +137,16 @@ function checkCluster(cluster: Cluster, line: number): void {
   const { acceptors, proposers, learners } = cluster;
   if (acceptors.length > maxAcceptors || proposers.length > maxNodes || learners.length > maxNodes) {
     const limits = `at most ${maxAcceptors} acceptors, ${maxNodes} proposers and ${maxNodes} learners`;
-    throw new ScheduleError('limit', `a simulated cluster has ${limits}.`, line);
+    throw new ScheduleError('limit', `the cluster is too large: the simulator supports ${limits}.`, line);
   }
   const problem = clusterProblems(cluster)[0];
-  if (problem !== undefined) throw new ScheduleError('cluster', `with this cluster, ${problem}`, line);
+  if (problem !== undefined) throw new ScheduleError('cluster', `invalid cluster: ${problem}`, line);
 }
 
 function readQuorums(fields: FieldReader, line: number): Quorums {
   const sets = (name: string): readonly (readonly string[])[] =>
     fields.list(name, (set, path) => {
-      if (!Array.isArray(set)) throw new ScheduleError('field', `${path} must be a list.`, line);
+      if (!Array.isArray(set)) throw new ScheduleError('field', `${path} must be an array.`, line);
       return set.map((item, i) => expectString(item, `${path}[${i}]`, line));
     });
   const type = fields.oneOf('type', ['majority', 'weighted', 'grid', 'explicit']);

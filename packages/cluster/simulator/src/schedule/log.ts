@@ -23,7 +23,7 @@ export function readLogSchedule(text: string): LogSchedule {
   const opened = openSchedule(text);
   const { header, seed, cluster } = opened;
   if (!header.has('log')) {
-    const message = 'this is a schedule of a cluster that chooses single values: leave --log out.';
+    const message = 'this is a single-decree Paxos schedule: omit --log.';
     throw new ScheduleError('log', message, 1);
   }
   const log = header.object('log', (fields) => ({

@@ -18,7 +18,7 @@ export function readSchedule(text: string): Schedule {
   const opened = openSchedule(text);
   const { header, seed, cluster } = opened;
   if (header.has('log')) {
-    const message = 'this is a schedule of a cluster that keeps a log: "synod simulate --log" replays it.';
+    const message = 'this is a replicated log schedule: replay it with "synod simulate --log".';
     throw new ScheduleError('log', message, 1);
   }
   header.end();

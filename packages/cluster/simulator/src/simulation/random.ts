@@ -70,6 +70,6 @@ export function drawChance(random: Random): number {
 /** A random element of a non-empty list. */
 export function oneOf<T>(random: Random, items: readonly T[]): T {
   const item = items[random.below(items.length)];
-  if (item === undefined) throw new RangeError('there is nothing to choose from.');
+  if (item === undefined) throw new RangeError('cannot choose from an empty list.');
   return item;
 }

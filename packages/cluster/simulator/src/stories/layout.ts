@@ -31,7 +31,7 @@ export function acceptorTable({ vote, maxBal }: StoryState, acceptors: readonly 
       bal < 0 ? 'none' : `${bal}`,
     ];
   });
-  return table([['acceptor', 'last vote', 'takes part in no ballot below'], ...rows]);
+  return table([['acceptor', 'last vote', 'promised ballot'], ...rows]);
 }
 
 /** Formats a table, indented by four spaces, with two spaces between columns. */

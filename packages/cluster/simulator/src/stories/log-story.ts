@@ -40,7 +40,7 @@ export function tellLogStory(
   play(story, protocol, (part, now) => {
     if (part.type === 'table') blocks.push(table(part.rows(now)));
     if (part.type !== 'claim') return;
-    if (!part.holds(now)) throw new Error(`the story ${name} claims what is not so: ${part.text}`);
+    if (!part.holds(now)) throw new Error(`false claim in story ${name}: ${part.text}`);
     blocks.push(wrap(part.text, width));
   });
   return `${blocks.join('\n\n')}\n`;

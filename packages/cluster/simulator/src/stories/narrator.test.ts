@@ -26,12 +26,12 @@ describe('narrateSchedule', () => {
     const text = narrateSchedule({ cluster, moves: started, seed: 7 });
     expect(text).toBe(
       [
-        'Cluster synod: acceptors a1, a2 and a3 (quorums: majority); proposers a1, a2 and a3, of whom the',
-        'first has the ballots 0, 3, 6 and so on; learners a1, a2 and a3. It was drawn from seed 7.',
+        'Cluster synod: acceptors a1, a2 and a3 (quorums: majority); proposers a1, a2 and a3 (the first',
+        'owns ballots 0, 3, 6 and so on); learners a1, a2 and a3. Generated from seed 7.',
         '',
-        '  - a1 is asked for A by a client, and begins ballot 0.',
+        '  - a1 receives a client request for A and starts ballot 0.',
         '',
-        'In the end nobody knows of a chosen value.',
+        'No node learned a chosen value.',
         '',
       ].join('\n'),
     );
@@ -41,18 +41,18 @@ describe('narrateSchedule', () => {
     expect(
       narrate([...started, deliver('a1', 'a2', '1a', 0), { move: 'propose', node: 'a3', value: 'B' }]),
     ).toEqual([
-      'a1 is asked for A by a client, and begins ballot 0.',
-      'a2 writes to its ledger (ballot 0 promised), and says nothing before the disk has it.',
-      'a3 writes to its ledger (ballot 2 begun), and says nothing before the disk has it.',
+      'a1 receives a client request for A and starts ballot 0.',
+      'a2 appends to its WAL (a promise for ballot 0), and holds its messages until the sync completes.',
+      'a3 appends to its WAL (the start of ballot 2), and holds its messages until the sync completes.',
     ]);
     const twice: readonly Move[] = [{ move: 'duplicate', from: 'a1', to: 'a2', type: '1a', bal: 0 }];
     const moves = [...started, ...twice, deliver('a1', 'a2', '1a', 0), deliver('a1', 'a2', '1a', 0)];
     expect(narrate([...moves, deliver('a1', 'a3', '1a', 0), sync('a3'), sync('a2')]).slice(1)).toEqual([
-      'a2 will get the 1a of ballot 0 from a1 twice.',
-      'a2 writes to its ledger (ballot 0 promised), and says nothing before the disk has it.',
-      'a3 promises ballot 0: it has not voted yet.',
-      'The disk has it: a2 promises ballot 0: it has not voted yet.',
-      'The disk has it: a2 promises ballot 0 again: it has not voted yet.',
+      'a2 will receive the 1a for ballot 0 from a1 twice.',
+      'a2 appends to its WAL (a promise for ballot 0), and holds its messages until the sync completes.',
+      'a3 promises ballot 0 (no previous vote).',
+      'After the sync, a2 promises ballot 0 (no previous vote).',
+      'After the sync, a2 promises ballot 0 again (no previous vote).',
     ]);
   });
 
@@ -60,25 +60,25 @@ describe('narrateSchedule', () => {
     const promised = [...started, deliver('a1', 'a2', '1a', 0)];
     const restart: Move = { move: 'restart', node: 'a2' };
     expect(narrate([...promised, { move: 'crash', node: 'a2' }, restart]).slice(2)).toEqual([
-      'a2 crashes: its disk did not have ballot 0 promised, and it is forgotten.',
-      'a2 starts again. Its ledger says: nothing.',
+      'a2 crashes before a sync, losing a promise for ballot 0.',
+      'a2 restarts and recovers no records from its WAL.',
     ]);
     expect(narrate([...promised, { move: 'crash', node: 'a2', between: 'trace' }, restart]).slice(2)).toEqual(
       [
-        'a2 crashes, after its trace was written and before it sent anything.',
-        'a2 starts again. Its ledger says: ballot 0 promised.',
+        'a2 crashes after writing the trace, but before sending any message.',
+        'a2 restarts and recovers a promise for ballot 0 from its WAL.',
       ],
     );
     expect(narrate([...promised, { move: 'crash', node: 'a2', kept: 3 }, restart]).slice(2)).toEqual([
-      'a2 crashes in the middle of writing: of what its disk did not have, 3 bytes are there.',
-      'a2 starts again. Its ledger says: nothing.',
+      'a2 crashes during a write: 3 of the unsynced bytes reached the disk.',
+      'a2 restarts and recovers no records from its WAL.',
     ]);
   });
 
   it('merges consecutive sentences only if they are alike', () => {
     const lose = (to: string): Move => ({ move: 'lose', from: 'a1', to, type: '1a', bal: 0 });
     expect(narrate([...started, lose('a2'), lose('a3')]).at(-1)).toBe(
-      'a2 and a3 never get the 1a of ballot 0 from a1: it is lost.',
+      'a2 and a3 never receive the 1a for ballot 0 from a1: the messages are lost.',
     );
     const moves = [
       ...started,
@@ -88,9 +88,9 @@ describe('narrateSchedule', () => {
       deliver('a1', 'a1', '1b', 0),
     ];
     expect(narrate(moves).slice(1)).toEqual([
-      'a1 promises ballot 0: it has not voted yet.',
-      'a2 never gets the 1a of ballot 0 from a1: it is lost.',
-      'a1 hears its own promise: no quorum yet.',
+      'a1 promises ballot 0 (no previous vote).',
+      'a2 never receives the 1a for ballot 0 from a1: the message is lost.',
+      'a1 receives its own promise: no quorum yet.',
     ]);
   });
 
@@ -101,8 +101,8 @@ describe('narrateSchedule', () => {
   it('shows ledger entries in the parliament vocabulary', () => {
     const moves = [...started, deliver('a1', 'a2', '1a', 0), sync('a2')];
     expect(narrate(moves, { words: 'parliament' })).toEqual([
-      'a1 wants to pass "A", and calls an election: NextBallot(0). In the ledger: I called ballot 0.',
-      'a2 answers NextBallot(0) with LastVote: no vote so far. In the ledger: no ballot below 0 any more.',
+      'a1 wants to pass "A", and calls an election: NextBallot(0). Ledger entry: I called ballot 0.',
+      'a2 answers NextBallot(0) with LastVote: none. Ledger entry: I will not vote below ballot 0.',
     ]);
   });
 
@@ -126,9 +126,7 @@ describe('narrateSchedule', () => {
       { move: 'restart', node: 'a2' },
     ];
     const text = narrateSchedule({ cluster, moves }, { protocol: skipsSync, width: 500 });
-    expect(text).toMatch(
-      /starts again\. Its ledger says: nothing\.\n {2}- Here something is wrong \(durability\): a2/u,
-    );
-    expect(text).toMatch(/Wrong: \d+\.\n$/u);
+    expect(text).toMatch(/recovers no records from its WAL\.\n {2}- Violation \(durability\): a2/u);
+    expect(text).toMatch(/Violations: \d+\.\n$/u);
   });
 });

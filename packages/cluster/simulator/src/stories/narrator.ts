@@ -33,28 +33,28 @@ export function narrateSchedule(schedule: Schedule, options: NarrateOptions = {}
   const remarks = (): readonly string[] => {
     const fresh = view.world.violations.slice(reported);
     reported += fresh.length;
-    return fresh.map(({ type, message }) => `Here something is wrong (${type}): ${message}`);
+    return fresh.map(({ type, message }) => `Violation (${type}): ${message}`);
   };
   const scheduleNarrator = createNarrator(view, cluster, words === 'paxos' ? paxosWords : parliamentWords, {
     remarks,
   });
   const sentences = scheduleNarrator.narrate(moves).map(({ text }) => wrap(text, width, '  - '));
-  const seedNote = seed === undefined ? '' : ` It was drawn from seed ${seed}.`;
+  const seedNote = seed === undefined ? '' : ` Generated from seed ${seed}.`;
   return `${[wrap(describeCluster(cluster) + seedNote, width), '', ...sentences, '', wrap(describeOutcome(view.world.run()), width)].join('\n')}\n`;
 }
 
 function describeCluster({ name, acceptors, proposers, learners, quorums }: Cluster): string {
   const stride = proposers.length;
-  return `Cluster ${name}: acceptors ${list(acceptors)} (quorums: ${quorums.type}); proposers ${list(proposers)}, of whom the first has the ballots 0, ${stride}, ${2 * stride} and so on; learners ${list(learners)}.`;
+  return `Cluster ${name}: acceptors ${list(acceptors)} (quorums: ${quorums.type}); proposers ${list(proposers)} (the first owns ballots 0, ${stride}, ${2 * stride} and so on); learners ${list(learners)}.`;
 }
 
 function describeOutcome({ learned, violations }: Run): string {
   const learners = learned.map(({ node, val }) => `${node} (${val})`);
   const known =
     learners.length === 0
-      ? 'In the end nobody knows of a chosen value.'
-      : `What was chosen is known to ${list(learners)}.`;
-  return violations.length === 0 ? known : `${known} Wrong: ${violations.length}.`;
+      ? 'No node learned a chosen value.'
+      : `The chosen value was learned by ${list(learners)}.`;
+  return violations.length === 0 ? known : `${known} Violations: ${violations.length}.`;
 }
 
 /** A ledger record and the node that wrote it. */

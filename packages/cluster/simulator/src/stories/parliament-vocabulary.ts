@@ -10,9 +10,9 @@ export const parliamentWords: Vocabulary = {
   describe: (fact, records) => phraseOf(parliamentPhrases, fact, ledgerSuffix(records)),
   describeUnsynced: (who, records) => ({
     who,
-    singular: `takes up the pen (${ledgerLines(records)}), and sends no messenger before the ink is dry.`,
+    singular: `starts a ledger entry (${ledgerLines(records)}), and sends no messenger until the ink is dry.`,
   }),
-  afterSyncPrefix: 'The ink is dry:',
+  afterSyncPrefix: 'Once the ink is dry,',
   record,
 };
 
@@ -22,44 +22,43 @@ const parliamentPhrases: Phrases = {
     const why = value === undefined ? 'is asked what the law is' : `wants to pass "${value}"`;
     return `${why}, and calls an election: NextBallot(${bal}).${ledger}`;
   },
-  hears: (fact) => `has ${whose(fact, 'their own')} LastVote: not a majority yet.`,
+  hears: (fact) => `receives ${whose(fact, 'their own')} LastVote: no majority yet.`,
   proposes({ bal, val, highest, answers }) {
     const why =
       highest === undefined
-        ? 'None of them has voted before, so any decree may be the bill'
-        : `The latest ballot among their votes is ${highest.bal}, so the bill must be what was voted on there`;
+        ? 'None of them has voted before, so the bill can be any decree'
+        : `Their latest vote was in ballot ${highest.bal}, so the bill must be the decree of that ballot`;
     const voters = list(answers.map(({ acceptor }) => acceptor));
-    return `has the LastVote of a majority (${voters}), and is president of ballot ${bal}. ${why}: BeginBallot(${bal}, "${val}").`;
+    return `has received LastVote from a majority (${voters}), and becomes president of ballot ${bal}. ${why}: BeginBallot(${bal}, "${val}").`;
   },
-  waits: ({ bal, delay }) => `gives up ballot ${bal}, and waits for ${delay} ms.`,
+  waits: ({ bal, delay }) => `abandons ballot ${bal} and waits ${delay} ms.`,
   promises({ bal, vote, again }, ledger) {
-    const once = again ? ' once more' : '';
-    const last = vote === undefined ? 'no vote so far' : `"${vote.val}" in ballot ${vote.bal}`;
-    return inflect('answers', 'answer', `${once} NextBallot(${bal}) with LastVote: ${last}.${ledger}`);
+    const once = again ? ' again' : '';
+    const last = vote === undefined ? 'none' : `"${vote.val}" in ballot ${vote.bal}`;
+    return inflect('answers', 'answer', ` NextBallot(${bal})${once} with LastVote: ${last}.${ledger}`);
   },
-  refuses: ({ bal, maxBal }) => `is bound by ballot ${maxBal}, and will have no part in ballot ${bal}.`,
+  refuses: ({ bal, maxBal }) => `has promised ballot ${maxBal}, and declines to take part in ballot ${bal}.`,
   votes({ bal, val, again }, ledger) {
     const what = ` for "${val}" in ballot ${bal}.${ledger}`;
     return again ? inflect('repeats the vote', 'repeat the vote', what) : inflect('votes', 'vote', what);
   },
-  counts: (fact) => `counts ${whose(fact, 'their own')} vote for "${fact.val}": not a majority yet.`,
+  counts: (fact) => `counts ${whose(fact, 'their own')} vote for "${fact.val}": no majority yet.`,
   learns: ({ from, bal, val, voters }) =>
     voters === undefined
       ? `receives Success from ${from}: "${val}" is law.`
-      : `counts the votes of ballot ${bal}, and those who voted (${list(voters)}) are a majority: "${val}" is law.`,
-  inquires: () => 'wants to know what the law is, and sends messengers to everybody.',
+      : `has counted votes from a majority (${list(voters)}) in ballot ${bal}: "${val}" is law.`,
+  inquires: () => 'sends messengers to every legislator to ask what the law is.',
   tells({ to, vote, chosen }) {
     const voted = vote === undefined ? [] : [`the vote for "${vote.val}" in ballot ${vote.bal}`];
     return `answers ${to} with ${list(chosen === undefined ? voted : [...voted, `Success: "${chosen}"`])}.`;
   },
-  knows: ({ val }) => `is asked for the law, and knows it: "${val}".`,
-  lost: ({ from }) => `waits in vain: the messenger of ${from} has lost the way.`,
-  crashes: ({ forgotten }) =>
-    `leaves the Chamber${forgotten.length > 0 ? ', with ink that was not dry' : ''}.`,
+  knows: ({ val }) => `is asked what the law is, and answers "${val}".`,
+  lost: ({ from }) => `never receives ${from}'s message: the messenger got lost.`,
+  crashes: ({ forgotten }) => `leaves the Chamber${forgotten.length > 0 ? ' before the ink is dry' : ''}.`,
   restarts: ({ records }) =>
     records.length === 0
-      ? 'comes back to the Chamber. The ledger is empty.'
-      : `comes back to the Chamber, and reads the ledger: ${ledgerLines(records)}.`,
+      ? 'returns to the Chamber with an empty ledger.'
+      : `returns to the Chamber and reads the ledger: ${ledgerLines(records)}.`,
 };
 
 function inflect(singular: string, plural: string, rest: string): Omit<Phrase, 'who'> {
@@ -67,7 +66,7 @@ function inflect(singular: string, plural: string, rest: string): Omit<Phrase, '
 }
 
 function ledgerSuffix(records: readonly LedgerRecord[]): string {
-  return records.length === 0 ? '' : ` In the ledger: ${ledgerLines(records)}.`;
+  return records.length === 0 ? '' : ` Ledger entry: ${ledgerLines(records)}.`;
 }
 
 function ledgerLines(records: readonly LedgerRecord[]): string {
@@ -79,8 +78,8 @@ function record(entry: LedgerRecord): string {
     case 'ballot':
       return `I called ballot ${entry.bal}`;
     case 'promise':
-      return `no ballot below ${entry.bal} any more`;
+      return `I will not vote below ballot ${entry.bal}`;
     case 'vote':
-      return `my vote in ballot ${entry.bal} is for "${entry.val}"`;
+      return `I voted for "${entry.val}" in ballot ${entry.bal}`;
   }
 }

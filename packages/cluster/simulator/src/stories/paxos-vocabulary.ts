@@ -7,51 +7,52 @@ export const paxosWords: Vocabulary = {
   describe: (fact) => phraseOf(paxosPhrases, fact, ''),
   describeUnsynced: (who, records) => ({
     who,
-    singular: `writes to its ledger (${list(records.map(recordText))}), and says nothing before the disk has it.`,
+    singular: `appends to its WAL (${list(records.map(recordText))}), and holds its messages until the sync completes.`,
   }),
-  afterSyncPrefix: 'The disk has it:',
+  afterSyncPrefix: 'After the sync,',
   record: recordText,
 };
 
 export const paxosPhrases: Phrases = {
   // Proposers
   begins({ bal, why, value }) {
-    if (why === 'client') return `is asked for ${value} by a client, and begins ballot ${bal}.`;
-    const intent = value === undefined ? '' : `, with ${value} in mind`;
+    if (why === 'client') return `receives a client request for ${value} and starts ballot ${bal}.`;
+    const intent = value === undefined ? '' : ` for ${value}`;
     return why === 'time'
-      ? `has waited long enough, and begins ballot ${bal}${intent}.`
-      : `is asked whether anything was chosen, and begins ballot ${bal} to find out${intent}.`;
+      ? `times out and starts ballot ${bal}${intent}.`
+      : `starts ballot ${bal}${intent}, because a learner asked whether a value was chosen.`;
   },
   notes: ({ value, decided }) =>
-    `is asked for ${value} by a client, ${decided ? 'but knows already what was chosen' : 'and is at work already'}.`,
-  'is at it': ({ from }) => `is asked by ${from} to have a value proposed, and is at it already.`,
+    `receives a client request for ${value}, but ${decided ? 'has already learned the chosen value' : 'is already running a ballot'}.`,
+  'is at it': ({ from }) =>
+    `receives a request for a proposal from ${from}, but is already running a ballot.`,
   hears: (fact) => ({
-    singular: `hears ${whose(fact)} promise: no quorum yet.`,
-    from: { name: fact.from, all: 'hears the promises of %: no quorum yet.' },
+    singular: `receives ${whose(fact)} promise: no quorum yet.`,
+    from: { name: fact.from, all: 'receives promises from %: no quorum yet.' },
   }),
   proposes: proposal,
   'finds nothing': ({ bal }) =>
-    `has a quorum, nobody of it has voted, and no client has asked it for a value: nothing was chosen below ballot ${bal}.`,
+    `has a quorum that reports no votes, and has no value to propose. No value was chosen below ballot ${bal}.`,
   waits: ({ bal, higher, delay }) =>
     higher === undefined
-      ? `has no answer in ballot ${bal}, and waits ${delay} ms before the next.`
-      : `is told of ballot ${higher}, gives up ballot ${bal}, and waits ${delay} ms.`,
-  'asks again': ({ for: what, bal }) => `has no answer yet, and asks for ${what} in ballot ${bal} again.`,
+      ? `times out in ballot ${bal} and backs off for ${delay} ms.`
+      : `is preempted by ballot ${higher}, abandons ballot ${bal} and backs off for ${delay} ms.`,
+  'asks again': ({ for: what, bal }) => `times out and resends its request for ${what} in ballot ${bal}.`,
 
   // Acceptors
   promises({ vote, bal, again }) {
-    const voted = vote === undefined ? 'not voted yet' : `voted for ${vote.val} in ballot ${vote.bal}`;
+    const voted = vote === undefined ? 'no previous vote' : `last vote: ${vote.val} in ballot ${vote.bal}`;
     const what = `ballot ${bal}${again ? ' again' : ''}`;
-    return { singular: `promises ${what}: it has ${voted}.`, plural: `promise ${what}: they have ${voted}.` };
+    return { singular: `promises ${what} (${voted}).`, plural: `promise ${what} (${voted}).` };
   },
   refuses: ({ bal, maxBal }) => ({
-    singular: `refuses ballot ${bal}: it takes part in ballot ${maxBal}.`,
-    plural: `refuse ballot ${bal}: they take part in ballot ${maxBal}.`,
+    singular: `rejects ballot ${bal}, having promised ballot ${maxBal}.`,
+    plural: `reject ballot ${bal}, having promised ballot ${maxBal}.`,
   }),
   votes({ val, bal, again }) {
     const what = `for ${val} in ballot ${bal}.`;
     return again
-      ? { singular: `says again that it has voted ${what}`, plural: `say again that they have voted ${what}` }
+      ? { singular: `resends its vote ${what}`, plural: `resend their votes ${what}` }
       : { singular: `votes ${what}`, plural: `vote ${what}` };
   },
 
@@ -59,56 +60,55 @@ export const paxosPhrases: Phrases = {
   counts(fact) {
     const what = `for ${fact.val} in ballot ${fact.bal}: no quorum yet.`;
     return {
-      singular: `counts ${whose(fact)} vote ${what}`,
-      from: { name: fact.from, all: `counts the votes of % ${what}` },
+      singular: `receives ${whose(fact)} vote ${what}`,
+      from: { name: fact.from, all: `receives votes from % ${what}` },
     };
   },
   learns(fact) {
     const { from, bal, val, voters } = fact;
     if (voters === undefined) {
-      const what = `told by ${from} that ${val} is chosen.`;
-      return { singular: `is ${what}`, plural: `are ${what}` };
+      const what = `from ${from} that ${val} is chosen.`;
+      return { singular: `learns ${what}`, plural: `learn ${what}` };
     }
-    const counted = `${whose(fact)} vote for ${val} in ballot ${bal}: with ${list(voters)} that is a quorum. ${val} is chosen.`;
-    return { singular: `counts ${counted}`, plural: `count ${counted}` };
+    const counted = `${whose(fact)} vote for ${val} in ballot ${bal}, which completes a quorum (${list(voters)}). ${val} is chosen.`;
+    return { singular: `receives ${counted}`, plural: `receive ${counted}` };
   },
   inquires({ client, helper }) {
-    if (client) return 'is asked by a client what was chosen. It does not know, and asks everybody.';
-    const finish =
-      helper === undefined ? '' : `, and asks ${helper} to have a value proposed if nobody knows`;
-    return `still does not know what was chosen: it asks everybody${finish}.`;
+    if (client) return 'receives a client query. It has not learned a value, so it queries all nodes.';
+    const finish = helper === undefined ? '' : `, and asks ${helper} for a proposal in case none has`;
+    return `has still not learned a value. It queries all nodes again${finish}.`;
   },
-  knows: ({ val }) => `is asked by a client what was chosen. It knows: ${val}.`,
+  knows: ({ val }) => `receives a client query and returns the chosen value, ${val}.`,
   tells({ to, vote, chosen }) {
     const parts = [
-      ...(vote === undefined ? [] : [`it has voted for ${vote.val} in ballot ${vote.bal}`]),
+      ...(vote === undefined ? [] : [`it voted for ${vote.val} in ballot ${vote.bal}`]),
       ...(chosen === undefined ? [] : [`${chosen} is chosen`]),
     ];
-    return `is asked by ${to}, and answers that ${list(parts)}.`;
+    return `replies to ${to} that ${list(parts)}.`;
   },
-  'hears of nothing': ({ bal }) =>
-    `is told that nothing was chosen below ballot ${bal}, and nothing will be.`,
+  'hears of nothing': ({ bal }) => `learns that no value was or will be chosen below ballot ${bal}.`,
 
   // Any node, and messages
   ignores: ({ message, from }) =>
     message.type === 'ask'
-      ? `is asked by ${from} what it knows, and has nothing to tell.`
-      : `has no use for ${describeMessage(message)} from ${from}.`,
-  idles: () => 'has nothing to do.',
+      ? `receives a query from ${from}, but has nothing to report.`
+      : `ignores ${describeMessage(message)} from ${from}.`,
+  idles: () => 'ignores a stale timer.',
   lost({ message, from }) {
     const what = describeMessage(message);
     return {
-      singular: `never gets ${what} from ${from}: it is lost.`,
-      plural: `never get ${what} from ${from}: it is lost.`,
-      from: { name: from, all: `never gets ${what} from %: they are lost.` },
+      singular: `never receives ${what} from ${from}: the message is lost.`,
+      plural: `never receive ${what} from ${from}: the messages are lost.`,
+      from: { name: from, all: `never receives ${what} from %: the messages are lost.` },
     };
   },
-  doubled: ({ message, from }) => `will get ${describeMessage(message)} from ${from} twice.`,
-  'is emptied': () => 'loses its ledger: all that it had promised is gone.',
-  'is outcast': () => 'hears that it had another ledger, and stops.',
-  'stands by': () => 'takes no part: the others do not know its new ledger.',
+  doubled: ({ message, from }) => `will receive ${describeMessage(message)} from ${from} twice.`,
+  'is emptied': () => 'loses its WAL, and with it all its promises.',
+  'is outcast': () => 'finds out in the handshake that it has lost its previous WAL, and stops.',
+  'stands by': () => 'does not participate, because its peers have not yet acknowledged its new WAL.',
   crashes: (fact) => ({ singular: crash(fact), plural: crash(fact).replace('crashes', 'crash') }),
-  restarts: ({ records }) => `starts again. Its ledger says: ${list(records.map(recordText)) || 'nothing'}.`,
+  restarts: ({ records }) =>
+    `restarts and recovers ${list(records.map(recordText)) || 'no records'} from its WAL.`,
 };
 
 function proposal({
@@ -121,56 +121,54 @@ function proposal({
   highest,
 }: Fact & { readonly type: 'proposes' }): string {
   const others = answers.map(({ acceptor }) => acceptor).filter((acceptor) => acceptor !== from);
-  const quorum = others.length === 0 ? `${from} alone is` : `${list([...others, from])} are`;
-  const received = `hears ${whose({ who, from })} promise: ${quorum} a quorum.`;
-  const request = `asks for votes for ${val} in ballot ${bal}`;
-  if (highest === undefined)
-    return `${received} None of them has voted: the choice is free, and it ${request}.`;
+  const quorum = others.length === 0 ? from : list([...others, from]);
+  const received = `receives ${whose({ who, from })} promise, which completes a quorum (${quorum}).`;
+  const request = `proposes ${val} in ballot ${bal}`;
+  if (highest === undefined) return `${received} No votes are reported, so any value is safe. It ${request}.`;
   if (highest.val !== val) return `${received} It ${request}.`;
   const votes = answers.filter(({ vote }) => vote !== undefined).length;
   const why =
     votes === 1
-      ? `One vote is reported, for ${val} in ballot ${highest.bal}`
-      : `The highest ballot with a vote is ${highest.bal}, for ${val}`;
-  const instead =
-    wanted === undefined || wanted === val ? '' : `, and not for ${wanted}, which its client wants`;
-  return `${received} ${why}: it ${request}${instead}.`;
+      ? `The only reported vote is for ${val} in ballot ${highest.bal}`
+      : `The highest reported vote is for ${val} in ballot ${highest.bal}`;
+  const instead = wanted === undefined || wanted === val ? '' : ` instead of its client's value, ${wanted}`;
+  return `${received} ${why}, so it ${request}${instead}.`;
 }
 
 function crash({ forgotten, kept, between, sync }: Fact & { readonly type: 'crashes' }): string {
   if (sync === 'failed') {
-    return `crashes, for a sync failed: ${list(forgotten.map(recordText))} can be read, and is not on the disk.`;
+    return `crashes after a failed sync. Readable but not durable: ${list(forgotten.map(recordText))}.`;
   }
   const lostRecords =
-    forgotten.length === 0
-      ? '.'
-      : `: its disk did not have ${list(forgotten.map(recordText))}, and it is forgotten.`;
-  if (between === 'ledger') return 'crashes, after its ledger was written and before its trace was.';
-  if (between === 'trace') return 'crashes, after its trace was written and before it sent anything.';
+    forgotten.length === 0 ? '.' : ` before a sync, losing ${list(forgotten.map(recordText))}.`;
+  if (between === 'ledger') return 'crashes after writing the WAL, but before writing the trace.';
+  if (between === 'trace') return 'crashes after writing the trace, but before sending any message.';
   return kept === 0
     ? `crashes${lostRecords}`
-    : `crashes in the middle of writing: of what its disk did not have, ${kept} bytes are there.`;
+    : `crashes during a write: ${kept} of the unsynced bytes reached the disk.`;
 }
 
 /** Describes a message: `the 1a of ballot 4`. */
 function describeMessage(message: Message): string {
   const { type } = message;
-  if (type === 'ask') return 'the question';
-  if (type === 'finish') return 'the request to have a value proposed';
+  if (type === 'ask') return 'the query';
+  if (type === 'finish') return 'the request for a proposal';
   const bal = `ballot ${message.bal}`;
-  if (type === 'rejected') return `the refusal of ${bal}`;
-  if (type === 'chosen') return `the message that ${message.val} is chosen`;
-  return type === 'nothing' ? `the message that nothing was chosen below ${bal}` : `the ${type} of ${bal}`;
+  if (type === 'rejected') return `the rejection of ${bal}`;
+  if (type === 'chosen') return `the notification that ${message.val} is chosen`;
+  return type === 'nothing'
+    ? `the notification that no value was chosen below ${bal}`
+    : `the ${type} for ${bal}`;
 }
 
 /** Describes a ledger record. */
 function recordText(entry: LedgerRecord): string {
   switch (entry.type) {
     case 'ballot':
-      return `ballot ${entry.bal} begun`;
+      return `the start of ballot ${entry.bal}`;
     case 'promise':
-      return `ballot ${entry.bal} promised`;
+      return `a promise for ballot ${entry.bal}`;
     case 'vote':
-      return `voted for ${entry.val} in ballot ${entry.bal}`;
+      return `a vote for ${entry.val} in ballot ${entry.bal}`;
   }
 }

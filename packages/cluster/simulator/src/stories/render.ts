@@ -88,7 +88,7 @@ function renderPart(
       savedStates.set(part.name, now().everything());
       return [];
     case 'claim':
-      if (!part.holds(now())) throw new Error(`the story ${story.name} claims what is not so: ${part.text}`);
+      if (!part.holds(now())) throw new Error(`false claim in story ${story.name}: ${part.text}`);
       return [wrap(part.text, width)];
   }
 }
@@ -119,14 +119,14 @@ function ledgerTable(pages: readonly Page[], { acceptors }: Cluster): string {
     const written = pages.flatMap(({ entries }, i) =>
       entries.filter((entry) => entry.node === node).map(({ record }) => [i + 1, record] as const),
     );
-    if (written.length === 0) return [[node, '', '(nothing)']];
+    if (written.length === 0) return [[node, '', '(empty)']];
     return written.map(([step, record], i) => [
       i === 0 ? node : '',
       `${step}`,
       parliamentWords.record(record),
     ]);
   });
-  return table([['ledger of', 'at', 'what it says'], ...lines]);
+  return table([['ledger', 'step', 'entry'], ...lines]);
 }
 
 /** One path through a story. */

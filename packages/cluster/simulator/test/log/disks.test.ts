@@ -138,7 +138,7 @@ describe('distinguishing a torn tail from corruption', () => {
       const { violations } = corrupted(i).world.journal;
       expect([i, violations]).toEqual([
         i,
-        [expect.objectContaining({ message: 'n2 failed: its ledger is damaged.' })],
+        [expect.objectContaining({ message: 'n2 failed: its write-ahead log is corrupt.' })],
       ]);
     }
   });

@@ -51,9 +51,7 @@ describe('simulateLog', () => {
     while (!isForgotten(run(seed, { protocol: forgetful }))) seed += 1;
     const found = run(seed, { protocol: forgetful });
     const { run: short } = shrinkLog(found, isForgotten, { protocol: forgetful, replays: 300 });
-    expect(short.violations[0]?.message).toMatch(
-      /^n\d had (?:voted for|taken part in) .* and started again with/,
-    );
+    expect(short.violations[0]?.message).toMatch(/^n\d had (?:voted for|promised) .* but restarted with/);
     expect(short.schedule.moves.length).toBeLessThan(100);
   });
 });
@@ -86,7 +84,7 @@ describe('the election check', () => {
 
   it('reports members whose timeouts expire late', () => {
     const late = withInputs((input) => [input.type === 'tick' ? { ...input, chance: 20 } : input]);
-    expect(messages(late)).toMatch(/there is no leader \d+ ticks after the last fault/);
+    expect(messages(late)).toMatch(/no leader was elected within \d+ ticks of the last fault/);
   });
 });
 
@@ -97,16 +95,13 @@ describe('a log schedule', () => {
   );
 
   it.each([
-    ['chooses single values: leave --log out.', header.replace(',"log":{"timing":{},"limits":{}}', '')],
-    [
-      'resend must be a whole number from 1 up, and is 0.',
-      header.replace('"timing":{}', '"timing":{"resend":0}'),
-    ],
-    ['more is not a field that is known here.', header.replace('"limits":{}', '"limits":{"more":1}')],
+    ['single-decree Paxos schedule: omit --log', header.replace(',"log":{"timing":{},"limits":{}}', '')],
+    ['resend must be an integer >= 1, got 0.', header.replace('"timing":{}', '"timing":{"resend":0}')],
+    ['unknown field log.limits.more', header.replace('"limits":{}', '"limits":{"more":1}')],
     ['line 2: move must be one of propose, read, tick, ', `${header}{"move":"query","node":"n1"}`],
-    ['line 2: chance must be from 0 up to 1 (excluded)', `${header}{"move":"tick","node":"n1","chance":1}`],
+    ['line 2: chance must be at least 0 and less than 1', `${header}{"move":"tick","node":"n1","chance":1}`],
     [
-      'line 2: commands[0] must be a text, and is 7.',
+      'line 2: commands[0] must be a string, got 7.',
       `${header}{"move":"propose","node":"n1","commands":[7]}`,
     ],
   ])('is rejected with a reason: %s', (message, text) => {
@@ -114,6 +109,6 @@ describe('a log schedule', () => {
   });
 
   it('is rejected by readSchedule', () => {
-    expect(() => readSchedule(header)).toThrow('a cluster that keeps a log');
+    expect(() => readSchedule(header)).toThrow('replicated log schedule');
   });
 });

@@ -26,7 +26,7 @@ describe.each(logStories.map((story) => [story.name, story] as const))('the stor
           : part,
       );
       if (story.parts[negated]?.type !== 'claim') continue;
-      expect(() => tellLogStory({ ...story, parts })).toThrow(`the story ${name} claims what is not so`);
+      expect(() => tellLogStory({ ...story, parts })).toThrow(`false claim in story ${name}`);
     }
   });
 
@@ -54,7 +54,7 @@ describe.each(logStories.map((story) => [story.name, story] as const))('the stor
       };
     };
     expect(() => tellLogStory(story, { protocol: { ...deployedLog, openReplica } })).toThrow(
-      'claims what is not so',
+      'false claim in story',
     );
   });
 });

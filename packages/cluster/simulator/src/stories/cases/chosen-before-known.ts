@@ -12,27 +12,27 @@ import { claim, moves, prose, type Story } from '../story.js';
 
 export const chosenBeforeKnown: Story = {
   name: 'chosen-before-known',
-  title: 'Chosen, and nobody knows',
-  summary: '(4,K) is chosen but no learner knows; a new ballot 7 with M in mind ends with K',
+  title: 'A value is chosen before it is learned',
+  summary: 'K is chosen in ballot 4 but not learned; ballot 7 starts with M and adopts K',
   cluster: storyCluster(3, 5),
   words: 'paxos',
   parts: [
     prose(
-      'There are five proposers: p4 has the ballots 4, 9, 14 and so on, p2 has 2, 7, 12. p4 proposes K in ballot 4.',
+      'There are five proposers. p4 owns ballots 4, 9, 14 and so on, and p2 owns 2, 7, 12. p4 proposes K in ballot 4.',
     ),
     moves(propose('p4', 'K'), prepare(4, 'p4', ['a1', 'a2']), deliverRequests('2a', 4, 'p4', ['a1', 'a2'])),
-    prose('Both tell the learner of their votes. Neither message arrives.'),
+    prose('Both acceptors send their votes to the learner, but neither message arrives.'),
     moves(lose('2b', 4, ['a1', 'a2'], ['l'])),
     { type: 'holdings' },
     claim(
-      'K is chosen: a value is chosen when a quorum has voted for it in one ballot, whether anybody knows or not. Nobody does.',
+      'K is chosen, although no node has learned it. A value is chosen as soon as a quorum has voted for it in one ballot.',
       ({ chosen, knows }) =>
         chosen.join() === 'K' && ['l', 'p2', 'p4'].every((node) => knows(node) === undefined),
     ),
-    prose('Now a client wants M of p2. Its first ballot is 2, and too low:'),
+    prose('Now a client submits M to p2. Its first ballot, 2, is too low:'),
     moves(propose('p2', 'M'), deliver('1a', 2, 'p2', 'a2'), deliver('rejected', 2, 'a2', 'p2')),
     moves(fireTimer('p2')),
-    prose('p2 asks a2 and a3. a3 knows of nothing, but any two of three include a1 or a2.'),
+    prose('p2 runs phase 1 with a2 and a3. a3 has not voted, but every majority includes a1 or a2.'),
     moves(prepare(7, 'p2', ['a2', 'a3'])),
     moves(
       deliverRequests('2a', 7, 'p2', ['a2', 'a3']),
@@ -40,7 +40,7 @@ export const chosenBeforeKnown: Story = {
       deliver('chosen', 7, 'l', 'p2'),
     ),
     claim(
-      'Ballot 7 began with M in mind and ended with K. The votes of ballot 4 were not wasted: what a majority has voted for is what every later majority reports.',
+      'Ballot 7 started with M but chose K. The votes of ballot 4 were not wasted: once a majority has voted for a value, every later majority reports it.',
       ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K' && knows('p2') === 'K',
     ),
   ],

@@ -37,25 +37,27 @@ const opening: readonly Move[] = [
 
 export const duel: Story = {
   name: 'duel',
-  title: 'Two proposers duel for ever',
-  summary: 'each overtakes the other, and the states repeat up to ballot numbers',
+  title: 'Duelling proposers livelock',
+  summary: 'each preempts the other, and the states repeat with higher ballot numbers',
   cluster: storyCluster(3, 2, { timing: { ...defaultTiming, backoff: { least: 50, most: 50 } } }),
   words: 'paxos',
   parts: [
     prose(
-      'p0 wants A, p1 wants B. p0 has the even ballots, p1 the odd ones. a3 is down; a1 and a2 are a majority. A message 2a takes 60 ms, any other 5 ms, and a proposer waits 50 ms when it was refused. So the first message of its next ballot is there 60 ms after the refusal was sent, just before the votes of the other can be cast.',
+      'p0 tries to get A chosen, and p1 tries B. p0 owns the even ballots and p1 the odd ones. a3 is down, so the only majority is a1 and a2. A 2a message takes 60 ms and every other message 5 ms. After a rejection, a proposer backs off for 50 ms. Its next 1a therefore arrives 60 ms after the rejection was sent, just ahead of the 2a from the other proposer.',
     ),
     moves(opening),
     moves(preempt('p0', 0, 2), preempt('p1', 1, 3), preempt('p0', 2, 4)),
-    prose('By now each has heard of the other. Keep in mind how things are here, and see what comes next.'),
+    prose(
+      'Each proposer has now been preempted by the other. Compare this state with the state after the next round.',
+    ),
     { type: 'remember', name: 'round' },
     moves(preempt('p1', 3, 5), preempt('p0', 4, 6)),
     claim(
-      'Now everything is as it was before these last steps: what a1, a2, p0 and p1 hold, and what is on its way between them. Only every ballot number is higher by 2; and so is the count of failures, by 1, which makes no difference while the waiting is always the same.',
+      'The state has repeated: a1, a2, p0, p1 and the messages in flight between them are the same as before this round, except that every ballot number is higher by 2. Each failure count is also higher by 1, which has no effect because the backoff is constant.',
       ({ everything, remembered }) => everything(2) === remembered('round'),
     ),
     claim(
-      'So the same steps can follow, and again, for ever. Nobody has voted, no rule was broken, and nothing is ever chosen. Paxos never chooses two values, but it may choose none: where messages may take any time, no algorithm can promise both.',
+      'The same steps can therefore repeat forever. Every step follows the protocol, but no acceptor votes and no value is ever chosen. Paxos never chooses two values, but it may choose none: with unbounded message delays, no algorithm can guarantee both safety and termination.',
       ({ chosen, vote }) => chosen.length === 0 && two.every((acceptor) => vote(acceptor) === undefined),
     ),
   ],
@@ -63,20 +65,20 @@ export const duel: Story = {
 
 export const backOff: Story = {
   name: 'back-off',
-  title: 'Two proposers, and a duel that ends',
-  summary: 'begins like the duel; waiting grows, by chance, and one gets through',
+  title: 'Randomized backoff ends the duel',
+  summary: 'starts like the duel, but the backoff grows and is random, so one proposer wins',
   cluster: storyCluster(3, 2),
   words: 'paxos',
   parts: [
     prose(
-      'The beginning is that of the story "duel", with messages as slow. But now a proposer waits a time by chance: 50 ms after its first failure, 50 to 100 ms after the second, 50 to 200 ms after the third, and so on up to 2 s.',
+      'This scenario starts like "duel", with the same message delays. This time the backoff is randomized and exponential: 50 ms after the first failure, 50 to 100 ms after the second, 50 to 200 ms after the third, and so on up to 2 s.',
     ),
     moves(opening),
     moves(preempt('p0', 0, 2), preempt('p1', 1, 3), preempt('p0', 2, 4, 0.04)),
-    prose('Now p1 is overtaken for the second time, and chance has it wait for long:'),
+    prose('Now p1 is preempted for the second time, and draws a long backoff:'),
     moves(deliverRequests('2a', 3, 'p1', ['a1', 'a2']), deliver('rejected', 3, 'a1', 'p1', 0.9)),
     claim(
-      "p0's messages 2a take 60 ms. p1's next message 1a would be there 10 ms after its waiting: it cannot be in time any more.",
+      "p0's 2a messages take 60 ms. p1's next 1a would arrive only after its backoff and 10 ms of message delays, too late to preempt them.",
       ({ facts }) => {
         const last = facts.findLast((fact) => fact.type === 'waits');
         return last?.type === 'waits' && last.who === 'p1' && last.delay + 10 > 65;
@@ -85,7 +87,7 @@ export const backOff: Story = {
     moves(deliverRequests('2a', 4, 'p0', ['a1', 'a2']), deliverResponses('2b', 4, ['a1', 'a2'], 'l')),
     moves(deliver('chosen', 4, 'l', 'p1')),
     claim(
-      'A is chosen, in ballot 4, and p1 knows it before its waiting is over: it begins no other ballot. The times from which chance chooses become longer with every failure, up to 2 s: so where messages take less than that, one of the two gets through sooner or later.',
+      'A is chosen in ballot 4. p1 learns this before its backoff expires, so it does not start another ballot. The backoff range grows with every failure, up to 2 s, so one proposer eventually succeeds as long as message delays are shorter than that.',
       ({ chosen, knows }) => chosen.join() === 'A' && knows('p1') === 'A',
     ),
   ],

@@ -3,23 +3,23 @@ import { claim, moves, prose, type Story } from '../story.js';
 
 export const freeChoice: Story = {
   name: 'free-choice',
-  title: 'A quorum in which nobody has voted leaves the choice free',
-  summary: 'why a proposer may take its own value although another acceptor has voted',
+  title: 'A quorum without votes allows any value',
+  summary: 'why a proposer may use its own value although another acceptor has voted',
   cluster: storyCluster(3, 3),
   words: 'paxos',
   parts: [
-    prose('p1 gets as far as one vote: A has a1, and its messages to a2 and a3 are slow.'),
+    prose('p1 gets only one vote for A, from a1. Its 2a messages to a2 and a3 are delayed.'),
     moves(propose('p1', 'A'), prepare(1, 'p1', ['a1', 'a2']), deliverRequests('2a', 1, 'p1', ['a1'])),
-    prose('p2, whose client wants K, asks the two others. Neither has voted.'),
+    prose('A client submits K to p2, which runs phase 1 with a2 and a3. Neither has voted.'),
     moves(propose('p2', 'K'), prepare(2, 'p2', ['a2', 'a3'])),
     claim(
-      'a1 has voted for A all the same. Why is K safe? For A, ballot 1 would need a vote of a2 or a3. They had not voted when they promised ballot 2, and after that they do not vote in ballot 1.',
+      'Why is K safe, although a1 has voted for A? To choose A, ballot 1 needs a vote from a2 or a3. They had not voted when they promised ballot 2, and that promise prevents them from voting in ballot 1.',
       ({ vote, chosen }) => vote('a1')?.val === 'A' && vote('a2') === undefined && chosen.length === 0,
     ),
-    prose('See what becomes of the slow messages of ballot 1:'),
+    prose('Now the delayed messages of ballot 1 arrive:'),
     moves(deliverRequests('2a', 1, 'p1', ['a2', 'a3'])),
     prose(
-      'Ballot 2 goes on, and it may have the vote of a1, too: a vote in one ballot does not bind it in a higher one.',
+      'Ballot 2 continues, and a1 can vote in it too: an earlier vote does not restrict how an acceptor votes in a higher ballot.',
     ),
     moves(deliverRequests('2a', 2, 'p2', ['a2', 'a3', 'a1']), deliverResponses('2b', 2, ['a2', 'a3'], 'l')),
     { type: 'holdings' },

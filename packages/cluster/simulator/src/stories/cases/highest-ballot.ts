@@ -2,7 +2,7 @@ import { crash, deliverRequests, deliverResponses, lose, prepare, propose, story
 import { claim, moves, prose, type Story } from '../story.js';
 
 const proposesK = claim(
-  'A has two votes and K one, and K it is: how many voted for a value does not matter.',
+  'p3 proposes K, although A has two votes and K only one. The number of votes does not matter.',
   ({ facts }) =>
     facts.some(
       (fact) =>
@@ -15,12 +15,14 @@ const proposesK = claim(
 
 export const highestBallot: Story = {
   name: 'highest-ballot',
-  title: 'The highest ballot counts, not the most votes',
-  summary: 'a quorum reports (1,A), (1,A), (2,K): K must be proposed, and here is why',
+  title: 'The highest ballot wins, not the most votes',
+  summary: 'a quorum reports (1,A), (1,A) and (2,K): why K must be proposed',
   cluster: storyCluster(5, 4),
   words: 'paxos',
   parts: [
-    prose('Three of five acceptors are a majority. Ballot 1 gets two votes for A, ballot 2 one for K.'),
+    prose(
+      'There are five acceptors, so a majority is three. Ballot 1 gets two votes for A, and ballot 2 gets one vote for K.',
+    ),
     moves(
       propose('p1', 'A'),
       prepare(1, 'p1', ['a1', 'a2', 'a3']),
@@ -30,18 +32,18 @@ export const highestBallot: Story = {
     moves(propose('p2', 'K'), prepare(2, 'p2', ['a3', 'a4', 'a5']), deliverRequests('2a', 2, 'p2', ['a3'])),
     { type: 'holdings' },
     claim(
-      'Nothing is chosen yet. p3 asks a1, a2 and a3, with M in mind.',
+      'No value is chosen yet. A client submits M to p3, which runs phase 1 with a1, a2 and a3.',
       ({ chosen }) => chosen.length === 0,
     ),
     {
       type: 'branch',
       name: 'nothing-chosen',
-      title: 'Where nothing was chosen',
+      title: 'Case 1: no value was chosen',
       parts: [
         moves(propose('p3', 'M'), prepare(3, 'p3', ['a1', 'a2', 'a3'])),
         proposesK,
         prose(
-          'When K was proposed in ballot 2, a majority had promised ballot 2 without having voted: so A was not chosen in ballot 1, and cannot be any more. The vote for K says as much. Two votes for A say nothing of the kind about ballot 2.',
+          'K could be proposed in ballot 2 only because a majority had promised that ballot without having voted. The vote for K therefore proves that A was not chosen in ballot 1, and never will be. The two votes for A prove nothing about ballot 2.',
         ),
         moves(
           deliverRequests('2a', 3, 'p3', ['a1', 'a2', 'a3']),
@@ -53,17 +55,17 @@ export const highestBallot: Story = {
     {
       type: 'branch',
       name: 'chosen',
-      title: 'Where K had been chosen',
+      title: 'Case 2: K was already chosen',
       parts: [
-        prose('The same again, but this time a4 and a5 get the message of ballot 2, vote, and crash.'),
+        prose('This time, a4 and a5 first receive the 2a of ballot 2, vote, and crash.'),
         moves(deliverRequests('2a', 2, 'p2', ['a4', 'a5']), crash('a4', 'a5')),
         claim(
-          'K is chosen now. p3 asks the three that are left, and they tell it what they told it above.',
+          'K is now chosen. p3 runs phase 1 with the three remaining acceptors, and gets the same responses as in case 1.',
           ({ chosen }) => chosen.join() === 'K',
         ),
         moves(propose('p3', 'M'), prepare(3, 'p3', ['a1', 'a2', 'a3'])),
         proposesK,
-        prose('Here A would have been wrong: a second value would have been chosen.'),
+        prose('Proposing A would have been unsafe here: a second value would have been chosen.'),
       ],
     },
   ],

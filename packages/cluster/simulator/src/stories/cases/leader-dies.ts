@@ -26,7 +26,7 @@ function crashBranch(
       moves(propose('p1', 'M'), prepare(1, 'p1', quorum)),
       moves(deliverRequests('2a', 1, 'p1', quorum), deliverResponses('2b', 1, quorum, 'l')),
       claim(
-        `${explanation} ${val} is chosen, and nothing else.`,
+        `${explanation} Only ${val} is chosen.`,
         ({ chosen, knows }) => chosen.join() === val && knows('l') === val,
       ),
     ],
@@ -35,60 +35,62 @@ function crashBranch(
 
 export const leaderDies: Story = {
   name: 'leader-dies',
-  title: 'A leader dies',
-  summary: 'after its 2a reached none, one, two; after its value was chosen',
+  title: 'The leader crashes',
+  summary: 'after its 2a reaches zero, one or two acceptors, or after its value is chosen',
   cluster: storyCluster(5, 2),
   words: 'paxos',
   parts: [
-    prose('p0 leads with ballot 0, and has asked all five acceptors for votes for K. Three are a majority.'),
+    prose(
+      'There are five acceptors, so a majority is three. p0 leads ballot 0, and sends a 2a for K to all five.',
+    ),
     moves(propose('p0', 'K'), prepare(0, 'p0', ['a1', 'a2', 'a3'])),
     prose(
-      'It is going to die. p1, whose client wants M, will take over with ballot 1. What it finds depends on how far p0 came.',
+      'p0 is about to crash. p1, whose client submits M, will take over with ballot 1. The outcome depends on how far p0 got.',
     ),
     crashBranch(
       'nobody',
-      'Its 2a reached nobody',
+      'The 2a reached no acceptor',
       [],
       ['a1', 'a2', 'a3'],
       'M',
-      'K has left no trace, so p1 is free.',
+      'No acceptor voted for K, so p1 may propose any value.',
     ),
     crashBranch(
       'one-met',
-      'Its 2a reached one acceptor, who is asked',
+      "The 2a reached one acceptor, which is in p1's quorum",
       ['a1'],
       ['a1', 'a2', 'a3'],
       'K',
-      'One vote was not enough to choose K, but p1 cannot know that nobody else has voted.',
+      'One vote was not enough to choose K, but p1 cannot rule out that the remaining acceptors voted too.',
     ),
     crashBranch(
       'one-missed',
-      'Its 2a reached one acceptor, who is not asked',
+      "The 2a reached one acceptor, which is outside p1's quorum",
       ['a1'],
       ['a2', 'a3', 'a4'],
       'M',
-      'Ballot 0 has the vote of a1, and may get that of a5: too few.',
+      "Ballot 0 has a1's vote and could still get a5's, but two votes are not a majority.",
     ),
     crashBranch(
       'two-met',
-      'Its 2a reached two acceptors, of whom one is asked',
+      "The 2a reached two acceptors, and one is in p1's quorum",
       ['a1', 'a2'],
       ['a2', 'a3', 'a4'],
       'K',
-      'One report is as good as two.',
+      'A single reported vote is enough to make p1 adopt K.',
     ),
     crashBranch(
       'two-missed',
-      'Its 2a reached two acceptors, of whom none is asked',
+      "The 2a reached two acceptors, both outside p1's quorum",
       ['a1', 'a2'],
       ['a3', 'a4', 'a5'],
       'M',
-      'K was one vote short, and a majority has promised that it will never have it.',
+      'K was one vote short, and the other three acceptors have promised not to vote in ballot 0.',
     ),
     {
       type: 'branch',
       name: 'chosen',
-      title: 'After it was chosen, before anyone knew',
+      title: 'K was chosen, but not yet learned',
       parts: [
         moves(
           deliverRequests('2a', 0, 'p0', ['a1', 'a2', 'a3']),
@@ -96,7 +98,7 @@ export const leaderDies: Story = {
           crash('p0'),
         ),
         claim(
-          'K is chosen, and nobody knows. Whichever three acceptors p1 asks, at least one of them has voted for K.',
+          'K is chosen, but no node has learned it. Any three acceptors that respond to p1 include at least one that voted for K.',
           ({ chosen, quorums, vote, knows }) =>
             chosen.join() === 'K' &&
             knows('l') === undefined &&
@@ -115,7 +117,7 @@ export const leaderDies: Story = {
           deliverResponses('2b', 1, ['a3', 'a4', 'a5'], 'l'),
         ),
         claim(
-          'K stays chosen, and now it is known.',
+          'K remains chosen, and has now been learned.',
           ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K',
         ),
       ],

@@ -54,15 +54,15 @@ const executed = ({ world }: LogStoryState, slot: number): boolean =>
 /** The example in section 3 of "Paxos Made Simple" (Lamport, 2001), with smaller slot numbers. */
 const newLeader: LogStory = {
   name: 'new-leader',
-  title: 'A new leader, and the gaps in the log',
-  summary: 'it knows 1-10, 13 and 15 of a log, must keep 14 and 16, and fills 11 and 12',
+  title: 'A new leader fills the gaps in the log',
+  summary: 'it has learned slots 1-10, 13 and 15, must keep 14 and 16, and fills 11 and 12',
   cluster: clusterOf(['p', ...acceptors], { name: 'story', quorums: { type: 'explicit', quorums } }),
   timing: { patience: { least: 2, most: 12 } },
   // As in the paper, every 2a goes to all acceptors.
   limits: { inFlight: 16, spare: 3 },
   parts: [
     claim(
-      'The servers of a log agree on one command for each slot. p is their leader. The votes of a1, a2 and a3 count, and any two of them are a majority.',
+      'The members of a replicated log agree on one command per slot. p is the leader. A quorum is any two of a1, a2 and a3.',
       ({ world }) => sameList(world.cluster.acceptors, ['p', ...acceptors]),
     ),
     scene((world) => {
@@ -74,7 +74,7 @@ const newLeader: LogStory = {
       deliverAll(world);
     }),
     claim(
-      'p has done phase 1 of ballot 0, once for all slots. Since then each command costs phase 2 alone: c1 to c10 are chosen in the slots 1 to 10, and everybody has executed them.',
+      'p has run phase 1 of ballot 0 once for all slots, so each command needs only phase 2. Commands c1 to c10 are chosen in slots 1 to 10, and every member has executed them.',
       (now) =>
         sameList(now.chosen(0), slots(1, 10)) && executed(now, 10) && now.reported('p', 0).length === 0,
     ),
@@ -86,12 +86,12 @@ const newLeader: LogStory = {
       });
     }),
     claim(
-      'It need not wait for one slot before it begins the next. It asks for votes for c11 to c16, and most of these messages are lost.',
+      'The leader can propose in a slot before the previous one is chosen. It sends 2a messages for c11 to c16, and most of them are lost.',
       (now) => slots(11, 16).every((slot) => now.named(0, slot) === `c${slot}`),
     ),
     { type: 'table', rows: (now) => votesTable(now, 0) },
     claim(
-      'p has the votes of a majority for the slots 13 and 15. It knows the commands 1 to 10, 13 and 15, and cannot execute the last two: nobody knows what comes before them.',
+      'p has received a quorum of votes for slots 13 and 15. It has learned commands 1 to 10, 13 and 15, but cannot execute the last two because of the gaps before them.',
       (now) => sameList(now.knows('p', 0), [...slots(1, 10), 13, 15]) && executed(now, 10),
     ),
     scene((world) => {
@@ -104,17 +104,17 @@ const newLeader: LogStory = {
       });
     }),
     claim(
-      'Then p loses touch with the others, and its time as leader ends. When it hears them again, all but a2, it becomes the new leader, in ballot 4. Again it does phase 1 once, for all slots after the 10 that it has executed: a1 and a3 promise, and report their votes.',
+      'p is then partitioned from the others, and steps down. When it can reach a1 and a3 again, it becomes the new leader in ballot 4. It runs phase 1 once for all slots after slot 10, the last that it executed. a1 and a3 promise, and report their votes.',
       (now) => sameList(now.promised('p', 4), ['a1', 'a3']) && now.named(4, 11) !== undefined,
     ),
     claim(
-      'They have voted in the slots 13 to 16. So there is no choice in 14 and 16, where c14 and c16 might be chosen. In 13 and 15 they say what p knows. Nobody has voted in 11 and 12.',
+      'The reported votes are for slots 13 to 16. p must propose c14 and c16 again, because they may have been chosen. The votes for slots 13 and 15 confirm what p has learned. No votes are reported for slots 11 and 12.',
       (now) =>
         sameList(now.reported('p', 4), [13, 14, 15, 16]) &&
         slots(13, 16).every((slot) => now.named(4, slot) === `c${slot}`),
     ),
     claim(
-      'p could put new commands there. But these would come before commands that were proposed earlier, so it fills the gap at once with no-ops, which do nothing.',
+      'p could put new commands in those two slots, but they would then be ordered before commands that were proposed earlier. Instead, it immediately fills the gap with no-ops.',
       (now) =>
         sameList(
           [11, 12].map((slot) => now.named(4, slot) ?? ''),
@@ -128,11 +128,11 @@ const newLeader: LogStory = {
     }),
     { type: 'table', rows: (now) => votesTable(now, 4) },
     claim(
-      'Now all slots are chosen, and everybody executes through 16.',
+      'All slots are now chosen, and every member executes the log up to slot 16.',
       (now) => sameList(now.chosen(4), slots(11, 16)) && executed(now, 16),
     ),
     claim(
-      'The clients of c11 and c12 are told that their commands were not executed, and never will be: they can propose them again.',
+      'The clients of c11 and c12 are notified that their commands were not executed and never will be, so it is safe to retry them.',
       ({ world }) => {
         const denied = world.journal.requests.filter(({ outcome }) => outcome?.type === 'not-executed');
         return sameList(
@@ -146,7 +146,7 @@ const newLeader: LogStory = {
       deliverAll(world);
     }),
     claim(
-      'The next command, c17, costs phase 2 alone again.',
+      'The next command, c17, again needs only phase 2.',
       (now) =>
         sameList(now.chosen(4), slots(11, 17)) &&
         now.world.journal.events.filter(({ action }) => action === 'Phase1a').length === 2,
@@ -156,11 +156,11 @@ const newLeader: LogStory = {
 
 function votesTable(now: LogStoryState, bal: number): readonly (readonly string[])[] {
   return [
-    ['slot', `named in ballot ${bal}`, 'votes of'],
+    ['slot', `proposed in ballot ${bal}`, 'votes'],
     ...slots(11, 16).map((slot) => {
       const voters = acceptors.filter((acceptor) => now.votes(acceptor, bal).includes(slot));
-      const chosen = now.chosen(bal).includes(slot) ? ': chosen' : '';
-      return [`${slot}`, now.named(bal, slot) ?? '', `${voters.join(', ') || 'nobody'}${chosen}`];
+      const chosen = now.chosen(bal).includes(slot) ? ' (chosen)' : '';
+      return [`${slot}`, now.named(bal, slot) ?? '', `${voters.join(', ') || 'none'}${chosen}`];
     }),
   ];
 }

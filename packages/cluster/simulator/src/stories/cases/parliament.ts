@@ -12,32 +12,32 @@ function deliverQuery(from: string, to: string): Move {
 
 export const parliament: Story = {
   name: 'parliament',
-  title: 'Election, bill, law',
-  summary: 'in the words of the part-time parliament: who writes what, and when',
+  title: 'The part-time parliament',
+  summary: "Paxos in the terms of Lamport's parable: who writes what in a ledger, and when",
   cluster: clusterOf(['Ada', 'Ben', 'Cleo']),
   words: 'parliament',
   parts: [
     prose(
-      'Ada, Ben and Cleo are the legislators. Each comes to the Chamber and leaves as they like, and each has a ledger, written in ink that does not fade. Two of the three are a majority. They talk through messengers, who may be slow or lose their way, and talk to themselves the same way. What somebody must not forget is in the ledger before any messenger leaves. Ada may call the ballots 0, 3, 6 and so on, Ben 1, 4, 7, Cleo 2, 5, 8. Cleo is at sea.',
+      'Ada, Ben and Cleo are the legislators, and any two of them are a majority. They enter and leave the Chamber as they please, and each keeps a ledger in indelible ink. They communicate, even with themselves, through messengers who may be slow or get lost. Anything that a legislator must remember is written in the ledger before a messenger leaves. Ada may call ballots 0, 3, 6 and so on, Ben 1, 4, 7, and Cleo 2, 5, 8. Cleo is away at sea.',
     ),
     moves(crash('Cleo')),
-    prose('The election. Ben calls a ballot, and must hear from a majority what they voted for last.'),
+    prose('First, the election. Ben calls a ballot, and needs a majority to report their last votes.'),
     moves(propose('Ben', bridge), prepare(1, 'Ben', ['Ben', 'Ada'])),
-    prose('The bill. The president has it voted on.'),
+    prose('Next, the bill. The president puts it to a vote.'),
     moves(deliverRequests('2a', 1, 'Ben', ['Ben', 'Ada'])),
     claim(
-      'From here on it is law, though nobody knows: a majority of the ledgers has it.',
+      'The bill is now law, because it is recorded in a majority of the ledgers, although no legislator knows this yet.',
       ({ chosen, knows }) =>
         chosen.join() === bridge &&
         ['Ada', 'Ben', 'Cleo'].every((legislator) => knows(legislator) === undefined),
     ),
-    prose('The law. Those who voted send word of it.'),
+    prose('Finally, the law. The voters announce their votes.'),
     moves(deliverResponses('2b', 1, ['Ben', 'Ada'], 'Ben')),
     prose(
-      'Ada leaves before word has come to her, and comes back later. What she must not forget is in her ledger.',
+      'Ada leaves before the news reaches her, and returns later. Her ledger holds everything that she must remember.',
     ),
     moves(crash('Ada'), [{ move: 'restart', node: 'Ada' }]),
-    prose('Cleo comes home, and wants another law.'),
+    prose('Cleo returns from sea, and tries to pass a different law.'),
     moves(
       [{ move: 'restart', node: 'Cleo' }],
       propose('Cleo', 'Build a ferry'),
@@ -47,18 +47,18 @@ export const parliament: Story = {
       deliverRequests('2a', 2, 'Cleo', ['Cleo', 'Ada']),
       deliverResponses('2b', 2, ['Cleo', 'Ada'], 'Cleo'),
     ),
-    prose('Ada would like to know what the law is.'),
+    prose('Ada asks what the law is.'),
     moves(
       [{ move: 'query', node: 'Ada' }, deliverQuery('Ada', 'Ben')],
       [deliver('chosen', 1, 'Ben', 'Ada')[0] as Move],
     ),
     claim(
-      'All three know one law, and it is the first that was passed.',
+      'All three now know the same law: the first one that was passed.',
       ({ chosen, knows }) =>
         chosen.join() === bridge &&
         ['Ada', 'Ben', 'Cleo'].every((legislator) => knows(legislator) === bridge),
     ),
-    prose('The ledgers, and with which of the steps above each line was written:'),
+    prose('These are the ledgers, with the step in which each entry was written:'),
     { type: 'ledgers' },
   ],
 };

@@ -5,12 +5,12 @@ const all = ['a1', 'a2', 'a3', 'a4', 'a5', 'a6'];
 
 export const sixAcceptors: Story = {
   name: 'six-acceptors',
-  title: 'Six acceptors, and a quorum that misses the highest vote of all',
-  summary: 'the highest vote that is reported decides, though there is a higher one',
+  title: 'Six acceptors: a quorum misses the highest vote',
+  summary: 'the highest reported vote determines the value, even if a higher one exists',
   cluster: storyCluster(6, 5),
   words: 'paxos',
   parts: [
-    prose('Of six acceptors it takes four. Three ballots get one or two votes each.'),
+    prose('There are six acceptors, so a majority is four. Three ballots get one or two votes each.'),
     moves(
       propose('p1', 'A'),
       prepare(1, 'p1', ['a1', 'a2', 'a3', 'a4']),
@@ -30,19 +30,19 @@ export const sixAcceptors: Story = {
     ),
     { type: 'holdings' },
     claim(
-      'The highest vote of all is that of a6, for A in ballot 3; and most votes are for A, too.',
+      "The highest vote is a6's, for A in ballot 3. A also has the most votes.",
       ({ vote, chosen }) => vote('a6')?.bal === 3 && vote('a6')?.val === 'A' && chosen.length === 0,
     ),
-    prose('p4 asks a1, a2, a3 and a4. It does not hear of a6.'),
+    prose("p4 runs phase 1 with a1, a2, a3 and a4, so it does not see a6's vote."),
     moves(propose('p4', 'M'), prepare(4, 'p4', ['a1', 'a2', 'a3', 'a4'])),
     claim(
-      'K, and rightly. That p4 missed the vote of a6 does no harm: for A, ballot 3 would need three votes more, but only a5 can still vote there. The four who were asked take part in ballot 4 and never vote in ballot 3 again.',
+      "p4 proposes K, which is safe although it missed a6's vote. To choose A, ballot 3 needs three more votes, but only a5 can still vote in it. The other four have promised ballot 4, and will never vote in ballot 3.",
       ({ facts, maxBal }) =>
         facts.some((fact) => fact.type === 'proposes' && fact.who === 'p4' && fact.val === 'K') &&
         ['a1', 'a2', 'a3', 'a4'].every((acceptor) => maxBal(acceptor) === 4) &&
         maxBal('a5') === 3,
     ),
-    prose('The rest of ballot 3 comes too late:'),
+    prose('The remaining 2a messages of ballot 3 arrive too late:'),
     moves(deliverRequests('2a', 3, 'p3', ['a1', 'a2', 'a3', 'a4', 'a5'])),
     moves(deliverRequests('2a', 4, 'p4', all), deliverResponses('2b', 4, ['a1', 'a2', 'a3', 'a4'], 'l')),
     claim('K is chosen.', ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K'),

@@ -8,13 +8,13 @@ function quorumBranch(quorum: readonly [NodeId, NodeId], val: string, explanatio
   return {
     type: 'branch',
     name: `${first}-${second}`,
-    title: `p3 asks ${first} and ${second}`,
+    title: `p3's quorum is ${first} and ${second}`,
     parts: [
       prose(explanation),
       moves(propose('p3', 'M'), prepare(3, 'p3', quorum)),
       moves(deliverRequests('2a', 3, 'p3', quorum), deliverResponses('2b', 3, quorum, 'l')),
       claim(
-        `So ${val} is chosen, and it is the only value that is.`,
+        `${val} is the only chosen value.`,
         ({ chosen, knows }) => chosen.join() === val && knows('l') === val,
       ),
     ],
@@ -24,19 +24,19 @@ function quorumBranch(quorum: readonly [NodeId, NodeId], val: string, explanatio
 const sameAnswers: Part = {
   type: 'branch',
   name: 'same-answers',
-  title: 'Why two must be enough, and why they decide',
+  title: 'Why two promises must determine the value',
   parts: [
     prose(
-      'Go back to the table. Now the message that was on its way arrives: a3 votes for K in ballot 2. Then a3 crashes.',
+      'Return to the state in the first table. This time the delayed 2a arrives, so a3 votes for K in ballot 2. Then a3 crashes.',
     ),
     moves(deliverRequests('2a', 2, 'p2', ['a3']), crash('a3')),
     claim(
-      'K is chosen: a2 and a3 are a majority. Nobody has been told so.',
+      'K is chosen, because a2 and a3 are a majority, but no node has learned it.',
       ({ chosen }) => chosen.join() === 'K',
     ),
     moves(propose('p3', 'M'), prepare(3, 'p3', ['a1', 'a2'])),
     claim(
-      'a1 and a2 have told p3 exactly what they told it above, where nothing was chosen. From these two answers p3 cannot know which of the two stories it is in. In this one any value but K would be a second chosen value. So K it must be, in both.',
+      'a1 and a2 sent p3 exactly the same promises as in the earlier case, where no value had been chosen, so p3 cannot distinguish the two cases. In this one, any value other than K would become a second chosen value. p3 must therefore propose K in both.',
       ({ facts, chosen }) => {
         const proposal = facts.find((fact) => fact.type === 'proposes' && fact.who === 'p3');
         return (
@@ -57,52 +57,56 @@ const twoAnswers = JSON.stringify([
 
 export const threeAcceptors: Story = {
   name: 'three-acceptors',
-  title: 'Three acceptors, of whom a majority must be enough',
-  summary: 'they hold (1,A), (2,K), nothing: what each pair allows, what all show',
+  title: 'Three acceptors: any majority must be enough',
+  summary: 'last votes (1,A), (2,K) and none: which value each quorum allows',
   cluster: storyCluster(3, 4),
   words: 'paxos',
   parts: [
     prose(
-      'Two of the three acceptors a1, a2 and a3 are a majority. There are four proposers: p1 has the ballots 1, 5, 9 and so on, p2 has 2, 6, 10, and p3 has 3, 7, 11. First, how it comes about that they hold different votes.',
+      'Any two of the acceptors a1, a2 and a3 are a majority. There are four proposers. p1 owns ballots 1, 5, 9 and so on, p2 owns 2, 6, 10, and p3 owns 3, 7, 11. The first two ballots leave the acceptors with different votes.',
     ),
     moves(propose('p1', 'A'), prepare(1, 'p1', ['a1', 'a2']), deliverRequests('2a', 1, 'p1', ['a1'])),
     moves(lose('2a', 1, ['p1'], ['a2', 'a3'])),
     moves(propose('p2', 'K'), prepare(2, 'p2', ['a2', 'a3']), deliverRequests('2a', 2, 'p2', ['a2'])),
-    prose("p2's message to a3 is still on its way. This is where they are:"),
+    prose("p2's 2a to a3 is still in flight. The acceptors are now in this state:"),
     { type: 'holdings' },
     claim(
-      'Nothing is chosen: no value has two votes in one ballot.',
+      'No value is chosen, because none has two votes in the same ballot.',
       ({ vote, chosen }) =>
         chosen.length === 0 &&
         JSON.stringify(['a1', 'a2', 'a3'].map(vote)) ===
           JSON.stringify([{ bal: 1, val: 'A' }, { bal: 2, val: 'K' }, undefined]),
     ),
     prose(
-      'Now p3 has a client who wants M. What it may propose depends on whom it asks. Here are all cases, each from this table on.',
+      'Now a client submits M to p3. The value that p3 may propose depends on which acceptors respond. Each of the following cases starts from this state.',
     ),
-    quorumBranch(['a1', 'a2'], 'K', 'The vote of the higher ballot counts: ballot 2, for K.'),
+    quorumBranch(
+      ['a1', 'a2'],
+      'K',
+      'The vote with the higher ballot determines the value: K, from ballot 2.',
+    ),
     quorumBranch(
       ['a1', 'a3'],
       'A',
-      'Only a1 has voted. That a2 voted in a higher ballot p3 does not hear, and need not.',
+      "Only a1 reports a vote. p3 does not see a2's vote in a higher ballot, and does not need to.",
     ),
-    quorumBranch(['a2', 'a3'], 'K', 'Only a2 has voted.'),
+    quorumBranch(['a2', 'a3'], 'K', 'Only a2 reports a vote.'),
     {
       type: 'branch',
       name: 'all-three',
-      title: 'p3 asks all three',
+      title: 'p3 reaches all three acceptors',
       parts: [
         moves(propose('p3', 'M'), deliverRequests('1a', 3, 'p3', ['a1', 'a2', 'a3'])),
         { type: 'holdings' },
         claim(
-          'Who sees all three answers sees more: ballot 1 has one vote, ballot 2 has one, and nobody will vote there any more, for all take part in ballot 3. So nothing was chosen below 3, and nothing will be. Even M would do no harm.',
+          'All three promises together reveal more. Ballots 1 and 2 have one vote each and cannot get another, because every acceptor has promised ballot 3. No value was or will be chosen below ballot 3, so even M would be safe.',
           ({ chosen, maxBal }) =>
             chosen.length === 0 && ['a1', 'a2', 'a3'].every((acceptor) => maxBal(acceptor) === 3),
         ),
-        prose('But p3 must not wait for a third answer. The acceptor that owes it may be down for ever:'),
+        prose('But p3 must not wait for a third promise, because that acceptor may never recover:'),
         moves(crash('a3'), deliverResponses('1b', 3, ['a1', 'a2'], 'p3')),
         claim(
-          'With two answers it goes on, and takes K. That is more careful than was needed here.',
+          'p3 proceeds with two promises and proposes K, which is more conservative than necessary in this case.',
           ({ facts }) =>
             facts.some((fact) => fact.type === 'proposes' && fact.who === 'p3' && fact.val === 'K'),
         ),
