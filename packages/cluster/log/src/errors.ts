@@ -26,14 +26,15 @@ export function lengthError(
   if (length <= limit) return undefined;
   return new LogError(
     'not-executed',
-    `the command has ${length} bytes, and may have ${limit}: store it elsewhere, and propose its name.`,
+    `the command is ${length} bytes, which exceeds the limit of ${limit}. ` +
+      'Store the data elsewhere and propose a reference to it.',
   );
 }
 
 /** The error for a failed read barrier. A barrier has no effect, so it is always safe to retry. */
 export function barrierError(member: string, type: 'not-executed' | 'unknown'): LogError {
   const code = type === 'unknown' ? 'outcome-unknown' : type;
-  return new LogError(code, `${member} could not find out how far the log is: ask again.`);
+  return new LogError(code, `${member} could not determine the current commit index; it is safe to retry.`);
 }
 
 /** The error for a failed command. */
@@ -41,10 +42,11 @@ export function outcomeError(member: string, type: 'not-executed' | 'unknown'): 
   return type === 'not-executed'
     ? new LogError(
         'not-executed',
-        `${member} could not have it executed, and it never will be: propose it again.`,
+        `${member} could not commit the command, and it will never be executed; it is safe to retry.`,
       )
     : new LogError(
         'outcome-unknown',
-        `${member} cannot tell whether it was executed, or will be: look for it in the log.`,
+        `${member} could not determine whether the command was or will be executed. ` +
+          'Check the log before retrying.',
       );
 }

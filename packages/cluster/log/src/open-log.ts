@@ -157,7 +157,9 @@ function storedMembers(
 function openDisk({ data, id, cluster = 'log', transport }: LogOptions): MemberDisk {
   // Members with a custom transport usually share a process, as in tests, and need no warning.
   if (data === undefined && transport === undefined) {
-    const message = `${id} keeps nothing on a disk: when its process ends, all is gone, and it cannot come back. Give it a folder as "data", or memoryLogDisk() if it may be so.`;
+    const message =
+      `${id} has no persistent storage: when its process exits, it loses all data and cannot rejoin. ` +
+      'Set "data" to a directory, or to memoryLogDisk() if this is intended.';
     process.emitWarning(message, { type: 'SynodWarning', code: 'no-data' });
   }
   return typeof data === 'string'

@@ -100,12 +100,12 @@ const maxCommandBytesCeiling = 15 * 1024 ** 2;
 export function checkLogOptions(options: LogOptions): void {
   needOptions(options, 'openLog');
   refuseUnknown(options, optionNames, 'openLog');
-  refuseUnknown(options.timing, { ...defaultReplicaTiming, startup: true }, 'The option "timing"');
-  refuseUnknown(options.limits, defaultReplicaLimits, 'The option "limits"');
+  refuseUnknown(options.timing, { ...defaultReplicaTiming, startup: true }, '"timing"');
+  refuseUnknown(options.limits, defaultReplicaLimits, '"limits"');
   const { maxCommandBytes = defaultMaxCommandBytes } = options;
   if (!(maxCommandBytes >= defaultMaxCommandBytes && maxCommandBytes <= maxCommandBytesCeiling)) {
     const range = `from ${defaultMaxCommandBytes} to ${maxCommandBytesCeiling}`;
-    throw new RuntimeError('bad-option', `maxCommandBytes must be ${range}, but is ${maxCommandBytes}.`);
+    throw new RuntimeError('bad-option', `maxCommandBytes must be ${range}, got ${maxCommandBytes}.`);
   }
 }
 
@@ -131,23 +131,22 @@ export function parseMembers({
   if (Object(members) !== members)
     throw new RuntimeError(
       'configuration',
-      "No members are given: give all of them, { a1: 'HOST:PORT', … }.",
+      `The option "members" is required. List all members, as in { a1: 'HOST:PORT', … }.`,
     );
   const isList = Array.isArray(members);
   // The order assigns the ballots, so it must not depend on how the members were listed.
   const ids = (isList ? (members as readonly string[]) : Object.keys(members)).toSorted();
   const cluster = clusterOf(ids, { name });
   const [problem] = clusterProblems(cluster);
-  if (problem !== undefined)
-    throw new RuntimeError('configuration', `The members of a log are wrong: ${problem}`);
+  if (problem !== undefined) throw new RuntimeError('configuration', `Invalid members: ${problem}`);
   if (!ids.includes(id)) {
     // The ID often comes from the command line, so it may be missing despite its type.
     const isMissing = (id as string | undefined) === undefined;
-    const subject = isMissing ? 'No id is given, which must be' : `"${id}" is not`;
-    throw new RuntimeError('stranger', `${subject} among the members ${ids.join(', ')}.`);
+    const subject = isMissing ? 'The option "id" is required and must be' : `"${id}" is not`;
+    throw new RuntimeError('stranger', `${subject} one of the members: ${ids.join(', ')}.`);
   }
   if (isList && transport === undefined) {
-    const message = `The members ${ids.join(', ')} have no addresses: give { ${ids[0]}: 'HOST:PORT', … }, or a transport.`;
+    const message = `Members ${ids.join(', ')} have no addresses. Pass { ${ids[0]}: 'HOST:PORT', … } or a transport.`;
     throw new RuntimeError('bad-address', message);
   }
   const addresses = isList ? [] : Object.entries(members as Readonly<Record<string, string>>);
@@ -166,6 +165,6 @@ export function parseMemberAddress(text: string, member: string): Address {
   if (address !== undefined) return address;
   throw new RuntimeError(
     'bad-address',
-    `The address "${text}" of ${member} is not HOST:PORT, such as 127.0.0.1:7001.`,
+    `Invalid address "${text}" for ${member}: expected HOST:PORT, such as 127.0.0.1:7001.`,
   );
 }

@@ -18,7 +18,7 @@ it('logs a configuration mismatch only if no membership change explains it soon'
   expect(lines).toEqual(['a slow node']);
   vi.runAllTimers();
   expect(lines).toEqual(['a slow node', 'another file on one machine']);
-  log(line('a node that waits to be added', 'other-configuration'));
+  log(line('a node that is waiting to be added', 'other-configuration'));
   isFirst = false;
   vi.runAllTimers();
   expect(lines).toHaveLength(2);

@@ -51,7 +51,10 @@ export function suppressExpectedMismatches(log: NodeLog, isFirst: () => boolean)
 /** @throws RuntimeError `transport` if the transport supports only single-decree Paxos */
 export function channelOf({ channel }: Transport): ByteChannel {
   if (channel !== undefined) return channel;
-  throw new RuntimeError('transport', 'The transport has no channel for bytes, which a log needs.');
+  throw new RuntimeError(
+    'transport',
+    'The transport has no binary channel, which a replicated log requires.',
+  );
 }
 
 /**

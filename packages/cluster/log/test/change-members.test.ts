@@ -61,7 +61,7 @@ test('a removal is rejected if the quorum needs a member that stopped a moment a
   await stopped?.stop();
   await expect(log.changeMembers({ type: 'remove', id: healthyId })).rejects.toMatchObject({
     code: 'members',
-    message: expect.stringContaining(`start or remove ${stoppedId} first`),
+    message: expect.stringContaining(`Start or remove ${stoppedId} first`),
   });
   await expect(log.changeMembers({ type: 'remove', id: stoppedId })).resolves.toMatchObject({ number: 2 });
 });

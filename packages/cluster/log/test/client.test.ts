@@ -19,7 +19,7 @@ test('a client proposes commands over TCP, and responses are matched to their re
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   const log = await openLog({ id: 'a1', members: { a1: address }, tick: 10 });
   expect(warn).toHaveBeenCalledExactlyOnceWith(
-    expect.stringMatching(/^a1 keeps nothing on a disk: .* Give it a folder as "data"/),
+    expect.stringMatching(/^a1 has no persistent storage: .* Set "data" to a directory/),
     { type: 'SynodWarning', code: 'no-data' },
   );
   warn.mockRestore();
@@ -31,7 +31,7 @@ test('a client proposes commands over TCP, and responses are matched to their re
   expect(await client.status()).toMatchObject({ member: 'a1', role: 'leading', index: 3 });
 
   const other = await connect({ host: '127.0.0.1', port });
-  await expect(other.propose('law', 'olives')).rejects.toThrow('a1 keeps a replicated log');
+  await expect(other.propose('law', 'olives')).rejects.toThrow('a1 serves a replicated log');
   await other.close();
 
   const late = client.propose('late').catch((error: unknown) => error);
@@ -39,7 +39,7 @@ test('a client proposes commands over TCP, and responses are matched to their re
   await client.close();
   expect(await late).toMatchObject({ code: 'outcome-unknown' });
   // The message for a barrier does not mention a proposal.
-  const message = 'a1 could not find out how far the log is: ask again.';
+  const message = 'a1 could not determine the current commit index; it is safe to retry.';
   expect(await barrier).toMatchObject({ code: 'outcome-unknown', message });
   await expect(client.propose('later')).rejects.toMatchObject({ code: 'not-executed' });
   await log.stop();
@@ -65,21 +65,21 @@ test('connecting to a single-decree node fails with not-a-log', async () => {
 });
 
 test.each([
-  [undefined, 'bad-option', 'openLog needs options: give at least "id" and "members"'],
-  [{ id: 'a1' }, 'configuration', 'No members are given'],
+  [undefined, 'bad-option', 'openLog requires an options object'],
+  [{ id: 'a1' }, 'configuration', '"members" is required'],
   [
     { members: { a1: '127.0.0.1:7001', a2: '127.0.0.1:7002' } },
     'stranger',
-    'No id is given, which must be among the members a1, a2.',
+    '"id" is required and must be one of the members: a1, a2.',
   ],
-  [{ id: 'a4', members: { a1: '127.0.0.1:7001' } }, 'stranger', '"a4" is not among the members a1.'],
-  [{ id: 'a1', members: { a1: 'here' } }, 'bad-address', '"here" of a1 is not HOST:PORT'],
+  [{ id: 'a4', members: { a1: '127.0.0.1:7001' } }, 'stranger', '"a4" is not one of the members: a1.'],
+  [{ id: 'a1', members: { a1: 'here' } }, 'bad-address', 'Invalid address "here" for a1'],
   [{ id: 'a1', members: ['a1', 'a2'] }, 'bad-address', "a1: 'HOST:PORT'"],
-  [{ id: 'a1', members: ['a1', 'a1'] }, 'configuration', 'a1 is twice'],
+  [{ id: 'a1', members: ['a1', 'a1'] }, 'configuration', 'a1 is listed twice'],
   [{ id: 'a1', members: {} }, 'configuration', 'there are no acceptors'],
-  [{ id: 'a1', members: {}, date: 'a1' }, 'unknown-option', 'openLog does not know "date"'],
-  [{ id: 'a1', members: {}, limits: { keep: 5 } }, 'unknown-option', '"limits" does not know "keep"'],
-  [{ id: 'a1', members: {}, timing: { beat: 5 } }, 'unknown-option', '"timing" does not know "beat"'],
+  [{ id: 'a1', members: {}, date: 'a1' }, 'unknown-option', 'openLog has no option "date"'],
+  [{ id: 'a1', members: {}, limits: { keep: 5 } }, 'unknown-option', '"limits" has no option "keep"'],
+  [{ id: 'a1', members: {}, timing: { beat: 5 } }, 'unknown-option', '"timing" has no option "beat"'],
 ])('invalid options are reported with a code and a message: %j', async (options, code, message) => {
   await expect(openLog(options as never)).rejects.toMatchObject({
     code,

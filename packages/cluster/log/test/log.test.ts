@@ -13,7 +13,8 @@ async function fill(members: readonly TestMember[], count: number, name: string)
 test('a restarted member recovers from its disk, and installs a snapshot for compacted commands', async () => {
   const cluster = testMembers({ snapshotEvery: 500, limits: { kept: 0 } });
   const [a1, a2, a3] = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  if (a1 === undefined || a2 === undefined || a3 === undefined) throw new Error('three members start');
+  if (a1 === undefined || a2 === undefined || a3 === undefined)
+    throw new Error('expected three running members');
   await fill([a1, a2, a3], 5, 'x');
   await a3.log.stop();
   await fill([a1, a2], 10, 'y');
@@ -37,7 +38,7 @@ test('a member that restarts with an empty disk stops, and the others continue',
   await expect(restarted.log.stopped).rejects.toMatchObject({ code: 'lost-ledger' });
   expect(await restarted.ended).toMatchObject({ code: 'lost-ledger' });
   await expect(restarted.log.propose('x')).rejects.toMatchObject({ code: 'not-executed' });
-  if (a1 === undefined) throw new Error('three members start');
+  if (a1 === undefined) throw new Error('expected three running members');
   // If a3 was the leader, the others must elect a new one first.
   await caughtUp(a1);
   await a1.log.applied(await a1.log.propose('x'));
@@ -48,7 +49,7 @@ test('a command may exceed the batch size, but not the command limit', async () 
   const cluster = testMembers();
   const [a1] = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
   expect(await a1?.log.propose(Buffer.alloc(3_000_000))).toBe(1);
-  await expect(a1?.log.propose(Buffer.alloc(9_000_000))).rejects.toThrow('may have 8388608');
+  await expect(a1?.log.propose(Buffer.alloc(9_000_000))).rejects.toThrow('limit of 8388608');
 });
 
 test('a member pauses while its application reads nothing, and resumes when it reads', async () => {
@@ -73,7 +74,7 @@ test('a member pauses while its application reads nothing, and resumes when it r
 test('a proposed command is unaffected if the caller reuses its buffer', async () => {
   const cluster = testMembers();
   const [a1, a2] = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  if (a1 === undefined || a2 === undefined) throw new Error('three members start');
+  if (a1 === undefined || a2 === undefined) throw new Error('expected three running members');
   const bytes = Buffer.from('olives');
   const proposed = a1.log.propose(bytes);
   bytes.fill('x');

@@ -96,12 +96,12 @@ export class Host {
       case 'send-snapshot':
         return this.environment.send(this, effect);
       case 'execute':
-        if (effect.index !== this.commands.length + 1) throw new Error(`${this.id} leaves out commands`);
+        if (effect.index !== this.commands.length + 1) throw new Error(`${this.id} skipped commands`);
         this.commands.push(...effect.batch.commands.map((command) => new TextDecoder().decode(command)));
         return;
       case 'restore':
         this.commands = [...(this.snapshot?.commands ?? [])];
-        if (effect.index !== this.commands.length) throw new Error(`${this.id} restores another state`);
+        if (effect.index !== this.commands.length) throw new Error(`${this.id} restored a different state`);
         return;
       case 'answer':
         return this.environment.respond(effect);

@@ -19,7 +19,7 @@ function start(id: string) {
       const commands = effect.batch.commands.map((command) => new TextDecoder().decode(command));
       output.push(`${id} executes ${commands.join(', ')}`);
     } else if (effect.type === 'answer') {
-      output.push(`${id} answers ${effect.id}: ${JSON.stringify(effect.outcome)}`);
+      output.push(`${id} responds to request ${effect.id}: ${JSON.stringify(effect.outcome)}`);
     } else if (effect.type === 'leader') {
       output.push(`${id} follows ${effect.leader} in ballot ${effect.bal}`);
     }

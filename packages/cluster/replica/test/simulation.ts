@@ -81,11 +81,11 @@ export function simulate(seed: number): SimulationResult {
         },
         respond({ id, outcome }) {
           const call = calls[id - 1] as Call;
-          if (call.outcome !== undefined) violations.push(`call ${id} is answered twice`);
+          if (call.outcome !== undefined) violations.push(`call ${id} received two responses`);
           call.outcome = outcome;
           if (outcome.type !== 'executed') return;
           if (outcome.index < call.minIndex)
-            violations.push(`read ${id} misses ${call.minIndex - outcome.index} commands`);
+            violations.push(`read ${id} is stale by ${call.minIndex - outcome.index} commands`);
           acknowledged = Math.max(acknowledged, outcome.index);
         },
       }),
@@ -147,20 +147,20 @@ function checkOutcomes(
   const logs = hosts.map(({ commands }) => commands);
   const log = logs.reduce((a, b) => (b.length > a.length ? b : a));
   const indexes = new Map(log.map((command, i) => [command, i + 1]));
-  if (indexes.size < log.length) violations.push('a command is executed twice');
+  if (indexes.size < log.length) violations.push('a command was executed twice');
   for (const [i, commands] of logs.entries())
     if (commands.some((command, position) => command !== log[position]))
-      violations.push(`${hosts[i]?.id} has another log`);
+      violations.push(`the log of ${hosts[i]?.id} has diverged`);
   let executed = 0;
   for (const [i, { command, outcome }] of calls.entries()) {
-    if (outcome === undefined) violations.push(`call ${i + 1} has no answer`);
+    if (outcome === undefined) violations.push(`call ${i + 1} received no response`);
     if (command === undefined || outcome === undefined || outcome === 'lost') continue;
     const position = indexes.get(command);
     if (outcome.type === 'executed') executed += 1;
     if (
       outcome.type === 'executed' ? outcome.index !== position : outcome.type === 'not-executed' && position
     )
-      violations.push(`${command} is at ${position}, and its client was told ${JSON.stringify(outcome)}`);
+      violations.push(`${command} is at ${position}, but its client received ${JSON.stringify(outcome)}`);
   }
   return { executed, violations };
 }

@@ -22,27 +22,30 @@ describe('an invalid configuration is reported', () => {
   it.each<[string, Partial<Cluster>]>([
     ['there are no proposers.', { proposers: [] }],
     ['there are no learners.', { proposers: ['a'], learners: [] }],
-    ['b is twice among the proposers.', { proposers: ['a', 'b', 'b'] }],
-    ['a is twice among the acceptors.', { acceptors: ['a', 'a', 'b', 'c'] }],
-    ['the proposer p is not a learner: it would never know when to stop.', { proposers: ['p'] }],
+    ['b is listed twice in proposers.', { proposers: ['a', 'b', 'b'] }],
+    ['a is listed twice in acceptors.', { acceptors: ['a', 'a', 'b', 'c'] }],
+    ['proposer p must also be a learner, so that it stops once a value is chosen.', { proposers: ['p'] }],
     [
-      'l is to be told of votes, and is not a learner.',
+      'l is configured to receive votes, but is not a learner.',
       { learning: { type: 'distinguished', learner: 'l' } },
     ],
-    ['l is to be told of votes, and is not a learner.', { learning: { type: 'set', learners: ['a', 'l'] } }],
-    ['no learner is to be told of votes.', { learning: { type: 'set', learners: [] } }],
     [
-      'there are more than 16 acceptors: a trace could not name their quorums.',
+      'l is configured to receive votes, but is not a learner.',
+      { learning: { type: 'set', learners: ['a', 'l'] } },
+    ],
+    ['no learner is configured to receive votes.', { learning: { type: 'set', learners: [] } }],
+    [
+      'at most 16 acceptors are supported, because a trace cannot represent the quorums of more.',
       { acceptors: Array.from({ length: 17 }, (_, i) => `a${i}`) },
     ],
-    ['in the timing, retry is not a number above 0.', { timing: { ...defaultTiming, retry: Number.NaN } }],
-    ['in the timing, tries is not a number above 0.', { timing: { ...defaultTiming, tries: 0 } }],
+    ['timing: retry must be a positive number.', { timing: { ...defaultTiming, retry: Number.NaN } }],
+    ['timing: tries must be a positive number.', { timing: { ...defaultTiming, tries: 0 } }],
     [
-      'in the timing, least is not a number above 0.',
+      'timing: least must be a positive number.',
       { timing: { ...defaultTiming, backoff: { least: 0, most: 5 } } },
     ],
     [
-      'in the timing, the longest back-off is shorter than the shortest.',
+      'timing: the maximum backoff is less than the minimum.',
       { timing: { ...defaultTiming, backoff: { least: 10, most: 5 } } },
     ],
   ])('%s', (message, options) => {
@@ -50,24 +53,24 @@ describe('an invalid configuration is reported', () => {
   });
 
   it.each<[string, Quorums]>([
-    ['d has a weight, and is not an acceptor.', { type: 'weighted', weights: { a: 1, b: 1, c: 1, d: 1 } }],
-    ['the weight of c is not a whole number from 0 on.', { type: 'weighted', weights: { a: 1, b: 1 } }],
-    [
-      'the weight of b is not a whole number from 0 on.',
-      { type: 'weighted', weights: { a: 1, b: -1, c: 1 } },
-    ],
+    ['d has a weight, but is not an acceptor.', { type: 'weighted', weights: { a: 1, b: 1, c: 1, d: 1 } }],
+    ['the weight of c must be a non-negative integer.', { type: 'weighted', weights: { a: 1, b: 1 } }],
+    ['the weight of b must be a non-negative integer.', { type: 'weighted', weights: { a: 1, b: -1, c: 1 } }],
     // In floating point, 0.1 + 0.2 is more than 0.3.
     [
-      'the weight of a is not a whole number from 0 on.',
+      'the weight of a must be a non-negative integer.',
       { type: 'weighted', weights: { a: 0.1, b: 0.2, c: 0.3 } },
     ],
-    ['the weights are too large to be added.', { type: 'weighted', weights: { a: 2 ** 52, b: 1, c: 1 } }],
-    ['no acceptor has any weight.', { type: 'weighted', weights: { a: 0, b: 0, c: 0 } }],
-    ['the rows of the grid are not equally long.', { type: 'grid', rows: [['a', 'b'], ['c']] }],
-    ['d is in the grid, and is not an acceptor.', { type: 'grid', rows: [['a', 'b', 'c', 'd']] }],
-    ['c is not in exactly one place of the grid.', { type: 'grid', rows: [['a', 'b']] }],
+    ['the sum of the weights is too large.', { type: 'weighted', weights: { a: 2 ** 52, b: 1, c: 1 } }],
     [
-      'a is not in exactly one place of the grid.',
+      'at least one acceptor must have a positive weight.',
+      { type: 'weighted', weights: { a: 0, b: 0, c: 0 } },
+    ],
+    ['all grid rows must have the same length.', { type: 'grid', rows: [['a', 'b'], ['c']] }],
+    ['d is in the grid, but is not an acceptor.', { type: 'grid', rows: [['a', 'b', 'c', 'd']] }],
+    ['c must appear in the grid exactly once.', { type: 'grid', rows: [['a', 'b']] }],
+    [
+      'a must appear in the grid exactly once.',
       {
         type: 'grid',
         rows: [
@@ -76,15 +79,15 @@ describe('an invalid configuration is reported', () => {
         ],
       },
     ],
-    ['a is not in exactly one place of the grid.', { type: 'grid', rows: [] }],
+    ['a must appear in the grid exactly once.', { type: 'grid', rows: [] }],
     ['there are no quorums.', { type: 'explicit', quorums: [] }],
-    ['d is in a quorum, and is not an acceptor.', { type: 'explicit', quorums: [['a', 'd']] }],
+    ['d is in a quorum, but is not an acceptor.', { type: 'explicit', quorums: [['a', 'd']] }],
     [
-      'the quorums {a, b} and {c} do not intersect: each could choose a value of its own.',
+      'quorums {a, b} and {c} do not intersect, so they could choose different values.',
       { type: 'explicit', quorums: [['a', 'b'], ['b', 'c'], ['c']] },
     ],
     [
-      'the quorums {} and {} do not intersect: each could choose a value of its own.',
+      'quorums {} and {} do not intersect, so they could choose different values.',
       { type: 'explicit', quorums: [[]] },
     ],
   ])('%s', (message, quorums) => {

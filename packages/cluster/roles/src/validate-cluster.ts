@@ -18,21 +18,21 @@ export function clusterProblems(cluster: Cluster): readonly string[] {
   for (const [name, nodes] of Object.entries({ acceptors, proposers, learners })) {
     reportIf(nodes.length === 0, `there are no ${name}.`);
     const duplicate = nodes.find((node, i) => nodes.indexOf(node) !== i);
-    reportIf(duplicate !== undefined, `${duplicate} is twice among the ${name}.`);
+    reportIf(duplicate !== undefined, `${duplicate} is listed twice in ${name}.`);
   }
   const nonLearner = proposers.find((node) => !learners.includes(node));
   reportIf(
     nonLearner !== undefined,
-    `the proposer ${nonLearner} is not a learner: it would never know when to stop.`,
+    `proposer ${nonLearner} must also be a learner, so that it stops once a value is chosen.`,
   );
   const recipients =
     learning.type === 'all' ? [] : learning.type === 'set' ? learning.learners : [learning.learner];
   const unknown = recipients.find((node) => !learners.includes(node));
-  reportIf(unknown !== undefined, `${unknown} is to be told of votes, and is not a learner.`);
-  reportIf(learning.type === 'set' && recipients.length === 0, 'no learner is to be told of votes.');
+  reportIf(unknown !== undefined, `${unknown} is configured to receive votes, but is not a learner.`);
+  reportIf(learning.type === 'set' && recipients.length === 0, 'no learner is configured to receive votes.');
   reportIf(
     acceptors.length > maxAcceptors,
-    `there are more than ${maxAcceptors} acceptors: a trace could not name their quorums.`,
+    `at most ${maxAcceptors} acceptors are supported, because a trace cannot represent the quorums of more.`,
   );
   return [...problems, ...validateTiming(timing), ...validateQuorums(quorums, acceptors)];
 }
@@ -41,8 +41,8 @@ function validateTiming({ retry, tries, backoff: { least, most } }: Timing): rea
   const invalid = Object.entries({ retry, tries, least, most }).find(
     ([, number]) => !Number.isFinite(number) || number <= 0,
   );
-  if (invalid !== undefined) return [`in the timing, ${invalid[0]} is not a number above 0.`];
-  return most < least ? ['in the timing, the longest back-off is shorter than the shortest.'] : [];
+  if (invalid !== undefined) return [`timing: ${invalid[0]} must be a positive number.`];
+  return most < least ? ['timing: the maximum backoff is less than the minimum.'] : [];
 }
 
 /** Validates a quorum system, and returns at most one message. If it is valid, any two quorums intersect. */
@@ -64,24 +64,23 @@ function validateWeights(
   acceptors: readonly NodeId[],
 ): readonly string[] {
   const unknown = Object.keys(weights).find((node) => !acceptors.includes(node));
-  if (unknown !== undefined) return [`${unknown} has a weight, and is not an acceptor.`];
+  if (unknown !== undefined) return [`${unknown} has a weight, but is not an acceptor.`];
   const invalid = acceptors.find((node) => !Number.isInteger(weights[node]) || (weights[node] ?? -1) < 0);
-  if (invalid !== undefined) return [`the weight of ${invalid} is not a whole number from 0 on.`];
+  if (invalid !== undefined) return [`the weight of ${invalid} must be a non-negative integer.`];
   // The sum must be exact: with rounding, two halves could each exceed half of the total.
   const sum = Object.values(weights).reduce((total, weight) => total + weight, 0);
-  if (!Number.isSafeInteger(2 * sum)) return ['the weights are too large to be added.'];
+  if (!Number.isSafeInteger(2 * sum)) return ['the sum of the weights is too large.'];
   const all = quorumSystem({ type: 'weighted', weights }, acceptors);
-  return all.isQuorum(new Set(acceptors)) ? [] : ['no acceptor has any weight.'];
+  return all.isQuorum(new Set(acceptors)) ? [] : ['at least one acceptor must have a positive weight.'];
 }
 
 function validateGrid(rows: readonly (readonly NodeId[])[], acceptors: readonly NodeId[]): readonly string[] {
   const all = rows.flat();
-  if (rows.some((row) => row.length !== rows[0]?.length))
-    return ['the rows of the grid are not equally long.'];
+  if (rows.some((row) => row.length !== rows[0]?.length)) return ['all grid rows must have the same length.'];
   const outside = all.find((node) => !acceptors.includes(node));
-  if (outside !== undefined) return [`${outside} is in the grid, and is not an acceptor.`];
+  if (outside !== undefined) return [`${outside} is in the grid, but is not an acceptor.`];
   const missing = acceptors.find((node) => all.filter((other) => other === node).length !== 1);
-  return missing === undefined ? [] : [`${missing} is not in exactly one place of the grid.`];
+  return missing === undefined ? [] : [`${missing} must appear in the grid exactly once.`];
 }
 
 function validateExplicitQuorums(
@@ -90,12 +89,13 @@ function validateExplicitQuorums(
 ): readonly string[] {
   if (family.length === 0) return ['there are no quorums.'];
   const outside = family.flat().find((node) => !acceptors.includes(node));
-  if (outside !== undefined) return [`${outside} is in a quorum, and is not an acceptor.`];
+  if (outside !== undefined) return [`${outside} is in a quorum, but is not an acceptor.`];
   for (const [i, quorum] of family.entries()) {
     const disjoint = family.slice(i).find((other) => !other.some((node) => quorum.includes(node)));
     if (disjoint !== undefined) {
       return [
-        `the quorums {${quorum.join(', ')}} and {${disjoint.join(', ')}} do not intersect: each could choose a value of its own.`,
+        `quorums {${quorum.join(', ')}} and {${disjoint.join(', ')}} do not intersect, ` +
+          'so they could choose different values.',
       ];
     }
   }

@@ -43,6 +43,6 @@ test.each([
   ['memoryDisk', 'file', () => memoryDisk(loose({ file: [] }))],
   ['crashed', 'keep', () => memoryDisk().crashed(loose({ keep: 5 }))],
 ])('%s rejects the unknown option "%s"', async (of, name, call) => {
-  const message = expect.stringMatching(new RegExp(`${of}.* does not know "${name}": it takes `));
+  const message = expect.stringMatching(new RegExp(`${of}.* has no option "${name}"; valid options: `));
   await expect(async () => call()).rejects.toMatchObject({ code: 'unknown-option', message });
 });

@@ -59,17 +59,17 @@ const memberId = z
   .string()
   .regex(
     /^[A-Za-z][A-Za-z0-9_-]{0,31}$/,
-    'the id of a member must be a letter, and up to 31 letters, digits, dashes and underscores',
+    'a member ID must be a letter followed by up to 31 letters, digits, dashes or underscores',
   );
 
 const address = z
   .string()
-  .refine((text) => parseAddress(text) !== undefined, 'it must be HOST:PORT, such as 127.0.0.1:7501');
+  .refine((text) => parseAddress(text) !== undefined, 'expected HOST:PORT, such as 127.0.0.1:7501');
 
 const schema: z.ZodType<ServerConfiguration> = z.strictObject({
-  cluster: z.string().min(1, 'it is empty').max(64),
+  cluster: z.string().min(1, 'must not be empty').max(64),
   members: z.record(memberId, address),
-  data: z.string().min(1, 'it is empty'),
+  data: z.string().min(1, 'must not be empty'),
   tls: tlsSchema.optional(),
   listen: address.optional(),
   http: address.optional(),
@@ -100,10 +100,10 @@ export function readServerConfiguration(file: string): ServerConfiguration {
   const configuration = parseJson(readJsonText(file), schema, file);
   const { members, data, tls } = configuration;
   const ids = Object.keys(members);
-  if (ids.length === 0) refuseConfiguration(file, 'it has no members.');
+  if (ids.length === 0) refuseConfiguration(file, 'at least one member is required.');
   const duplicate = ids.find((id, i) => ids.findIndex((other) => members[other] === members[id]) !== i);
   if (duplicate !== undefined)
-    refuseConfiguration(file, `two members have the address ${members[duplicate]}.`);
+    refuseConfiguration(file, `two members have the same address, ${members[duplicate]}.`);
   return {
     ...configuration,
     data: resolve(dirname(file), data),
@@ -124,7 +124,7 @@ export function memberConfiguration(
   const { members, data, tls, http } = configuration;
   const memberAddress = parseAddress(members[id] ?? '');
   if (memberAddress === undefined) {
-    const message = `the configuration has no member ${id}: it has ${Object.keys(members).join(', ')}.`;
+    const message = `${id} is not in the configuration. The members are ${Object.keys(members).join(', ')}.`;
     throw new RuntimeError('stranger', message);
   }
   const port =
@@ -165,9 +165,9 @@ function detectLocalId({ members }: ServerConfiguration): string {
   const ids = Object.keys(members);
   const localIds = ids.filter((id) => localHosts.has(parseAddress(members[id] ?? '')?.host ?? ''));
   if (localIds.length === 1 && localIds[0] !== undefined) return localIds[0];
-  const subject = localIds.length === 0 ? 'none of the members has' : `${localIds.join(' and ')} have`;
+  const subject = localIds.length === 0 ? 'no member has' : `${localIds.join(' and ')} each have`;
   throw new RuntimeError(
     'stranger',
-    `${subject} an address of this machine: say which member this is with --id ${ids.join(' or --id ')}.`,
+    `${subject} an address on this machine. Select the member with --id ${ids.join(' or --id ')}.`,
   );
 }

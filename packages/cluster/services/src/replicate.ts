@@ -204,7 +204,7 @@ async function prepareApplication(
       onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
     onSnapshotError: (error) =>
       report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
-    onTooLarge: () => report('info', 'check-ended', 'the state is too large to be there twice'),
+    onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
   });
 }
 
@@ -225,10 +225,7 @@ function createReader(
   let pendingReads = 0;
   return async (query) => {
     if (pendingReads >= maxPendingReads)
-      throw new ServiceError(
-        'busy',
-        'too many reads wait already: try again when some of them are answered.',
-      );
+      throw new ServiceError('busy', 'too many pending reads. Retry when some have completed.');
     pendingReads += 1;
     try {
       await readBarrier();

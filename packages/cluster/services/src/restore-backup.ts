@@ -86,7 +86,9 @@ async function checkEmpty(data: string): Promise<void> {
   const files = await readdir(data).catch(() => []);
   const existing = files.find((name) => /^(?:ledger|(?:segment|snapshot|configuration)\.\d+)$/.test(name));
   if (existing === undefined) return;
-  const message = `${data} has the data of a member already (${existing}): give an empty folder, or move that away first.`;
+  const message =
+    `${data} already contains member data (${existing}). ` +
+    'Use an empty directory, or move the existing data away first.';
   throw new RuntimeError('not-empty', message);
 }
 
@@ -98,7 +100,7 @@ async function bootstrapAtomically(
   data: string,
   bootstrap: (dir: string) => Promise<Configuration>,
 ): Promise<Configuration> {
-  await attempt(data, 'made', () => nodeDisk.makeFolder(data));
+  await attempt(data, 'created', () => nodeDisk.makeFolder(data));
   const release = await attempt(data, 'locked', () => nodeDisk.lock(data));
   const tempDir = join(data, 'restoring');
   try {
@@ -107,7 +109,7 @@ async function bootstrapAtomically(
     const configuration = await bootstrap(tempDir);
     const { number } = configuration;
     const dir = folderOf(data, number);
-    await attempt(dir, 'named', () => nodeDisk.rename(folderOf(tempDir, number), dir));
+    await attempt(dir, 'renamed into place', () => nodeDisk.rename(folderOf(tempDir, number), dir));
     await attempt(data, 'synced', () => nodeDisk.syncFolder(data));
     return configuration;
   } finally {

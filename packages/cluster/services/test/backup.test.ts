@@ -66,7 +66,7 @@ test('a backup under load is the state at one index, and includes all writes ack
 });
 
 test.each([
-  ['that loses its connection', 'the connection to a1 was lost before the backup was whole'],
+  ['that loses its connection', 'lost the connection to a1 before the backup was complete'],
   ['that is cancelled', 'enough'],
 ])('a backup %s leaves the previous backup and no other file', async (_, message) => {
   const old = await createBackup(file, { cluster: 'log', node: 'a1', configuration: 1, index: 7 });
@@ -133,7 +133,7 @@ test('a member respects flow control, and limits concurrent backups', async () =
   await sendBackup(source, (bytes) => {
     refused = Buffer.from(bytes ?? []).toString();
   }).done;
-  expect(refused).toContain('this member gives 4 backups already');
+  expect(refused).toContain('already sending 4 backups');
   for (const { stop } of others) stop();
   const acknowledging = setInterval(() => first.acknowledge(1_000_000), 1);
   await first.done;
@@ -154,8 +154,8 @@ test('the snapshot is taken after the read barrier', async () => {
 });
 
 test('does not replace a file that is not a backup', async () => {
-  await expect(backUp(['127.0.0.1:1'], dir)).rejects.toThrow('is there already, and is a folder');
-  await expect(backUp(['127.0.0.1:1'], import.meta.filename)).rejects.toThrow('is no whole backup');
-  await expect(backUp(['here'], file)).rejects.toThrow('"here" is no address');
-  await expect(backUp('127.0.0.1:1' as never, file)).rejects.toThrow('are no list: give one, such as [');
+  await expect(backUp(['127.0.0.1:1'], dir)).rejects.toThrow('already exists and is a directory');
+  await expect(backUp(['127.0.0.1:1'], import.meta.filename)).rejects.toThrow('is not an intact backup');
+  await expect(backUp(['here'], file)).rejects.toThrow('Invalid address "here"');
+  await expect(backUp('127.0.0.1:1' as never, file)).rejects.toThrow('Expected an array of member addresses');
 });

@@ -52,9 +52,9 @@ test.each([
   [
     { timeuot: 5 },
     'unknown-option',
-    'a client does not know "timeuot": it takes ttl, timeout, wait, cluster, connectTimeout, tls.',
+    'a client has no option "timeuot"; valid options: ttl, timeout, wait, cluster, connectTimeout, tls.',
   ],
-  [{ timeout: '5' }, 'bad-option', '"timeout" of a client must be a number of milliseconds'],
+  [{ timeout: '5' }, 'bad-option', '"timeout" for a client must be a number of milliseconds'],
 ])('rejects unknown or invalid options: %o', async (options, code, message) => {
   const expected = { code, message: expect.stringContaining(message) };
   await expect(connectStore(['127.0.0.1:1'], options as ServiceClientOptions)).rejects.toMatchObject(
@@ -71,12 +71,12 @@ test('a client with `wait` waits for members that are still starting', async () 
       attempts += 1;
       if (attempts < 3) throw new RuntimeError('cannot-connect', 'Connection refused.');
     },
-    unavailableReason: () => (attempts < 5 ? 'a1 has not met a3 yet: start a3.' : undefined),
+    unavailableReason: () => (attempts < 5 ? 'a1 is still waiting for a3. Start a3.' : undefined),
   } as unknown as ClusterConnection;
   await expect(waitUntilReachable(members, 0)).rejects.toThrow('Connection refused');
   await waitUntilReachable(members, 60_000);
   expect(attempts).toBe(5);
-  const refused = new RuntimeError('certificate', 'It is not accepted.');
+  const refused = new RuntimeError('certificate', 'The certificate was rejected.');
   const connection = (): Promise<never> => Promise.reject(refused);
   await expect(waitUntilReachable({ ...members, connection }, 60_000)).rejects.toBe(refused);
 });

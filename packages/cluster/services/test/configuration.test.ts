@@ -41,27 +41,29 @@ it('finds the local member by its address', () => {
   expect(memberConfiguration(read({})).id).toBe('a2');
   const both = read({ members: { a1: '127.0.0.1:7501', a2: '127.0.0.1:7502' } });
   expect(() => memberConfiguration(both)).toThrow(
-    /^a1 and a2 have an address of this machine: .* --id a1 or/,
+    /^a1 and a2 each have an address on this machine\. .* --id a1 or/,
   );
-  expect(() => memberConfiguration(both, 'a3')).toThrow('the configuration has no member a3: it has a1, a2.');
+  expect(() => memberConfiguration(both, 'a3')).toThrow(
+    'a3 is not in the configuration. The members are a1, a2.',
+  );
 });
 
 it('reports a missing file', () => {
   expect(() => readServerConfiguration('/none.json')).toThrow(
-    'the configuration /none.json cannot be read: there is no such file.',
+    'cannot read configuration file /none.json: no such file.',
   );
 });
 
 it.each([
   [{ quorum: 2 }, 'Unrecognized key: "quorum".'],
   [{ members: undefined, member: {} }, 'Unrecognized key: "member".'],
-  [{ members: undefined }, 'members: it is missing.'],
+  [{ members: undefined }, 'members: required field is missing.'],
   [{ tls: { ...tls, password: 'x' } }, 'tls: Unrecognized key: "password".'],
-  [{ members: { a1: '10.0.0.1' } }, 'members.a1: it must be HOST:PORT, such as 127.0.0.1:7501.'],
-  [{ members: { '1': '10.0.0.1:1' } }, 'members.1: the id of a member must be a letter'],
-  [{ members: { a1: '10.0.0.1:1', a2: '10.0.0.1:1' } }, 'two members have the address 10.0.0.1:1.'],
-  [{ members: {} }, 'it has no members.'],
-  [{ data: '' }, 'data: it is empty.'],
+  [{ members: { a1: '10.0.0.1' } }, 'members.a1: expected HOST:PORT, such as 127.0.0.1:7501.'],
+  [{ members: { '1': '10.0.0.1:1' } }, 'members.1: a member ID must be a letter'],
+  [{ members: { a1: '10.0.0.1:1', a2: '10.0.0.1:1' } }, 'two members have the same address, 10.0.0.1:1.'],
+  [{ members: {} }, 'at least one member is required.'],
+  [{ data: '' }, 'data: must not be empty.'],
 ])('rejects %j with a clear message', (fields, problem) => {
-  expect(() => read(fields)).toThrow(`the configuration ${file} cannot be used: ${problem}`);
+  expect(() => read(fields)).toThrow(`invalid configuration in ${file}: ${problem}`);
 });

@@ -44,7 +44,7 @@ beforeAll(async () => {
     .replace("'synod/services'", `'${services}'`)
     .replace(/8701(.*)8702(.*)8703/, `${first}$1${second}$2${third}`)
     .replace('8710 + Number(id.slice(1))', `[${web.join(', ')}][id.slice(1) - 1]`);
-  if (/\b87\d\d\b/.test(moved)) throw new Error('the page has other ports than this test expects');
+  if (/\b87\d\d\b/.test(moved)) throw new Error('the page uses different ports than this test expects');
   writeFileSync(join(dir, 'counter.mjs'), moved);
 });
 

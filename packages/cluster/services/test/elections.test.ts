@@ -96,8 +96,8 @@ describe('an election', () => {
   it('rejects unknown options', async () => {
     const shop = storeClientOf(memoryService(store)).election('shop');
     await expect(shop.campaign('a', { holder: 'b' } as object)).rejects.toThrow(
-      'campaign does not know "holder"',
+      'campaign has no option "holder"',
     );
-    expect(() => shop.leaders({ singal: 1 } as object)).toThrow('leaders does not know "singal"');
+    expect(() => shop.leaders({ singal: 1 } as object)).toThrow('leaders has no option "singal"');
   });
 });

@@ -47,7 +47,7 @@ it('serves health, readiness and metrics', async () => {
     const response = await fetch(`http://${http}${path}`);
     return [response.status, await response.text()];
   };
-  expect(await get('/health')).toEqual([200, 'a1 lives.\n']);
+  expect(await get('/health')).toEqual([200, 'a1 is alive.\n']);
   expect(await get('/ready')).toEqual([503, 'a1 is not ready: it is starting.\n']);
   let status = healthy;
   let readBarrier: Service['readBarrier'] = () => Promise.resolve();
@@ -62,20 +62,23 @@ it('serves health, readiness and metrics', async () => {
   });
   expect(await get('/ready')).toEqual([200, 'a1 is ready.\n']);
   status = { ...healthy, leader: undefined };
-  expect(await get('/ready')).toEqual([503, 'a1 is not ready: it knows no leader.\n']);
+  expect(await get('/ready')).toEqual([503, 'a1 is not ready: it has no leader.\n']);
   status = { ...healthy, waitsFor: 'a2' };
-  expect(await get('/ready')).toEqual([503, 'a1 is not ready: it takes no part before it has met a2.\n']);
+  expect(await get('/ready')).toEqual([
+    503,
+    'a1 is not ready: it is waiting for the initial handshake with a2.\n',
+  ]);
   status = { ...healthy, paused: true, full: true };
-  expect((await get('/ready'))[1]).toContain('its disk is nearly full, and it leaves the work to others');
+  expect((await get('/ready'))[1]).toContain('paused because its disk is nearly full');
   status = { ...healthy, different: { in: 'answers', index: 5, members: ['a1'] } };
   expect(await get('/ready')).toEqual([
     503,
-    'a1 is not ready: its state differs from that of other members.\n',
+    'a1 is not ready: its state has diverged from that of other members.\n',
   ]);
   // The member still believes in a leader that has lost its quorum.
   status = healthy;
   readBarrier = () => Promise.reject(new Error('no quorum'));
-  expect(await get('/ready')).toEqual([503, 'a1 is not ready: no majority of the members answers.\n']);
+  expect(await get('/ready')).toEqual([503, 'a1 is not ready: a majority of the members is unreachable.\n']);
   await service.send(new Uint8Array());
   const [, metrics] = await get('/metrics');
   const values = ['leading', 'ballot', 'executed_index', 'applied_index', 'state_bytes'].map(
@@ -90,7 +93,7 @@ it('serves health, readiness and metrics', async () => {
   expect(described.size).toBeGreaterThan(20);
   expect([...described].filter((name) => !metrics.includes(`# HELP ${name} `))).toEqual([]);
   await expect(startHealthServer({ id: 'a2', http })).rejects.toThrow(
-    `health and metrics cannot be served at ${http}: another process listens there. Does a2 run already?`,
+    `on ${http}: the address is already in use. Is a2 already running?`,
   );
 });
 

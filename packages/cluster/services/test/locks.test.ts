@@ -124,7 +124,7 @@ describe('a lock', () => {
     expect((await pending).succeeded).toBe(true);
     // The client's own waiter does not keep querying meanwhile.
     expect(queries).toEqual([]);
-    expect(await next).toMatchObject({ message: expect.stringContaining('this client is closed') });
+    expect(await next).toMatchObject({ message: expect.stringContaining('the client is closed') });
   });
 
   it('keeps the position of a waiter that retries after a lost response', async () => {
@@ -255,9 +255,9 @@ describe('a bounded wait for a lock', () => {
   });
 
   it.each([
-    [{ tll: 5 }, 'lock does not know "tll"'],
-    [{ wait: Number.NaN }, '"wait" of lock must be a number'],
-    [{ holder: 7 }, '"holder" of lock must be a text'],
+    [{ tll: 5 }, 'lock has no option "tll"'],
+    [{ wait: Number.NaN }, '"wait" for lock must be a non-negative number'],
+    [{ holder: 7 }, '"holder" for lock must be a string'],
   ])('rejects the options %j', async (options, problem) => {
     const client = storeClientOf(memoryService(store));
     await expect(client.lock('door', options as object)).rejects.toThrow(problem);

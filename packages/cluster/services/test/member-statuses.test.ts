@@ -27,7 +27,7 @@ function fakeMembers(behaviours: Readonly<Record<string, 'answers' | 'refuses' |
   const open = new Set<string>();
   const dial: Dial = async (address) => {
     const behaviour = behaviours[address];
-    if (behaviour === undefined) throw new Error(`Nothing listens at ${address}. Start a node there.`);
+    if (behaviour === undefined) throw new Error(`Connection refused at ${address}. Start a node there.`);
     open.add(address);
     const channel: ClientChannel = {
       node: address,
@@ -85,24 +85,28 @@ it('contacts all members that any member lists, and reports those that cannot co
   const reports = await runTimers(collectReports(['h2', 'h9'], dialersFor(dial)));
   expect(summarize(reports)).toEqual([
     ['a1', 'h1', 'a1', 9, undefined],
-    ['a2', 'h2', 'a2', undefined, 'its state was not current within 2 s'],
-    ['a3', 'h3', undefined, undefined, 'nothing listens at h3'],
+    ['a2', 'h2', 'a2', undefined, 'it did not complete a linearizable read within 2 s'],
+    ['a3', 'h3', undefined, undefined, 'connection refused at h3'],
   ]);
   expect(open).toEqual(new Set());
 });
 
 it('reports unreachable members and a missing quorum', async () => {
   expect(summarize(await runTimers(collectReports(['h8', 'h9'], dialersFor(fakeMembers({}).dial))))).toEqual([
-    [undefined, 'h8', undefined, undefined, 'nothing listens at h8'],
-    [undefined, 'h9', undefined, undefined, 'nothing listens at h9'],
+    [undefined, 'h8', undefined, undefined, 'connection refused at h8'],
+    [undefined, 'h9', undefined, undefined, 'connection refused at h9'],
   ]);
   const { dial } = fakeMembers({ h1: 'refuses' });
   const [first] = await runTimers(collectReports(['h1'], dialersFor(dial)));
-  expect(first?.problem).toBe('no majority of the members answers');
+  expect(first?.problem).toBe('a majority of the members is unreachable');
 });
 
 it("finds a node that is waiting to be added at a member's address", async () => {
   const { dial } = fakeMembers({ h1: 'answers', h2: 'answers', h3: 'waits' });
   const [, , third] = await runTimers(collectReports(['h1'], dialersFor(dial)));
-  expect(third).toMatchObject({ id: 'a3', status: { configuration: 0 }, problem: 'it waits to be added' });
+  expect(third).toMatchObject({
+    id: 'a3',
+    status: { configuration: 0 },
+    problem: 'it is waiting to be added',
+  });
 });

@@ -139,7 +139,7 @@ export async function runTimers<T>(work: Promise<T>): Promise<T> {
 /** Advances the fake timers until the condition holds. */
 export async function runTimersUntil(holds: () => boolean): Promise<void> {
   for (let turns = 0; !holds(); turns += 1) {
-    if (turns > 20_000) throw new Error('nothing has come of it in 100 s');
+    if (turns > 20_000) throw new Error('timed out after 100 s');
     await turn();
     vi.advanceTimersByTime(5);
   }

@@ -93,7 +93,7 @@ describe('when a new cluster has replaced the old one', () => {
     restore();
     expect(await runTimers(put)).toMatchObject({
       code: 'outcome-unknown',
-      message: expect.stringMatching(/look at the state\. a1 at a1 belongs to a new cluster by now, which/),
+      message: expect.stringMatching(/Read the state .*\. a1 at a1 now belongs to a new cluster, created/),
     });
   });
 
@@ -106,7 +106,7 @@ describe('when a new cluster has replaced the old one', () => {
     restore();
     expect(await runTimers(next)).toMatchObject({
       code: 'new-cluster',
-      message: expect.stringContaining('read the keys, and watch from the revision after that answer'),
+      message: expect.stringContaining('Read the keys again, then watch'),
     });
   });
 

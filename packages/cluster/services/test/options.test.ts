@@ -13,20 +13,20 @@ test.each([
   ['serveStore', () => serveStore(misspelt, () => {})],
   ['restoreBackup', () => restoreBackup(store, 'shop.backup', misspelt)],
 ])('%s rejects a misspelt option and names it', async (name, call) => {
-  const message = expect.stringContaining(`${name} does not know "date": it takes id`);
+  const message = expect.stringContaining(`${name} has no option "date"; valid options: id`);
   await expect(call()).rejects.toMatchObject({ code: 'unknown-option', message });
 });
 
 test.each<[string, unknown, unknown, string]>([
-  ['no options', store, undefined, 'replicate needs options'],
-  ['an application instead of its factory', store(), {}, 'as a function that makes it'],
+  ['no options', store, undefined, 'replicate requires an options object'],
+  ['an application instead of its factory', store(), {}, 'Expected a factory function'],
   [
     'a function that returns nothing',
     () => {},
     {},
-    'must return { apply, query, snapshot, restore }, and not undefined',
+    'must return { apply, query, snapshot, restore }, got undefined',
   ],
-  ['an async factory', async () => store(), {}, 'and not Promise'],
+  ['an async factory', async () => store(), {}, 'got Promise'],
 ])('replicate rejects %s with a clear message', async (_, create, options, message) => {
   await expect(replicate(create as never, options as never)).rejects.toMatchObject({
     code: 'bad-option',

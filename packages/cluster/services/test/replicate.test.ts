@@ -67,7 +67,7 @@ test('if only two of three members of a new cluster have started, errors name th
   const start = cluster();
   const options = { timeout: 50, timing: { outcome: 5 } };
   const [a1] = await Promise.all([start('a1', list, options), start('a2', list, options)]);
-  const message = expect.stringMatching(/^no.*: try again later\. All members .* a1 has not met .*a3 yet/);
+  const message = expect.stringMatching(/Try again later\. A new cluster .* a1 is still waiting for .*a3\./);
   await expect(a1.execute('x')).rejects.toMatchObject({ code: 'not-executed', message });
   await expect(a1.read('')).rejects.toMatchObject({ code: 'not-executed', message });
 });
@@ -97,7 +97,7 @@ test('a member that cannot restore its snapshot stops with a clear message', asy
       },
     }),
   );
-  const message = 'the application could not take back its state: format 7 is unknown';
+  const message = 'the state machine failed to restore a snapshot: format 7 is unknown';
   await expect(restarted.stopped).rejects.toThrow(message);
 });
 
@@ -115,7 +115,7 @@ test.each([
   const [a1] = await Promise.all([start('a1', () => list({ snapshot })), start('a2'), start('a3')]);
   await a1.execute('x');
   a1.takeSnapshot();
-  await expect(a1.stopped).rejects.toThrow('the application could not write down its state: ');
+  await expect(a1.stopped).rejects.toThrow('failed to create a snapshot: ');
 });
 
 test('a member that stops fails its pending commands with outcome-unknown', async () => {
@@ -143,13 +143,13 @@ test('a member whose application cannot take a snapshot warns, and loses no data
     return member as unknown as Member;
   };
   const broken = await startSingle(() => list({ snapshot: () => [1 as unknown as string] }));
-  expect(warned.mock.calls[0]?.[0]).toContain('"snapshot" must give its state as texts');
+  expect(warned.mock.calls[0]?.[0]).toContain('"snapshot" must return an array');
   await broken.execute('x');
   broken.takeSnapshot();
-  await expect(broken.stopped).rejects.toThrow('the application could not write down its state');
-  expect(warned.mock.calls[1]?.[0]).toContain('this member has ended: the application could not');
-  await expect(broken.execute('y')).rejects.toThrow('this member has ended: the application could not');
-  await expect(broken.read('')).rejects.toThrow('this member has ended: the application could not');
+  await expect(broken.stopped).rejects.toThrow('failed to create a snapshot');
+  expect(warned.mock.calls[1]?.[0]).toContain('this member has stopped: the state machine failed');
+  await expect(broken.execute('y')).rejects.toThrow('this member has stopped: the state machine failed');
+  await expect(broken.read('')).rejects.toThrow('this member has stopped: the state machine failed');
   const fixed = await startSingle(list);
   expect(await fixed.read('')).toBe('x');
 });

@@ -81,14 +81,14 @@ test('a restored cluster closes all sessions and reuses no revision', async () =
 test('rejects a directory with data, a corrupt backup and a backup of another application', async () => {
   await writeBackup();
   await restore();
-  await expect(restore()).rejects.toThrow('a1 has the data of a member already (configuration.2)');
+  await expect(restore()).rejects.toThrow('a1 already contains member data (configuration.2)');
   rmSync(data, { recursive: true });
   await expect(restoreBackup(list as never, file, { id: 'a1', data, address: '' })).rejects.toThrow(
-    'the application could not take back its state',
+    'failed to restore a snapshot',
   );
   const bytes = readFileSync(file);
   writeFileSync(file, bytes.with(300, 7));
-  await expect(restore()).rejects.toThrow(/damaged at byte \d+: .*\. It cannot be restored/);
+  await expect(restore()).rejects.toThrow(/corrupt at byte \d+: .*\. This backup cannot be restored/);
   expect(readdirSync(dir)).toEqual(['shop.backup']);
 });
 

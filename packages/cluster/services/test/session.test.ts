@@ -112,7 +112,7 @@ describe('closing a client', () => {
     const results = Promise.all(['b', 'c'].map((command) => client.execute(command)));
     await runTimers(client.close());
     expect(await results).toEqual([1, 2]);
-    await expect(client.execute('d')).rejects.toThrow('this client is closed');
+    await expect(client.execute('d')).rejects.toThrow('the client is closed');
   });
 
   it('waits for pending queries', async () => {
@@ -135,7 +135,7 @@ it('follow rejects a query that is passed instead of a function', async () => {
   const changes = clientOf(memoryService(list)).follow('x' as never);
   await expect(changes.next()).rejects.toMatchObject({
     code: 'bad-request',
-    message: 'follow takes a function that returns the question.',
+    message: 'follow expects a function that returns the query.',
   });
 });
 
@@ -179,7 +179,7 @@ describe('the end of a session', () => {
     };
     await runTimersUntil(() => session.ended.aborted);
     expect(session.ended.reason).toMatchObject({
-      message: expect.stringContaining('lives for 1000 milliseconds'),
+      message: expect.stringContaining('expires after 1000 milliseconds'),
     });
     expect(performance.now() - (sent[1] as number)).toBeLessThanOrEqual(1005);
     expect(performance.now() - (sent[1] as number)).toBeGreaterThan(990);
@@ -257,7 +257,7 @@ describe('the end of a session', () => {
     service.before = () => {
       throw new Error('no leader');
     };
-    const message = expect.stringMatching(/^no.*All members.*a1 has not met a3 yet: start a3\.$/);
+    const message = expect.stringMatching(/A new cluster .* a1 is still waiting for a3\. Start a3\.$/);
     const calls = [client.execute('a'), client.read(null), client.openSession(1000)];
     for (const { reason } of (await runTimers(Promise.allSettled(calls))) as PromiseRejectedResult[])
       expect(reason).toMatchObject({ code: 'not-executed', message });
@@ -275,7 +275,7 @@ describe('the end of a session', () => {
     // There is no `outcome` to wait for, because it can never be determined.
     expect(await result).toMatchObject({
       code: 'outcome-unknown',
-      message: expect.stringContaining('look at the state'),
+      message: expect.stringContaining('Read the state'),
     });
     expect(await result).not.toHaveProperty('outcome');
   });

@@ -87,7 +87,7 @@ test('restores a snapshot of version 1, and continues its sessions', async () =>
   });
   const later = Buffer.from(snapshot, 'base64');
   later[12] = 3;
-  await expect(restored(later)).rejects.toThrow('the state on disk has format 3');
+  await expect(restored(later)).rejects.toThrow('the state on disk has format version 3');
 });
 
 test('a restored state produces the same snapshot bytes as the other members', async () => {

@@ -79,7 +79,8 @@ export function createApplyQueue(limit: number): ApplyQueue {
     add(effect, source) {
       if (isSuperseded(source)) return;
       // Fail rather than apply slots out of order, which would make this replica diverge.
-      if (effect.slot !== lastSlot + 1) throw new Error(`slot ${effect.slot} comes after slot ${lastSlot}`);
+      if (effect.slot !== lastSlot + 1)
+        throw new Error(`slot ${effect.slot} is out of order: the previous slot was ${lastSlot}`);
       lastSlot = effect.slot;
       count = effect.index + effect.batch.commands.length - 1;
       const size = memoryBytes(effect.batch.commands);
@@ -130,6 +131,7 @@ function memoryBytes(commands: readonly Uint8Array[]): number {
 function missingCommandsError(count: number, index: number): RuntimeError {
   return new RuntimeError(
     'damaged-ledger',
-    `The members have changed after ${index} commands, and only ${count} of them are on this disk: give the node back its data, or replace it as a member.`,
+    `Membership changed after ${index} commands, but only ${count} of them are on this disk. ` +
+      "Restore the member's data directory, or replace the member.",
   );
 }

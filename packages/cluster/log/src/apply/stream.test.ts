@@ -120,7 +120,7 @@ test('late commands of an ended log are ignored after a snapshot of the next one
 
 test('a log cannot continue if earlier commands are missing', () => {
   const { stream, source } = setup(['ab']);
-  expect(() => stream.begin({ ...source }, 3)).toThrow('after 3 commands, and only 2 of them');
+  expect(() => stream.begin({ ...source }, 3)).toThrow('after 3 commands, but only 2 of them');
 });
 
 test('an application with durable state resumes after it, and is not snapshotted while it is ahead', async () => {

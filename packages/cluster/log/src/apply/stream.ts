@@ -159,7 +159,7 @@ export class ApplyStream {
     }
     const stored = await source.open();
     if (stored === undefined)
-      throw new RuntimeError('damaged-snapshot', 'the snapshot that the log names is gone.');
+      throw new RuntimeError('damaged-snapshot', 'the snapshot that the log refers to is missing.');
     try {
       yield { type: 'snapshot', index: stored.index, chunks: readChunks(stored) };
     } finally {
@@ -220,10 +220,11 @@ async function* readChunks(stored: StoredSnapshot): AsyncGenerator<Uint8Array, v
 }
 
 function twoReadersError(): RuntimeError {
-  const message = 'the entries of a log are for one reader: let its loop end before another one begins.';
+  const message =
+    'log entries can have only one reader at a time. End the current loop before starting another.';
   return new RuntimeError('two-readers', message);
 }
 
 function stoppedError(): RuntimeError {
-  return new RuntimeError('stopping', 'the log has stopped before the command was applied.');
+  return new RuntimeError('stopping', 'the log stopped before the command was applied.');
 }

@@ -80,7 +80,7 @@ export async function connectLog(
   if (parsed === undefined)
     throw new RuntimeError(
       'bad-address',
-      `${JSON.stringify(address)} is not HOST:PORT, such as 127.0.0.1:7001.`,
+      `Invalid address ${JSON.stringify(address)}: expected HOST:PORT, such as 127.0.0.1:7001.`,
     );
   const { requestTimeout = 30_000, ...connectOptions } = options;
   const channel = await connectChannel(parsed, connectOptions);
@@ -96,7 +96,10 @@ export async function connectLog(
   ]);
   if (isLog) return client;
   await client.close();
-  throw new RuntimeError('not-a-log', `${channel.node} of ${channel.cluster} keeps no replicated log.`);
+  throw new RuntimeError(
+    'not-a-log',
+    `${channel.node} in cluster ${channel.cluster} does not serve a replicated log.`,
+  );
 }
 
 function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
@@ -131,7 +134,7 @@ function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
     new Promise((resolve, reject) => {
       if (closeReason !== undefined)
         return reject(
-          new LogError('not-executed', `the connection to ${channel.node} is lost: ${closeReason}.`),
+          new LogError('not-executed', `lost the connection to ${channel.node}: ${closeReason}.`),
         );
       lastId += 1;
       pending.set(lastId, { since: performance.now(), settle: resolve });
@@ -160,7 +163,7 @@ function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
     async status() {
       const response = await send((id) => ({ type: 'status', id }));
       if (response?.type === 'status') return JSON.parse(response.status) as LogStatus;
-      throw new LogError('not-executed', `${channel.node} did not say how it is.`);
+      throw new LogError('not-executed', `${channel.node} did not return its status.`);
     },
     async changeMembers(change) {
       const response = await send((id) => ({ type: 'members', id, change: JSON.stringify(change) }));
@@ -177,7 +180,7 @@ function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
  */
 function parseChangeResponse(response: ClientResponse | undefined, node: string): Configuration {
   if (response?.type !== 'members')
-    throw new LogError('outcome-unknown', `${node} did not say whether the members have changed.`);
+    throw new LogError('outcome-unknown', `${node} did not report the outcome of the membership change.`);
   const result = JSON.parse(response.result) as ChangeResult;
   if ('configuration' in result) return result.configuration;
   const { code, message } = result.refused;

@@ -42,7 +42,10 @@ export function handleClientRequest(
 async function handleMemberChange(replicated: ReconfigurableLog, change: string): Promise<ChangeResult> {
   if (change.length > maxChangeLength)
     return {
-      refused: { code: 'members', message: `the change is longer than ${maxChangeLength} characters.` },
+      refused: {
+        code: 'members',
+        message: `the membership change exceeds the limit of ${maxChangeLength} characters.`,
+      },
     };
   try {
     return { configuration: await replicated.changeMembers(JSON.parse(change) as MemberChange) };

@@ -22,17 +22,17 @@ export async function changeMembers(
   change: MemberChange,
   getStatus: typeof fetchStatus = fetchStatus,
 ): Promise<Configuration> {
-  refuseUnknown(change, { type: true, id: true, address: true }, 'A change of members');
+  refuseUnknown(change, { type: true, id: true, address: true }, 'A membership change');
   const { options, current, transport } = state;
   const { id, snapshot } = options;
   const reachable = await reachablePeers(state);
   const { replica, versions } = current.member;
   if (replica.role !== 'leading' || replica.hasEnded) {
     const { leader = 'the next leader' } = replica;
-    throw new LogError('not-executed', `${id} does not lead: ask ${leader} to change the members.`);
+    throw new LogError('not-executed', `${id} is not the leader. Send the membership change to ${leader}.`);
   }
   if (snapshot === undefined || transport.next === undefined)
-    throw new RuntimeError('members', 'The members of this log stay as they are: it takes no snapshots.');
+    throw new RuntimeError('members', 'Membership change rejected: this log does not take snapshots.');
   const configuration = currentConfiguration(state);
   const { members } = configuration;
   const address = 'address' in change && change.address !== '' ? change.address : members[change.id]?.address;
@@ -51,7 +51,7 @@ export async function changeMembers(
   );
   // Another change may have completed in the meantime. This one would then reuse a configuration number.
   if (state.current !== current)
-    throw new LogError('not-executed', `The members have just changed: ask ${id} again.`);
+    throw new LogError('not-executed', `The membership has just changed. Retry the request on ${id}.`);
   return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, [id, ...reachable]) });
 }
 
@@ -102,8 +102,14 @@ function proposeStop(
     const settle = ({ type }: Outcome): void => {
       if (type === 'executed') resolve(next);
       else if (type === 'not-executed')
-        reject(new LogError(type, `${id} could not change the members: ask again.`));
-      else reject(new LogError('outcome-unknown', `${id} cannot tell whether the members have changed.`));
+        reject(new LogError(type, `${id} could not change the membership; it is safe to retry.`));
+      else
+        reject(
+          new LogError(
+            'outcome-unknown',
+            `${id} could not determine whether the membership change took effect.`,
+          ),
+        );
     };
     current.member.submit(encodeConfiguration(next), settle, true);
   });

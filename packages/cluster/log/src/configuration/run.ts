@@ -49,7 +49,10 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
   transport.onFailure = fail;
   transport.onRequest = () =>
     Promise.reject(
-      new RuntimeError('bad-request', `${id} keeps a replicated log, and chooses no single values.`),
+      new RuntimeError(
+        'bad-request',
+        `${id} serves a replicated log and does not support single-decree requests.`,
+      ),
     );
   channel.onReceive = (from, bytes) => {
     if (!isStopped) member?.receive(from, bytes);

@@ -95,7 +95,7 @@ export function logWaitingToJoin(
     knownAddress === undefined
       ? `add ${id} ${address}`
       : `replace ${id}${knownAddress === address ? '' : ` ${address}`}`;
-  const message = `${id} waits to be added to the cluster: synod member ${change}`;
+  const message = `${id} is waiting to be added to the cluster. Run: synod member ${change}`;
   log({ level: 'warn', event: 'joining', fields: { node: id }, message });
 }
 
@@ -105,6 +105,7 @@ export function removedError(
 ): RuntimeError {
   return new RuntimeError(
     'removed',
-    `${id} is no member of ${members.cluster.name} any more, since configuration ${number}. Its data is not needed: to have ${id} join again, start it with an empty folder, and add it.`,
+    `${id} was removed from cluster ${members.cluster.name} in configuration ${number}. ` +
+      `Its data is no longer needed. To rejoin, start ${id} with an empty data directory and add it again.`,
   );
 }

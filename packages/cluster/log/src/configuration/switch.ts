@@ -115,7 +115,7 @@ export async function startLaterConfiguration(
   const { number, members } = configuration;
   const cluster = toCluster(configuration, state.members.cluster.name);
   if (transport.next === undefined)
-    throw new RuntimeError('transport', 'The transport of this log cannot change its members.');
+    throw new RuntimeError('transport', "This log's transport does not support membership changes.");
   const next = transport.next({
     cluster,
     addresses: addressesOf(members),
@@ -148,7 +148,10 @@ async function onLogEnded(
 ): Promise<void> {
   const configuration = parseConfiguration(JSON.parse(Buffer.from(bytes).toString()));
   if (configuration === undefined)
-    throw new RuntimeError('members', 'The log ends with members that this program cannot read.');
+    throw new RuntimeError(
+      'members',
+      'The log ends with a membership configuration that this version cannot read.',
+    );
   // The switch relies on the end being durable.
   await ended.member.idle();
   if (state.isStopped || state.current !== ended) return;
@@ -192,7 +195,7 @@ async function switchAfter(
   state.isWaiting = false;
   current.resolveNext(next);
   const all = Object.keys(members).toSorted().join(', ');
-  const message = `the members are ${all} now: this is configuration ${number}`;
+  const message = `switched to configuration ${number} with members ${all}`;
   log({ level: 'info', event: 'members', fields: { configuration: number, members: all }, message });
   void announceWhenActive(state, next);
 }

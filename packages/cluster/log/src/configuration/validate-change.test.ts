@@ -51,29 +51,33 @@ test('members change one at a time, and only to nodes that are waiting to join',
 });
 
 test.each([
-  ['too few would have the state', after('123', '12', add, joining('a4')), 'start or remove a3 first'],
+  ['too few would have the state', after('123', '12', add, joining('a4')), 'Start or remove a3 first'],
   ['too few would remain', after('123', '12', { type: 'remove', id: 'a2' }), 'only 1 of 2 members'],
   ['it is the last member', after('1', '1', { type: 'remove', id: 'a1' }), 'a1 is the only member'],
-  ['the node is unreachable', after('123', '123', add), 'nobody answers at h4: start a4 there first'],
-  ['another node has that address', after('123', '123', add, joining('a7')), 'at h4 there is a7, not a4'],
+  ['the node is unreachable', after('123', '123', add), 'h4 is unreachable. Start a4 there first'],
+  ['another node has that address', after('123', '123', add, joining('a7')), 'h4 is a7, not a4'],
   ['it is already a member', after('1234', '1234', add, joining('a4')), /synod member replace a4$/],
   [
     'it is a member at another address',
     after('1234', '1234', { ...add, address: 'h9' }, joining('a4')),
     'synod member replace a4 h9',
   ],
-  ['it is not a member', after('12', '12', replace, joining('a3')), 'a3 is no member: there are a1, a2'],
+  [
+    'it is not a member',
+    after('12', '12', replace, joining('a3')),
+    'a3 is not a member. The members are a1, a2',
+  ],
   [
     'its disk is intact',
     after('123', '123', replace, { node: { member: 'a3', disk: 'd3', isWaiting: false } }),
-    'with the disk that it had',
+    'with its original disk',
   ],
   [
     'a member runs an outdated release',
     after('123', '123', add, { ...joining('a4'), outdated: ['a2'] }),
-    'upgrade it first',
+    'Upgrade it first',
   ],
 ])('a change is rejected with a reason: %s', (_, message, reason) => {
-  expect(message).toMatch(/^The members stay as they are: /);
+  expect(message).toMatch(/^Membership change rejected: /);
   expect(message).toMatch(reason);
 });

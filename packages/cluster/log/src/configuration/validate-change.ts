@@ -26,10 +26,12 @@ export function nextConfiguration(context: ChangeContext, change: MemberChange):
   const { configuration, outdated } = context;
   const { number, identity, members } = configuration;
   const unknown = Object.keys(members).find((id) => members[id]?.disk === '');
-  if (unknown !== undefined) throw changeRejected(`${unknown} has never been there: start it first.`);
+  if (unknown !== undefined) throw changeRejected(`${unknown} has never been started. Start it first.`);
   if (outdated.length > 0) {
     const name = outdated.join(' and ');
-    throw changeRejected(`the program of ${name} is too old to know of changes: upgrade it first.`);
+    throw changeRejected(
+      `the version running on ${name} does not support membership changes. Upgrade it first.`,
+    );
   }
   const next = { number: number + 1, identity, members: applyChange(context, change) };
   checkQuorumRemains(context, next);
@@ -45,11 +47,12 @@ function applyChange(
   if (change.type === 'add' && existing !== undefined) {
     const addressArgument = change.address === existing.address ? '' : ` ${change.address}`;
     throw changeRejected(
-      `${id} is a member already. If its disk is lost, or it has moved: synod member replace ${id}${addressArgument}`,
+      `${id} is already a member. If it has lost its disk or moved, run: ` +
+        `synod member replace ${id}${addressArgument}`,
     );
   }
   if (type !== 'add' && existing === undefined)
-    throw changeRejected(`${id} is no member: there are ${Object.keys(members).join(', ')}.`);
+    throw changeRejected(`${id} is not a member. The members are ${Object.keys(members).join(', ')}.`);
   const { [id]: _, ...others } = members;
   if (type === 'remove') {
     if (Object.keys(others).length === 0) throw changeRejected(`${id} is the only member.`);
@@ -65,13 +68,16 @@ function joiningMember(
 ): MemberPlace {
   const target = address === '' ? (existing?.address ?? '') : address;
   if (node === undefined)
-    throw changeRejected(`nobody answers at ${target}: start ${id} there first, with an empty folder.`);
-  if (node.member !== id) throw changeRejected(`at ${target} there is ${node.member}, not ${id}.`);
+    throw changeRejected(`${target} is unreachable. Start ${id} there first, with an empty data directory.`);
+  if (node.member !== id) throw changeRejected(`the node at ${target} is ${node.member}, not ${id}.`);
   const { disk = '', isWaiting } = node;
   if (disk === existing?.disk && target !== existing.address) return { address: target, disk };
-  if (disk === existing?.disk) throw changeRejected(`${id} is there, with the disk that it had.`);
+  if (disk === existing?.disk)
+    throw changeRejected(`${id} is running with its original disk and does not need to be replaced.`);
   if (!isWaiting || disk === '')
-    throw changeRejected(`${id} at ${target} does not wait to be added: start it with an empty folder.`);
+    throw changeRejected(
+      `${id} at ${target} is not waiting to be added. Start it with an empty data directory.`,
+    );
   return { address: target, disk };
 }
 
@@ -86,11 +92,14 @@ function checkQuorumRemains({ live, configuration }: ChangeContext, { members }:
   const needed = Math.floor(ids.length / 2) + 1;
   if (available.length >= needed || available.length + joining.length === ids.length) return;
   const missing = ids.filter((id) => !available.includes(id) && !joining.includes(id));
+  // The etcd API of this and earlier versions recognizes this error by the words "members would answer".
   throw changeRejected(
-    `afterwards only ${available.length} of ${ids.length} members would answer and have the state, and ${needed} are needed: start or remove ${missing.join(' or ')} first.`,
+    `after the change, only ${available.length} of ${ids.length} members would answer requests and have ` +
+      `a copy of the state, but a quorum requires ${needed}. ` +
+      `Start or remove ${missing.join(' or ')} first.`,
   );
 }
 
 function changeRejected(reason: string): RuntimeError {
-  return new RuntimeError('members', `The members stay as they are: ${reason}`);
+  return new RuntimeError('members', `Membership change rejected: ${reason}`);
 }

@@ -57,9 +57,10 @@ export function createDiskSpaceMonitor({
       const [freeMib, neededMib] = [bytes, enough].map((size) => Math.round(size / 2 ** 20));
       const fields = { node: id, free: bytes };
       if (isFull) {
-        const message = `the disk of ${id} is nearly full: ${freeMib} MiB are free, and ${id} needs ${neededMib} MiB to take part`;
+        const message = `${id} is low on disk space: ${freeMib} MiB free, but ${neededMib} MiB required to participate`;
         log({ level: 'error', event: 'disk-full', fields, message });
-      } else log({ level: 'info', event: 'disk-free', fields, message: `the disk of ${id} has room again` });
+      } else
+        log({ level: 'info', event: 'disk-free', fields, message: `${id} has enough free disk space again` });
     },
     get isFull() {
       return isFull;

@@ -85,6 +85,8 @@ function checkNoDataLoss(id: string, traced: number, records: readonly LogRecord
   if (traced <= highest) return;
   throw new RuntimeError(
     'lost-data',
-    `the trace of ${id} has ballot ${traced}, and its disk knows of none above ${highest}: data was lost, and ${id} could break what it promised. Give it back its folder, or keep it out of the cluster.`,
+    `data loss detected: ${id}'s trace contains ballot ${traced}, ` +
+      `but the highest ballot on its disk is ${highest}, so it could break its promises. ` +
+      'Restore its data directory, or keep it out of the cluster.',
   );
 }

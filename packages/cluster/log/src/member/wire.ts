@@ -103,6 +103,6 @@ function decodeBody(kind: number | undefined, bytes: Uint8Array): PeerMessage | 
 
 function readNumbers(...args: Parameters<typeof unpacked>): NonNullable<ReturnType<typeof unpacked>> {
   const found = unpacked(...args);
-  if (found === undefined) throw new RangeError('there are too few bytes');
+  if (found === undefined) throw new RangeError('unexpected end of data');
   return found;
 }

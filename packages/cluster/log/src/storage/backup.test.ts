@@ -16,7 +16,7 @@ it('a backup round-trips, including its timestamp', async () => {
   const backup = await openBackup('shop.backup', disk);
   expect(backup).toMatchObject({ ...header, taken: '2026-12-20T10:00:00.000Z', size: 70_000 });
   expect(await backup.read(69_990, 20)).toEqual(new Uint8Array(10).fill(7));
-  await expect(openBackup('other', disk)).rejects.toThrow('there is no file other');
+  await expect(openBackup('other', disk)).rejects.toThrow('other does not exist');
 });
 
 it('chunks keep their order when they arrive faster than the disk writes', async () => {
@@ -43,8 +43,8 @@ it('chunks keep their order when they arrive faster than the disk writes', async
 });
 
 it.each([
-  ['ENOSPC', /^the backup could not be written to shop\.backup \(the disk is full\): make room, or/],
-  ['EIO', /^the backup could not be written to shop\.backup \(EIO\): give a file that can be written/],
+  ['ENOSPC', /^cannot write the backup to shop\.backup: the disk is full\. Free up space/],
+  ['EIO', /^cannot write the backup to shop\.backup: EIO\. Choose a writable path/],
 ])('a disk failure with %s is reported, and leaves no file', async (code, message) => {
   const disk = memoryDisk({
     fault({ type }) {
@@ -69,9 +69,11 @@ it('a corrupt backup is distinguished from a file that is not a backup', async (
     ['other', Buffer.from('{"cluster":"shop"}')],
   ] as const;
   const other = memoryDisk({ files });
-  await expect(openBackup('head', other)).rejects.toThrow(/^head is damaged at byte 0: .*cannot be restored/);
-  await expect(openBackup('cut', other)).rejects.toThrow(/^cut is damaged at byte \d+: it does not end as/);
-  await expect(openBackup('other', other)).rejects.toThrow('other is no backup');
+  await expect(openBackup('head', other)).rejects.toThrow(/^head is corrupt at byte 0: .*cannot be restored/);
+  await expect(openBackup('cut', other)).rejects.toThrow(
+    /^cut is corrupt at byte \d+: the trailer is missing/,
+  );
+  await expect(openBackup('other', other)).rejects.toThrow('other is not a backup');
 });
 
 it('a later backup removes the leftovers of a crashed one, but no file that may still be in use', async () => {

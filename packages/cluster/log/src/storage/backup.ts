@@ -134,9 +134,9 @@ export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promis
   const openToRead = async (): Promise<DiskReader | undefined> => withoutDigest(await disk.openToRead(file));
   const snapshotFile = await openSnapshotFile({ openToRead }, file).catch(async (error: unknown) => {
     if (await isSnapshot(disk, file)) return rethrowForBackup(error);
-    throw new RuntimeError('not-a-backup', `${file} is no backup: it does not begin as one does.`);
+    throw new RuntimeError('not-a-backup', `${file} is not a backup: it has no backup header.`);
   });
-  if (snapshotFile === undefined) throw new RuntimeError('no-file', `there is no file ${file}.`);
+  if (snapshotFile === undefined) throw new RuntimeError('no-file', `${file} does not exist.`);
   const { snapshot: _, slot: __, members: ___, ...head } = snapshotFile.head;
   return {
     ...head,
@@ -161,7 +161,7 @@ const maxHeaderBytes = 1024;
 function rethrowForBackup(error: unknown): never {
   if (!(error instanceof RuntimeError) || error.code !== 'damaged-snapshot') throw error;
   const [problem = ''] = error.message.split('. ');
-  throw new RuntimeError(error.code, `${problem}. It cannot be restored: use another backup.`);
+  throw new RuntimeError(error.code, `${problem}. This backup cannot be restored; use another one.`);
 }
 
 /** Runs an operation on a backup file, and converts a failure to a RuntimeError. */
@@ -173,11 +173,11 @@ async function withBackupErrors<T>(file: string, work: () => Promise<T>): Promis
     const { code = cause.message } = cause;
     const isFull = code === 'ENOSPC' || code === 'EDQUOT';
     const [reason, help] = isFull
-      ? ['the disk is full', 'make room, or give a file on another disk']
+      ? ['the disk is full', 'Free up space, or write to another disk']
       : code === 'ENOENT'
-        ? [`there is no folder ${dirname(file)}`, 'make it, or give another one']
-        : [code, 'give a file that can be written'];
-    const message = `the backup could not be written to ${file} (${reason}): ${help}.`;
+        ? [`directory ${dirname(file)} does not exist`, 'Create it, or choose another directory']
+        : [code, 'Choose a writable path'];
+    const message = `cannot write the backup to ${file}: ${reason}. ${help}.`;
     throw new RuntimeError(isFull ? 'disk-full' : 'disk-failed', message, { cause });
   }
 }

@@ -42,7 +42,10 @@ export async function foundLog(
   const { folder, node, cluster: name, disk } = options;
   const memberDisk = openMemberDisk(folder, node, name, disk);
   if ((await memberDisk.latest()) !== undefined)
-    throw new RuntimeError('not-empty', `${folder} has a log already: name another folder, or move it away.`);
+    throw new RuntimeError(
+      'not-empty',
+      `${folder} already contains a log. Use another directory, or move this one away.`,
+    );
   const identity = randomUUID();
   const configuration = singleMemberConfiguration(options, identity, 2);
   const store = await memberDisk.open(2, toCluster(configuration, name), {
@@ -83,7 +86,7 @@ export async function forceLog(options: FoundOptions, dryRun = false): Promise<S
   refuseUnknown(options, optionNames, 'forceLog');
   const { folder, node, cluster: name, disk } = options;
   const latest = await openMemberDisk(folder, node, name, disk).latest();
-  if (latest === undefined) throw new RuntimeError('no-log', `${folder} has no log.`);
+  if (latest === undefined) throw new RuntimeError('no-log', `${folder} does not contain a log.`);
   const number = latest.beginning?.configuration.number ?? 1;
   const store = await openLogStorage({
     folder: folderOf(folder, number),
@@ -98,13 +101,14 @@ export async function forceLog(options: FoundOptions, dryRun = false): Promise<S
     if (snapshot === undefined && latest.beginning !== undefined && latest.beginning.earlier === undefined)
       throw new RuntimeError(
         'no-state',
-        `${node} had just joined, and has no state yet: take another survivor, or a backup.`,
+        `${node} had only just joined and has no state yet. Use another surviving member or a backup.`,
       );
     const { chosen, voted, highest, hasEnded } = survivingBatches(records, snapshot?.slot ?? 0);
     if (hasEnded)
       throw new RuntimeError(
         'changing',
-        `the members were changing when ${node} stopped: start ${node} for a moment, so that it goes on, and ask again.`,
+        `${node} stopped during a membership change. ` +
+          `Start ${node} briefly so that it completes the change, then retry.`,
       );
     const before = snapshot?.index ?? latest.beginning?.index ?? 0;
     const alone = singleMemberConfiguration(options, store.origin.identity, number + 1);

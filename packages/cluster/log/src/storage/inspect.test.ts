@@ -52,7 +52,9 @@ it('after a membership change both logs are reported, and the second starts wher
 it('a log is corrupt if its predecessor ends elsewhere or is missing', async () => {
   await writeTwoConfigurations(4);
   expect(await corruptionIn(data)).toEqual([
-    expect.stringMatching(/^configuration\.2 goes on behind command 4 .* whose log does not end there/),
+    expect.stringMatching(
+      /^configuration\.2 continues after command 4 .* whose log does not end at that command/,
+    ),
   ]);
   rmSync(join(data, 'segment.1'));
   expect(await corruptionIn(data)).toEqual([
@@ -66,7 +68,7 @@ it('all corruption is reported, not only the first instance', async () => {
     for (const name of readdirSync(folder).filter((file) => file.startsWith('segment')))
       writeFileSync(join(folder, name), readFileSync(join(folder, name)).with(40, 0));
   expect(await corruptionIn(data)).toEqual([
-    expect.stringMatching(/^segment\.1 is damaged at byte 0: /),
-    expect.stringMatching(/^configuration\.2\/segment\.1 is damaged at byte 0: /),
+    expect.stringMatching(/^segment\.1 is corrupt at byte 0: /),
+    expect.stringMatching(/^configuration\.2\/segment\.1 is corrupt at byte 0: /),
   ]);
 });

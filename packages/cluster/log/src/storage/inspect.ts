@@ -186,10 +186,12 @@ function checkPredecessors(data: string, logs: readonly LogIn[]): void {
     const index = beginning.index - skippedBefore(beginning);
     log = logs.find((candidate) => candidate.configuration === earlier);
     if (log?.hasEnded === true && log.executed?.index === index) continue;
-    const reason = log === undefined ? 'is missing' : `does not end there`;
+    const reason = log === undefined ? 'is missing' : 'does not end at that command';
     throw new RuntimeError(
       'damaged-ledger',
-      `${folderOf(data, configuration)} goes on behind command ${index} of configuration ${earlier}, whose log ${reason}. What the node has executed may be lost: give it back its data, or keep it out of the cluster.`,
+      `${folderOf(data, configuration)} continues after command ${index} of configuration ${earlier}, ` +
+        `whose log ${reason}. Executed commands may have been lost. ` +
+        "Restore the member's data directory, or keep the member out of the cluster.",
     );
   }
 }

@@ -162,7 +162,7 @@ export function memoryMemberDisk(first: MemoryLogDisk): MemberDisk {
     latest: async () => ({ beginning: all().at(-1)?.beginning }),
     async open(number, _, options) {
       const found = numbered(number) ?? all().at(-1)?.later?.(options);
-      if (found === undefined) throw new Error(`there is no disk for configuration ${number}`);
+      if (found === undefined) throw new Error(`no disk for configuration ${number}`);
       return found.open();
     },
     openEnded: async (number) => (numbered(number) as MemoryLogDisk).open(),

@@ -268,7 +268,7 @@ describe('recovery', () => {
     expect(torn.recovered.records).toEqual(votes(1, 2));
     const at = bytes.length - 10;
     await expect(openOn(await withFile(disk, 'segment.1', bytes.with(at, 1)))).rejects.toThrow(
-      /^data\/segment\.1 is damaged at byte \d+: a record has a wrong checksum/,
+      /^data\/segment\.1 is corrupt at byte \d+: record checksum mismatch/,
     );
   });
 
@@ -279,11 +279,11 @@ describe('recovery', () => {
     const [first = '', last = ''] = (await disk.list('data')).toSorted();
     const cut = await withFile(disk, first, bytesOf(disk, first).slice(0, 300));
     await expect(openOn(cut)).rejects.toThrow(
-      /segment\.1 is damaged at byte \d+: it ends after 2 records, and data\/segment\.2 begins after 4/,
+      /segment\.1 is corrupt at byte \d+: it ends after 2 records, but data\/segment\.2 starts after record 4/,
     );
     const alone = memoryDisk({ files: [[`data/${last}`, bytesOf(disk, last)]] });
     await expect(openOn(alone)).rejects.toThrow(
-      'segment.2 is damaged at byte 0: the segment that belongs before it is missing',
+      'segment.2 is corrupt at byte 0: the preceding segment is missing',
     );
   });
 
@@ -301,12 +301,8 @@ describe('recovery', () => {
   it.each([
     ['other-node', { node: 'a2' }, 'belongs to a1, not to a2'],
     ['other-cluster', { cluster: { ...cluster, name: 'shop' } }, 'not to shop'],
-    ['other-configuration', { configuration: 2 }, 'when the cluster had other members, or other rules'],
-    [
-      'other-configuration',
-      { cluster: clusterOf(['a2', 'a1', 'a3']) },
-      'Start it with the members that it had',
-    ],
+    ['other-configuration', { configuration: 2 }, 'different members or cluster settings'],
+    ['other-configuration', { cluster: clusterOf(['a2', 'a1', 'a3']) }, 'with the original member list'],
   ])('rejects the directory of another owner: %s', async (code, options, message) => {
     const disk = memoryDisk();
     await write(disk, 1, 1);
@@ -322,7 +318,7 @@ describe('recovery', () => {
     const later = Buffer.concat([bytesOf(disk, 'segment.1'), frame(Uint8Array.of(77, 1))]);
     await expect(openOn(await withFile(disk, 'segment.1', later))).rejects.toMatchObject({
       code: 'other-version',
-      message: expect.stringContaining('a record is of the unknown kind 77'),
+      message: expect.stringContaining('unknown record kind 77'),
     });
   });
 });

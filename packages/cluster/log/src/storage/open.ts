@@ -76,7 +76,7 @@ export interface LogStorage extends LogStore {
 export async function openLogStorage(options: LogStorageOptions): Promise<LogStorage> {
   const { folder, disk = nodeDisk } = options;
   refuseUnknown(options, optionNames, 'openLogStorage');
-  await attempt(folder, 'made', () => disk.makeFolder(folder));
+  await attempt(folder, 'created', () => disk.makeFolder(folder));
   const release = await attempt(folder, 'locked', () => disk.lock(folder));
   try {
     return await open({ disk, folder }, options, release);
@@ -214,6 +214,8 @@ async function renameSnapshot(
   if (snapshot === undefined) return undefined;
   const number = nextNumber();
   const path = join(folder, snapshotName(number));
-  await attempt(path, 'named', () => disk.rename(join(folder, snapshotName(snapshot.number)), path));
+  await attempt(path, 'renamed into place', () =>
+    disk.rename(join(folder, snapshotName(snapshot.number)), path),
+  );
   return { ...snapshot, number };
 }

@@ -102,7 +102,7 @@ export async function recoverLog(
   const [first, newest] = [read[0], read.at(-1)];
   if (first?.head.snapshot === undefined || newest === undefined) {
     const file = first?.file ?? join(logDir.folder, snapshotName(last));
-    throw corruptionError(file, 0, 'the segment that belongs before it is missing');
+    throw corruptionError(file, 0, 'the preceding segment is missing');
   }
   const snapshot = await latestSnapshot(logDir, snapshots, owner);
   if ((snapshot?.slot ?? 0) < first.head.snapshot) {
@@ -171,12 +171,12 @@ async function readSegmentFile(
   const head = validateSegment(file, reading, owner, next === undefined);
   if (next === undefined) return { number, file, head, reading, records };
   if (head.identity !== next.head.identity)
-    throw corruptionError(file, 0, `it is of another ledger than ${next.file}`);
+    throw corruptionError(file, 0, `it belongs to a different write-ahead log than ${next.file}`);
   const count = next.head.position - head.position;
   if (count <= 0) return undefined;
   if (count > records.length) {
     const end = reason ?? `it ends after ${records.length === 1 ? '1 record' : `${records.length} records`}`;
-    throw corruptionError(file, offset, `${end}, and ${next.file} begins after ${count}`);
+    throw corruptionError(file, offset, `${end}, but ${next.file} starts after record ${count}`);
   }
   return { number, file, head, reading, records: records.slice(0, count) };
 }
@@ -195,12 +195,14 @@ function validateSegment(
   if (rest === 'later' && (isLast || head === undefined)) {
     throw new RuntimeError(
       'other-version',
-      `${file} was written by a later program: at byte ${offset}, ${reason}, and this program knows version ${segmentVersion}. Start the node with the program that wrote it.`,
+      `${file} was written by a newer version of Synod: ` +
+        `at byte ${offset}, ${reason}, but only version ${segmentVersion} is supported. ` +
+        'Start the member with the version that wrote it.',
     );
   }
   // A segment is renamed into place only when its header is durable, so no crash leaves one without a header.
   if (head === undefined || (rest === 'damaged' && isLast)) {
-    throw corruptionError(file, offset, reason ?? 'it ends before the name of its node');
+    throw corruptionError(file, offset, reason ?? 'the header is incomplete');
   }
   if (owner !== undefined) checkOwner(file, head, owner);
   return head;
@@ -214,14 +216,17 @@ function checkOwner(
   const mismatch = (code: string, actual: string, expected: string): RuntimeError =>
     new RuntimeError(
       code,
-      `${file} belongs to ${actual}, not to ${expected}: give each node a folder of its own.`,
+      `${file} belongs to ${actual}, not to ${expected}. Use a separate data directory for each member.`,
     );
-  if (found.cluster !== cluster) throw mismatch('other-cluster', `the cluster ${found.cluster}`, cluster);
+  if (found.cluster !== cluster) throw mismatch('other-cluster', `cluster ${found.cluster}`, cluster);
   if (found.node !== node) throw mismatch('other-node', found.node, node);
   if (found.configuration === configuration && found.members === members) return;
   throw new RuntimeError(
     'other-configuration',
-    `${file} was written when the cluster had other members, or other rules (configuration ${found.configuration}, ${found.members}): now it is ${configuration}, ${members}. Start it with the members that it had: only "synod member" changes them.`,
+    `${file} was written with different members or cluster settings: ` +
+      `expected configuration ${configuration} (${members}), ` +
+      `got ${found.configuration} (${found.members}). ` +
+      'Start the member with the original member list, and use "synod member" to change it.',
   );
 }
 
@@ -243,6 +248,7 @@ async function latestSnapshot(
 function corruptionError(file: string, offset: number, reason: string): RuntimeError {
   return new RuntimeError(
     'damaged-ledger',
-    `${file} is damaged at byte ${offset}: ${reason}. What the node has promised may be lost: give it back its data, or keep it out of the cluster.`,
+    `${file} is corrupt at byte ${offset}: ${reason}. Promises and votes may have been lost. ` +
+      "Restore the member's data directory, or keep the member out of the cluster.",
   );
 }

@@ -68,7 +68,7 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
     startSegment,
     async write(records, position) {
       const last = segments.at(-1);
-      if (current === undefined || last === undefined) throw new Error('no segment has begun');
+      if (current === undefined || last === undefined) throw new Error('no segment is open');
       const { opened, head, file } = current;
       if (last.size > segmentBytes) {
         const { snapshot: _, ...continued } = head;

@@ -119,8 +119,8 @@ export function readSegment(bytes: Uint8Array): SegmentReading {
     const mark = parseJson(payload)['synced'];
     const acquaintance = mark === undefined ? parseAcquaintance(payload) : undefined;
     if (acquaintance !== undefined) acquaintances.push(acquaintance);
-    else if (mark === undefined) return 'a record is neither of the log nor about a member';
-    else if (mark !== (head?.position ?? 0) + records.length) return 'records are missing before it';
+    else if (mark === undefined) return 'unknown record type';
+    else if (mark !== (head?.position ?? 0) + records.length) return 'preceding records are missing';
     else synced = records.length;
     return undefined;
   };
@@ -131,9 +131,9 @@ export function readSegment(bytes: Uint8Array): SegmentReading {
     if (head === undefined) {
       const { segment: version } = parseJson(found.payload);
       if (Number(version) > segmentVersion)
-        return result('later', `its format has version ${String(version)}`);
+        return result('later', `the format version is ${String(version)}`);
       head = parseSegmentHeader(found.payload);
-      if (head === undefined) return result('damaged', 'the first record does not say whose segment it is');
+      if (head === undefined) return result('damaged', 'the first record is not a segment header');
     } else {
       try {
         const reason = parsePayload(found.payload);

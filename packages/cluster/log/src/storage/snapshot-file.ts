@@ -160,17 +160,19 @@ async function readHeader(
 ): Promise<{ readonly head: SnapshotHeader; readonly begin: number }> {
   const bytes = await attempt(path, 'read', () => reader.read(0, blockLength));
   const found = frameAt(bytes, writtenLength(bytes), 0);
-  if (found.type !== 'frame') throw corruptionError(path, 0, 'its head is not whole');
+  if (found.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
   const { snapshot, slot, index, taken, ...rest } = parseJson(found.payload);
   if (Number(snapshot) > snapshotVersion) {
     throw new RuntimeError(
       'other-version',
-      `${path} has version ${String(snapshot)} of the format, and this program reads version ${snapshotVersion}: start the node with the program that wrote it.`,
+      `${path} has format version ${String(snapshot)}, ` +
+        `but only version ${snapshotVersion} is supported. ` +
+        'Start the member with the version of Synod that wrote it.',
     );
   }
   const owner = parseOwner(rest);
   if (snapshot !== snapshotVersion || owner === undefined || !isCount(slot) || !isCount(index)) {
-    throw corruptionError(path, 0, 'its first record does not say whose snapshot it is');
+    throw corruptionError(path, 0, 'the first record is not a snapshot header');
   }
   const head = { snapshot, ...owner, slot, index, ...(typeof taken === 'string' && { taken }) };
   return { head, begin: found.next };
@@ -186,7 +188,7 @@ async function readTrailer(reader: DiskReader, path: string, begin: number): Pro
   const size = found.type === 'frame' && found.ended ? parseJson(found.payload)['bytes'] : undefined;
   const end = isCount(size) ? begin + size + Math.ceil(size / blockLength) * frameOverhead : undefined;
   if (!isCount(size) || end !== offset)
-    throw corruptionError(path, Math.max(offset, 0), 'it does not end as a whole one does');
+    throw corruptionError(path, Math.max(offset, 0), 'the trailer is missing or invalid');
   return size;
 }
 
@@ -221,7 +223,7 @@ async function readBlocks(
       throw corruptionError(
         path,
         offset + frameOffset,
-        found.type === 'damaged' ? found.reason : 'a block is not whole',
+        found.type === 'damaged' ? found.reason : 'a block is truncated',
       );
     }
     const part = found.payload.subarray(Math.max(0, from - start), to - start);
@@ -234,6 +236,7 @@ async function readBlocks(
 function corruptionError(path: string, offset: number, reason: string): RuntimeError {
   return new RuntimeError(
     'damaged-snapshot',
-    `${path} is damaged at byte ${offset}: ${reason}. What the node has executed may be lost: give it back its data, or keep it out of the cluster.`,
+    `${path} is corrupt at byte ${offset}: ${reason}. Executed commands may have been lost. ` +
+      "Restore the member's data directory, or keep the member out of the cluster.",
   );
 }

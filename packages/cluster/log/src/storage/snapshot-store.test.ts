@@ -174,7 +174,7 @@ describe('a large snapshot that is removed while its file is in use', () => {
       };
       // File timestamps may have a granularity of several milliseconds.
       for (let tries = 0; !(await isSeen()) && tries < 50; tries++) await sleep(10);
-      skip(!(await isSeen()), 'this file system does not tell who reads');
+      skip(!(await isSeen()), 'this file system does not record access times');
       const { size } = await file.stat();
       await replace();
       expect((await file.stat()).size).toBe(size);

@@ -45,7 +45,7 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
     if (slot <= (latest?.slot ?? -1)) return discard(logDir, tempName);
     const number = nextNumber();
     const path = join(folder, snapshotName(number));
-    await attempt(path, 'named', () => disk.rename(join(folder, tempName), path));
+    await attempt(path, 'renamed into place', () => disk.rename(join(folder, tempName), path));
     await attempt(folder, 'synced', () => disk.syncFolder(folder));
     latest = { slot, index, number };
     return purge();
@@ -126,7 +126,7 @@ async function createWriter(
 }
 
 function closedError(folder: string): RuntimeError {
-  return new RuntimeError('closed', `The log in ${folder} has been closed.`);
+  return new RuntimeError('closed', `The log in ${folder} is closed.`);
 }
 
 async function discard({ disk, folder }: LogDirectory, name: string): Promise<void> {
@@ -174,7 +174,7 @@ async function openLatest(
     removeReader();
     // If it is no longer the latest, a newer snapshot has just replaced it, so retry.
     if (target === latest()) {
-      throw new RuntimeError('damaged-snapshot', `${path} is missing: somebody has removed it.`);
+      throw new RuntimeError('damaged-snapshot', `${path} is missing: it was deleted externally.`);
     }
   }
 }

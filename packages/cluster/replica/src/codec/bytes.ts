@@ -45,7 +45,7 @@ export function createWriter(kind: number, capacity = 0, hasEndFlags = false): W
 /** Writes an integer from 0 to 2^53-1 as a varint (unsigned LEB128). */
 export function writeVarint(to: Writer, value: number): void {
   if (!Number.isSafeInteger(value) || value < 0)
-    throw new RangeError(`${value} is no whole number from 0 up`);
+    throw new RangeError(`expected a non-negative integer, got ${value}`);
   let rest = value;
   for (; rest > 0x7fffffff; rest = Math.floor(rest / 128)) to.bytes[to.offset++] = (rest % 128) | 128;
   for (; rest > 127; rest >>>= 7) to.bytes[to.offset++] = (rest & 127) | 128;
@@ -81,16 +81,16 @@ export function readVarint(from: Reader): number {
   let value = 0;
   for (let scale = 1, length = 1; ; scale *= 128, length += 1) {
     const byte = bytes[from.offset];
-    if (byte === undefined) throw malformed(from, 'it ends within a number');
+    if (byte === undefined) throw malformed(from, 'truncated varint');
     value += (byte & 127) * scale;
     if (byte < 128) {
       // Only the shortest encoding is valid, so two values are equal exactly if their bytes are.
-      if (byte === 0 && length > 1) throw malformed(from, 'a number is longer than it needs to be');
-      if (value > Number.MAX_SAFE_INTEGER) throw malformed(from, 'a number is 2^53 or more');
+      if (byte === 0 && length > 1) throw malformed(from, 'overlong varint encoding');
+      if (value > Number.MAX_SAFE_INTEGER) throw malformed(from, 'varint exceeds 2^53 - 1');
       from.offset += 1;
       return value;
     }
-    if (length === maxVarintBytes) throw malformed(from, 'a number is 2^53 or more');
+    if (length === maxVarintBytes) throw malformed(from, 'varint exceeds 2^53 - 1');
     from.offset += 1;
   }
 }
@@ -99,7 +99,7 @@ export function readVarint(from: Reader): number {
 export function readBytes(from: Reader): Uint8Array {
   const length = readVarint(from);
   const end = from.offset + length;
-  if (end > from.bytes.length) throw malformed(from, `it ends before the ${length} bytes that it announces`);
+  if (end > from.bytes.length) throw malformed(from, `truncated field: expected ${length} bytes`);
   const view = from.bytes.subarray(from.offset, end);
   from.offset = end;
   return view;
@@ -112,7 +112,7 @@ export function readBytes(from: Reader): Uint8Array {
 export function readList<T>(from: Reader, item: (from: Reader) => T): readonly T[] {
   const count = readVarint(from);
   if (count > from.bytes.length - from.offset)
-    throw malformed(from, `it is too short for a list of ${count}`);
+    throw malformed(from, `truncated list: expected ${count} elements`);
   const items: T[] = [];
   while (items.length < count) items.push(item(from));
   return items;
@@ -125,14 +125,15 @@ export function decodeExactly<T>(
   read: (kind: number, from: Reader) => T | undefined,
 ): T {
   const [kind] = bytes;
-  if (kind === undefined) throw new CodecError('malformed', `a ${label} has no bytes`);
+  if (kind === undefined) throw new CodecError('malformed', `empty ${label}`);
   // Sockets and files yield Node Buffers. Convert, so that the application always gets commands as plain Uint8Arrays.
   const all = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
   const hasEndFlags = kind > endTagOffset && kind < 2 * endTagOffset;
   const from: Reader = { bytes: all, offset: 1, hasEndFlags, sawEnd: false };
   const value = read(hasEndFlags ? kind - endTagOffset : kind, from);
-  if (value === undefined) throw new CodecError('unknown-kind', `a ${label} is of the unknown kind ${kind}`);
-  if (hasEndFlags && !from.sawEnd) throw malformed(from, 'no batch ends the log');
-  if (from.offset < bytes.length) throw malformed(from, `a ${label} goes on after its end`);
+  if (value === undefined) throw new CodecError('unknown-kind', `unknown ${label} kind ${kind}`);
+  if (hasEndFlags && !from.sawEnd)
+    throw malformed(from, 'the tag indicates a stop command, but no batch contains one');
+  if (from.offset < bytes.length) throw malformed(from, `trailing bytes after the ${label}`);
   return value;
 }

@@ -121,7 +121,7 @@ describe('the codec', () => {
   it('does not allocate for a list length that exceeds the input', () => {
     // 2^40 votes, in a message of ten bytes.
     const bytes = Uint8Array.of(2, 0, 0, 128, 128, 128, 128, 128, 32, 0);
-    expect(() => decodeMessage(bytes)).toThrow('too short for a list of 1099511627776');
+    expect(() => decodeMessage(bytes)).toThrow('expected 1099511627776 elements');
   });
 
   it('refuses to encode a number that it could not decode', () => {

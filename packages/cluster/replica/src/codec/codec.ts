@@ -33,7 +33,7 @@ const boolean: FieldCodec<boolean> = {
   write: (to, value) => writeVarint(to, value ? 1 : 0),
   read(from) {
     const value = readVarint(from);
-    if (value > 1) throw malformed(from, `${value} stands where 0 or 1 must`);
+    if (value > 1) throw malformed(from, `expected 0 or 1, got ${value}`);
     return value === 1;
   },
 };
@@ -72,9 +72,10 @@ const batch: FieldCodec<Batch> = {
     const [bal, slot] = [readVarint(from), readVarint(from)];
     const commands = readList(from, readBytes);
     if (slot === 0 && (bal > 0 || commands.length > 0))
-      throw malformed(from, 'a no-op has a ballot or commands');
+      throw malformed(from, 'a no-op must not have a ballot or commands');
     if (!from.hasEndFlags || !boolean.read(from)) return { bal, slot, commands };
-    if (commands.length !== 1) throw malformed(from, `a batch of ${commands.length} commands ends the log`);
+    if (commands.length !== 1)
+      throw malformed(from, `expected 1 command in a batch that ends the log, got ${commands.length}`);
     from.sawEnd = true;
     return { bal, slot, commands, ends: true };
   },

@@ -30,7 +30,7 @@ export function frame(payload: Uint8Array): Uint8Array {
  */
 export function frameWithin(bytes: Uint8Array, offset: number, length: number): number {
   if (length === 0 || length > longestPayload) {
-    throw new RangeError(`an entry of ${length} bytes; at most ${longestPayload} go into a ledger`);
+    throw new RangeError(`expected a record of 1 to ${longestPayload} bytes, got ${length}`);
   }
   const begin = offset + frameHeaderLength;
   const end = begin + length;
@@ -61,14 +61,14 @@ export function frameAt(bytes: Uint8Array, written: number, offset: number): Fou
   const begin = offset + frameHeaderLength;
   if (bytes.length < begin) return { type: 'torn' };
   if (readUint32(bytes, offset + 8) !== crc32c(bytes, offset, offset + 8)) {
-    return written <= begin ? { type: 'torn' } : damaged('the header of a record has a wrong checksum');
+    return written <= begin ? { type: 'torn' } : damaged('record header checksum mismatch');
   }
   const length = readUint32(bytes, offset);
-  if (length === 0 || length > longestPayload) return damaged(`a record announces ${length} bytes`);
+  if (length === 0 || length > longestPayload) return damaged(`invalid record length ${length}`);
   const end = begin + length;
   if (bytes.length < end) return { type: 'torn' };
   if (readUint32(bytes, offset + 4) !== crc32c(bytes, begin, end)) {
-    return written < end ? { type: 'torn' } : damaged('a record has a wrong checksum');
+    return written < end ? { type: 'torn' } : damaged('record checksum mismatch');
   }
   const ended = bytes[end] === lineFeed;
   // An intact payload counts, even if a crash lost the final line feed of the file.

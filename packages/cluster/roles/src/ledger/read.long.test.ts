@@ -54,38 +54,38 @@ describe('readLedger', () => {
 
   test('encodeEntry rejects oversized entries and invalid ballots', () => {
     const big = { record: { type: 'vote', bal: 0, val: 'x'.repeat(16 * 1024 * 1024) } } as const;
-    expect(() => encodeEntry(big)).toThrow('at most 16777216 go into a ledger');
+    expect(() => encodeEntry(big)).toThrow('1 to 16777216 bytes');
     for (const bal of [-1, 0.5, Number.NaN, 2 ** 60]) {
-      expect(() => encodeEntry({ record: { type: 'promise', bal } })).toThrow('a record of ballot');
+      expect(() => encodeEntry({ record: { type: 'promise', bal } })).toThrow('invalid ballot');
     }
   });
 
   const payload = (value: string): Uint8Array => frame(new TextEncoder().encode(value));
   test.each([
     ['another kind of file', new TextEncoder().encode('{"trace":1,"spec":"Paxos"}\n'), 0, 'checksum'],
-    ['a missing header', encodeEntry({ record: { type: 'promise', bal: 1 } }), 0, 'whose ledger'],
-    ['another version', payload('{"ledger":2,"cluster":"c","node":"n"}'), 0, 'has version 2'],
-    ['invalid JSON', join([header, payload('{')]), header.length, 'neither promise'],
-    ['null', join([header, payload('null')]), header.length, 'neither promise'],
+    ['a missing header', encodeEntry({ record: { type: 'promise', bal: 1 } }), 0, 'not a WAL header'],
+    ['another version', payload('{"ledger":2,"cluster":"c","node":"n"}'), 0, 'format version 2'],
+    ['invalid JSON', join([header, payload('{')]), header.length, 'unknown record type'],
+    ['null', join([header, payload('null')]), header.length, 'unknown record type'],
     [
       'an unknown record type',
       join([header, payload('{"record":{"type":"x","bal":1}}')]),
       header.length,
-      'neither',
+      'unknown record type',
     ],
     [
       'a vote without a value',
       join([header, payload('{"record":{"type":"vote","bal":1}}')]),
       header.length,
-      'neither',
+      'unknown record type',
     ],
     [
       'a ballot below 0',
       join([header, payload('{"record":{"type":"ballot","bal":-1}}')]),
       header.length,
-      'neither',
+      'unknown record type',
     ],
-    ['invalid UTF-8', join([header, frame(Uint8Array.of(0xff, 0xfe))]), header.length, 'neither'],
+    ['invalid UTF-8', join([header, frame(Uint8Array.of(0xff, 0xfe))]), header.length, 'unknown record type'],
   ])('%s is reported as corrupt', (_, bytes, at, reason) => {
     const reading = readLedger(bytes);
     expect(reading).toMatchObject({ rest: 'damaged', at, entries: [] });
@@ -97,7 +97,7 @@ describe('readLedger', () => {
     const header = new DataView(bytes.buffer);
     header.setUint32(0, 2 ** 31, true);
     header.setUint32(8, crc32c(bytes.subarray(0, 8)), true);
-    const reason = 'a record announces 2147483648 bytes';
+    const reason = 'invalid record length 2147483648';
     expect(readLedger(bytes)).toMatchObject({ rest: 'damaged', at: 0, reason });
   });
 });

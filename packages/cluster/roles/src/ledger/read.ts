@@ -51,16 +51,16 @@ export function readLedger(bytes: Uint8Array): LedgerReading {
     }
     if (head === undefined) {
       head = parseHeader(found.payload);
-      if (head === undefined)
-        return result('damaged', offset, 'the first record does not say whose ledger it is');
-      if (!isKnownVersion(head)) return result('damaged', offset, `its format has version ${head.ledger}`);
+      if (head === undefined) return result('damaged', offset, 'the first record is not a WAL header');
+      if (!isKnownVersion(head))
+        return result('damaged', offset, `unsupported format version ${head.ledger}`);
     } else {
       const entry = parseEntry(found.payload);
       const acquaintance =
         entry === undefined && head.identity !== undefined ? parseAcquaintance(found.payload) : undefined;
       if (entry !== undefined) entries.push(entry);
       else if (acquaintance !== undefined) acquaintances.push(acquaintance);
-      else return result('damaged', offset, 'a record is neither promise, vote nor ballot');
+      else return result('damaged', offset, 'unknown record type');
     }
     offset = found.next;
     if (!found.ended) return result('torn', offset - 1);

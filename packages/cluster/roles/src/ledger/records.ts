@@ -55,7 +55,7 @@ export function encodeAcquaintance(acquaintance: AcquaintanceRecord): Uint8Array
  */
 export function encodeEntry(entry: StoredEntry): Uint8Array {
   const { record } = entry;
-  if (!isCount(record.bal)) throw new RangeError(`a record of ballot ${String(record.bal)}`);
+  if (!isCount(record.bal)) throw new RangeError(`invalid ballot ${String(record.bal)} in a record`);
   return encode(entry);
 }
 

@@ -57,7 +57,7 @@ export function compactLedger(
   reading: Pick<LedgerReading, 'head' | 'entries' | 'acquaintances'>,
 ): readonly Uint8Array[] {
   const { head, entries, acquaintances = [] } = reading;
-  if (head === undefined) throw new RangeError('a ledger without a head cannot be written anew');
+  if (head === undefined) throw new RangeError('cannot compact a write-ahead log that has no header');
   const { cluster, node, configuration, identity } = head;
   const needed = compactEntries(entries);
   const life =

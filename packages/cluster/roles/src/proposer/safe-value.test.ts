@@ -5,7 +5,7 @@ import type { Reported } from './state.js';
 const none: Reported = { mbal: -1, mval: undefined };
 
 it.each<[string, readonly Reported[], string | undefined]>([
-  ['is the own value if no acceptor has voted', [none, none], 'M'],
+  ["is the proposer's own value if no acceptor has voted", [none, none], 'M'],
   ['is the only value reported', [none, { mbal: 0, mval: 'A' }], 'A'],
   [
     'is the value of the highest ballot, reported last',

@@ -139,20 +139,20 @@ const givesUpTooSoon = mutant((role) => ({
 describe('the refinement check detects', () => {
   it.each<[string, MakeNode, RegExp]>([
     [
-      'a promise that is forgotten',
+      'a forgotten promise',
       forgets('promise'),
-      /knows what its ledger does not|is not a step of Paxos.tla/,
+      /has state that is not in its WAL|is not a step of Paxos.tla/,
     ],
     ['a reused ballot', forgets('ballot'), /is not one step|is not a step of Paxos.tla/],
     [
       'a reply sent before its record is durable',
       repliesBeforePersisting,
-      /which nobody sent|and no record says so/,
+      /which no action produced|has no matching WAL record/,
     ],
     [
       'a vote below a promise',
       votesBelowItsPromise,
-      /knows what its ledger does not|is not a step of Paxos.tla/,
+      /has state that is not in its WAL|is not a step of Paxos.tla/,
     ],
     ['a value that is not safe', ignoresVotes, /"action":"Phase2a".* is not a step of Paxos.tla/],
     ['a learner that accepts a single vote', learnsFromOneVote, /believes that \w is chosen/],

@@ -37,7 +37,11 @@ export function run(cluster: Cluster, all: readonly Choice[], make?: MakeNode): 
     // Durable records and 2a messages were checked when they occurred.
     const isStuttering = move !== durable && world.msgs === msgs;
     if (isStuttering)
-      assert.equal(JSON.stringify(mapped(world)), before, 'a step that names no action changes nothing');
+      assert.equal(
+        JSON.stringify(mapped(world)),
+        before,
+        'a step without an action must be a stuttering step',
+      );
     happened.add(move.name);
   }
   return world.happened;

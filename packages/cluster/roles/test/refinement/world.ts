@@ -78,7 +78,7 @@ export function release(world: World, host: Host): void {
     assert.deepEqual(
       acceptor,
       durableState(host, world.cluster),
-      `${host.id} knows what its ledger does not`,
+      `${host.id} has state that is not in its WAL`,
     );
   }
 }
@@ -89,7 +89,7 @@ function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'pe
       world.happened.add(effect.action);
       if (effect.action === 'Phase2a') checkAction(world, mapped(world), effect);
       // The other actions were taken when their records became durable.
-      else assert.ok(isSent(world, effect), `${text(effect)} is named, and no record says so`);
+      else assert.ok(isSent(world, effect), `${text(effect)} has no matching WAL record`);
       return;
     }
     case 'send': {
@@ -99,7 +99,7 @@ function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'pe
       if (!isPaxosMessage(message)) return;
       assert.ok(
         world.msgs.has(JSON.stringify(message)),
-        `${host.id} says ${text(message)}, which nobody sent`,
+        `${host.id} sent ${text(message)}, which no action produced`,
       );
       return;
     }
@@ -112,7 +112,7 @@ function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'pe
       checkLearned(world, host, effect);
       return;
     case 'exhausted':
-      assert.fail(`${host.id} has no ballot left`);
+      assert.fail(`${host.id} has run out of ballots`);
   }
 }
 

@@ -74,8 +74,5 @@ export function createClient(connection: RpcConnection): Client {
 
 function throwUnexpected(node: string, response: ClientResponse): never {
   if (response.type === 'failed') throw new RuntimeError(response.code, response.message);
-  throw new RuntimeError(
-    'bad-answer',
-    `${node} answered something else than it was asked: "${response.type}".`,
-  );
+  throw new RuntimeError('bad-answer', `${node} sent an unexpected response of type "${response.type}".`);
 }

@@ -79,7 +79,7 @@ export async function connectChannel(
   signal?: AbortSignal,
 ): Promise<ClientChannel> {
   refuseUnknown(options, channelOptionNames, 'connectChannel');
-  refuseUnknown(options.limits, defaultLimits, 'The option "limits"');
+  refuseUnknown(options.limits, defaultLimits, '"limits"');
   return openConnection(address, options, createChannel, signal);
 }
 
@@ -95,14 +95,14 @@ function createChannel(link: Connection, hello: NodeHello): ClientChannel {
     onAnswer: () => undefined,
     onClose: () => undefined,
     async close() {
-      link.close(undefined, 'it was closed here', []);
+      link.close(undefined, 'closed by the client', []);
       await socketClosed;
     },
   };
   link.onFrame = (frame) => {
     if (frame.type === 'bytes') channel.onAnswer(frame.bytes);
     else if (frame.type === 'refused') link.close(undefined, frame.message);
-    else link.close('unexpected', `a frame "${frame.type}" came where only answers do`);
+    else link.close('unexpected', `expected a response, got a "${frame.type}" frame`);
   };
   link.onClose = ({ detail }) => channel.onClose(detail);
   link.trust();
@@ -122,10 +122,9 @@ async function openConnection<T>(
 ): Promise<T> {
   const { cluster } = options;
   const problem = validateAddress(address);
-  if (problem !== undefined) throw new RuntimeError('bad-address', `A client cannot connect: ${problem}.`);
+  if (problem !== undefined) throw new RuntimeError('bad-address', `Cannot connect to the node: ${problem}.`);
   const nameError = cluster === undefined ? undefined : nameProblem(cluster);
-  if (nameError !== undefined)
-    throw new RuntimeError('bad-name', `The name of the cluster cannot be used: ${nameError}.`);
+  if (nameError !== undefined) throw new RuntimeError('bad-name', `Invalid cluster name: ${nameError}.`);
   const baseHello = { type: 'hello', as: 'client', version: wireVersion } as const;
   const hello = cluster === undefined ? baseHello : { ...baseHello, cluster };
   try {
@@ -146,7 +145,7 @@ function dialNode<T>(
   const limits = { ...defaultLimits, ...options.limits, patience: options.connectTimeout ?? 5000 };
   const tls = options.tls && tlsConnectOptions(clientCredentials(options.tls), address);
   const abortedError = (): RuntimeError =>
-    new RuntimeError('cannot-connect', `The call to ${addressText(address)} was given up.`);
+    new RuntimeError('cannot-connect', `The connection attempt to ${addressText(address)} was aborted.`);
   if (signal?.aborted === true) throw abortedError();
   return new Promise((resolve, reject) => {
     const abort = (): void => {
@@ -177,31 +176,34 @@ function connectError(
         ? undefined
         : new RuntimeError(
             'other-cluster',
-            `The node at ${target} is of the cluster "${dialled.hello.cluster}", not of "${options.cluster}".`,
+            `The node at ${target} belongs to cluster "${dialled.hello.cluster}", not "${options.cluster}".`,
           );
     case 'refused':
-      return new RuntimeError(dialled.reason, `The node at ${target} refuses: ${dialled.message}`);
+      return new RuntimeError(
+        dialled.reason,
+        `The node at ${target} rejected the connection: ${dialled.message}`,
+      );
     case 'failed':
       return failedError(dialled.code, dialled.detail, target);
   }
 }
 
-const unknownHost = (target: string): string => `Nobody knows the host of ${target}. Correct its name.`;
+const unknownHost = (target: string): string => `Cannot resolve the host in ${target}. Check the host name.`;
 
 /** The message for each connection failure that has a specific code. */
 const failureMessages: Readonly<Record<string, (target: string, detail: string) => string>> = {
-  'time-out': (target) => `Nobody answered at ${target} in time. Is it the address of a node?`,
-  'not-a-node': (target, detail) => `At ${target} something else than a node answers: ${detail}.`,
-  'other-version': (target, detail) => `The node at ${target} cannot be talked to: ${detail}.`,
-  tls: (target, detail) => `No encrypted connection to ${target} can be had: ${detail}.`,
-  certificate: (target, detail) => `The certificate of the node at ${target} is not accepted: ${detail}.`,
-  ECONNREFUSED: (target) => `Nobody listens at ${target}. Start a node there, or name another address.`,
+  'time-out': (target) => `Timed out connecting to ${target}. Check that this is the address of a node.`,
+  'not-a-node': (target, detail) => `The server at ${target} is not a Synod node: ${detail}.`,
+  'other-version': (target, detail) => `The node at ${target} is incompatible: ${detail}.`,
+  tls: (target, detail) => `Cannot establish a TLS connection to ${target}: ${detail}.`,
+  certificate: (target, detail) => `The certificate of the node at ${target} was rejected: ${detail}.`,
+  ECONNREFUSED: (target) => `Connection refused at ${target}. Start a node there, or use another address.`,
   ENOTFOUND: unknownHost,
   EAI_AGAIN: unknownHost,
 };
 
 function failedError(code: string, detail: string, target: string): RuntimeError {
-  const message = failureMessages[code]?.(target, detail) ?? `${target} cannot be reached: ${detail}.`;
+  const message = failureMessages[code]?.(target, detail) ?? `${target} is unreachable: ${detail}.`;
   // System error codes are upper case, and are reported as `cannot-connect`.
   return new RuntimeError(/^[a-z]/.test(code) && code in failureMessages ? code : 'cannot-connect', message);
 }
@@ -233,12 +235,12 @@ function createRpcClient(
     return request;
   };
   const connectionLost = (): RuntimeError =>
-    new RuntimeError('connection-lost', `The connection to ${peer} is lost: ${closeReason}.`);
+    new RuntimeError('connection-lost', `Lost the connection to ${peer}: ${closeReason}.`);
 
   link.onFrame = (frame) => {
     // A response that arrives after its timeout is ignored.
     if (frame.type === 'response') takePending(frame.id)?.resolve(frame.response);
-    else link.close('unexpected', `a frame "${frame.type}" came where only answers do`);
+    else link.close('unexpected', `expected a response, got a "${frame.type}" frame`);
   };
   link.onClose = ({ detail }) => {
     closeReason = detail;
@@ -254,12 +256,14 @@ function createRpcClient(
       if (encodeFrame(frame).length - headerLength > maxFrameBytes) {
         throw new RuntimeError(
           'bad-request',
-          `The value is too long: a request may have at most ${maxFrameBytes} bytes.`,
+          `The value is too large: requests are limited to ${maxFrameBytes} bytes.`,
         );
       }
       if (!link.open) throw connectionLost();
       const timer = setTimeout(() => {
-        const message = `${peer} did not answer within ${timeoutMs} ms. What was proposed may be chosen nevertheless: ask again.`;
+        const message =
+          `${peer} did not respond within ${timeoutMs} ms. A proposed value may still be chosen; ` +
+          'retry to find out.';
         takePending(id)?.reject(new RuntimeError('time-out', message));
       }, timeoutMs);
       pending.set(id, { resolve, reject, timer });
@@ -267,7 +271,7 @@ function createRpcClient(
     });
 
   const close = async (): Promise<void> => {
-    link.close(undefined, 'it was closed here', []);
+    link.close(undefined, 'closed by the client', []);
     await socketClosed;
   };
   return createClient({ node, cluster, send, close });
@@ -278,7 +282,7 @@ function validateRequest(request: ClientRequest): ClientRequest {
     return readRequest(request);
   } catch (error) {
     if (error instanceof Malformed)
-      throw new RuntimeError('bad-request', `That cannot be asked: ${error.message}.`);
+      throw new RuntimeError('bad-request', `Invalid request: ${error.message}.`);
     throw error;
   }
 }

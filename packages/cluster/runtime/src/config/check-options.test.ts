@@ -11,13 +11,13 @@ const known: Kinds<Options> = { timeout: 'time', stale: 'flag', signal: 'signal'
 const problem = (options: unknown): string | undefined => wrongOption(options as Options, known, 'read');
 
 it.each([
-  [{ timeuot: 5 }, 'read does not know "timeuot": it takes timeout, stale, signal.'],
-  [5, 'read takes an object with timeout, stale, signal, and not 5.'],
-  [{ timeout: '5' }, `"timeout" of read must be a number of milliseconds from 0 to 2147483647, and is '5'.`],
-  [{ timeout: Number.NaN }, '"timeout" of read must be a number of milliseconds'],
-  [{ timeout: Infinity }, '"timeout" of read must be a number of milliseconds'],
-  [{ stale: 'no' }, `"stale" of read must be true or false, and is 'no'.`],
-  [{ signal: new AbortController() }, '"signal" of read must be an AbortSignal, and is AbortController'],
+  [{ timeuot: 5 }, 'read has no option "timeuot"; valid options: timeout, stale, signal.'],
+  [5, 'read expects an options object (timeout, stale, signal), got 5.'],
+  [{ timeout: '5' }, `"timeout" for read must be a number of milliseconds from 0 to 2147483647, got '5'.`],
+  [{ timeout: Number.NaN }, '"timeout" for read must be a number of milliseconds'],
+  [{ timeout: Infinity }, '"timeout" for read must be a number of milliseconds'],
+  [{ stale: 'no' }, `"stale" for read must be true or false, got 'no'.`],
+  [{ signal: new AbortController() }, '"signal" for read must be an AbortSignal, got AbortController'],
 ])('reports the problem with %o', (options, message) => {
   expect(problem(options)).toContain(message);
 });

@@ -8,19 +8,19 @@ type Kind = 'flag' | 'number' | 'lease' | 'text' | 'time' | 'signal' | 'list' | 
 const kinds: Readonly<Record<Kind, readonly [string, (value: unknown) => boolean]>> = {
   // In store requests, null has always meant the same as an omitted option.
   flag: ['true or false', (value) => typeof value === 'boolean' || value === null],
-  number: ['a number from 0 on', (value) => (typeof value === 'number' && value >= 0) || value === null],
+  number: ['a non-negative number', (value) => (typeof value === 'number' && value >= 0) || value === null],
   lease: [
-    'a number, the "id" of a lease',
+    'a number (the "id" of a lease)',
     (value) => (typeof value === 'number' && value >= 0) || value === null,
   ],
-  text: ['a text', (value) => typeof value === 'string'],
+  text: ['a string', (value) => typeof value === 'string'],
   /** Node's timers fire immediately if they are given a longer delay. */
   time: [
     'a number of milliseconds from 0 to 2147483647',
     (value) => typeof value === 'number' && value >= 0 && value < 2 ** 31,
   ],
   signal: ['an AbortSignal', (value) => value instanceof AbortSignal],
-  list: ['a list', (value) => Array.isArray(value)],
+  list: ['an array', (value) => Array.isArray(value)],
   object: ['an object', (value) => typeof value === 'object' && value !== null],
   /** Validated by the code that uses it. */
   any: ['anything', () => true],
@@ -48,13 +48,13 @@ export function wrongOption<Options extends object>(
   // JavaScript callers may pass null for no options.
   if (options === undefined || options === null) return undefined;
   if (typeof options !== 'object' || Array.isArray(options))
-    return `${owner} takes an object with ${Object.keys(known).join(', ')}, and not ${shown(options)}.`;
+    return `${owner} expects an options object (${Object.keys(known).join(', ')}), got ${shown(options)}.`;
   const unknown = unknownName(options, known, owner);
   if (unknown !== undefined) return unknown;
   for (const [name, value] of Object.entries(options)) {
     const [description, isValid] = kinds[known[name as keyof Options]] ?? kinds.any;
     if (value !== undefined && !isValid(value))
-      return `"${name}" of ${owner} must be ${description}, and is ${shown(value)}.`;
+      return `"${name}" for ${owner} must be ${description}, got ${shown(value)}.`;
   }
   return undefined;
 }
@@ -73,7 +73,10 @@ export function checkOptions<Options extends object>(
 /** @throws RuntimeError `bad-option` if the required options are missing */
 export function needOptions(options: unknown, owner: string): void {
   if (Object(options) !== options)
-    throw new RuntimeError('bad-option', `${owner} needs options: give at least "id" and "members".`);
+    throw new RuntimeError(
+      'bad-option',
+      `${owner} requires an options object with at least "id" and "members".`,
+    );
 }
 
 /**

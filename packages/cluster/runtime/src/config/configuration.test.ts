@@ -43,41 +43,43 @@ describe('parseConfiguration', () => {
     expect({ cluster, addresses, listen: {} }).toEqual(parse({}));
     expect(listen?.['a2']).toEqual({ host: '0.0.0.0', port: 7000 });
     expect(() => parse({ nodes: [{ ...nodes[0], listen: ':7000' }] })).toThrow(
-      'a1 is to listen at ":7000", which is not HOST:PORT.',
+      'invalid listen address ":7000" for a1',
     );
   });
 
   it.each([
     [
       { quorums: { type: 'explicit', quorums: [['a1'], ['a2', 'a3']] } },
-      'the quorums {a1} and {a2, a3} do not intersect',
+      'quorums {a1} and {a2, a3} do not intersect',
     ],
-    [{ nodes: [...nodes, nodes[0]] }, 'there are two nodes a1'],
+    [{ nodes: [...nodes, nodes[0]] }, 'duplicate node ID a1'],
     [
       { nodes: [...nodes, { id: 'a4', address: '127.0.0.1:7001' }] },
-      'two nodes have the address 127.0.0.1:7001.',
+      'two nodes have the same address, 127.0.0.1:7001.',
     ],
-    [{ nodes: [{ id: 'a1', address: '7001' }] }, 'the address of a1, "7001", is not HOST:PORT.'],
-    [{ nodes: [{ id: 'a1', address: 'x:70000' }] }, 'is not HOST:PORT'],
+    [{ nodes: [{ id: 'a1', address: '7001' }] }, 'invalid address "7001" for a1'],
+    [{ nodes: [{ id: 'a1', address: 'x:70000' }] }, 'expected HOST:PORT'],
     [{ nodes: [{ id: '../a', address: 'x:1' }] }, 'nodes[0].id: must be a letter'],
     [{ nodes: [] }, 'nodes: '],
     [{ nodez: [] }, 'nodez'],
-    [{ cluster: 7 }, 'cluster: it must be of the type string.'],
-    [{ cluster: undefined }, 'cluster: it is missing.'],
+    [{ cluster: 7 }, 'cluster: must be of type string.'],
+    [{ cluster: undefined }, 'cluster: required field is missing.'],
     [
       { learning: { type: 'distinguished', learner: 'a9' } },
-      'a9 is to be told of votes, and is not a learner.',
+      'a9 is configured to receive votes, but is not a learner.',
     ],
-    [{ timing: { backoff: { least: 5, most: 1 } } }, 'timing.backoff: least must not be more than most.'],
+    [{ timing: { backoff: { least: 5, most: 1 } } }, 'timing.backoff: "least" must not exceed "most".'],
   ])('rejects %j with a one-line message that names the file', (change, problem) => {
-    expect(() => parse(change)).toThrow(`the configuration synod.json cannot be used: `);
+    expect(() => parse(change)).toThrow('invalid configuration in synod.json: ');
     expect(() => parse(change)).toThrow(problem);
     expect(() => parse(change)).not.toThrow('\n');
   });
 
   it('rejects invalid JSON and a missing file', () => {
-    expect(() => parseConfiguration('{', 'synod.json')).toThrow('synod.json cannot be used: it is not JSON');
-    expect(() => readConfiguration('/nowhere/synod.json')).toThrow('/nowhere/synod.json cannot be read');
+    expect(() => parseConfiguration('{', 'synod.json')).toThrow('synod.json: not valid JSON');
+    expect(() => readConfiguration('/nowhere/synod.json')).toThrow(
+      'cannot read configuration file /nowhere/synod.json',
+    );
   });
 });
 
@@ -94,19 +96,15 @@ describe('readConfiguration', () => {
     }
     expect(parseConfiguration(`\uFEFF${text}`, file)).toEqual(parseConfiguration(text, file));
     writeFileSync(file, text, 'latin1');
-    expect(() => readConfiguration(file)).toThrow(
-      `${file} cannot be read: it is not UTF-8: save it as UTF-8.`,
-    );
+    expect(() => readConfiguration(file)).toThrow(`${file}: the file must be encoded in UTF-8.`);
     rmSync(folder, { recursive: true });
   });
 
   it.runIf(process.platform === 'linux')('stops reading an endless file', () => {
-    expect(() => readConfiguration('/dev/zero')).toThrow(
-      'the configuration /dev/zero cannot be read: it has more than 1048576 bytes.',
-    );
+    expect(() => readConfiguration('/dev/zero')).toThrow('/dev/zero: the file is larger than 1048576 bytes.');
   });
 });
 
 it('the error for invalid JSON contains no control characters', () => {
-  expect(() => parseConfiguration('{"a": \u001b[2J', 'synod.json')).toThrow(/it is not JSON: [^\p{Cc}]*$/u);
+  expect(() => parseConfiguration('{"a": \u001b[2J', 'synod.json')).toThrow(/not valid JSON: [^\p{Cc}]*$/u);
 });

@@ -28,7 +28,7 @@ export function parseConfiguration(text: string, file: string): Configuration {
   const duplicate = addresses.find(([, { host, port }], at) =>
     addresses.slice(0, at).some(([, other]) => other.host === host && other.port === port),
   );
-  if (duplicate !== undefined) refuse(file, `two nodes have the address ${addressText(duplicate[1])}.`);
+  if (duplicate !== undefined) refuse(file, `two nodes have the same address, ${addressText(duplicate[1])}.`);
   const listen = data.nodes.flatMap(({ id, listen: at }) =>
     at === undefined
       ? []
@@ -36,7 +36,7 @@ export function parseConfiguration(text: string, file: string): Configuration {
           [
             id,
             parseAddress(at) ??
-              refuse(file, `${id} is to listen at ${JSON.stringify(at)}, which is not HOST:PORT.`),
+              refuse(file, `invalid listen address ${JSON.stringify(at)} for ${id}: expected HOST:PORT.`),
           ],
         ],
   );
@@ -50,14 +50,12 @@ export function parseConfiguration(text: string, file: string): Configuration {
 
 function validateNodes({ nodes }: ConfigurationFile): readonly string[] {
   const duplicate = nodes.find(({ id }, at) => nodes.findIndex((other) => other.id === id) !== at);
-  return duplicate === undefined
-    ? []
-    : [`there are two nodes ${duplicate.id}: each needs a name of its own.`];
+  return duplicate === undefined ? [] : [`duplicate node ID ${duplicate.id}: each node needs a unique ID.`];
 }
 
 function parseNodeAddress(text: string, id: string, file: string): Address {
   const address = parseAddress(text);
-  return address ?? refuse(file, `the address of ${id}, ${JSON.stringify(text)}, is not HOST:PORT.`);
+  return address ?? refuse(file, `invalid address ${JSON.stringify(text)} for ${id}: expected HOST:PORT.`);
 }
 
 function toCluster({ cluster: name, nodes, quorums, learning, timing = {} }: ConfigurationFile): Cluster {
@@ -93,7 +91,7 @@ const nodeId = z
   .string()
   .regex(
     /^[A-Za-z][A-Za-z0-9_-]{0,31}$/,
-    'must be a letter, and up to 31 letters, digits, dashes and underscores',
+    'must be a letter followed by up to 31 letters, digits, dashes or underscores',
   );
 
 const roles = z.enum(['acceptor', 'proposer', 'learner']);
@@ -125,11 +123,11 @@ const timing = z.strictObject({
   tries: z.int().min(1).max(1000).optional(),
   backoff: z
     .strictObject({ least: milliseconds, most: milliseconds })
-    .refine(({ least, most }) => least <= most, 'least must not be more than most')
+    .refine(({ least, most }) => least <= most, '"least" must not exceed "most"')
     .optional(),
 });
 
-const path = z.string().min(1, 'it is empty');
+const path = z.string().min(1, 'must not be empty');
 
 export const tlsSchema: z.ZodType<TlsFiles> = z.strictObject({ ca: path, cert: path, key: path });
 

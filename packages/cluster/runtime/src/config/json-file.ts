@@ -15,8 +15,8 @@ export function readJsonText(file: string): string {
     return readAtMost(file, maxFileBytes);
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
-    const reason = code === 'ENOENT' ? 'there is no such file' : message;
-    throw new RuntimeError('configuration', `the configuration ${file} cannot be read: ${reason}.`, {
+    const reason = code === 'ENOENT' ? 'no such file' : message;
+    throw new RuntimeError('configuration', `cannot read configuration file ${file}: ${reason}.`, {
       cause,
     });
   }
@@ -42,14 +42,14 @@ function parseJsonText(text: string, file: string): unknown {
     return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch (cause) {
     // The message may quote control characters from the file.
-    return refuse(file, `it is not JSON: ${(cause as Error).message.replace(/\p{Cc}/gu, '�')}.`, cause);
+    return refuse(file, `not valid JSON: ${(cause as Error).message.replace(/\p{Cc}/gu, '�')}.`, cause);
   }
 }
 
 /** Replaces zod's message for a field of the wrong type. Other issues keep their messages. */
 function typeErrorMessage({ code, input, ...issue }: z.core.$ZodRawIssue): string | undefined {
   if (code !== 'invalid_type') return undefined;
-  return input === undefined ? 'it is missing' : `it must be of the type ${String(issue['expected'])}`;
+  return input === undefined ? 'required field is missing' : `must be of type ${String(issue['expected'])}`;
 }
 
 function formatIssue(issue: z.core.$ZodIssue | undefined): string {
@@ -59,12 +59,12 @@ function formatIssue(issue: z.core.$ZodIssue | undefined): string {
   const location = path.join('').replace(/^\./, '');
   // An invalid key is reported with the reason as a nested issue.
   const reason = issue?.code === 'invalid_key' ? issue.issues[0]?.message : undefined;
-  return `${location === '' ? '' : `${location}: `}${reason ?? issue?.message ?? 'it is none'}.`;
+  return `${location === '' ? '' : `${location}: `}${reason ?? issue?.message ?? 'invalid value'}.`;
 }
 
 /** @throws RuntimeError `configuration` */
 export function refuse(file: string, problem: string, cause?: unknown): never {
-  const message = `the configuration ${file} cannot be used: ${problem}`;
+  const message = `invalid configuration in ${file}: ${problem}`;
   throw new RuntimeError('configuration', message, { cause });
 }
 
@@ -82,7 +82,7 @@ export function readAtMost(file: string, maxBytes: number): string {
     for (let read = -1; read !== 0 && length <= maxBytes; length += read) {
       read = readSync(descriptor, bytes, length, bytes.length - length, null);
     }
-    if (length > maxBytes) throw new Error(`it has more than ${maxBytes} bytes`);
+    if (length > maxBytes) throw new Error(`the file is larger than ${maxBytes} bytes`);
     return decodeText(bytes.subarray(0, length));
   } finally {
     closeSync(descriptor);
@@ -98,6 +98,6 @@ function decodeText(bytes: Uint8Array): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    throw new Error('it is not UTF-8: save it as UTF-8');
+    throw new Error('the file must be encoded in UTF-8');
   }
 }

@@ -37,7 +37,7 @@ export function createRequestHandler(context: NodeContext): RequestHandler {
       if (waiting >= limits.clients) {
         throw new RuntimeError(
           'too-many-clients',
-          `${id} has ${waiting} clients that wait: ask another node, or later.`,
+          `${id} already has ${waiting} waiting clients. Try another node, or retry later.`,
         );
       }
       instance.clients ??= createWaitingClients((delta) => {
@@ -71,5 +71,5 @@ function checkRole(id: NodeId, cluster: Cluster, type: 'propose' | 'query'): voi
       ? (['no-proposer', 'proposer', proposers] as const)
       : (['no-learner', 'learner', learners] as const);
   if (nodes.includes(id)) return;
-  throw new RuntimeError(code, `${id} is not a ${role}: ask one of ${nodes.join(', ')}.`);
+  throw new RuntimeError(code, `${id} is not a ${role}. Send the request to one of ${nodes.join(', ')}.`);
 }

@@ -61,10 +61,15 @@ function runEffect(context: NodeContext, instance: Instance, effect: Released<In
       log(debugLine(instance, 'learned', describeLearned(id, effect.val)));
       return finish(instance, effect.val);
     case 'undecided':
-      log(debugLine(instance, 'undecided', `${id} knows that nothing was chosen below ballot ${effect.bal}`));
+      log(
+        debugLine(instance, 'undecided', `${id} learned that no value was chosen below ballot ${effect.bal}`),
+      );
       return instance.clients?.none();
     case 'exhausted': {
-      const message = `${id} has no ballot left in the instance ${instance.name} that a quorum would accept: acceptors have promised the last one by mistake. Ask another node, or take another instance.`;
+      const message =
+        `${id} has run out of ballots in instance ${instance.name}: ` +
+        'acceptors have erroneously promised the highest ballot, so no quorum would accept another. ' +
+        'Try another node, or use another instance.';
       log({ level: 'error', event: 'exhausted', fields: { instance: instance.name }, message });
       return instance.clients?.fail('exhausted', message);
     }
@@ -102,21 +107,21 @@ function debugLine(instance: Instance, event: string, message: string): Paramete
 function describeAction(id: NodeId, cluster: Cluster, { sent }: Action): string {
   switch (sent.type) {
     case '1a':
-      return `${id} begins ballot ${sent.bal}`;
+      return `${id} started ballot ${sent.bal}`;
     case '1b': {
-      const promise = `${id} promises ballot ${sent.bal} to ${proposerOf(cluster, sent.bal)}`;
+      const promise = `${id} promised ballot ${sent.bal} to ${proposerOf(cluster, sent.bal)}`;
       if (sent.mval === undefined) return promise;
-      return `${promise}, and reports its vote for ${JSON.stringify(sent.mval)} in ballot ${sent.mbal}`;
+      return `${promise} and reported its vote for ${JSON.stringify(sent.mval)} in ballot ${sent.mbal}`;
     }
     case '2a':
-      return `${id} asks for votes for ${JSON.stringify(sent.val)} in ballot ${sent.bal}`;
+      return `${id} proposed ${JSON.stringify(sent.val)} in ballot ${sent.bal}`;
     case '2b':
-      return `${id} votes for ${JSON.stringify(sent.val)} in ballot ${sent.bal}`;
+      return `${id} voted for ${JSON.stringify(sent.val)} in ballot ${sent.bal}`;
   }
 }
 
 function describeLearned(id: NodeId, val: string): string {
-  return `${id} knows that ${JSON.stringify(val)} is chosen`;
+  return `${id} learned that ${JSON.stringify(val)} was chosen`;
 }
 
 /** The proposer that owns a ballot. */

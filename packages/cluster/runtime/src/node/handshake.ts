@@ -229,7 +229,12 @@ function runEffect(
   if (effect.type === 'greet') transport.greet?.(effect.to);
   if (effect.type === 'outcast') fail(stateLossError(id, effect.why, hasProgress));
   if (effect.type !== 'met') return;
-  log({ level: 'info', event: 'met', fields: {}, message: `${id} has met all acceptors: it takes part` });
+  log({
+    level: 'info',
+    event: 'met',
+    fields: {},
+    message: `${id} completed the handshake with all acceptors and is now participating`,
+  });
 }
 
 /**
@@ -239,18 +244,23 @@ function runEffect(
  */
 function stateLossError(id: NodeId, loss: Outcast, isLog: boolean): RuntimeError {
   const remedy = isLog
-    ? `start it with an empty folder, and then "synod member replace ${id}"`
-    : `the others go on without it; before one more is lost, carry the values into a new cluster, with "synod query" here and "synod propose" there`;
-  const advice = `Give ${id} back the folder that it had (is its disk mounted?). If that is gone, ${remedy}.`;
+    ? `start it with an empty data directory and run "synod member replace ${id}"`
+    : 'the other nodes continue without it. Before another node fails, copy the values to a new cluster: ' +
+      'run "synod query" on this cluster and "synod propose" on the new one';
+  const advice = `Restore ${id}'s original data directory (is its disk mounted?). If the directory is lost, ${remedy}.`;
   if (loss.type === 'old-ledger') {
     return new RuntimeError(
       'old-ledger',
-      `the ledger of ${id} is an old copy: it has had ${loss.position} entries, and ${loss.by} knows of ${loss.heard}, so ${id} could break what it promised. ${advice}`,
+      `${id}'s write-ahead log is a stale copy: ` +
+        `it ends at record ${loss.position}, but ${loss.by} has seen record ${loss.heard}, ` +
+        `so ${id} could break its promises. ${advice}`,
     );
   }
   return new RuntimeError(
     'lost-ledger',
-    `${id} has lost its ledger: ${loss.by} knows it with another one, so ${id} could break what it promised. ${advice}`,
+    `${id} has lost its write-ahead log: ` +
+      `${loss.by} has recorded a different WAL identity for it, ` +
+      `so ${id} could break its promises. ${advice}`,
   );
 }
 
@@ -272,6 +282,8 @@ function retryGreetings(
 }
 
 function waitingLogLine(id: NodeId, node: NodeId): Parameters<NodeLog>[0] {
-  const message = `${id} waits for ${node}: a new cluster chooses nothing until all acceptors have met once. Start ${node}`;
+  const message =
+    `${id} is waiting for ${node}: a new cluster cannot make progress until all acceptors have completed ` +
+    `the initial handshake. Start ${node}`;
   return { level: 'warn', event: 'waiting', fields: { node }, message };
 }

@@ -10,7 +10,7 @@ it('an exception in one instance is logged and reported to its clients, and the 
   const ledger = ledgerOn(on);
   const append = ledger.append.bind(ledger);
   ledger.append = (entry) => {
-    if (entry.record.bal === 7) throw new RuntimeError('too-large', 'The ledger cannot hold it.');
+    if (entry.record.bal === 7) throw new RuntimeError('too-large', 'The record is too large.');
     append(entry);
   };
   const lines: NodeLogLine[] = [];
@@ -26,7 +26,7 @@ it('an exception in one instance is logged and reported to its clients, and the 
   const broken = {
     type: '1a',
     get bal(): number {
-      throw new Error('a fault of ours');
+      throw new Error('an internal error');
     },
   } as const;
   for (const message of [broken, { type: '1a', bal: 7 }] satisfies Message[]) {

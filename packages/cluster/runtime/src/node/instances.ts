@@ -128,7 +128,7 @@ export function createStepper(
       const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
       const fields = { instance: instance.name, input: input.type, detail };
       log({ level: 'error', event: 'instance-failed', fields });
-      const message = `${id} failed in the instance ${instance.name}, and its log says why: ask another node.`;
+      const message = `${id} failed in instance ${instance.name}; see its log output for the cause. Try another node.`;
       instance.clients?.fail('instance-failed', message);
     }
   };

@@ -78,28 +78,29 @@ type Fields = NodeLogLine['fields'];
  * of a JSON line is the event name, and programs parse it.
  */
 const eventFormats: Readonly<Record<string, (id: string, fields: Fields) => string>> = {
-  listening: (id, { address }) => `${id} listens at ${address}`,
-  connected: (id, { node }) => `${id} has a connection to ${node}`,
-  disconnected: (id, { node, detail }) => `${id} has lost its connection to ${node}: ${detail}`,
+  listening: (id, { address }) => `${id} is listening on ${address}`,
+  connected: (id, { node }) => `${id} connected to ${node}`,
+  disconnected: (id, { node, detail }) => `${id} lost its connection to ${node}: ${detail}`,
   unreachable: (id, { node, remote, detail }) => `${id} cannot reach ${node} at ${remote}: ${detail}`,
-  refused: (id, { node, remote = 'somebody', detail }) =>
-    `${id} refuses a connection of ${node === undefined ? remote : `${node} at ${remote}`}: ${detail}`,
-  'refused-by-other': (id, { node, detail }) => `${node} refuses a connection of ${id}: ${detail}`,
-  'cannot-accept': (id, { detail }) => `${id} cannot accept a connection: ${detail}`,
-  'request-failed': (id, { detail }) => `${id} could not answer a request: ${detail}`,
-  malformed: (id, { node, detail }) => `${id} cannot read a message of ${node}: ${detail}`,
-  'certificates-read': (id, { file }) => `${id} uses the new certificate in ${file}`,
-  'certificates-kept': (id, { detail }) => `${id} cannot use its new certificates: ${detail}`,
-  'instance-failed': (id, { instance, detail }) => `${id} has failed in the instance ${instance}: ${detail}`,
+  refused: (id, { node, remote = 'an unknown address', detail }) =>
+    `${id} rejected a connection from ${node === undefined ? remote : `${node} at ${remote}`}: ${detail}`,
+  'refused-by-other': (id, { node, detail }) => `${node} rejected a connection from ${id}: ${detail}`,
+  'cannot-accept': (id, { detail }) => `${id} failed to accept a connection: ${detail}`,
+  'request-failed': (id, { detail }) => `${id} failed to handle a request: ${detail}`,
+  malformed: (id, { node, detail }) => `${id} received a malformed message from ${node}: ${detail}`,
+  'certificates-read': (id, { file }) => `${id} reloaded its certificate from ${file}`,
+  'certificates-kept': (id, { detail }) => `${id} failed to reload its certificates: ${detail}`,
+  'instance-failed': (id, { instance, detail }) => `${id} failed in instance ${instance}: ${detail}`,
   'trace-repaired': (id, { events }) =>
-    `${id} has added ${events} steps to its trace, which a crash had kept out`,
+    `${id} repaired its trace by appending ${events} events that were lost in a crash`,
   'slow-traces': (id, { milliseconds }) => `${id} took ${milliseconds} ms to write its trace`,
   leader: (id, { leader, ballot }) =>
-    leader === 'nobody' ? `${id} knows no leader` : `${leader} leads, since ballot ${ballot}`,
+    leader === 'nobody' ? `${id} has no leader` : `${leader} is the leader in ballot ${ballot}`,
   'application-threw': (id, { index, detail }) =>
-    `the application of ${id} has failed at command ${index}: ${detail}`,
-  different: (_, { detail }) => `members have come to different states: ${detail}`,
-  'check-ended': (id, { detail }) => `${id} runs each command only once from now on: ${detail}`,
+    `the state machine on ${id} threw an error at command ${index}: ${detail}`,
+  different: (_, { detail }) => `replica states have diverged: ${detail}`,
+  'check-ended': (id, { detail }) =>
+    `${id} disabled the determinism check, which runs each command twice: ${detail}`,
 };
 
 /** Formats an event. One without a format or a message is printed as its name and its fields. */
@@ -108,7 +109,7 @@ function formatEvent(id: string, { event, fields, message }: Omit<NodeLogLine, '
   const formatted = Object.hasOwn(eventFormats, event) ? eventFormats[event]?.(id, others) : undefined;
   const all = Object.entries(others).map(([name, value]) => `${name} ${value}`);
   const text = formatted ?? message ?? [`${id}: ${event}`, ...all].join(', ');
-  return Number(times) > 1 ? `${text} (${times} times by now)` : text;
+  return Number(times) > 1 ? `${text} (${times} times so far)` : text;
 }
 
 const levelPrefixes: Readonly<Record<NodeLogLine['level'], string>> = {

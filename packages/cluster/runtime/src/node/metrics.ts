@@ -43,39 +43,47 @@ export async function prometheus(node: string): Promise<Prometheus> {
   const registers = [registry];
   const counter = (name: string, help: string, labelNames: string[] = []) =>
     new Counter({ name: `synod_${name}`, help, labelNames, registers });
-  const actions = counter('actions_total', 'Steps of Paxos.tla that this node has taken.', ['action']);
-  const rejections = counter('rejections_total', 'Ballots refused, for there was a higher one.');
+  const actions = counter('actions_total', 'Total number of Paxos.tla actions taken by this node.', [
+    'action',
+  ]);
+  const rejections = counter(
+    'rejections_total',
+    'Total number of ballots rejected because of a higher ballot.',
+  );
   const decided = counter(
     'instances_decided_total',
-    'Instances whose chosen value its learner came to know.',
+    'Total number of instances whose chosen value this node has learned.',
   );
-  const messages = counter('messages_total', 'Messages, by type.', ['direction', 'type']);
+  const messages = counter('messages_total', 'Total number of messages, by type.', ['direction', 'type']);
   const ignored = counter(
     'messages_ignored_total',
-    'Messages ignored: their sender or instance is unknown, or their ballot or clock is too high to believe.',
+    'Total number of messages ignored because of an unknown sender or instance, ' +
+      'or an implausibly high ballot or clock.',
   );
   const seconds = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1];
   const syncs = new Histogram({
     name: 'synod_sync_seconds',
-    help: 'How long a sync of the ledger took.',
+    help: 'Latency of WAL syncs, in seconds.',
     buckets: seconds,
     registers,
   });
   const batches = new Histogram({
     name: 'synod_sync_records',
-    help: 'How many records a sync of the ledger wrote.',
+    help: 'Number of records written per WAL sync.',
     buckets: [1, 2, 4, 8, 16, 32, 64, 128, 256],
     registers,
   });
   const transport = (name: string, help: string, labelNames: string[] = []) =>
     new Gauge({ name: `synod_${name}`, help, labelNames, registers });
-  const refused = transport('refused_connections', 'Connections refused or closed, since it started.', [
+  const refused = transport(
+    'refused_connections',
+    'Number of connections rejected or closed since startup.',
+    ['reason'],
+  );
+  const dropped = transport('dropped_messages', 'Number of outgoing messages dropped since startup.', [
     'reason',
   ]);
-  const dropped = transport('dropped_messages', 'Messages that could not be sent, since it started.', [
-    'reason',
-  ]);
-  const reconnects = transport('reconnects', 'Connections to nodes made again, since it started.');
+  const reconnects = transport('reconnects', 'Number of reconnections to peers since startup.');
   let watched: Statistics | undefined;
   const read = (): void => {
     if (watched === undefined) return;

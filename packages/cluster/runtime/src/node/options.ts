@@ -38,10 +38,10 @@ const clusterFieldNames = namesOf<Cluster>()(
 /** @throws RuntimeError `unknown-option` */
 export function checkNodeOptions(options: NodeOptions): void {
   refuseUnknown(options, optionNames, 'startNode');
-  refuseUnknown(options.limits, defaultNodeLimits, 'The option "limits"');
+  refuseUnknown(options.limits, defaultNodeLimits, '"limits"');
   // `clusterOf` passes unknown fields through.
   refuseUnknown(options.cluster, clusterFieldNames, 'The cluster');
-  refuseUnknown(options.cluster.timing, defaultTiming, 'The timing of the cluster');
+  refuseUnknown(options.cluster.timing, defaultTiming, "The cluster's timing");
 }
 
 /** A node's source of timers. */
@@ -95,7 +95,9 @@ export function checkInstanceName(name: string, limits: NodeLimits): void {
   if (isInstanceName(name, limits)) return;
   throw new RuntimeError(
     'bad-request',
-    `${JSON.stringify(name.slice(0, limits.instanceName))} cannot be the name of an instance: it may have ${limits.instanceName} letters, digits, dots, dashes and underscores, the first a letter or a digit.`,
+    `invalid instance name ${JSON.stringify(name.slice(0, limits.instanceName))}: ` +
+      `expected up to ${limits.instanceName} letters, digits, dots, dashes or underscores, ` +
+      'starting with a letter or digit.',
   );
 }
 
@@ -105,18 +107,22 @@ export function checkValue(value: string, limits: NodeLimits): void {
   if (length > limits.value) {
     throw new RuntimeError(
       'bad-request',
-      `the value has ${length} bytes, and may have ${limits.value}: store it elsewhere, and propose its name.`,
+      `the value is ${length} bytes, which exceeds the limit of ${limits.value}. ` +
+        'Store the data elsewhere and propose a reference to it.',
     );
   }
   // A lone surrogate cannot be encoded in a message.
   if (/\p{Cs}/u.test(value)) {
-    throw new RuntimeError('bad-request', 'the value is not Unicode: propose a text that UTF-8 can carry.');
+    throw new RuntimeError(
+      'bad-request',
+      'the value is not well-formed Unicode. Propose a string that can be encoded as UTF-8.',
+    );
   }
   // In traces the model value None stands for "no value".
   if (value === '' || value === 'None') {
     throw new RuntimeError(
       'bad-request',
-      `${JSON.stringify(value)} cannot be proposed: it stands for no value.`,
+      `${JSON.stringify(value)} cannot be proposed: it is reserved to mean "no value".`,
     );
   }
 }

@@ -143,9 +143,7 @@ describe('a node', () => {
     const query = running.ask({ type: 'query', instance: 'law' });
     const stopped = running.stop();
     transport.onReceive('a1', prepare(3));
-    await expect(running.ask({ type: 'query', instance: 'law' })).rejects.toThrow(
-      'a2 is stopping: ask another node.',
-    );
+    await expect(running.ask({ type: 'query', instance: 'law' })).rejects.toThrow('a2 is stopping');
     open();
     await stopped;
     await expect(query).resolves.toMatchObject({ type: 'failed', code: 'stopping' });
@@ -197,7 +195,7 @@ describe('a restarted node', () => {
     storage.durable = [{ instance: 'law', record: { type: 'promise', bal: 3 } }];
     await expect(start(storage)).rejects.toMatchObject({
       code: 'lost-data',
-      message: expect.stringContaining('the trace of a2 has a vote in ballot 3 in the instance law'),
+      message: expect.stringContaining("a2's trace contains a vote in ballot 3 in instance law"),
     });
     storage.durable = [];
     await expect(start(storage)).rejects.toMatchObject({ code: 'lost-data' });
@@ -236,16 +234,16 @@ describe('the limits of a node', () => {
   });
 
   it.each([
-    [{ type: 'query', instance: '../law' }, '"../law" cannot be the name of an instance'],
-    [{ type: 'query', instance: '' }, '"" cannot be the name of an instance'],
-    [{ type: 'query', instance: 'x'.repeat(65) }, 'it may have 64 letters'],
+    [{ type: 'query', instance: '../law' }, 'invalid instance name "../law"'],
+    [{ type: 'query', instance: '' }, 'invalid instance name ""'],
+    [{ type: 'query', instance: 'x'.repeat(65) }, 'up to 64 letters'],
     [
       { type: 'propose', instance: 'law', value: 'ä'.repeat(33_000) },
-      'the value has 66000 bytes, and may have 65536',
+      '66000 bytes, which exceeds the limit of 65536',
     ],
     [{ type: 'propose', instance: 'law', value: 'None' }, '"None" cannot be proposed'],
     [{ type: 'propose', instance: 'law', value: '' }, '"" cannot be proposed'],
-    [{ type: 'propose', instance: 'law', value: 'A\uD800' }, 'the value is not Unicode'],
+    [{ type: 'propose', instance: 'law', value: 'A\uD800' }, 'not well-formed Unicode'],
   ] as const)('rejects %j', async (request, message) => {
     const { running, events } = await start(fakeDisk());
     await expect(running.ask(request)).rejects.toMatchObject({
@@ -265,7 +263,7 @@ describe('the limits of a node', () => {
     const other = await start(fakeDisk(), 'a2', { cluster });
     await expect(other.running.ask({ type: 'propose', instance: 'law', value: 'A' })).rejects.toMatchObject({
       code: 'no-proposer',
-      message: 'a2 is not a proposer: ask one of a1.',
+      message: 'a2 is not a proposer. Send the request to one of a1.',
     });
   });
 

@@ -72,7 +72,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     if (shutdown.begun || !ready)
       throw new RuntimeError(
         'stopping',
-        `${id} ${ready ? 'is stopping' : 'is not ready'}: ask another node.`,
+        `${id} ${ready ? 'is stopping' : 'is not ready'}. Try another node.`,
       );
     if (request.type !== 'status') return clients.handle(request, gone);
     const { waiting } = clients;
@@ -152,7 +152,7 @@ async function close(
     for (const instance of instances.all()) {
       for (const cancel of instance.timers.values()) cancel();
       instance.timers.clear();
-      instance.clients?.fail('stopping', `${id} is stopping: ask another node.`);
+      instance.clients?.fail('stopping', `${id} is stopping. Try another node.`);
     }
   };
   if (!isFailure) failClients();

@@ -62,7 +62,7 @@ function withTraceErrors<T>(folder: string, work: () => T): T {
   try {
     return work();
   } catch (cause) {
-    const message = `traces cannot be written to ${folder} (${(cause as Error).message}): give another folder.`;
+    const message = `cannot write traces to ${folder} (${(cause as Error).message}). Use another directory.`;
     throw new RuntimeError('trace-folder', message, { cause });
   }
 }
@@ -155,7 +155,9 @@ function checkNoDataLoss(
   if (lost === undefined) return;
   throw new RuntimeError(
     'lost-data',
-    `the trace of ${id} has ${lost} in the instance ${instance}, and its ledger has not: data was lost, and ${id} could break what it promised. Give it back its data folder, or keep it out of the cluster.`,
+    `data loss detected: ${id}'s trace contains ${lost} in instance ${instance}, ` +
+      'but its write-ahead log does not, so it could break its promises. ' +
+      'Restore its data directory, or keep it out of the cluster.',
   );
 }
 

@@ -55,10 +55,10 @@ test('short writes are continued', async () => {
 
 describe('a disk failure', () => {
   const failures = [
-    ['ENOSPC', 'write', 'disk-full', /could not be written, for the disk is full \(ENOSPC\)/],
+    ['ENOSPC', 'write', 'disk-full', /could not be written because the disk is full \(ENOSPC\)/],
     ['EIO', 'write', 'disk-failed', /could not be written \(EIO\)/],
     ['EIO', 'sync', 'disk-failed', /could not be synced \(EIO\)/],
-    ['ENOSPC', 'sync', 'disk-full', /could not be synced, for the disk is full/],
+    ['ENOSPC', 'sync', 'disk-full', /could not be synced because the disk is full/],
   ] as const;
   test.each(failures)(
     '%s on a %s: nothing is acknowledged afterwards',
@@ -113,7 +113,7 @@ describe('a disk failure', () => {
 test('an oversized entry is rejected, and the ledger stays usable', async () => {
   const disk = memoryDisk();
   const ledger = await openLedger('data', { ...owner, disk });
-  expect(() => ledger.append(vote(1, 'x'.repeat(2 ** 24)))).toThrow('at most 16777216 go into a ledger');
+  expect(() => ledger.append(vote(1, 'x'.repeat(2 ** 24)))).toThrow('1 to 16777216 bytes');
   ledger.append(vote(1, 'y'.repeat(2 ** 20)));
   ledger.append(vote(2));
   await ledger.sync();
@@ -126,7 +126,7 @@ test('closing syncs the ledger, and is permanent', async () => {
   const ledger = await openLedger('data', { ...owner, disk });
   ledger.append(vote(1));
   await Promise.all([ledger.close(), ledger.close()]);
-  expect(() => ledger.append(vote(2))).toThrow('has been closed');
+  expect(() => ledger.append(vote(2))).toThrow('is closed');
   await expect(ledger.sync()).rejects.toMatchObject({ code: 'closed' });
   expect((await openLedger('data', { ...owner, disk: disk.crashed() })).entries).toEqual([vote(1)]);
 });

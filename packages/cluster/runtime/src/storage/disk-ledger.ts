@@ -89,7 +89,7 @@ export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
 function ledgerFullError(file: string): RuntimeError {
   return new RuntimeError(
     'ledger-full',
-    `${file} has reached ${maxLedgerBytes} bytes: it holds too many instances for one node.`,
+    `${file} has reached the limit of ${maxLedgerBytes} bytes: it contains too many instances for one node.`,
   );
 }
 
@@ -108,7 +108,8 @@ async function readCompacted(
   if (bytes?.length !== size || reading.head === undefined || reading.rest !== 'whole') {
     throw new RuntimeError(
       'damaged-ledger',
-      `${file} is not what was written to it: somebody else writes there, or the disk is failing.`,
+      `${file} does not match what was written to it: ` +
+        'another process is modifying it, or the disk is failing.',
     );
   }
   return [...compactLedger(reading), bytes.subarray(upTo)];

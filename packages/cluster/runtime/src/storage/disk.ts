@@ -64,11 +64,8 @@ export interface Disk {
 /** A disk that can hold a replicated log. */
 export type LogDisk = Disk & Required<Pick<Disk, 'list' | 'remove' | 'openToRead'>>;
 
-const full = ['disk-full', 'make room, and start the node again'] as const;
-const readOnly = [
-  'read-only',
-  'a node must be able to write its ledger. Give it a folder that it may write to',
-] as const;
+const full = ['disk-full', 'Free up space and restart the node'] as const;
+const readOnly = ['read-only', 'The node needs a writable data directory for its write-ahead log'] as const;
 
 /** The system error codes that are more specific than a failed disk, each with its RuntimeError code and remedy. */
 const failures: Readonly<Record<string, readonly [code: string, remedy: string]>> = {
@@ -77,7 +74,7 @@ const failures: Readonly<Record<string, readonly [code: string, remedy: string]>
   EROFS: readOnly,
   EACCES: readOnly,
   EPERM: readOnly,
-  ENOTDIR: ['disk-failed', 'give a folder, and no file'],
+  ENOTDIR: ['disk-failed', 'The path must be a directory, not a file'],
 };
 
 /**
@@ -88,12 +85,9 @@ const failures: Readonly<Record<string, readonly [code: string, remedy: string]>
 function diskError(path: string, verb: string, cause: unknown): RuntimeError {
   if (cause instanceof RuntimeError) return cause;
   const { code = '', message } = cause as NodeJS.ErrnoException;
-  const [kind, remedy] = failures[code] ?? [
-    'disk-failed',
-    'see to the disk before the node is started again',
-  ];
-  const detail = `${kind === 'disk-full' ? ', for the disk is full' : ''} (${code === '' ? message : code})`;
-  return new RuntimeError(kind, `${path} could not be ${verb}${detail}: ${remedy}.`, { cause });
+  const [kind, remedy] = failures[code] ?? ['disk-failed', 'Check the disk before restarting the node'];
+  const detail = `${kind === 'disk-full' ? ' because the disk is full' : ''} (${code === '' ? message : code})`;
+  return new RuntimeError(kind, `${path} could not be ${verb}${detail}. ${remedy}.`, { cause });
 }
 
 /** Runs a file operation, and converts a failure to a RuntimeError. */

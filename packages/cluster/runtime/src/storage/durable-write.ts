@@ -44,7 +44,7 @@ function writeAll(
     for (const bytes of coalesce(chunks)) {
       for (let done = 0; done < bytes.length; ) {
         const written = await file.write(bytes.subarray(done, done + maxWriteBytes), offset);
-        if (written === 0) throw new Error('nothing was written');
+        if (written === 0) throw new Error('zero bytes were written');
         done += written;
         offset += written;
       }

@@ -11,7 +11,7 @@ const shared = async () => ({ bavail: 1000, blocks: 5000, bsize: 1_048_576 });
 it("counts in the file system's fragment size, which may differ from its optimal block size", async () => {
   expect(await spaceOn('data', shared, async () => 4096)).toEqual({ free: 4_096_000, total: 20_480_000 });
   const newer = async () => ({ ...(await shared()), frsize: 512 });
-  const never = () => Promise.reject(new Error('Node has said it'));
+  const never = () => Promise.reject(new Error('unexpected lookup'));
   expect(await spaceOn('data', newer, never)).toEqual({ free: 512_000, total: 2_560_000 });
   expect(await spaceOn('data', shared, async () => undefined)).toMatchObject({ free: 1000 * 1_048_576 });
 });

@@ -79,7 +79,9 @@ async function createLockSocket(
   } catch (error) {
     await stopListening();
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-    const message = `${folder} is opened by another process at the same moment: two nodes must not share a ledger.`;
+    const message =
+      `${folder} is being opened concurrently by another process: ` +
+      'two nodes must not share a data directory.';
     throw new RuntimeError('locked', message);
   }
 }
@@ -94,11 +96,11 @@ async function checkLock(folder: string, socketDir: SocketDirectory, name: strin
     if (await isListening(socketDir.path(name))) {
       // The other process has not finished locking, and will find this lock.
       if (isNew !== undefined) return;
-      throw await lockedError(folder, process, 'Stop that one');
+      throw await lockedError(folder, process, 'Stop that process');
     }
   } else {
     const namespace = await readFile(join(folder, name), 'utf8').catch(() => '');
-    const advice = `Stop that one, or, if it has ended or is not a node, remove ${name} there`;
+    const advice = `Stop that process (if it has exited or is not a node, remove ${name} from the directory)`;
     if (await isRunning({ ...process, namespace })) throw await lockedError(folder, process, advice);
   }
   await remove(join(folder, name));
@@ -106,12 +108,11 @@ async function checkLock(folder: string, socketDir: SocketDirectory, name: strin
 
 async function lockedError(folder: string, process: RunningProcess, advice: string): Promise<RuntimeError> {
   const { pid } = process;
-  const holder = (await isRunning(process))
-    ? `process ${pid}`
-    : `a process of another container (${pid} there)`;
+  const holder = (await isRunning(process)) ? `process ${pid}` : `process ${pid} in another container`;
   return new RuntimeError(
     'locked',
-    `${folder} is in use by ${holder}: two nodes must not share a ledger. ${advice}, or take another folder.`,
+    `${folder} is in use by ${holder}: two nodes must not share a data directory. ` +
+      `${advice}, or use another directory.`,
   );
 }
 

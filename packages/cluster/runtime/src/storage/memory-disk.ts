@@ -88,7 +88,7 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
     async open(path) {
       await injectFault('open', path);
       const file = names.get(path);
-      if (file === undefined) throw Object.assign(new Error(`no file ${path}`), { code: 'ENOENT' });
+      if (file === undefined) throw Object.assign(new Error(`no such file: ${path}`), { code: 'ENOENT' });
       return diskFile(path, file, injectFault);
     },
     async create(path) {
@@ -101,7 +101,7 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
     async rename(from, to) {
       await injectFault('rename', to);
       const file = names.get(from);
-      if (file === undefined) throw Object.assign(new Error(`no file ${from}`), { code: 'ENOENT' });
+      if (file === undefined) throw Object.assign(new Error(`no such file: ${from}`), { code: 'ENOENT' });
       names.delete(from);
       names.set(to, file);
       changed.add(from).add(to);

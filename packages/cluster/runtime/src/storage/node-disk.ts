@@ -138,10 +138,13 @@ async function ifExists<T>(work: () => Promise<T>): Promise<T | undefined> {
 async function read(file: string): Promise<Uint8Array> {
   const found = await stat(file);
   // Opening a pipe could block forever.
-  if (!found.isFile()) throw new RuntimeError('damaged-ledger', `${file} is not a file: is it a ledger?`);
+  if (!found.isFile())
+    throw new RuntimeError('damaged-ledger', `${file} is not a regular file; expected a write-ahead log.`);
   const { size } = found;
   if (size > maxLedgerBytes) {
-    const message = `${file} has ${size} bytes, and ${maxLedgerBytes} are read at most: is it a ledger?`;
+    const message =
+      `${file} is ${size} bytes, which exceeds the limit of ${maxLedgerBytes}. ` +
+      'Check that it is a write-ahead log.';
     throw new RuntimeError('damaged-ledger', message);
   }
   const handle = await openWithoutAtime(file);

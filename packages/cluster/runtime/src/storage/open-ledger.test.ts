@@ -167,21 +167,25 @@ describe('opening fails', () => {
   const corrupt = Uint8Array.from(encodeEntry(vote(1)));
   corrupt[20] = 0;
   test.each([
-    ['other-cluster', diskWith(encodeHead('other', 'a1')), /is of the cluster other, not of synod/],
-    ['other-node', diskWith(encodeHead('synod', 'a2')), /is the ledger of a2, not of a1/],
+    [
+      'other-cluster',
+      diskWith(encodeHead('other', 'a1')),
+      /belongs to cluster "other", but a1 is configured for "synod"/,
+    ],
+    ['other-node', diskWith(encodeHead('synod', 'a2')), /belongs to a2, not to a1/],
     [
       'other-configuration',
       diskWith(encodeHead('synod', 'a1', 'c0')),
-      /under another configuration of the cluster synod \(c0, not c1\): start a1 with/,
+      /different configuration of cluster "synod": expected c1, got c0\. Start a1 with/,
     ],
     [
       'damaged-ledger',
       diskWith(head, corrupt),
-      new RegExp(`is damaged at byte ${head.length}: a record has`),
+      new RegExp(`is corrupt at byte ${head.length}: record checksum mismatch`),
     ],
-    ['damaged-ledger', diskWith(new Uint8Array()), /at byte 0: it ends before the name of its node/],
-    ['damaged-ledger', diskWith(head.subarray(0, 20)), /at byte 0: it ends before/],
-    ['damaged-ledger', diskWith(new Uint8Array(4096)), /at byte 0: it ends before/],
+    ['damaged-ledger', diskWith(new Uint8Array()), /at byte 0: the header is incomplete/],
+    ['damaged-ledger', diskWith(head.subarray(0, 20)), /at byte 0: the header is incomplete/],
+    ['damaged-ledger', diskWith(new Uint8Array(4096)), /at byte 0: the header is incomplete/],
   ])('%s', async (code, disk, message) => {
     const before = disk.bytes(file);
     await expect(open(disk)).rejects.toMatchObject({ name: 'RuntimeError', code });
@@ -200,7 +204,12 @@ describe('opening fails', () => {
   test.each([
     ['EROFS', 'lock', 'read-only', 'data could not be locked (EROFS)'],
     ['EACCES', 'create', 'read-only', 'data/ledger.new could not be created (EACCES)'],
-    ['ENOSPC', 'write', 'disk-full', 'data/ledger.new could not be written, for the disk is full (ENOSPC)'],
+    [
+      'ENOSPC',
+      'write',
+      'disk-full',
+      'data/ledger.new could not be written because the disk is full (ENOSPC)',
+    ],
     ['EIO', 'read', 'disk-failed', 'data/ledger could not be read (EIO)'],
     ['EIO', 'sync', 'disk-failed', 'data/ledger.new could not be synced (EIO)'],
   ])('with %s in the operation %s: %s', async (code, type, expected, message) => {

@@ -53,7 +53,7 @@ export async function openLedger(folder: string, options: LedgerOptions): Promis
   refuseUnknown(options, optionNames, 'openLedger');
   const file = join(folder, ledgerFile);
   const paths: FilePlace = { disk, folder, file, fresh: `${file}.new` };
-  await attempt(folder, 'made', () => disk.makeFolder(folder));
+  await attempt(folder, 'created', () => disk.makeFolder(folder));
   const release = await attempt(folder, 'locked', () => disk.lock(folder));
   try {
     return createDiskLedger({
@@ -102,34 +102,40 @@ function validateLedger(
   if (head !== undefined && head.ledger > ledgerVersion) {
     throw new RuntimeError(
       'other-version',
-      `${file} has version ${head.ledger} of the format, and this program writes version ${ledgerVersion}: start the node with the program that wrote it.`,
+      `${file} has format version ${head.ledger}, ` +
+        `but this version of Synod writes version ${ledgerVersion}. ` +
+        'Start the node with the version that wrote it.',
     );
   }
   if (rest === 'damaged' || head === undefined) {
     // A ledger is renamed into place only when its header is durable, so no crash leaves one without a header.
-    const reason = reading.reason ?? 'it ends before the name of its node';
+    const reason = reading.reason ?? 'the header is incomplete';
     throw new RuntimeError(
       'damaged-ledger',
-      `${file} is damaged at byte ${at}: ${reason}. What the node has promised may be lost: give it back its data, or keep it out of the cluster.`,
+      `${file} is corrupt at byte ${at}: ${reason}. Promises and votes may have been lost. ` +
+        "Restore the node's data directory, or keep the node out of the cluster.",
     );
   }
   if (head.cluster !== cluster) {
     throw new RuntimeError(
       'other-cluster',
-      `${file} is of the cluster ${head.cluster}, not of ${cluster}: give ${node} a folder of its own.`,
+      `${file} belongs to cluster "${head.cluster}", but ${node} is configured for "${cluster}". ` +
+        'Use a separate data directory.',
     );
   }
   if (head.node !== node) {
     throw new RuntimeError(
       'other-node',
-      `${file} is the ledger of ${head.node}, not of ${node}: give each node a folder of its own.`,
+      `${file} belongs to ${head.node}, not to ${node}. Use a separate data directory for each node.`,
     );
   }
   const stored = head.configuration;
   if (stored !== undefined && configuration !== undefined && stored !== configuration) {
     throw new RuntimeError(
       'other-configuration',
-      `${file} was written under another configuration of the cluster ${cluster} (${stored}, not ${configuration}): start ${node} with the nodes, their order and roles, the quorums and the learning that it had.`,
+      `${file} was written with a different configuration of cluster "${cluster}": ` +
+        `expected ${configuration}, got ${stored}. ` +
+        `Start ${node} with the original nodes (in the same order and roles), "quorums" and "learning".`,
     );
   }
 }
@@ -145,7 +151,7 @@ function encodeWithIdentity({
   readonly head: Omit<LedgerHead, 'ledger'> | undefined;
   readonly entries?: LedgerReading['entries'];
 }): readonly Uint8Array[] {
-  if (head === undefined) throw new RangeError('a ledger without a head has no identity');
+  if (head === undefined) throw new RangeError('a write-ahead log without a header has no identity');
   const { cluster, node, configuration } = head;
   const header = encodeHead(cluster, node, configuration, { identity: randomUUID(), base: 0 });
   if (entries === undefined) return [header];
@@ -155,7 +161,7 @@ function encodeWithIdentity({
 /** @throws RangeError if the ledger is of version 1 */
 function originOf(reading: LedgerReading): Omit<LedgerOrigin, 'remember'> {
   const { head, acquaintances = [] } = reading;
-  if (head?.identity === undefined) throw new RangeError('a ledger of version 1 has no identity');
+  if (head?.identity === undefined) throw new RangeError('a version 1 write-ahead log has no identity');
   return { identity: head.identity, acquaintances, position: ledgerPosition(reading) };
 }
 
@@ -177,7 +183,10 @@ export async function readLedgerIn(folder: string): Promise<LedgerIn> {
   const file = join(folder, ledgerFile);
   const bytes = await attempt(file, 'read', () => nodeDisk.read(file));
   if (bytes === undefined) {
-    throw new RuntimeError('no-ledger', `${folder} has no ledger: give the folder of a node's data.`);
+    throw new RuntimeError(
+      'no-ledger',
+      `${folder} does not contain a write-ahead log. Specify a node's data directory.`,
+    );
   }
   return { file, length: bytes.length, reading: readLedger(bytes) };
 }

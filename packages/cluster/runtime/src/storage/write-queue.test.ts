@@ -20,12 +20,12 @@ test('the backlog is bounded, including the write in flight', async () => {
   add();
   add();
   const synced = queue.sync();
-  expect(add).toThrow('data/ledger is too slow: 800 bytes wait');
+  expect(add).toThrow('data/ledger are too slow: 800 bytes are queued');
   done();
   await synced;
   expect([queue.waiting, queue.durable, writes]).toEqual([0, 2, [2]]);
   add();
   await queue.close();
   expect([queue.durable, writes]).toEqual([3, [2, 1]]);
-  expect(add).toThrow('data/ledger has been closed.');
+  expect(add).toThrow('data/ledger is closed.');
 });

@@ -59,7 +59,8 @@ export class WriteQueue {
     if (this.waiting + total(chunks) > most) {
       throw new RuntimeError(
         'disk-behind',
-        `${file()} is too slow: ${this.waiting} bytes wait for the disk. Give the node a faster one, or fewer clients.`,
+        `writes to ${file()} are too slow: ${this.waiting} bytes are queued. ` +
+          'Use a faster disk, or reduce the client load.',
       );
     }
     this.#add(chunks, count);
@@ -111,7 +112,7 @@ export class WriteQueue {
   }
 
   closed(): RuntimeError {
-    return new RuntimeError('closed', `${this.#options.file()} has been closed.`);
+    return new RuntimeError('closed', `${this.#options.file()} is closed.`);
   }
 }
 
@@ -130,6 +131,10 @@ export function encodeAll<R>(records: readonly R[], encode: (record: R) => Uint8
   try {
     return records.map((record) => encode(record));
   } catch (cause) {
-    throw new RuntimeError('too-large', `The ledger cannot hold ${(cause as Error).message}.`, { cause });
+    throw new RuntimeError(
+      'too-large',
+      `Cannot append to the write-ahead log: ${(cause as Error).message}.`,
+      { cause },
+    );
   }
 }

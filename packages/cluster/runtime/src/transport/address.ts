@@ -12,12 +12,12 @@ export function addressText({ host, port }: Address): string {
 
 /** Validates an address. Returns the problem, or undefined if it can be dialled. */
 export function validateAddress(address: Address | undefined): string | undefined {
-  if (address === undefined) return 'it has no address';
+  if (address === undefined) return 'the address is missing';
   const { host, port } = address;
-  if (host === '') return 'its address has no host';
+  if (host === '') return 'the address has no host';
   return Number.isInteger(port) && port >= 0 && port <= 65535
     ? undefined
-    : `its port ${port} is not a whole number from 0 to 65535`;
+    : `the port must be an integer from 0 to 65535, got ${port}`;
 }
 
 /** Parses `127.0.0.1:7001`, `name.example:7001` or `[::1]:7001`. Returns undefined for anything else. */

@@ -21,7 +21,7 @@ export async function handleRequest(
   // A frame between nodes must fit the value and the fields around it.
   const maxValueBytes = Math.floor(limits.frame / 2);
   if (request.type === 'propose' && Buffer.byteLength(request.value) > maxValueBytes) {
-    return failureResponse('bad-request', `A value may have at most ${maxValueBytes} bytes.`);
+    return failureResponse('bad-request', `The value exceeds the limit of ${maxValueBytes} bytes.`);
   }
   try {
     return readResponse(await answer(request, gone));
@@ -29,7 +29,10 @@ export async function handleRequest(
     if (error instanceof RuntimeError) return failureResponse(error.code, error.message);
     const fields = { request: request.type, detail: String(error) };
     log({ level: 'error', event: 'request-failed', fields });
-    return failureResponse('internal-error', 'The node could not answer; its log says why.');
+    return failureResponse(
+      'internal-error',
+      'The node failed to handle the request; see its log output for the cause.',
+    );
   }
 }
 
@@ -40,4 +43,4 @@ export function failureResponse(code: string, message: string): ClientResponse {
 
 /** The handler used until the node sets its own. */
 export const notReady: AnswerRequest = () =>
-  Promise.reject(new RuntimeError('not-ready', 'The node does not answer clients yet.'));
+  Promise.reject(new RuntimeError('not-ready', 'The node is not ready to serve clients yet.'));

@@ -49,7 +49,7 @@ const optionNames = namesOf<MemoryNetworkOptions>()('delay cluster log limits');
 export function memoryNetwork(nodes: readonly NodeId[], options: MemoryNetworkOptions = {}): MemoryNetwork {
   const { delay = () => 0, cluster = 'synod', log = () => undefined } = options;
   refuseUnknown(options, optionNames, 'memoryNetwork');
-  refuseUnknown(options.limits, defaultLimits, 'The option "limits"');
+  refuseUnknown(options.limits, defaultLimits, '"limits"');
   const limits = { ...defaultLimits, ...options.limits };
   const present = new Map<NodeId, MemoryNode>();
   const laterConfigurations = new Map<string, Map<NodeId, MemoryNode>>();
@@ -106,7 +106,7 @@ function memoryClient(
 }
 
 function connectionLostError(node: NodeId): RuntimeError {
-  return new RuntimeError('connection-lost', `${node} does not run, or the client was closed.`);
+  return new RuntimeError('connection-lost', `${node} is not running, or the client was closed.`);
 }
 
 interface MemoryNode {

@@ -28,7 +28,7 @@ it('no message with the maximum ballot or clock blocks an instance or a node', a
     }
   }
   await faulty.stop();
-  for (const _ of ['at once', 'after another start']) {
+  for (const _ of ['immediately', 'after a restart']) {
     await start('a2');
     for (const i of messages.keys()) {
       for (const name of [`law-${i}`, `clock-${i}`]) {

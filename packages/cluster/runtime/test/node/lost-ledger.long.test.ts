@@ -88,7 +88,7 @@ describe('an acceptor whose data directory was emptied', () => {
       await expect(running.get('a2')?.stopped).rejects.toMatchObject({
         code: 'lost-ledger',
         message: expect.stringMatching(
-          /^a2 has lost its ledger: a[13] knows it with another one, .* Give a2 back/,
+          /^a2 has lost its write-ahead log: a[13] has recorded a different WAL identity .* Restore a2's/,
         ),
       });
       if (!order.includes('a1')) await start('a1');
@@ -129,7 +129,7 @@ describe('an acceptor whose data directory was emptied', () => {
     await expect(running.get('a2')?.stopped).rejects.toMatchObject({
       code: 'old-ledger',
       message: expect.stringMatching(
-        /^the ledger of a2 is an old copy: it has had \d+ entries, and a1 knows of \d+/,
+        /^a2's write-ahead log is a stale copy: it ends at record \d+, but a1 has seen record \d+/,
       ),
     });
   });
@@ -143,7 +143,7 @@ describe('a new cluster', () => {
     await expect
       .poll(() => running.get('a1')?.ask({ type: 'status' }), { timeout: 60_000 })
       .toMatchObject({ status: { waitsFor: 'a3', waiting: 1 } });
-    const warning = /^a1 waits for a3: a new cluster chooses nothing until all acceptors have met/;
+    const warning = /^a1 is waiting for a3: .* initial handshake/;
     await expect
       .poll(() => log.some(({ message = '' }) => warning.test(message)), { timeout: 60_000 })
       .toBe(true);

@@ -92,7 +92,7 @@ describe('across containers with separate PID namespaces', () => {
       expect(await outputOf(first)).toEqual({ pid: 1, found: 0 });
       expect(await outputOf(start(2, { wrapper }))).toEqual({
         code: 'locked',
-        message: `${folder} is in use by a process of another container (1 there): two nodes must not share a ledger. Stop that one, or take another folder.`,
+        message: `${folder} is in use by process 1 in another container: two nodes must not share a data directory. Stop that process, or use another directory.`,
       });
       await kill(first);
       expect(await outputOf(start(3, { wrapper }))).toEqual({ pid: 1, found: 1 });
@@ -126,7 +126,7 @@ describe('a plain-file lock, from an older release or a file system without sock
     const name = `lock.${pid}.${since}.1`;
     writeFileSync(join(folder, name), '');
     await expect(lockFolder(folder)).rejects.toThrow(
-      `${folder} is in use by process ${pid}: two nodes must not share a ledger. Stop that one, or, if it has ended or is not a node, remove ${name} there`,
+      `${folder} is in use by process ${pid}: two nodes must not share a data directory. Stop that process (if it has exited or is not a node, remove ${name} from`,
     );
     rmSync(join(folder, name));
     const release = await lockFolder(folder);
@@ -151,9 +151,7 @@ describe('a plain-file lock, from an older release or a file system without sock
     await release();
     const { started: since } = await thisProcess();
     writeFileSync(join(folder, `lock.1.1${since}.1`), 'pid:[1]');
-    await expect(lockFolder(folder)).rejects.toThrow(
-      /a process of another container \(1 there\): .* remove lock/,
-    );
+    await expect(lockFolder(folder)).rejects.toThrow(/process 1 in another container: .* remove lock/);
     expect(readdirSync(folder)).toHaveLength(1);
     // The machine has rebooted since, so that process is gone.
     rmSync(join(folder, `lock.1.1${since}.1`));

@@ -67,7 +67,7 @@ test('a file in place of the directory is an error', async () => {
 
 test.runIf(process.platform === 'linux')('a directory that accepts no new entries is an error', async () => {
   await expect(openLedger('/proc/synod/a1', owner)).rejects.toThrow(
-    '/proc/synod/a1 could not be made (ENOENT)',
+    '/proc/synod/a1 could not be created (ENOENT)',
   );
 });
 
@@ -90,7 +90,7 @@ test.runIf(process.platform === 'linux')(
     expect(await isShared()).toBe(false);
     readFileSync(file);
     const { atimeMs, mtimeMs } = statSync(file);
-    skip(atimeMs <= mtimeMs, 'this file system does not tell who reads');
+    skip(atimeMs <= mtimeMs, 'this file system does not record access times');
     expect(await isShared()).toBe(true);
   },
 );
@@ -109,7 +109,7 @@ test.runIf(process.platform === 'linux')(
     });
     try {
       const parent = realpathSync(join(folder, '..', '..'));
-      await expect(openLedger(folder, owner)).rejects.toThrow(`${folder} could not be made (EIO)`);
+      await expect(openLedger(folder, owner)).rejects.toThrow(`${folder} could not be created (EIO)`);
       expect(readdirSync(parent)).toEqual([]);
       failing = false;
       for (const _ of ['made', 'there']) {

@@ -121,31 +121,31 @@ describe('a hello is rejected with a reason', () => {
       'of another version',
       encodeFrame({ ...helloOf('n3'), version: 9 } as never),
       'other-version',
-      'n1 speaks version 1 of the protocol, not version 9.',
+      'n1 uses protocol version 1, not version 9.',
     ],
     [
       'of another cluster',
       encodeFrame(helloOf('n3', clusterOf(nodes, { name: 'parliament' }))),
       'other-cluster',
-      'n1 is of the cluster "test", not of "parliament".',
+      'n1 belongs to cluster "test", not "parliament".',
     ],
     [
       'of another configuration',
       encodeFrame(helloOf('n3', { ...cluster, proposers: nodes.toReversed() })),
       'other-configuration',
-      'n1 has another configuration of the cluster "test": it must be the same on every node.',
+      'n1 has a different configuration for cluster "test". All nodes must use the same configuration.',
     ],
     [
       'of an unknown node',
       encodeFrame({ ...helloOf('n3'), node: 'n4' }),
       'stranger',
-      '"n4" is not a node of the cluster "test".',
+      '"n4" is not a node in cluster "test".',
     ],
     [
       "with the receiver's own ID",
       encodeFrame(helloOf('n1')),
       'own-id',
-      '"n1" is the node that was called: no other may have its id.',
+      'Both ends of the connection have the ID "n1". Node IDs must be unique.',
     ],
   ])('%s', async (_, bytes, reason, message) => {
     const { n1, check } = await connectedPair();
@@ -164,7 +164,11 @@ describe('a hello is rejected with a reason', () => {
     const n1 = await startNode('n1', addresses);
     addresses['n2'] = n1.transport.address;
     const n3 = await startNode('n3', { ...unboundAddresses(), n2: n1.transport.address });
-    await n3.event('refused', { reason: 'stranger', node: 'n2', detail: '"n1" is at the address of "n2".' });
+    await n3.event('refused', {
+      reason: 'stranger',
+      node: 'n2',
+      detail: 'Expected node "n2" at this address, got "n1".',
+    });
     await n1.event('refused-by-other', { reason: 'own-id' });
     expect(n1.transport.statistics.refusedByOthers).toBeGreaterThan(0);
     expect(n3.transport.statistics.refused.stranger).toBeGreaterThan(0);
@@ -220,7 +224,10 @@ describe('a slow connection is closed', () => {
     socket.send({ type: 'hello', as: 'client', version: 1 });
     const request = encodeFrame({ type: 'request', id: 0, request: { type: 'status' } });
     socket.write(Buffer.concat(Array.from({ length: 200 }, () => request)));
-    await n1.event('refused', { reason: 'slow', detail: 'it does not read what it is sent' });
+    await n1.event('refused', {
+      reason: 'slow',
+      detail: 'the send queue is full because the peer is not reading',
+    });
     expect(rejectionCounts(n1)).toEqual({ slow: 1 });
     await check();
   });

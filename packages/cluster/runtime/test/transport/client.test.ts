@@ -67,7 +67,7 @@ describe('a client', () => {
     });
     await expect(connected.query('law')).rejects.toMatchObject({
       code: 'internal-error',
-      message: 'The node could not answer; its log says why.',
+      message: 'The node failed to handle the request; see its log output for the cause.',
     });
     expect((await node.event('request-failed')).fields['detail']).toMatch('secret');
     node.transport.onRequest = () => Promise.resolve({ type: 'maybe' } as unknown as ClientResponse);
@@ -87,7 +87,7 @@ describe('a client', () => {
     });
     await expect(connected.propose('law', 'x'.repeat(600_000))).rejects.toMatchObject({
       code: 'bad-request',
-      message: 'A value may have at most 524288 bytes.',
+      message: 'The value exceeds the limit of 524288 bytes.',
     });
     expect(await connected.propose('law', 'x'.repeat(500_000))).toMatchObject({ type: 'chosen' });
   });
@@ -155,14 +155,14 @@ describe('a client cannot connect', () => {
     const { address } = transport;
     await expect(client(address, { cluster: 'parliament' })).rejects.toMatchObject({
       code: 'other-cluster',
-      message: `The node at 127.0.0.1:${address.port} refuses: n1 is of the cluster "test", not of "parliament".`,
+      message: `The node at 127.0.0.1:${address.port} rejected the connection: n1 belongs to cluster "test", not "parliament".`,
     });
     await expect(client({ ...address, port: 70_000 })).rejects.toMatchObject({ code: 'bad-address' });
     await transport.stop();
     await expect(client(address)).rejects.toMatchObject({ code: 'cannot-connect' });
     await expect(client({ ...address, host: 'localhost' })).rejects.toMatchObject({
       code: 'cannot-connect',
-      message: `Nobody listens at localhost:${address.port}. Start a node there, or name another address.`,
+      message: expect.stringContaining(`Connection refused at localhost:${address.port}.`),
     });
   });
 
@@ -204,7 +204,10 @@ describe('a client cannot connect', () => {
     const [socket] = (await once(server, 'connection')) as [Socket];
     const ended = once(socket.on('error', () => undefined).resume(), 'close');
     stop.abort();
-    const aborted = { code: 'cannot-connect', message: `The call to 127.0.0.1:${port} was given up.` };
+    const aborted = {
+      code: 'cannot-connect',
+      message: `The connection attempt to 127.0.0.1:${port} was aborted.`,
+    };
     expect(await calling).toMatchObject(aborted);
     await ended;
     expect(await call()).toMatchObject(aborted);

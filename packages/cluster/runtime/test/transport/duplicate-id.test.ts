@@ -14,7 +14,7 @@ describe('of two nodes with the same ID', () => {
     const impostor = await startNode('n2', { ...addresses, n2: { host: '127.0.0.1', port: 0 } });
     const { fields } = await impostor.event('refused-by-other', { node: 'n1', reason: 'duplicate-id' });
     expect(fields['detail']).toMatch(
-      /^Another process is "n2": it is connected to n1 from 127\.0\.0\.1:\d+, and alive\.$/,
+      /^Another process with the ID "n2" has a live connection to n1 from 127\.0\.0\.1:\d+\.$/,
     );
     expect(n1.transport.statistics.refused['duplicate-id']).toBeGreaterThan(0);
     await check();
@@ -29,7 +29,9 @@ describe('of two nodes with the same ID', () => {
     await second.transport.start();
     expect(await failed).toMatchObject({
       code: 'duplicate-id',
-      message: `another process runs as n2: n1 at ${addressText(n1.transport.address)} is connected to it, and it is alive. Stop one of the two; each needs an id and a ledger of its own.`,
+      message: expect.stringContaining(
+        `another process is running as n2: n1 at ${addressText(n1.transport.address)} has a live connection`,
+      ),
     });
     expect(n1.transport.statistics.refused['duplicate-id']).toBeGreaterThanOrEqual(5);
     await check();

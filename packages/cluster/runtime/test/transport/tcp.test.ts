@@ -128,17 +128,17 @@ describe('nodes over TCP', () => {
     [
       'address-in-use',
       async () => (await startNode('n2', unboundAddresses())).transport.address,
-      /^n1 cannot listen on 127\.0\.0\.1:\d+: another process does\. Stop that one, or give n1 another address\.$/,
+      /^n1 cannot listen on 127\.0\.0\.1:\d+: the address is already in use\./,
     ],
     [
       'address-not-available',
       () => ({ host: '192.0.2.1', port: 0 }),
-      /^n1 cannot listen on 192\.0\.2\.1:0: this machine has no such address\. Give n1 one that it has\.$/,
+      /^n1 cannot listen on 192\.0\.2\.1:0: the address is not available on this machine\./,
     ],
     [
       'unknown-host',
       () => ({ host: 'nowhere.invalid', port: 0 }),
-      /^n1 cannot listen on nowhere\.invalid:0: nobody knows the host "nowhere\.invalid"\. Correct its name\.$/,
+      /^n1 cannot listen on nowhere\.invalid:0: cannot resolve host "nowhere\.invalid"\./,
     ],
   ])('report a failure to listen: %s', async (code, where, message) => {
     const listen = await where();
@@ -152,11 +152,11 @@ describe('nodes over TCP', () => {
       (addresses: ReturnType<typeof unboundAddresses>, id = 'n1') =>
       () =>
         makeNode(id, addresses);
-    expect(make({})).toThrow('The node "n1" cannot be reached: it has no address.');
+    expect(make({})).toThrow('Invalid address for node "n1": the address is missing.');
     expect(make({ ...unboundAddresses(), n2: { host: 'a', port: 70_000 } })).toThrow(
-      'its port 70000 is not a whole number',
+      'from 0 to 65535, got 70000',
     );
-    expect(make(unboundAddresses(), 'n4')).toThrow('"n4" is not a node of the cluster "test".');
+    expect(make(unboundAddresses(), 'n4')).toThrow('"n4" is not a node in cluster "test".');
     expect(createInbox<string>().all).toEqual([]);
   });
 });

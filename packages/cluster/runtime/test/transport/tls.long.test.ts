@@ -60,13 +60,18 @@ describe('nodes with certificates', () => {
     const secure = await start('a1', unboundAddresses(cluster.acceptors), ca.files('a1'));
     await expect(connect(secure.transport.address)).rejects.toMatchObject({
       code: 'tls',
-      message: expect.stringMatching(/refuses: a1 talks TLS only: call it with certificates\.$/),
+      message: expect.stringMatching(/rejected the connection: a1 requires TLS\./),
     });
-    await secure.event('refused', { reason: 'tls', detail: 'a1 talks TLS only: call it with certificates.' });
+    await secure.event('refused', {
+      reason: 'tls',
+      detail: 'a1 requires TLS. Connect with a client certificate.',
+    });
     const plain = await start('a2', unboundAddresses(cluster.acceptors));
     await expect(connect(plain.transport.address, { tls: ca.files('client') })).rejects.toMatchObject({
       code: 'tls',
-      message: expect.stringMatching(/^No encrypted connection to .* can be had: it does not talk TLS\.$/),
+      message: expect.stringMatching(
+        /^Cannot establish a TLS connection to .*: the server does not use TLS\.$/,
+      ),
     });
     await plain.event('refused', { reason: 'tls' });
   });
@@ -78,11 +83,13 @@ describe('nodes with certificates', () => {
     other.run(`cat ca.pem ${ca.files('a1').ca} > both.pem`);
     await expect(connect(a1.transport.address, { tls: foreign })).rejects.toMatchObject({
       code: 'certificate',
-      message: expect.stringMatching(/refuses: a1 does not accept the certificate .*: no authority/),
+      message: expect.stringMatching(/a1 rejected the caller's certificate: it is not signed by a trusted/),
     });
     await expect(connect(a1.transport.address, { tls: other.files('client') })).rejects.toMatchObject({
       code: 'certificate',
-      message: expect.stringMatching(/^The certificate of the node at .* is not accepted: no authority/),
+      message: expect.stringMatching(
+        /^The certificate of the node at .* was rejected: it is not signed by a trusted/,
+      ),
     });
   });
 
@@ -97,10 +104,10 @@ describe('nodes with certificates', () => {
     first.write(hello);
     const answer = once(first, 'data');
     const [session] = (await once(first, 'session')) as [Buffer];
-    expect(String(await answer)).toContain('a1 does not accept the certificate');
+    expect(String(await answer)).toContain("a1 rejected the caller's certificate");
     const second = connectSecurely({ ...options, session });
     second.write(hello);
-    expect(String(await once(second, 'data'))).toContain('a1 does not accept the certificate');
+    expect(String(await once(second, 'data'))).toContain("a1 rejected the caller's certificate");
     expect(second.isSessionReused()).toBe(true);
   });
 
@@ -110,30 +117,30 @@ describe('nodes with certificates', () => {
     ca.run('issue impostor clientAuth DNS:a2,DNS:impostor');
     expect(await responseTo('a2', a1, ca.files('impostor'))).toMatchObject({
       reason: 'certificate',
-      message: expect.stringMatching(/^a1 does not accept .*: it is a client's: a member's has the extended/),
+      message: expect.stringMatching(/^a1 rejected .*: it is a client certificate; .* serverAuth/),
     });
     expect(await responseTo('a3', a1, ca.files('a2'))).toMatchObject({
       reason: 'certificate',
-      message: expect.stringMatching(/: it does not name "a3", but CN=a2, DNS:a2, /),
+      message: expect.stringMatching(/: it is valid for CN=a2, DNS:a2, .*, not for "a3"/),
     });
     expect(await responseTo('a2', a1, ca.files('a2'))).toMatchObject({ type: 'hello', node: 'a1' });
     // The same applies to the node that is dialled.
     const a2 = await start('a2', { ...addresses }, ca.files('a2'));
     addresses['a3'] = a2.transport.address;
-    const line = await logged(a1, 'unreachable', /^it does not name "a3", but CN=a2, /);
+    const line = await logged(a1, 'unreachable', /^it is valid for CN=a2, .*, not for "a3"/);
     expect(line.fields).toMatchObject({ node: 'a3', reason: 'certificate' });
     await expect(start('a3', addresses, ca.files('a2'))).rejects.toThrow(
-      /^The certificate .*a2\.pem cannot be used: it does not name "a3"/,
+      /^Invalid certificate .*a2\.pem: .*, not for "a3"/,
     );
   });
 
   it.each([
-    [{ key: 'a2.key' }, /a1\.pem cannot be used: .*a2\.key is the key of another one\.$/],
-    [{ ca: 'a2.pem' }, /a1\.pem cannot be used: no authority in .*a2\.pem has issued it\.$/],
-    [{ key: 'a1.pem' }, /a1\.pem is damaged, or something else: /],
-    [{ ca: 'none.pem' }, /none\.pem cannot be read: there is no such file\.$/],
-    [{ key: 'locked.key' }, /locked\.key has a password: write it without one/],
-    [{ cert: 'old.pem', key: 'a1.key' }, /old\.pem cannot be used: it ended on /],
+    [{ key: 'a2.key' }, /a1\.pem: it does not match the private key .*a2\.key\.$/],
+    [{ ca: 'a2.pem' }, /a1\.pem: it is not signed by any certificate authority in .*a2\.pem\.$/],
+    [{ key: 'a1.pem' }, /a1\.pem is corrupt or in the wrong format: /],
+    [{ ca: 'none.pem' }, /Cannot read .*none\.pem: no such file\.$/],
+    [{ key: 'locked.key' }, /locked\.key is encrypted\. Remove its passphrase/],
+    [{ cert: 'old.pem', key: 'a1.key' }, /old\.pem: it expired on /],
   ])('report why %j is invalid', (change, message) => {
     if (!existsSync(join(folder, 'old.pem')))
       ca.run(`openssl ec -in a1.key -aes128 -passout pass:x -out locked.key
@@ -159,12 +166,12 @@ describe('nodes with certificates', () => {
     await logged(
       a1,
       'certificates-kept',
-      /live\.pem has no certificate in the format PEM\. The old certificates/,
+      /live\.pem does not contain a PEM certificate\. The previous certificates/,
     );
     ca.run('issue new serverAuth,clientAuth DNS:a1,IP:10.0.0.1');
     put('new');
     await expect(call()).rejects.toThrow(
-      /does not name the host "127\.0\.0\.1", but CN=new, DNS:a1, IP Address:10\.0\.0\.1\.$/,
+      /valid for CN=new, DNS:a1, IP Address:10\.0\.0\.1, not for host "127\.0\.0\.1"\.$/,
     );
     expect(await before.query('law')).toEqual({ type: 'unknown' });
     await before.close();
@@ -175,6 +182,6 @@ it('a client that gives only a CA gets an error that it needs a certificate', as
   const connecting = connect({ host: '127.0.0.1', port: 1 }, { tls: { ca: 'ca.pem' } as never });
   await expect(connecting).rejects.toMatchObject({
     code: 'certificate',
-    message: expect.stringContaining('lacks "cert"'),
+    message: expect.stringContaining('is missing "cert"'),
   });
 });

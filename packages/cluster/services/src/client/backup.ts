@@ -179,12 +179,12 @@ type LastResponse = ServiceResponse['type'] | 'nothing' | 'lost' | 'older';
 
 function backupError(member: string, lastResponse: LastResponse): ServiceError {
   const reasons: Readonly<Partial<Record<LastResponse, string>>> = {
-    older: `${member} runs an older version, which gives no backups: run this one there, too.`,
-    lost: `the connection to ${member} was lost before the backup was whole: try again.`,
-    unavailable: `${member} could come to no current state: see whether a majority of the members runs.`,
-    result: `the backup that ${member} sent did not come whole: try again.`,
+    older: `${member} runs an older version that does not support backups. Upgrade it to this version.`,
+    lost: `lost the connection to ${member} before the backup was complete. Try again.`,
+    unavailable: `${member} could not confirm that its state is up to date. Check that a majority of the members is running.`,
+    result: `the backup received from ${member} is incomplete or corrupt. Try again.`,
   };
-  const message = reasons[lastResponse] ?? `${member} gave no backup in time: try again later.`;
+  const message = reasons[lastResponse] ?? `timed out waiting for a backup from ${member}. Try again later.`;
   return new ServiceError('no-backup', message);
 }
 
@@ -197,12 +197,15 @@ async function resolveBackupPath(file: string): Promise<string> {
   const stats = await stat(file).catch(() => undefined);
   if (stats === undefined) return file;
   const notABackup = (description: string): RuntimeError =>
-    new RuntimeError('not-a-backup', `${file} is there already, and is ${description}: give another name.`);
-  if (!stats.isFile()) throw notABackup(stats.isDirectory() ? 'a folder' : 'no file');
+    new RuntimeError(
+      'not-a-backup',
+      `${file} already exists and is ${description}. Choose another file name.`,
+    );
+  if (!stats.isFile()) throw notABackup(stats.isDirectory() ? 'a directory' : 'not a regular file');
   const path = await realpath(file);
   if (stats.size === 0) return path;
   const old = await openBackup(path).catch(() => undefined);
-  if (old === undefined) throw notABackup('no whole backup');
+  if (old === undefined) throw notABackup('not an intact backup');
   await old.close();
   return path;
 }

@@ -46,7 +46,8 @@ interface Command {
 }
 
 const timeoutMessage =
-  'no answer came in time, and the command may still run: look whether it did before you repeat it, or wait for "outcome" of this error.';
+  'the command timed out, but may still be executed. ' +
+  'Before retrying, check whether it was, or await the "outcome" property of this error.';
 
 function settle({ resolve, reject }: Command, answer: Uint8Array): void {
   try {
@@ -119,7 +120,10 @@ export class CommandQueue {
       if (!this.#queued.delete(ticket))
         return new ServiceError('outcome-unknown', timeoutMessage, { outcome });
       this.#bytes -= bytes.length;
-      return new ServiceError('not-executed', 'its turn did not come in time: try again later.');
+      return new ServiceError(
+        'not-executed',
+        "the command timed out in the client's queue and was not sent; it is safe to retry.",
+      );
     });
   }
 
@@ -127,14 +131,13 @@ export class CommandQueue {
     if (this.#hasEnded) return this.#endedError(false);
     const maxBytes = (this.#options.maxCommandBytes?.() ?? defaultEntryBytes) - entryHeaderBytes;
     if (length > maxBytes) {
-      const message = `the command has ${length} bytes, and may have ${maxBytes}: send it in parts.`;
+      const message =
+        `the command is ${length} bytes, which exceeds the limit of ${maxBytes}. ` +
+        'Split it into smaller commands.';
       return new ServiceError('too-large', message);
     }
     if (this.#queued.size < maxQueued && this.#bytes + length <= maxTotalBytes) return undefined;
-    return new ServiceError(
-      'busy',
-      'too many commands wait already: try again when some of them are answered.',
-    );
+    return new ServiceError('busy', 'too many pending commands. Retry when some have completed.');
   }
 
   /** Sends queued commands while the window has space. */
@@ -250,12 +253,12 @@ export class CommandQueue {
     if (executed === false && over?.aborted === true) return over.reason as ServiceError;
     if (executed === undefined) {
       const message =
-        'the session has ended, and nobody will ever know whether the command ran: look at the state.';
+        "the session has ended, so the command's outcome cannot be determined. Read the state to check whether it was executed.";
       return new ServiceError('outcome-unknown', message);
     }
     const detail = executed
-      ? 'the command ran before that, but its answer is lost.'
-      : 'the command did not run, and never will: try again.';
+      ? 'the command was executed, but its result was lost.'
+      : 'the command was not executed and never will be; it is safe to retry.';
     return new ServiceError('session-ended', `the session has ended: ${detail}`, { executed });
   }
 }

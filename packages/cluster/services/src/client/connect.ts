@@ -243,7 +243,7 @@ function createQueryRunner(
   const idleWaiters: (() => void)[] = [];
   const query: RunQuery = async (type, question) => {
     if (inFlight >= maxQueriesInFlight)
-      throw new ServiceError('busy', 'too many questions are under way: try again when some are answered.');
+      throw new ServiceError('busy', 'too many queries in flight. Retry when some have completed.');
     const body = encodeData(question);
     const caller = { waits: true };
     let lastError: unknown;

@@ -165,17 +165,17 @@ function clusterError(
   if (actual !== undefined && formerIdentities?.has(actual) === true)
     return new RuntimeError(
       'old-cluster',
-      `${member} belongs to an old cluster, which has a successor: stop it.`,
+      `${member} belongs to an old cluster that has been replaced. Stop that member.`,
     );
   if (identity === undefined) return undefined;
   // A member whose disk was replaced has a different identity until it contacts its peers. A member that is waiting to
   // be added may join a new cluster, and would then execute the client's requests there.
   if (rankOf(status) === 0)
-    return new RuntimeError('other-cluster', `${member} belongs to no cluster that works.`);
+    return new RuntimeError('other-cluster', `${member} does not belong to an active cluster.`);
   // Earlier versions do not report an identity.
   if (actual === undefined) return undefined;
-  const origin = 'which began with a backup or with one survivor';
-  return new RuntimeError(newClusterCode, `${member} belongs to a new cluster by now, ${origin}.`);
+  const origin = 'created from a backup or from a single surviving member';
+  return new RuntimeError(newClusterCode, `${member} now belongs to a new cluster, ${origin}.`);
 }
 
 /** Connects to a member and checks its cluster. `signal` closes the connection until the status has arrived. */
@@ -205,7 +205,10 @@ export async function connectToMember(
     void connection.close();
     throw error;
   }
-  throw new RuntimeError('not-a-service', `${channel.node} at ${address} answers no clients of services.`);
+  throw new RuntimeError(
+    'not-a-service',
+    `${channel.node} at ${address} does not serve a store or a replicated state machine.`,
+  );
 }
 
 function unreachableError(tried: readonly string[], failures: readonly unknown[]): unknown {
@@ -215,5 +218,5 @@ function unreachableError(tried: readonly string[], failures: readonly unknown[]
   if (newClusterError !== undefined) return newClusterError;
   const [first] = failures;
   if (tried.length < 2 || !(first instanceof RuntimeError)) return first;
-  return new RuntimeError(first.code, `No member answers at ${tried.join(', ')}. ${first.message}`);
+  return new RuntimeError(first.code, `No member is reachable at ${tried.join(', ')}. ${first.message}`);
 }

@@ -66,7 +66,10 @@ export function createDialer(options: ChannelOptions): Dial {
   return async (text, signal) => {
     const address = parseAddress(text);
     if (address === undefined)
-      throw new RuntimeError('bad-address', `"${text}" is not HOST:PORT, such as 127.0.0.1:7001.`);
+      throw new RuntimeError(
+        'bad-address',
+        `Invalid address "${text}": expected HOST:PORT, such as 127.0.0.1:7001.`,
+      );
     const limits = {
       frame: maxFrameBytes,
       queue: 2 * maxFrameBytes,

@@ -25,11 +25,11 @@ export function checkAddresses(addresses: readonly string[]): void {
   if (!Array.isArray(addresses))
     throw new RuntimeError(
       'bad-address',
-      'The addresses of members are no list: give one, such as ["127.0.0.1:7501"].',
+      'Expected an array of member addresses, such as ["127.0.0.1:7501"].',
     );
   const invalid = addresses.find((address) => parseAddress(address) === undefined) ?? addresses.length === 0;
   if (invalid !== false) {
-    const problem = invalid === true ? 'No address of a member is given' : `"${invalid}" is no address`;
-    throw new RuntimeError('bad-address', `${problem}: give HOST:PORT, such as 127.0.0.1:7501.`);
+    const problem = invalid === true ? 'No member address was specified' : `Invalid address "${invalid}"`;
+    throw new RuntimeError('bad-address', `${problem}: expected HOST:PORT, such as 127.0.0.1:7501.`);
   }
 }

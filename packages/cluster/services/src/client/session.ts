@@ -64,7 +64,7 @@ async function openCommandSession(send: Send, options: SessionOptions): Promise<
   if (!Number.isFinite(ttl) || ttl < 0 || ttl > maxTtlMs)
     throw new ServiceError(
       'bad-request',
-      `ttl must be a number of milliseconds from 0 to ${maxTtlMs}, and is ${inspect(ttl)}.`,
+      `ttl must be a number of milliseconds from 0 to ${maxTtlMs}, got ${inspect(ttl)}.`,
     );
   let hasTimedOut = false;
   const isWanted = (): boolean => !hasTimedOut;
@@ -157,15 +157,16 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
 
 /** The message names the unit, for callers who passed the TTL in seconds. */
 function sessionEndedError(ttl: number): ServiceError {
-  const detail = `it lives for ${ttl} milliseconds without a sign of life`;
-  return new ServiceError('session-ended', `the session has ended, or may have: ${detail}.`);
+  const detail = `it expires after ${ttl} milliseconds without a keep-alive`;
+  return new ServiceError('session-ended', `the session has ended or may have expired: ${detail}.`);
 }
 
 function noLeaderError(reason: string | undefined): ServiceError {
-  const message = reason === undefined ? 'no majority of the members can be reached' : 'nothing was done';
+  const message =
+    reason === undefined ? 'a majority of the members is unreachable' : 'the request was not executed';
   return new ServiceError(
     'not-executed',
-    `${message}: try again later.${reason === undefined ? '' : ` ${reason}`}`,
+    `${message}. Try again later.${reason === undefined ? '' : ` ${reason}`}`,
   );
 }
 
@@ -226,6 +227,6 @@ export function createReopeningSession(send: Send, options: SessionOptions): Reo
 function earlierCommandsPendingError(): ServiceError {
   return new ServiceError(
     'not-executed',
-    'nobody knows yet what became of earlier commands: try again later.',
+    'the outcome of earlier commands is still unknown. Try again later.',
   );
 }

@@ -61,7 +61,8 @@ export function clusterHandlers(member: EtcdMember): ClusterHandlers {
       if (listMembers(member).filter(({ hasJoined }) => !hasJoined).length >= maxUnstartedMembers)
         throw new EtcdError(
           'precondition',
-          `synod: ${maxUnstartedMembers} members were added and have not started: start or remove them first.`,
+          `synod: ${maxUnstartedMembers} members have been added but not started. ` +
+            'Start or remove them first.',
         );
       if (!isLearner) await checkHealthy(member);
       await writeMemberNote(member, { id, peerURLs, isLearner }, call);

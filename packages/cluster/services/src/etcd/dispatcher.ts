@@ -69,7 +69,7 @@ export class Dispatcher {
     const handler = handlers?.[method.name];
     if (this.#isStopping) call.fail(etcdError('stopped'));
     else if (handlers === undefined)
-      call.fail(new EtcdError('unavailable', 'synod: this server waits to be added.'));
+      call.fail(new EtcdError('unavailable', 'synod: this member is waiting to be added to the cluster.'));
     else if (handler === undefined) call.fail(etcdError('learner'));
     else if (
       call.needsLeader &&

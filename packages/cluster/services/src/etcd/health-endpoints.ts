@@ -12,8 +12,7 @@ export async function serveEndpoint(
 ): Promise<readonly [status: number, body: object | string] | undefined> {
   if (path === '/version') return [200, { etcdserver: version, etcdcluster: version, storage: version }];
   if (path === '/livez') return [200, 'ok\n'];
-  if (path === '/metrics')
-    return [404, 'The metrics of synod are at the address "http" of its configuration.\n'];
+  if (path === '/metrics') return [404, 'Synod serves metrics at the "http" address in its configuration.\n'];
   if (path !== '/health' && path !== '/readyz') return undefined;
   const reason = member === undefined ? 'STARTING' : await unhealthyReason(member, query, path === '/readyz');
   if (path === '/readyz') return reason === '' ? [200, 'ok\n'] : [503, `${reason}\n`];

@@ -225,7 +225,7 @@ function toComparison(compare: Incoming<'Compare'>): ComparisonV2 {
   const key = requireKey(compare);
   // etcd treats such a comparison as true, and writes.
   if (compare.target === undefined || compare.result === undefined)
-    throw new EtcdError('invalid', 'synod: a condition has a target or a result that etcd does not have.');
+    throw new EtcdError('invalid', 'synod: unknown compare target or result.');
   const [target, field] = targets[compare.target];
   return { key, rangeEnd: compare.range_end, target, result: results[compare.result], value: compare[field] };
 }

@@ -54,7 +54,8 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     async Downgrade() {
       throw new EtcdError(
         'unimplemented',
-        'synod has no downgrade: once etcd is served, no earlier version reads the data.',
+        'synod does not support downgrades: once the etcd API has been enabled, ' +
+          'earlier versions cannot read the data.',
       );
     },
     AuthStatus: async () => ({ header: member.header(), authRevision: 1 }),

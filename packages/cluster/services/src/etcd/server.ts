@@ -50,11 +50,11 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
   // `parseAddress` rejects port 0, which is valid for listening.
   const address = parseAddress(etcd.replace(/:0$/, ':1'));
   if (address === undefined) {
-    const message = `The address "${etcd}" of etcd's protocol is not HOST:PORT, such as 127.0.0.1:2379.`;
+    const message = `Invalid address "${etcd}" for the etcd API: expected HOST:PORT, such as 127.0.0.1:2379.`;
     throw new RuntimeError('bad-address', message);
   }
   if (!(etcdProgress >= 0.01 && etcdProgress <= 86_400)) {
-    const message = `etcdProgress must be from 0.01 to 86400 seconds, and is ${etcdProgress}.`;
+    const message = `etcdProgress must be from 0.01 to 86400 seconds, got ${etcdProgress}.`;
     throw new RuntimeError('bad-option', message);
   }
   const dispatcher = new Dispatcher();
@@ -122,7 +122,7 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
   const onError = (error: unknown): void => {
     // Other errors are transient, and the step is retried.
     if (!(error instanceof RuntimeError) || error.code !== 'members') return;
-    const message = `a member that etcd's protocol has added or moved cannot come in. ${error.message}`;
+    const message = `a member that was added or updated through the etcd API cannot join. ${error.message}`;
     rateLimitedLog('etcd', {
       level: 'warn',
       event: 'etcd-member-refused',

@@ -130,7 +130,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
     if (id !== '0' && this.watches.has(id)) return 'mvcc: duplicate watch ID provided on the WatchStream';
     return this.watches.size < maxWatchesPerStream
       ? undefined
-      : `synod: a stream may have ${maxWatchesPerStream} watches.`;
+      : `synod: too many watches on this stream (the limit is ${maxWatchesPerStream}).`;
   }
 }
 

@@ -51,22 +51,23 @@ export function noQuorumError(reason: string | undefined): ServiceError {
   const detail = reason === undefined ? '' : ` ${reason}`;
   return new ServiceError(
     'not-executed',
-    `no current answer could be had, which needs a majority of the members: try again later.${detail}`,
+    `the read could not be confirmed by a majority of the members. Try again later.${detail}`,
   );
 }
 
 /** The error for calls after `close`. */
 export function clientClosedError(): ServiceError {
-  return new ServiceError('not-executed', 'this client is closed: connect anew.');
+  return new ServiceError('not-executed', 'the client is closed. Create a new client.');
 }
 
 /** The error for a client whose cluster has been replaced by a new one. */
 export function newClusterError(
-  advice = 'nothing was done. Read the state anew, and go on from there',
+  advice = 'The request was not executed; read the state again before continuing',
 ): ServiceError {
   return new ServiceError(
     'new-cluster',
-    `the members have begun a new cluster, which may lack what this client has seen or done: ${advice}.`,
+    'the cluster has been replaced by a new one, ' +
+      `which may lack data that this client has read or written. ${advice}.`,
   );
 }
 

@@ -70,12 +70,14 @@ export function unavailableReason(
   status: LogStatus & { readonly different?: Difference },
 ): string | undefined {
   const { member, waitsFor, joining, full, paused, leader, different } = status;
-  if (waitsFor !== undefined) return `it takes no part before it has met ${waitsFor}`;
-  if (joining !== undefined) return 'it has no state yet, and takes no part';
-  if (paused === true && full === true) return 'its disk is nearly full, and it leaves the work to others';
-  if (paused === true) return 'more commands wait than it may have in memory';
-  if (leader === undefined) return 'it knows no leader';
-  if (different?.members.includes(member) === true) return 'its state differs from that of other members';
+  if (waitsFor !== undefined) return `it is waiting for the initial handshake with ${waitsFor}`;
+  if (joining !== undefined) return 'it has not received the state yet and is not participating';
+  if (paused === true && full === true) return 'it is paused because its disk is nearly full';
+  if (paused === true)
+    return 'it is paused because its backlog of unapplied commands exceeds the memory limit';
+  if (leader === undefined) return 'it has no leader';
+  if (different?.members.includes(member) === true)
+    return 'its state has diverged from that of other members';
   return undefined;
 }
 
@@ -88,5 +90,8 @@ export function bootstrapAdvice({
   waitsFor,
 }: Pick<LogStatus, 'member' | 'waitsFor'>): string | undefined {
   if (waitsFor === undefined) return undefined;
-  return `All members of a new cluster must meet once before it begins, and ${member} has not met ${waitsFor} yet: start ${waitsFor}.`;
+  return (
+    'A new cluster starts only after all members have completed the initial handshake, ' +
+    `and ${member} is still waiting for ${waitsFor}. Start ${waitsFor}.`
+  );
 }

@@ -4,7 +4,7 @@ import { connectionLimiter, logSparingly, shown } from '@synod/runtime/internal'
 /** @throws RuntimeError `bad-option` unless the limit is an integer from 1 to `max` */
 export function checkLimit(name: string, limit: number, max: number): void {
   if (Number.isInteger(limit) && limit >= 1 && limit <= max) return;
-  const message = `${name} must be a whole number from 1 to ${max}, but is ${shown(limit)}.`;
+  const message = `${name} must be an integer from 1 to ${max}, got ${shown(limit)}.`;
   throw new RuntimeError('bad-option', message);
 }
 

@@ -17,13 +17,10 @@ it('rounds to ticks, and lets the election timeout follow the heartbeat interval
 });
 
 it.each([
-  [{ heartbeatIntervalMs: 0 }, 'heartbeatIntervalMs must be a whole number from 50 to 2000, but is 0.'],
+  [{ heartbeatIntervalMs: 0 }, 'heartbeatIntervalMs must be an integer from 50 to 2000, got 0.'],
   [{ heartbeatIntervalMs: Number.NaN }, 'heartbeatIntervalMs must be'],
-  [
-    { heartbeatIntervalMs: 200, electionTimeoutMs: 900 },
-    'electionTimeoutMs must be a whole number from 1000 ',
-  ],
-  [{ electionTimeoutMs: 50_001 }, 'to 50000, but is 50001.'],
+  [{ heartbeatIntervalMs: 200, electionTimeoutMs: 900 }, 'electionTimeoutMs must be an integer from 1000 '],
+  [{ electionTimeoutMs: 50_001 }, 'to 50000, got 50001.'],
   [{ electionTimeoutMs: '5000' }, 'electionTimeoutMs must be'],
 ])('rejects %j', (settings, message) => {
   expect(() => electionOptions(settings as ElectionSettings)).toThrow(message);

@@ -49,8 +49,8 @@ export function electionOptions({
 
 function checkRange(name: string, value: number, min: number, max: number, minNote: string = ''): void {
   if (Number.isInteger(value) && value >= min && value <= max) return;
-  const range = `a whole number from ${min}${minNote} to ${max}`;
-  throw new RuntimeError('bad-option', `${name} must be ${range}, but is ${shown(value)}.`);
+  const range = `an integer from ${min}${minNote} to ${max}`;
+  throw new RuntimeError('bad-option', `${name} must be ${range}, got ${shown(value)}.`);
 }
 
 /** Timeouts that must be long enough to cover an election. */

@@ -12,7 +12,9 @@ it('without a logger, emits a process warning for the first error of each kind',
   reporter.onError(5, new Error('no such key'));
   expect(warn.mock.calls).toEqual([
     [
-      'command 3 had another answer when it ran again (a1): "apply" must use nothing but the state and the command',
+      expect.stringMatching(
+        /^command 3 returned a different result .* \(a1\): "apply" must be deterministic/,
+      ),
       { type: 'SynodWarning', code: 'different' },
     ],
     [expect.stringContaining('no such key'), { type: 'SynodWarning', code: 'application-threw' }],
@@ -24,7 +26,7 @@ it('without a logger, emits a process warning for the first error of each kind',
   expect(log).toHaveBeenCalledOnce();
   other.onDivergence({ in: 'answers', index: 7, isFirst: false, members: ['a1'] });
   expect(log.mock.lastCall?.[0].fields['detail']).toContain(
-    'at or before command 7, a command was answered differently (a1)',
+    'at or before index 7 returned different results (a1)',
   );
   expect(warn).toHaveBeenCalledTimes(2);
   warn.mockRestore();
@@ -32,7 +34,7 @@ it('without a logger, emits a process warning for the first error of each kind',
 
 it('without a logger, warns that a member is waiting to be added', () => {
   const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  const message = 'a3 waits to be added to the cluster: synod member replace a3';
+  const message = 'a3 is waiting to be added to the cluster. Run: synod member replace a3';
   warnIfJoining({ level: 'warn', event: 'joining', fields: {}, message });
   warnIfJoining({ level: 'warn', event: 'unreachable', fields: {} });
   expect(warned.mock.calls).toEqual([[message, { type: 'SynodWarning', code: 'joining' }]]);

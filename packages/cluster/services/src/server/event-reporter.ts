@@ -17,19 +17,21 @@ export interface EventReporter extends Required<Observer> {
 }
 
 function describeDivergence({ in: where, index, isFirst }: Difference): string {
-  if (where === 'state') return `the states after command ${index} differ, although all answers agree`;
+  if (where === 'state') return `the states differ after command ${index}, although all results match`;
   if (where === 'snapshot')
-    return `an instance that took back a snapshot answers otherwise since command ${index}`;
-  if (where === 'repetition') return `command ${index} had another answer when it ran again`;
+    return `an instance restored from a snapshot returns different results starting at command ${index}`;
+  if (where === 'repetition')
+    return `command ${index} returned a different result when it was executed again`;
   return isFirst === false
-    ? `at or before command ${index}, a command was answered differently`
-    : `command ${index} was answered differently`;
+    ? `a command at or before index ${index} returned different results`
+    : `command ${index} returned different results`;
 }
 
 function adviceFor({ in: where }: Difference): string {
   return where === 'snapshot'
-    ? '"snapshot" must give the whole state, and "restore" take it back: JSON, for example, loses each Map, Set and Date'
-    : '"apply" must use nothing but the state and the command';
+    ? '"snapshot" and "restore" must preserve the entire state; ' +
+        'JSON, for example, does not preserve Map, Set or Date values'
+    : '"apply" must be deterministic and depend only on the state and the command';
 }
 
 /** Removal from the cluster is not a failure. */
@@ -71,7 +73,7 @@ export function createEventReporter(
       log({ level: 'error', event: 'application-threw', fields: { index, detail } });
     },
     onFailure(error) {
-      const detail = `this member has ended: ${error instanceof Error ? error.message : String(error)}`;
+      const detail = `this member has stopped: ${error instanceof Error ? error.message : String(error)}`;
       // A caller with a logger is expected to watch `stopped` too. Others would only see a process that no longer
       // responds.
       if (options.log === undefined && !isRemoval(error)) report('error', 'ended', detail);

@@ -125,11 +125,11 @@ function reportChange(
 const warningMessages: Readonly<Record<Trouble, Readonly<Record<'begun' | 'over', (id: string) => string>>>> =
   {
     'disk-slow': {
-      begun: (id) => `the disk of ${id} is slow: it often takes more than 0.1 s to make something durable`,
-      over: (id) => `the disk of ${id} is fast enough again`,
+      begun: (id) => `${id} has a slow disk: syncs often take longer than 0.1 s`,
+      over: (id) => `${id}'s disk latency is back to normal`,
     },
     'far-behind': {
-      begun: (id) => `${id} is far behind the leader: its state is more than 10 s old`,
+      begun: (id) => `${id} is lagging more than 10 s behind the leader`,
       over: (id) => `${id} has caught up with the leader`,
     },
   };

@@ -34,21 +34,26 @@ export async function startHealthServer({
   let service: Service | undefined;
   const server = createLimitedHttpServer(log, ({ url = '', method = '' }, response) => {
     const path = url.replace(/\?.*$/s, '');
-    if (method !== 'GET' && method !== 'HEAD') respondText(response, 405, 'Only GET is answered here.');
-    else if (path === '/health') respondText(response, 200, `${options.id} lives.`);
+    if (method !== 'GET' && method !== 'HEAD') respondText(response, 405, 'Method not allowed. Use GET.');
+    else if (path === '/health') respondText(response, 200, `${options.id} is alive.`);
     else if (path === '/ready') void serveReadiness(response, options.id, service);
     else if (path === '/metrics') void serveMetrics(response, metrics);
-    else respondText(response, 404, 'There are /health, /ready and /metrics.');
+    else respondText(response, 404, 'Not found. The endpoints are /health, /ready and /metrics.');
   });
   const address = parseAddress(http);
   if (address === undefined)
-    throw new RuntimeError('bad-address', `The address "${http}" of health and metrics is not HOST:PORT.`);
+    throw new RuntimeError(
+      'bad-address',
+      `Invalid address "${http}" for health checks and metrics: expected HOST:PORT.`,
+    );
   try {
     await once(server.listen(address.port, address.host), 'listening');
   } catch (cause) {
     const { code, message: detail } = cause as NodeJS.ErrnoException;
-    const reason = code === 'EADDRINUSE' ? 'another process listens there' : detail;
-    const message = `health and metrics cannot be served at ${addressText(address)}: ${reason}. Does ${options.id} run already? If not, give another address for http.`;
+    const reason = code === 'EADDRINUSE' ? 'the address is already in use' : detail;
+    const message =
+      `cannot serve health checks and metrics on ${addressText(address)}: ${reason}. ` +
+      `Is ${options.id} already running? If not, set "http" to another address.`;
     throw new RuntimeError('address-in-use', message, { cause });
   }
   return {
@@ -82,10 +87,11 @@ async function checkReadiness({ status, readBarrier }: Service): Promise<string 
   const problem = unavailableReason(status());
   if (problem !== undefined) return problem;
   const { healthCheckMs } = deriveTimeouts(status());
-  const timeoutReason = `its state was not current within ${healthCheckMs / 1000} s`;
+  const timeoutReason = `a linearizable read timed out after ${healthCheckMs / 1000} s`;
   return withTimeout(healthCheckMs, readBarrier(), () => timeoutReason).then(
     () => undefined,
-    (error: unknown) => (error === timeoutReason ? timeoutReason : 'no majority of the members answers'),
+    (error: unknown) =>
+      error === timeoutReason ? timeoutReason : 'a majority of the members is unreachable',
   );
 }
 
@@ -94,7 +100,7 @@ async function serveMetrics(response: ServerResponse, metrics: ServiceMetrics): 
     const text = await metrics.text();
     response.writeHead(200, { 'content-type': metrics.contentType }).end(text);
   } catch (error) {
-    respondText(response, 500, `The metrics cannot be read: ${String(error)}`);
+    respondText(response, 500, `Failed to collect metrics: ${String(error)}`);
   }
 }
 

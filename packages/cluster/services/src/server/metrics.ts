@@ -34,18 +34,21 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
   const registers = [registry];
   const histogram = (name: string, help: string) =>
     new Histogram({ name: `synod_${name}`, help, buckets, registers });
-  const commands = histogram('command_seconds', 'How long clients waited for the answers of commands.');
-  const reads = histogram('read_seconds', 'How long reads waited until the state was current.');
-  const syncs = histogram('sync_seconds', 'How long the disk took to make something durable.');
+  const commands = histogram('command_seconds', 'Latency of client commands, in seconds.');
+  const reads = histogram(
+    'read_seconds',
+    'Time that linearizable reads waited for the state to be up to date, in seconds.',
+  );
+  const syncs = histogram('sync_seconds', 'Latency of disk syncs, in seconds.');
   const failures = new Counter({
     name: 'synod_failed_requests_total',
-    help: 'Commands and reads without an answer. Clients try again.',
+    help: 'Total number of commands and reads that failed without a result. Clients retry them.',
     labelNames: ['outcome'],
     registers,
   });
   const snapshots = new Counter({
     name: 'synod_snapshots_total',
-    help: 'Snapshots of the whole state that became durable.',
+    help: 'Total number of snapshots saved to disk.',
     registers,
   });
   const gauges = registerGauges(registry, options);
@@ -108,27 +111,38 @@ interface Gauges {
 function registerGauges(registry: Registry, { tls, figures }: MetricsOptions): Gauges {
   const gauge = (name: string, help: string, labelNames: string[] = []): Gauge =>
     new Gauge({ name: `synod_${name}`, help, labelNames, registers: [registry] });
-  const leading = gauge('leading', '1 on the member that leads, and 0 on the others.');
-  const ballot = gauge('ballot', 'The number of the last election that this member knows of.');
-  const executed = gauge('executed_index', 'The commands that this member knows to be chosen.');
-  const applied = gauge('applied_index', 'The commands that its state has.');
+  const leading = gauge('leading', 'Whether this member is the leader (1) or not (0).');
+  const ballot = gauge('ballot', 'The latest ballot (election number) known to this member.');
+  const executed = gauge(
+    'executed_index',
+    'Index of the last command that this member knows to be committed.',
+  );
+  const applied = gauge('applied_index', 'Index of the last command applied to the state machine.');
   const behind = gauge(
     'behind_commands',
-    'The commands that anybody may have been told of, and that its state lacks.',
+    'Number of commands that may have been acknowledged to clients, ' +
+      'but that this member has not applied yet.',
   );
-  const free = gauge('disk_free_bytes', 'The bytes that are free on the disk of its data.');
-  const full = gauge('disk_full', '1 while that is so little that this member takes no part if others can.');
-  const data = gauge('data_bytes', 'The size of its data folder.');
-  const different = gauge('state_different', '1 if members have come to different states.');
-  const alarm = gauge('alarm', '1 while the store has this alarm.', ['type']);
-  const sessions = gauge('sessions', 'Open sessions: one for each client, and one for each lease.');
-  const watches = gauge('watches', 'Clients of this member that wait for changes.');
-  const snapshot = gauge('snapshot_bytes', 'The size of its last snapshot.');
-  const refused = gauge('refused_connections', 'Connections refused or closed, since it started.', [
+  const free = gauge('disk_free_bytes', 'Free space on the disk that holds the data directory, in bytes.');
+  const full = gauge(
+    'disk_full',
+    'Whether disk space is so low that this member participates only if needed for a quorum (1) or not (0).',
+  );
+  const data = gauge('data_bytes', 'Size of the data directory, in bytes.');
+  const different = gauge('state_different', 'Whether the replica states have diverged (1) or not (0).');
+  const alarm = gauge('alarm', 'Whether this alarm is active (1) or not (0).', ['type']);
+  const sessions = gauge('sessions', 'Number of open sessions: one per client and one per lease.');
+  const watches = gauge('watches', 'Number of active watches on this member.');
+  const snapshot = gauge('snapshot_bytes', 'Size of the latest snapshot, in bytes.');
+  const refused = gauge('refused_connections', 'Number of connections rejected or closed since startup.', [
     'reason',
   ]);
   const certificateExpiry =
-    tls && gauge('certificate_ends_seconds', 'When its certificate ends, in seconds since 1970.');
+    tls &&
+    gauge(
+      'certificate_ends_seconds',
+      "Expiry time of this member's certificate, in seconds since the Unix epoch.",
+    );
   const applicationGauges = new Map<string, Gauge>();
   let statistics: Statistics | undefined;
   let service: Service | undefined;
@@ -163,7 +177,9 @@ function registerGauges(registry: Registry, { tls, figures }: MetricsOptions): G
       for (const [rawName, value] of Object.entries(figures?.() ?? {})) {
         // Prometheus allows no other characters, and one invalid name would break the whole scrape.
         const name = rawName.replaceAll(/\W/g, '_');
-        const metric = applicationGauges.get(name) ?? gauge(`state_${name}`, 'A number of the application.');
+        const metric =
+          applicationGauges.get(name) ??
+          gauge(`state_${name}`, 'Custom gauge reported by the state machine.');
         applicationGauges.set(name, metric);
         metric.set(value);
       }

@@ -215,7 +215,7 @@ function admitWatch(service: Service, client: Client, request: ServiceRequest): 
   respond({
     type: 'result',
     id,
-    body: encodeRejection('too-many-watches', `${reason}: close some, and try again.`),
+    body: encodeRejection('too-many-watches', `${reason}. Close some and try again.`),
   });
 }
 
@@ -302,7 +302,8 @@ function encodeQueryResult(work: () => unknown): Uint8Array {
     if (encoded.length <= maxResultBytes) return encoded;
     throw new Refusal(
       'too-large',
-      `the answer has ${encoded.length} bytes, and may have ${maxResultBytes}: ask for less at a time.`,
+      `the result is ${encoded.length} bytes, which exceeds the limit of ${maxResultBytes}. ` +
+        'Request less data at a time.',
     );
   } catch (error) {
     return encodeData(toRejection(error));

@@ -59,7 +59,7 @@ export function sendBackup(
     await send(null);
     await source.readBarrier();
     const { index } = machine;
-    if (index === undefined) throw new Error('another state takes the place of this one');
+    if (index === undefined) throw new Error('the state is being replaced by a snapshot');
     const { cluster, member, configuration } = source.status();
     // There must be no `await` between reading the index and taking the snapshot.
     const chunks = machine.snapshot();
@@ -78,7 +78,7 @@ export function sendBackup(
   const count = activeBackups.get(machine) ?? 0;
   const run = async (): Promise<void> => {
     if (count >= maxConcurrentBackups) {
-      const message = `this member gives ${count} backups already: try again later.`;
+      const message = `this member is already sending ${count} backups. Try again later.`;
       sendResult({ refused: { code: 'busy', message } });
       return;
     }

@@ -88,7 +88,8 @@ const tooOldResult = encodeData({
   refused: {
     code: 'too-old',
     message:
-      'a member has an earlier version, which does not know this command, or has not said which it has: upgrade or start all members first.',
+      'a member runs an older version that does not support this command, ' +
+      'or has not reported its version. Upgrade or start all members first.',
   },
 } satisfies Result);
 

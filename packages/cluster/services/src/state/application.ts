@@ -82,11 +82,11 @@ export interface Application<Command = unknown, Answer = unknown, Question = unk
 /** Calls the factory and checks its result, for JavaScript callers. @throws RuntimeError `bad-option` */
 export function createApplication(create: () => Application): Application {
   if (typeof create !== 'function')
-    throw new RuntimeError('bad-option', 'The state must be given as a function that makes it.');
+    throw new RuntimeError('bad-option', 'Expected a factory function that creates the state machine.');
   const application = create();
   if (typeof Object(application).apply === 'function') return application;
   throw new RuntimeError(
     'bad-option',
-    `The function that makes the state must return { apply, query, snapshot, restore }, and not ${shown(application)}.`,
+    `The state machine factory must return { apply, query, snapshot, restore }, got ${shown(application)}.`,
   );
 }

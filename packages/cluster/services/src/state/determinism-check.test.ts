@@ -147,7 +147,7 @@ test.each<[string, () => Partial<Application<string>>, readonly unknown[]]>([
       (stored: { count: unknown } = { count: 0 }) => stored,
       (all) => String((all.count = 7n)),
     ),
-    [expect.stringContaining('could not write down its state: Do not know how to serialize a BigInt')],
+    [expect.stringContaining('failed to create a snapshot: Do not know how to serialize a BigInt')],
   ],
   [
     'nothing',

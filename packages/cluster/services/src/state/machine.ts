@@ -210,7 +210,7 @@ function createSubscribers(
     follow(query, send, end) {
       const stop = application.follow?.(query, send, end);
       if (stop === undefined)
-        throw new Refusal('no-changes', 'this application tells nobody of its changes.');
+        throw new Refusal('no-changes', 'this state machine does not support subscriptions.');
       subscribers.add(end);
       return () => {
         subscribers.delete(end);
@@ -224,7 +224,12 @@ function createSubscribers(
   };
 }
 
-/** Executes a command. @returns its encoded `Result` */
+/**
+ * Executes a command. Members compare checksums of their results, so every message that can end up in one must keep its
+ * exact wording across versions. Otherwise a rolling upgrade would be reported as a divergence.
+ *
+ * @returns its encoded `Result`
+ */
 function executeCommand(
   application: Application,
   command: Uint8Array,
@@ -282,6 +287,6 @@ export async function restoreMachine(
   } catch (error) {
     if (error instanceof RuntimeError || error instanceof ServiceError) throw error;
     const detail = error instanceof Error ? error.message : String(error);
-    throw new ServiceError('not-restored', `the application could not take back its state: ${detail}`);
+    throw new ServiceError('not-restored', `the state machine failed to restore a snapshot: ${detail}`);
   }
 }

@@ -3,8 +3,8 @@ import { list } from '../../test/applications.js';
 import type { Application } from './application.js';
 import { checkSnapshotRoundTrip } from './snapshot-round-trip.js';
 
-const snapshotFailed = 'the application could not write down its state: ';
-const badChunks = '"snapshot" must give its state as texts or Uint8Arrays, in a list or from a generator.';
+const snapshotFailed = 'the state machine failed to create a snapshot: ';
+const badChunks = '"snapshot" must return an array or a generator of strings or Uint8Arrays.';
 
 it.each<[string, Record<string, unknown>, string | undefined]>([
   ['no error in a correct application', {}, undefined],
@@ -14,7 +14,7 @@ it.each<[string, Record<string, unknown>, string | undefined]>([
   [
     'a state that cannot be restored',
     { snapshot: () => ['{'] },
-    expect.stringMatching(/^the application could not take back its state: .*JSON/),
+    expect.stringMatching(/^the state machine failed to restore a snapshot: .*JSON/),
   ],
 ])('finds %s', async (_, changes, message) => {
   expect(

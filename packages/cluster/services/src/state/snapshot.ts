@@ -44,7 +44,9 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
   if (stored.format !== formats.first && stored.format !== formats.upgraded)
     throw new ServiceError(
       'unknown-format',
-      `the state on disk has format ${String(stored.format)}, and this version knows only up to ${formats.upgraded}: use the version that wrote it.`,
+      `the state on disk has format version ${String(stored.format)}, ` +
+        `but only versions up to ${formats.upgraded} are supported. ` +
+        'Use the version of Synod that wrote it.',
     );
   const { sessions = [], ended = [], digest = 0, isShort = false } = stored;
   to.sessions.clear();
@@ -109,8 +111,7 @@ function startSnapshot(
 }
 
 /** Checked for JavaScript callers. A number, for example, would be written as nothing, and the state would be lost. */
-const badChunksMessage =
-  '"snapshot" must give its state as texts or Uint8Arrays, in a list or from a generator.';
+const badChunksMessage = '"snapshot" must return an array or a generator of strings or Uint8Arrays.';
 
 function isChunk(chunk: unknown): boolean {
   return typeof chunk === 'string' || ArrayBuffer.isView(chunk);
@@ -126,7 +127,7 @@ function isIterable(chunks: unknown): boolean {
 
 function snapshotError(error: unknown): ServiceError {
   const detail = error instanceof Error ? error.message : String(error);
-  return new ServiceError('no-snapshot', `the application could not write down its state: ${detail}`);
+  return new ServiceError('no-snapshot', `the state machine failed to create a snapshot: ${detail}`);
 }
 
 /** Separates the session table from the application's chunks. */
@@ -161,7 +162,7 @@ export function createChunkReader(
         if (next.done === true)
           throw new ServiceError(
             'cut-off',
-            `the ${subject} on disk is cut off: restore its folder from a copy.`,
+            `the ${subject} on disk is truncated. Restore the data directory from a copy.`,
           );
         parts.push(next.value);
         length += next.value.length;

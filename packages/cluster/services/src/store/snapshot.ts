@@ -213,7 +213,9 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
   if (format !== formats.first && format !== formats.gated)
     throw new ServiceError(
       'unknown-format',
-      `the store on disk has format ${format}, and this version knows only ${formats.first} and ${formats.gated}: use the version that wrote it.`,
+      `the store on disk has format version ${format}, ` +
+        `but only versions ${formats.first} and ${formats.gated} are supported. ` +
+        'Use the version of Synod that wrote it.',
     );
   const state = Object.assign(new State(), {
     revision,

@@ -210,7 +210,7 @@ describe('the store', () => {
   it('applies a command although a watcher throws', () => {
     const kvStore = store();
     kvStore.follow?.({ ...all, type: 'watch' }, ({ revision }) => {
-      if (revision > 1) throw new Error('the line is closed');
+      if (revision > 1) throw new Error('the connection is closed');
       return true;
     });
     expect(apply(kvStore, put('a'))).toEqual({ type: 'put', revision: 2 });
@@ -257,9 +257,9 @@ describe('a stored snapshot', () => {
     const later = Buffer.from(sample.snapshot, 'base64');
     later[later.indexOf('format') + 6] = 2;
     await expect(store().restore(chunks(later.toString('base64')))).rejects.toThrow(
-      /has format 2, and this version knows only 1/,
+      /has format version 2, but only versions 1/,
     );
-    await expect(store().restore(chunks(sample.snapshot.slice(0, -8)))).rejects.toThrow(/is cut off/);
+    await expect(store().restore(chunks(sample.snapshot.slice(0, -8)))).rejects.toThrow(/is truncated/);
   });
 });
 

@@ -78,7 +78,7 @@ export function storeV2(onFormatChange?: () => void): Application<CommandV2, Res
       cannotGrowStore(parseObject(command, 'The command'), context?.isOld === true),
     needsUpgrade: (command) => usesV2Features(command),
     query: (query: unknown, context) =>
-      query === stateQuery ? (state as never) : runQuery(state, parseObject(query, 'The question'), context),
+      query === stateQuery ? (state as never) : runQuery(state, parseObject(query, 'The query'), context),
     follow: (query, send, end) => registry.follow(state, query, send, end),
     snapshot: () => takeSnapshot(state),
     async restore(chunks) {
@@ -138,7 +138,7 @@ function runQuery(state: State, fields: Fields, context: QuestionContext | undef
     case 'txn': {
       const request = parseCommand(fields, state.settings);
       if (request.type !== 'txn' || !hasOnly(fields, ['range', 'filtered-range', 'txn']))
-        throw badRequest('A transaction that writes', 'is no question');
+        throw badRequest('A transaction in a query', 'must be read-only');
       return runOperation(state, request, createResultBudget(), () => false) as ReplyV2;
     }
     case 'lease':
@@ -159,9 +159,9 @@ function runQuery(state: State, fields: Fields, context: QuestionContext | undef
     case 'retention':
       return queryRetention(state, fields['keep'] == null ? Infinity : parseUnsigned(fields, 'keep', ''));
     case 'watch':
-      throw new Refusal('bad-request', 'a watch has no single answer: follow it.');
+      throw new Refusal('bad-request', 'a watch cannot be run as a query. Subscribe to it with follow().');
     default:
-      throw new Refusal('bad-request', 'type is no question of the store.');
+      throw new Refusal('bad-request', 'unknown query type.');
   }
 }
 

@@ -204,11 +204,11 @@ it('accepts a request in arbitrary fragments, and rejects malformed ones with sp
   ).toMatchObject([{ header: { revision: 2 } }]);
   const malformed: [string, string, string][] = [
     ['Put', '', '13: grpc: the call has no request'],
-    ['Put', '00000000020a05', '13: grpc: the request cannot be read'],
-    ['Put', '0100000000', '12: synod takes no compressed messages'],
+    ['Put', '00000000020a05', '13: grpc: failed to decode the request'],
+    ['Put', '0100000000', '12: synod does not support compressed messages'],
     ['Put', '00ffffffff', '8: grpc: received message larger than max'],
-    ['/etcdserverpb.Auth/UserAdd', '0000000000', '12: synod has no users and roles: certificates'],
-    ['/etcdserverpb.KV/Other', '0000000000', '12: synod has no /etcdserverpb.KV/Other'],
+    ['/etcdserverpb.Auth/UserAdd', '0000000000', '12: synod does not support users and roles'],
+    ['/etcdserverpb.KV/Other', '0000000000', '12: synod does not implement /etcdserverpb.KV/Other'],
   ];
   for (const [name, hex, message] of malformed)
     await expect(call(name, [Buffer.from(hex, 'hex')])).rejects.toThrow(message);
@@ -222,13 +222,13 @@ it('accepts a request in arbitrary fragments, and rejects malformed ones with sp
   expect(await post(`\uFEFF${body}`)).toMatch(/^200 .*"count":"1"/);
   expect(await post(`\uFEFF${body}`, {}, 'utf16le')).toMatch(/^400 .*UTF-16/);
   expect(await post('{"key": "a b"}')).toMatch(/^400 .*key must be base64/);
-  expect(await post('{"key": ')).toMatch(/^400 .*cannot be read/);
+  expect(await post('{"key": ')).toMatch(/^400 .*failed to decode/);
   expect(await post(body, { origin: 'https://elsewhere.example' })).toMatch(/^403 .*web pages/);
 });
 
 it('reports an address or option that it cannot use', async () => {
   const { start, etcd = '' } = await singleMember();
-  await expect(start('a1', { etcd: new URL(etcd).host })).rejects.toThrow('another process listens there');
-  await expect(start('a1', { etcd })).rejects.toThrow('is not HOST:PORT');
+  await expect(start('a1', { etcd: new URL(etcd).host })).rejects.toThrow('already in use');
+  await expect(start('a1', { etcd })).rejects.toThrow('expected HOST:PORT');
   await expect(start('a1', { etcdProgress: 0 })).rejects.toThrow('etcdProgress must be');
 });

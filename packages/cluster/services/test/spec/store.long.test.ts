@@ -77,7 +77,7 @@ class StoreDriver {
     if (outcome.type !== 'answered') throw new Error(`the outcome is ${outcome.type}`);
     const result = decodeData(outcome.answer) as Result;
     if ('answer' in result && (result.answer as StoreAnswer).revision !== this.revision)
-      throw new Error(`the answer has another revision than the store: ${JSON.stringify(result.answer)}`);
+      throw new Error(`the result's revision differs from the store's: ${JSON.stringify(result.answer)}`);
   }
 
   async restore(): Promise<void> {
@@ -114,7 +114,8 @@ class StoreDriver {
 function toSpecValue(kv: KeyValue | undefined): unknown {
   if (kv === undefined) return { create: 0, mod: 0, version: 0, lease: 0 };
   const { createRevision: create, modRevision: mod, version, lease, value } = kv;
-  if (!bytes(mod).equals(value)) throw new Error(`revision ${mod} has another value than it was given`);
+  if (!bytes(mod).equals(value))
+    throw new Error(`the value at revision ${mod} differs from the one that was written`);
   return { create, mod, version, lease };
 }
 

@@ -41,15 +41,15 @@ describe('a client of the store', () => {
       Promise.resolve().then(() => client.variable(none as string)),
     ];
     expect(await Promise.all(rejections.map(rejectionOf))).toEqual([
-      'bad-request: undefined is not a text or a Uint8Array.',
-      "bad-request: { to: 'b' } is not a key, { prefix } or { from, to }.",
-      'bad-request: null is not a key, { prefix } or { from, to }.',
-      'bad-request: 5 is not a text or a Uint8Array.',
-      "bad-request: ttl must be a number of milliseconds from 0 to 281474976710655, and is '5'.",
-      'bad-request: the name of a lock must be a text, and is undefined.',
-      'bad-request: the name of a lock must be a text, and is null.',
-      'bad-request: the name of a lock must be a text, and is undefined.',
-      'bad-request: the name of a variable must be a text, and is undefined.',
+      'bad-request: expected a string or a Uint8Array, got undefined.',
+      "bad-request: expected a key, { prefix } or { from, to }, got { to: 'b' }.",
+      'bad-request: expected a key, { prefix } or { from, to }, got null.',
+      'bad-request: expected a string or a Uint8Array, got 5.',
+      "bad-request: ttl must be a number of milliseconds from 0 to 281474976710655, got '5'.",
+      'bad-request: the name of a lock must be a string, got undefined.',
+      'bad-request: the name of a lock must be a string, got null.',
+      'bad-request: the name of a lock must be a string, got undefined.',
+      'bad-request: the name of a variable must be a string, got undefined.',
     ]);
   });
 
@@ -62,33 +62,41 @@ describe('a client of the store', () => {
     const put = { type: 'put', key: 'a', value: '' };
     const compare = [{ key: 'a', target: 'value', result: '=', value: '' }];
     const wrong: readonly [string, readonly unknown[], string][] = [
-      ['put', ['a', '', { laese: 5 }], 'put does not know "laese"'],
-      ['put', ['a', '', { lease: '5' }], `"lease" of put must be a number, the "id" of a lease, and is '5'`],
+      ['put', ['a', '', { laese: 5 }], 'put has no option "laese"'],
+      ['put', ['a', '', { lease: '5' }], `"lease" for put must be a number (the "id" of a lease), got '5'`],
       [
         'put',
         ['a', '', 60],
-        'put takes an object with lease, leaseId, keepLease, keepValue, prevKv, and not 60',
+        'put expects an options object (lease, leaseId, keepLease, keepValue, prevKv), got 60',
       ],
-      ['get', ['a', { limit: 1 }], 'get does not know "limit"'],
-      ['range', ['a', { sorted: 'mod' }], 'range does not know "sorted"'],
-      ['delete', [{ from: 'a', too: 'b' }], 'a range does not know "too"'],
-      ['delete', [{ prefix: 'a', from: 'b' }], 'a range with a prefix does not know "from"'],
-      ['delete', ['a', { prevKV: true }], 'delete does not know "prevKV"'],
-      ['txn', [{ comapre: compare, success: [put] }], 'a transaction does not know "comapre"'],
-      ['txn', [{ compare: compare[0], success: [put] }], '"compare" of a transaction must be a list'],
-      ['txn', [[put]], 'a transaction takes an object'],
-      ['txn', [null], 'a transaction is no object'],
+      ['get', ['a', { limit: 1 }], 'get has no option "limit"'],
+      ['range', ['a', { sorted: 'mod' }], 'range has no option "sorted"'],
+      ['delete', [{ from: 'a', too: 'b' }], 'a range has no option "too"'],
+      ['delete', [{ prefix: 'a', from: 'b' }], 'a prefix range has no option "from"'],
+      ['delete', ['a', { prevKV: true }], 'delete has no option "prevKV"'],
+      ['txn', [{ comapre: compare, success: [put] }], 'a transaction has no option "comapre"'],
+      ['txn', [{ compare: compare[0], success: [put] }], '"compare" for a transaction must be an array'],
+      ['txn', [[put]], 'a transaction expects an options object'],
+      ['txn', [null], 'a transaction must be an object'],
       [
         'txn',
         [{ compare: [{ ...compare[0], resutl: '=' }] }],
-        'compare[0]: a condition does not know "resutl"',
+        'compare[0]: a condition has no option "resutl"',
       ],
-      ['txn', [{ compare: [{ ...compare[0], value: 3 }] }], 'compare[0]: 3 is not a text'],
-      ['txn', [{ success: [put, { ...put, laese: 5 }] }], 'success[1]: put does not know "laese"'],
-      ['txn', [{ success: [{ type: 'put', key: 'a' }] }], 'success[0]: undefined is not a text'],
-      ['txn', [{ failure: [{ type: 'delete', key: 'a' }] }], 'failure[0]: delete does not know "key"'],
-      ['txn', [{ failure: [null] }], 'failure[0]: its type is none of put, delete, range and txn'],
-      ['quota', [{ byte: 5 }], 'quota does not know "byte"'],
+      [
+        'txn',
+        [{ compare: [{ ...compare[0], value: 3 }] }],
+        'compare[0]: expected a string or a Uint8Array, got 3',
+      ],
+      ['txn', [{ success: [put, { ...put, laese: 5 }] }], 'success[1]: put has no option "laese"'],
+      [
+        'txn',
+        [{ success: [{ type: 'put', key: 'a' }] }],
+        'success[0]: expected a string or a Uint8Array, got undefined',
+      ],
+      ['txn', [{ failure: [{ type: 'delete', key: 'a' }] }], 'failure[0]: delete has no option "key"'],
+      ['txn', [{ failure: [null] }], 'failure[0]: the operation type must be put, delete, range or txn'],
+      ['quota', [{ byte: 5 }], 'quota has no option "byte"'],
     ];
     for (const [call, args, message] of wrong)
       await expect(client[call]?.(...args), message).rejects.toMatchObject({
@@ -98,8 +106,10 @@ describe('a client of the store', () => {
     const each = async (call: string, options: object): Promise<void> => {
       for await (const _ of (client[call] as StoreClient['list'])('a', options));
     };
-    await expect(each('list', { limit: 'all' })).rejects.toThrow('"limit" of list must be a number');
-    await expect(each('watch', { revison: 5 })).rejects.toThrow('watch does not know "revison"');
+    await expect(each('list', { limit: 'all' })).rejects.toThrow(
+      '"limit" for list must be a non-negative number',
+    );
+    await expect(each('watch', { revison: 5 })).rejects.toThrow('watch has no option "revison"');
     expect(service.entries).toEqual([]);
   });
 
@@ -121,7 +131,7 @@ describe('a client of the store', () => {
     await runTimers(client.compact(2));
     await expect(runTimers(client.compact(2))).rejects.toMatchObject({
       code: 'compacted',
-      message: 'everything before revision 2 is forgotten already.',
+      message: 'the history before revision 2 has already been compacted.',
     });
     expect(String((await runTimers(client.get('a', { revision: 2 })))?.value)).toBe('old');
     await expect(runTimers(client.compact(9))).rejects.toMatchObject({ code: 'future-revision' });
@@ -134,6 +144,6 @@ describe('a client of the store', () => {
     await runTimers(lease.revoke());
     expect(await runTimers(lease.timeToLive())).toEqual({ left: 0, keys: [] });
     await runTimers(client.close());
-    await expect(runTimers(client.lease(1000))).rejects.toThrow('this client is closed: connect anew.');
+    await expect(runTimers(client.lease(1000))).rejects.toThrow('the client is closed');
   });
 });

@@ -73,12 +73,12 @@ describe('a watch', () => {
     const service = {
       async *follow() {
         yield { revision: 7, events: [] };
-        throw new ServiceError('too-large', 'the answer has 67888923 bytes: ask for less at a time.');
+        throw new ServiceError('too-large', 'the result is 67888923 bytes, which exceeds the limit.');
       },
     } as unknown as StoreService;
     await expect(watch(service, 'key', { revision: 1 }).next()).rejects.toMatchObject({
       code: 'too-large',
-      message: expect.stringMatching(/^one revision from 8 on .*: read the keys, and watch from/),
+      message: expect.stringMatching(/^a revision at or after 8 .*\. Read the keys again, then watch from/),
     });
   });
 

@@ -111,5 +111,5 @@ it('a connection that stops reading is closed only when memory is short', async 
   expect(stalled.link.open).toBe(true);
   stalled.respond(30 * MiB);
   while (stalled.link.open) await sweep();
-  expect((await stalled.closed).detail).toContain('does not read its responses');
+  expect((await stalled.closed).detail).toContain('not reading its responses');
 });

@@ -129,6 +129,6 @@ function sweep({ budget, total, sending }: Pool): void {
     account.stalledSweeps = sent === account.sent ? account.stalledSweeps + 1 : 0;
     account.sent = sent;
     if (isShort && account.stalledSweeps >= maxStalledSweeps)
-      link.close('slow', 'it does not read its responses, and other clients need the memory');
+      link.close('slow', 'the client is not reading its responses, and other clients need the memory');
   }
 }

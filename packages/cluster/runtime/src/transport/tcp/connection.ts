@@ -52,13 +52,17 @@ export interface Connection {
 /** The first byte of a TLS handshake. No valid frame starts with it, because its length would exceed any limit. */
 export const tlsHandshakeByte = 0x16;
 
-const noTls = 'it talks TLS, and this node has no certificates';
-const noTlsRefusal: Frame = { type: 'refused', reason: 'tls', message: 'This node has no certificates.' };
+const noTls = 'the peer uses TLS, but this node has no certificates';
+const noTlsRefusal: Frame = {
+  type: 'refused',
+  reason: 'tls',
+  message: 'This node is not configured for TLS.',
+};
 
 /** Wraps a socket in a connection. Bad input never causes an exception; only `onFrame` can throw. */
 export function createConnection(socket: Socket, limits: Limits, counters: Counters): Connection {
   const deadline = createDeadline(limits.patience, () =>
-    link.close('slow', 'it did not complete what it began'),
+    link.close('slow', 'timed out waiting for the handshake or the rest of a frame'),
   );
   let keepAlive: KeepAlive | undefined;
   let closed: Closed | undefined;
@@ -81,14 +85,14 @@ export function createConnection(socket: Socket, limits: Limits, counters: Count
       if (closed !== undefined || !socket.writable) return;
       output.add(encodeFrame(frame));
       const { unsent } = output;
-      if (unsent > limits.queue) link.close('slow', 'it does not read what it is sent');
+      if (unsent > limits.queue) link.close('slow', 'the send queue is full because the peer is not reading');
       else link.onBuffered(input.heldBytes, unsent);
     },
     trust() {
       deadline.stop();
       keepAlive = startKeepAlive(limits.heartbeat, {
         sendPing: () => link.write({ type: 'ping' }),
-        onDead: () => link.close('slow', 'nothing was heard from it'),
+        onDead: () => link.close('slow', 'keepalive timed out'),
       });
     },
     probe: () =>
@@ -147,7 +151,7 @@ function createFrameListener(
     },
     tooLarge(first) {
       if (first === tlsHandshakeByte && keepAlive() === undefined) link.close('tls', noTls, [noTlsRefusal]);
-      else link.close('too-large', `it announced more than ${limit()} bytes`);
+      else link.close('too-large', `the frame length exceeds the limit of ${limit()} bytes`);
     },
     onBytes(bytes) {
       counters.bytesReceived += bytes;
@@ -166,7 +170,7 @@ function handleFrame(link: Connection, keepAlive: KeepAlive | undefined, bytes: 
   keepAlive?.onActivity();
   if (frame.type === 'malformed') link.close('malformed', frame.problem);
   else if (frame.type === 'ping' || frame.type === 'pong') {
-    if (keepAlive === undefined) link.close('unexpected', `a ${frame.type} came before a hello`);
+    if (keepAlive === undefined) link.close('unexpected', `received a ${frame.type} before the handshake`);
     else if (frame.type === 'ping') link.write({ type: 'pong' });
   } else link.onFrame(frame);
 }
@@ -229,7 +233,7 @@ function readFrames(socket: Socket, listener: FrameListener): FrameInput {
     });
   });
   socket.on('error', (error) => listener.ended(error.message));
-  socket.on('end', () => listener.ended('the other side ended it'));
+  socket.on('end', () => listener.ended('closed by the peer'));
   socket.on('close', () => listener.ended('the connection was lost'));
   return {
     get heldBytes() {

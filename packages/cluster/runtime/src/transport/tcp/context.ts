@@ -47,23 +47,23 @@ const optionNames = namesOf<TcpOptions>()(
 export function validateTcpOptions(options: TcpOptions, nodes: ReadonlySet<NodeId>): Address {
   const { id, cluster, addresses } = options;
   refuseUnknown(options, optionNames, 'tcpTransport');
-  refuseUnknown(options.limits, defaultLimits, 'The option "limits"');
+  refuseUnknown(options.limits, defaultLimits, '"limits"');
   const effective: Readonly<Record<NodeId, Address>> =
     options.listen === undefined ? addresses : { ...addresses, [id]: options.listen };
   if (!nodes.has(id)) {
-    throw new RuntimeError('stranger', `"${id}" is not a node of the cluster "${cluster.name}".`);
+    throw new RuntimeError('stranger', `"${id}" is not a node in cluster "${cluster.name}".`);
   }
   for (const name of [cluster.name, ...nodes]) {
     const problem = nameProblem(name) ?? clockProblem(name, nodes);
     if (problem !== undefined) {
       const shown = JSON.stringify(name.slice(0, 50));
-      throw new RuntimeError('bad-name', `The name ${shown} cannot be used: ${problem}.`);
+      throw new RuntimeError('bad-name', `Invalid name ${shown}: ${problem}.`);
     }
   }
   for (const node of nodes) {
     const problem = validateAddress(Object.hasOwn(effective, node) ? effective[node] : undefined);
     if (problem !== undefined) {
-      throw new RuntimeError('bad-address', `The node "${node}" cannot be reached: ${problem}.`);
+      throw new RuntimeError('bad-address', `Invalid address for node "${node}": ${problem}.`);
     }
   }
   return effective[id] as Address;
@@ -71,7 +71,7 @@ export function validateTcpOptions(options: TcpOptions, nodes: ReadonlySet<NodeI
 
 /** Node IDs are keys of a vector clock, and msgpack rejects this key. */
 function clockProblem(name: string, nodes: ReadonlySet<NodeId>): string | undefined {
-  return name === '__proto__' && nodes.has(name) ? 'it cannot stand in a vector clock' : undefined;
+  return name === '__proto__' && nodes.has(name) ? 'it cannot be used as a key in a vector clock' : undefined;
 }
 
 /** The state that all connections of a node share. */

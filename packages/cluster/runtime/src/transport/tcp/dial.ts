@@ -55,7 +55,7 @@ export function dial(
     socket.destroy();
   };
   const fail = (code: string, detail: string): void => settle({ type: 'failed', code, detail });
-  const timer = setTimeout(() => fail('time-out', 'no connection was made in time'), limits.patience);
+  const timer = setTimeout(() => fail('time-out', 'connection timed out'), limits.patience);
 
   socket.on('error', (error: NodeJS.ErrnoException) => {
     const { code = 'error', message } = error;
@@ -89,8 +89,12 @@ function toDialResult(link: Connection, frame: ReceivedFrame): DialResult {
     return {
       type: 'failed',
       code: 'other-version',
-      detail: `it speaks version ${frame.version} of the protocol`,
+      detail: `it uses protocol version ${frame.version}`,
     };
   }
-  return { type: 'failed', code: 'not-a-node', detail: `it answered with a frame "${frame.type}"` };
+  return {
+    type: 'failed',
+    code: 'not-a-node',
+    detail: `it responded with an unexpected "${frame.type}" frame`,
+  };
 }

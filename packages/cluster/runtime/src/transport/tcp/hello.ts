@@ -23,26 +23,31 @@ export function validateHello(
   if (hello.cluster !== undefined && hello.cluster !== own.cluster) {
     return {
       reason: 'other-cluster',
-      message: `${id} is of the cluster "${own.cluster}", not of "${hello.cluster}".`,
+      message: `${id} belongs to cluster "${own.cluster}", not "${hello.cluster}".`,
     };
   }
   if (hello.as === 'client') return undefined;
   if (hello.configuration !== own.configuration) {
     return {
       reason: 'other-configuration',
-      message: `${id} has another configuration of the cluster "${own.cluster}": it must be the same on every node.`,
+      message:
+        `${id} has a different configuration for cluster "${own.cluster}". ` +
+        'All nodes must use the same configuration.',
     };
   }
   if (hello.node === id) {
-    return { reason: 'own-id', message: `"${id}" is the node that was called: no other may have its id.` };
+    return {
+      reason: 'own-id',
+      message: `Both ends of the connection have the ID "${id}". Node IDs must be unique.`,
+    };
   }
   if (!nodes.has(hello.node) || (expected !== undefined && hello.node !== expected)) {
     return {
       reason: 'stranger',
       message:
         expected === undefined
-          ? `"${hello.node}" is not a node of the cluster "${own.cluster}".`
-          : `"${hello.node}" is at the address of "${expected}".`,
+          ? `"${hello.node}" is not a node in cluster "${own.cluster}".`
+          : `Expected node "${expected}" at this address, got "${hello.node}".`,
     };
   }
   return undefined;
@@ -52,6 +57,6 @@ export function validateHello(
 export function versionProblem(id: NodeId, version: number): HelloProblem {
   return {
     reason: 'other-version',
-    message: `${id} speaks version ${wireVersion} of the protocol, not version ${version}.`,
+    message: `${id} uses protocol version ${wireVersion}, not version ${version}.`,
   };
 }

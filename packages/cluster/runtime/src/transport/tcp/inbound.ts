@@ -102,7 +102,7 @@ function contextFor(frame: ReceivedFrame, contexts: readonly TcpContext[]): TcpC
 function checkSecurity({ id, credentials }: TcpContext, socket: Socket): HelloProblem | undefined {
   if (credentials === undefined) return undefined;
   if (!(socket instanceof TLSSocket))
-    return { reason: 'tls', message: `${id} talks TLS only: call it with certificates.` };
+    return { reason: 'tls', message: `${id} requires TLS. Connect with a client certificate.` };
   const problem = callerProblem(socket);
   return problem === undefined ? undefined : certificateProblem(id, problem);
 }
@@ -110,14 +110,15 @@ function checkSecurity({ id, credentials }: TcpContext, socket: Socket): HelloPr
 function certificateProblem(id: NodeId, problem: string): HelloProblem {
   return {
     reason: 'certificate',
-    message: `${id} does not accept the certificate of the one who calls: ${problem}.`,
+    message: `${id} rejected the caller's certificate: ${problem}.`,
   };
 }
 
 function handleHello(context: TcpContext, shared: Shared, link: Connection, frame: ReceivedFrame): void {
   if (frame.type === 'other-version')
     rejectConnection(context, link, versionProblem(context.id, frame.version));
-  else if (frame.type !== 'hello') link.close('unexpected', `a frame "${frame.type}" came before a hello`);
+  else if (frame.type !== 'hello')
+    link.close('unexpected', `received a "${frame.type}" frame before the handshake`);
   else {
     const problem = validateHello(frame, context) ?? checkPeerIdentity(context, link, frame);
     if (problem !== undefined) rejectConnection(context, link, problem);
@@ -178,14 +179,16 @@ async function admitPeer(
   { node, version }: NodeHello,
 ): Promise<void> {
   link.onFrame = ({ type }) =>
-    link.close('unexpected', `a frame "${type}" came before the answer to a hello`);
+    link.close('unexpected', `received a "${type}" frame before the handshake completed`);
   for (let existing = peers.get(node); existing !== undefined; existing = peers.get(node)) {
     if (await existing.probe()) {
-      const message = `Another process is "${node}": it is connected to ${context.id} from ${existing.remote}, and alive.`;
+      const message =
+        `Another process with the ID "${node}" has a live connection to ${context.id} ` +
+        `from ${existing.remote}.`;
       rejectConnection(context, link, { reason: 'duplicate-id', message });
       return;
     }
-    existing.close('slow', 'it gave no sign of life when another connection came with its id');
+    existing.close('slow', 'superseded by a new connection with the same ID after a failed liveness probe');
   }
   if (!link.open) return;
   peers.set(node, link);
@@ -230,7 +233,10 @@ function handlePeerFrame(
   if (frame.type === 'bytes') {
     counters.received += 1;
     if (!channel.onReceive(node, frame.bytes))
-      link.close('unexpected', 'a member of a replicated log came to a node that keeps none');
+      link.close(
+        'unexpected',
+        'a replicated log member connected, but this node does not serve a replicated log',
+      );
     return;
   }
   if (frame.type === 'greeting') {
@@ -238,10 +244,14 @@ function handlePeerFrame(
     onGreeting(node, greeting);
     return;
   }
-  if (frame.type !== 'envelope') return link.close('unexpected', `a node sent a frame "${frame.type}"`);
+  if (frame.type !== 'envelope')
+    return link.close('unexpected', `unexpected "${frame.type}" frame from a peer`);
   const { type: _, ...envelope } = frame;
   if ('acc' in envelope.message && envelope.message.acc !== node)
-    return link.close('unexpected', `it sent a message of another acceptor, "${envelope.message.acc}"`);
+    return link.close(
+      'unexpected',
+      `the peer sent a message on behalf of another acceptor, "${envelope.message.acc}"`,
+    );
   deliver(node, envelope);
 }
 
@@ -267,7 +277,10 @@ function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): v
   const handleBytes = (bytes: Uint8Array): void => {
     try {
       if (!context.channel.onRequest(bytes, respond, gone.signal, flow))
-        link.close('unexpected', 'a client of a replicated log came to a node that keeps none');
+        link.close(
+          'unexpected',
+          'a replicated log client connected, but this node does not serve a replicated log',
+        );
     } catch (error) {
       // Only this client is affected. Closing the connection tells it that no response will come.
       const fields = { remote: link.remote, detail: String(error) };
@@ -281,11 +294,15 @@ function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): v
       handleBytes(frame.bytes);
       return;
     }
-    if (frame.type !== 'request') return link.close('unexpected', `a client sent a frame "${frame.type}"`);
+    if (frame.type !== 'request')
+      return link.close('unexpected', `unexpected "${frame.type}" frame from a client`);
     counters.requests += 1;
     if (inFlight < limits.requests) void serve(frame);
     else {
-      const response = failureResponse('busy', `More than ${limits.requests} requests are under way.`);
+      const response = failureResponse(
+        'busy',
+        `Too many requests in flight (the limit is ${limits.requests}).`,
+      );
       link.write({ type: 'response', id: frame.id, response });
     }
   };
@@ -295,5 +312,5 @@ function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): v
 function limitResponseSize(frame: Frame & { readonly type: 'response' }, maxFrameBytes: number): Frame {
   return encodeFrame(frame).length - headerLength <= maxFrameBytes
     ? frame
-    : { ...frame, response: failureResponse('too-large', 'The answer is longer than a frame may be.') };
+    : { ...frame, response: failureResponse('too-large', 'The response exceeds the maximum frame size.') };
 }

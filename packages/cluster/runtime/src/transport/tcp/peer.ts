@@ -73,7 +73,7 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
     if (wasConnected) counters.reconnects += 1;
     wasConnected = true;
     redialer.reached();
-    link.onFrame = ({ type }) => link.close('unexpected', `a frame "${type}" came where only pongs do`);
+    link.onFrame = ({ type }) => link.close('unexpected', `expected a pong, got a "${type}" frame`);
     link.onClose = ({ reason, detail }) => {
       outbox.attach(undefined);
       const fields = { node, detail, ...(reason === undefined ? {} : { reason }) };
@@ -132,7 +132,9 @@ function createRedialer(
 }
 
 function duplicateIdError(id: NodeId, node: NodeId, address: Address): RuntimeError {
-  const message = `another process runs as ${id}: ${node} at ${addressText(address)} is connected to it, and it is alive. Stop one of the two; each needs an id and a ledger of its own.`;
+  const message =
+    `another process is running as ${id}: ${node} at ${addressText(address)} has a live connection to it. ` +
+    'Stop one of the two; each node needs a unique ID and its own data directory.';
   return new RuntimeError('duplicate-id', message);
 }
 

@@ -204,17 +204,20 @@ function listenError(id: string, address: Address, error: NodeJS.ErrnoException)
     new RuntimeError(code, `${start} ${advice}`, { cause: error });
   switch (error.code ?? '') {
     case 'EADDRINUSE':
-      return toError('address-in-use', `another process does. Stop that one, or give ${id} another address.`);
+      return toError(
+        'address-in-use',
+        `the address is already in use. Stop the other process, or configure another address for ${id}.`,
+      );
     case 'EADDRNOTAVAIL':
       return toError(
         'address-not-available',
-        `this machine has no such address. Give ${id} one that it has.`,
+        `the address is not available on this machine. Configure a local address for ${id}.`,
       );
     case 'EACCES':
-      return toError('address-not-allowed', 'this user may not. Give it a port from 1024 on.');
+      return toError('address-not-allowed', 'permission denied. Use port 1024 or higher.');
     case 'ENOTFOUND':
     case 'EAI_AGAIN':
-      return toError('unknown-host', `nobody knows the host "${address.host}". Correct its name.`);
+      return toError('unknown-host', `cannot resolve host "${address.host}". Check the host name.`);
     default:
       return toError('cannot-listen', `${error.message}.`);
   }

@@ -75,10 +75,12 @@ export function credentials(
   files: TlsFiles,
   { member, log = () => undefined }: Owner = {},
 ): CurrentCredentials {
-  refuseUnknown(files, fileNames, 'The option "tls"');
+  refuseUnknown(files, fileNames, '"tls"');
   const missing = (['ca', 'cert', 'key'] as const).find((name) => (files[name] as unknown) === undefined);
   if (missing !== undefined) {
-    const message = `The option "tls" lacks "${missing}": members and clients each need a CA, a certificate and its key.`;
+    const message =
+      `The option "tls" is missing "${missing}": ` +
+      'members and clients each need a CA certificate, a certificate and a private key.';
     throw new RuntimeError('certificate', message);
   }
   let loadedStamp = stampOf(files);
@@ -96,7 +98,7 @@ export function credentials(
       // The files may be fine, so the next connection tries again.
       if (lacksDescriptors(cause)) loadedStamp = '';
       if (reported !== stamp) {
-        const detail = `${message} The old certificates stay in use.`;
+        const detail = `${message} The previous certificates remain in use.`;
         log({ level: 'error', event: 'certificates-kept', fields: { detail } });
       }
       reported = stamp;
@@ -155,18 +157,19 @@ function stampOf({ ca, cert, key }: TlsFiles): string {
 function readCredentials(files: TlsFiles, member: string | undefined): Credentials {
   const authorities = readCertificates(files.ca);
   const [leaf, ...intermediates] = readCertificates(files.cert);
-  if (leaf === undefined) throw new RuntimeError('certificate', `${files.cert} has no certificate.`);
+  if (leaf === undefined)
+    throw new RuntimeError('certificate', `${files.cert} does not contain a certificate.`);
   const key = readKey(files.key);
   const reject = (problem: string): never => {
-    throw new RuntimeError('certificate', `The certificate ${files.cert} cannot be used: ${problem}.`);
+    throw new RuntimeError('certificate', `Invalid certificate ${files.cert}: ${problem}.`);
   };
-  if (!leaf.checkPrivateKey(key)) reject(`${files.key} is the key of another one`);
-  if (Date.parse(leaf.validTo) < Date.now()) reject(`it ended on ${leaf.validTo}`);
-  if (Date.parse(leaf.validFrom) > Date.now()) reject(`it begins on ${leaf.validFrom}`);
+  if (!leaf.checkPrivateKey(key)) reject(`it does not match the private key ${files.key}`);
+  if (Date.parse(leaf.validTo) < Date.now()) reject(`it expired on ${leaf.validTo}`);
+  if (Date.parse(leaf.validFrom) > Date.now()) reject(`it is not valid until ${leaf.validFrom}`);
   const problem = member === undefined ? undefined : checkMemberCertificate(leaf, member);
   if (problem !== undefined) reject(problem);
   if (!chainsToAuthority(leaf, intermediates, authorities))
-    reject(`no authority in ${files.ca} has issued it`);
+    reject(`it is not signed by any certificate authority in ${files.ca}`);
   const options: SecureContextOptions = {
     ca: authorities.map(String),
     cert: [leaf, ...intermediates].map(String).join(''),
@@ -194,14 +197,16 @@ function chainsToAuthority(
 
 function readCertificates(file: string): readonly X509Certificate[] {
   const blocks = readText(file).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
-  if (blocks === null) throw new RuntimeError('certificate', `${file} has no certificate in the format PEM.`);
+  if (blocks === null) throw new RuntimeError('certificate', `${file} does not contain a PEM certificate.`);
   return blocks.map((block) => parsePem(file, () => new X509Certificate(block)));
 }
 
 function readKey(file: string): KeyObject {
   const text = readText(file);
   if (/ENCRYPTED/.test(text)) {
-    const message = `The key ${file} has a password: write it without one, in a file that only its user can read.`;
+    const message =
+      `The private key ${file} is encrypted. ` +
+      'Remove its passphrase, and make the file readable only by its owner.';
     throw new RuntimeError('certificate', message);
   }
   return parsePem(file, () => createPrivateKey(text));
@@ -212,7 +217,7 @@ function parsePem<T>(file: string, parse: () => T): T {
     return parse();
   } catch (cause) {
     const detail = (cause as Error).message;
-    throw new RuntimeError('certificate', `${file} is damaged, or something else: ${detail}.`, { cause });
+    throw new RuntimeError('certificate', `${file} is corrupt or in the wrong format: ${detail}.`, { cause });
   }
 }
 
@@ -221,8 +226,8 @@ function readText(file: string): string {
     return readAtMost(file, maxFileBytes);
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
-    const detail = code === 'ENOENT' ? 'there is no such file' : message;
-    throw new RuntimeError('certificate', `${file} cannot be read: ${detail}.`, { cause });
+    const detail = code === 'ENOENT' ? 'no such file' : message;
+    throw new RuntimeError('certificate', `Cannot read ${file}: ${detail}.`, { cause });
   }
 }
 
@@ -240,18 +245,18 @@ export function checkMemberCertificate(
   certificate: X509Certificate | undefined,
   member: string,
 ): string | undefined {
-  if (certificate === undefined) return 'there is none';
+  if (certificate === undefined) return 'no certificate was presented';
   const problem = checkKeyUsage(certificate);
   if (problem !== undefined) return problem;
   const name = certificate.checkHost(member, { subject: 'always', wildcards: false });
   // Host names are compared case-insensitively, but member IDs are case-sensitive.
-  return name === member ? undefined : `it does not name "${member}", but ${formatNames(certificate)}`;
+  return name === member ? undefined : `it is valid for ${formatNames(certificate)}, not for "${member}"`;
 }
 
 /** Verifies the certificate of a connecting client or peer. Returns the problem, or undefined if it is accepted. */
 export function callerProblem(socket: TLSSocket): string | undefined {
   // Node reports a resumed session as authorized, even if it started without a certificate.
-  if (socket.getPeerX509Certificate() === undefined) return 'there is none';
+  if (socket.getPeerX509Certificate() === undefined) return 'no certificate was presented';
   return socket.authorized ? undefined : describeVerifyError(String(socket.authorizationError));
 }
 
@@ -277,7 +282,7 @@ export function tlsFailure({
 }: NodeJS.ErrnoException): { readonly code: 'tls' | 'certificate'; readonly detail: string } | undefined {
   if (code === wrongNameCode) return { code: 'certificate', detail: message };
   if (code === 'ERR_SSL_WRONG_VERSION_NUMBER' || code === 'EPROTO')
-    return { code: 'tls', detail: 'it does not talk TLS' };
+    return { code: 'tls', detail: 'the server does not use TLS' };
   if (code.startsWith('ERR_SSL_')) return { code: 'tls', detail: message };
   return /CERT|ISSUER|PURPOSE|SIGNATURE|CRL/.test(code)
     ? { code: 'certificate', detail: describeVerifyError(code) }
@@ -293,32 +298,32 @@ function checkHost(
 ): string | undefined {
   return checkServerIdentity(host, peerCertificate) === undefined
     ? undefined
-    : `it does not name the host "${host}", but ${formatNames(certificate)}`;
+    : `it is valid for ${formatNames(certificate)}, not for host "${host}"`;
 }
 
 function checkKeyUsage({ keyUsage }: X509Certificate): string | undefined {
   // Node's types wrongly declare the list as always present.
   return (keyUsage as readonly string[] | undefined)?.includes(serverAuthOid) === true
     ? undefined
-    : "it is a client's: a member's has the extended key usage serverAuth";
+    : 'it is a client certificate; a member certificate needs the extended key usage serverAuth';
 }
 
 function formatNames({ subject, subjectAltName }: X509Certificate): string {
   const all = [subject, subjectAltName].flatMap(
     (name: string | undefined) => name?.replaceAll('\n', ', ') ?? [],
   );
-  return all.length === 0 ? 'nobody' : all.join(', ');
+  return all.length === 0 ? 'no name' : all.join(', ');
 }
 
 function describeVerifyError(code: string): string {
   switch (code) {
     case 'CERT_HAS_EXPIRED':
-      return 'it has ended';
+      return 'it has expired';
     case 'CERT_NOT_YET_VALID':
-      return 'it has not begun: compare the clocks of both machines';
+      return 'it is not yet valid; check the clocks on both machines';
     case 'INVALID_PURPOSE':
-      return 'its extended key usage is for something else';
+      return 'its extended key usage does not allow this purpose';
     default:
-      return `no authority that is trusted here has issued it (${code})`;
+      return `it is not signed by a trusted certificate authority (${code})`;
   }
 }

@@ -171,11 +171,11 @@ describe('invalid bytes', () => {
     ['bytes of 4 billion', 'c6ffffffff', /Insufficient data/],
     ['an extension', 'c70101ff', /ext length/],
     ['an array', '91c0', /array length/],
-    ['empty input', '', /msgpack/],
-    ['nil', 'c0', /a map is missing/],
+    ['empty input', '', /MessagePack/],
+    ['nil', 'c0', /expected a map/],
     ['an unused type byte', '81a174c1', /Unrecognized type byte/],
     ['the key __proto__', '81a95f5f70726f746f5f5fc0', /__proto__/],
-    ['a map with a numeric key', '8101c0', /a field has no name/],
+    ['a map with a numeric key', '8101c0', /a map key is not a string/],
   ])('are rejected: %s', (_, hex, problem) => {
     const expected = { type: 'malformed', problem: expect.stringMatching(problem) };
     expect(decodeFrame(Buffer.from(hex, 'hex'))).toMatchObject(expected);
@@ -189,7 +189,7 @@ describe('invalid bytes', () => {
   ])('are rejected at any nesting depth: %s', (_, hex) => {
     const deep = Buffer.from(hex.repeat(1_000_000 / (hex.length / 2)), 'hex');
     const decoding = vi.spyOn(Decoder.prototype, 'decode');
-    expect(decodeFrame(deep)).toEqual({ type: 'malformed', problem: 'there are too many fields' });
+    expect(decodeFrame(deep)).toEqual({ type: 'malformed', problem: 'too many fields' });
     // The frame is rejected before anything is decoded.
     expect(decoding).not.toHaveBeenCalled();
     decoding.mockRestore();
@@ -213,7 +213,5 @@ describe('invalid bytes', () => {
 it('a node cannot be named __proto__, because no frame could hold its clock', () => {
   const cluster = clusterOf(['a1', '__proto__']);
   const options = { id: 'a1', cluster, addresses: {} };
-  expect(() => validateTcpOptions(options, new Set(cluster.acceptors))).toThrow(
-    'cannot stand in a vector clock',
-  );
+  expect(() => validateTcpOptions(options, new Set(cluster.acceptors))).toThrow('key in a vector clock');
 });

@@ -44,7 +44,7 @@ const decoder = new Decoder({
   maxExtLength: 0,
   maxMapLength: maxKeys,
   mapKeyConverter: (key) => {
-    if (typeof key !== 'string') throw new Malformed('a field has no name');
+    if (typeof key !== 'string') throw new Malformed('a map key is not a string');
     return key;
   },
 });
@@ -56,7 +56,7 @@ const decoder = new Decoder({
 export function decodeFrame(bytes: Uint8Array): Decoded {
   if (bytes[0] === bytesMark) return { type: 'bytes', bytes: bytes.subarray(1) };
   if (countElements(bytes, maxElements) > maxElements) {
-    return { type: 'malformed', problem: 'there are too many fields' };
+    return { type: 'malformed', problem: 'too many fields' };
   }
   let value: unknown;
   try {
@@ -64,7 +64,7 @@ export function decodeFrame(bytes: Uint8Array): Decoded {
   } catch (error) {
     // Any error from msgpack is caused by the input. None of its messages quotes the input.
     const reason = error instanceof Error ? error.message : String(error);
-    return { type: 'malformed', problem: `it is not msgpack as it is used here: ${reason}` };
+    return { type: 'malformed', problem: `invalid or unsupported MessagePack: ${reason}` };
   }
   return validateFrame(value);
 }

@@ -51,7 +51,8 @@ const readMessage: Validator<Message> = oneOf<Message>({
 /** A reported vote has both a ballot and a value, or neither. */
 function read1b(value: unknown): Message1b {
   const { type, acc, bal: promised, mbal, mval } = fields1b(value);
-  if ((mbal === -1) !== (mval === undefined)) throw new Malformed('a vote has only one of ballot and value');
+  if ((mbal === -1) !== (mval === undefined))
+    throw new Malformed('a vote must have both a ballot and a value');
   return { type, acc, bal: promised, mbal, mval };
 }
 
@@ -72,7 +73,7 @@ const envelopeFields: {
 export const readEnvelope: Validator<Envelope> = shape<Envelope>(envelopeFields);
 
 const version: Validator<typeof wireVersion> = (value) => {
-  if (value !== wireVersion) throw new Malformed('a version is missing');
+  if (value !== wireVersion) throw new Malformed('missing or unsupported protocol version');
   return wireVersion;
 };
 
@@ -86,7 +87,7 @@ const nodeHello = shape<NodeHello>({
 });
 
 const boolean: Validator<boolean> = (value) => {
-  if (typeof value !== 'boolean') throw new Malformed('true or false is missing');
+  if (typeof value !== 'boolean') throw new Malformed('expected a boolean');
   return value;
 };
 

@@ -20,14 +20,14 @@ const control = /\p{Cc}/u;
 /** A string that is valid Unicode. It arrives from the wire as bytes, and is decoded here. */
 export const text: Validator<string> = (value) => {
   if (typeof value === 'string') {
-    if (loneSurrogate.test(value)) throw new Malformed('a text is not Unicode');
+    if (loneSurrogate.test(value)) throw new Malformed('a string is not well-formed Unicode');
     return value;
   }
-  if (!(value instanceof Uint8Array)) throw new Malformed('a text is missing');
+  if (!(value instanceof Uint8Array)) throw new Malformed('expected a string');
   try {
     return utf8.decode(value);
   } catch {
-    throw new Malformed('a text is not UTF-8');
+    throw new Malformed('a string is not valid UTF-8');
   }
 };
 
@@ -36,23 +36,23 @@ export function nameProblem(name: string): string | undefined {
   // A name that is far too long need not be measured, because each character takes at least one byte.
   if (name === '') return 'it is empty';
   if (name.length > maxNameBytes || Buffer.byteLength(name) > maxNameBytes) {
-    return `it has more than ${maxNameBytes} bytes`;
+    return `it is longer than ${maxNameBytes} bytes`;
   }
-  if (loneSurrogate.test(name)) return 'it is not Unicode';
-  return control.test(name) ? 'it has control characters' : undefined;
+  if (loneSurrogate.test(name)) return 'it is not well-formed Unicode';
+  return control.test(name) ? 'it contains control characters' : undefined;
 }
 
 export const name: Validator<string> = (value) => {
   const read = text(value);
   const problem = nameProblem(read);
-  if (problem !== undefined) throw new Malformed(`a name is wrong: ${problem}`);
+  if (problem !== undefined) throw new Malformed(`invalid name: ${problem}`);
   return read;
 };
 
 /** A string without control characters, which is safe to print to a terminal. */
 export const printable: Validator<string> = (value) => {
   const read = text(value);
-  if (control.test(read)) throw new Malformed('a sentence has control characters');
+  if (control.test(read)) throw new Malformed('a message contains control characters');
   return read;
 };
 
@@ -60,7 +60,7 @@ export const printable: Validator<string> = (value) => {
 export function integer(min: number): Validator<number> {
   return (value) => {
     if (!Number.isSafeInteger(value) || (value as number) < min) {
-      throw new Malformed(`a number is not a whole one from ${min} to 2^53 - 1`);
+      throw new Malformed(`expected an integer from ${min} to 2^53 - 1`);
     }
     // Normalizes negative zero.
     return (value as number) + 0;
@@ -69,8 +69,7 @@ export function integer(min: number): Validator<number> {
 
 export function exactly<T extends string>(expected: T): Validator<T> {
   return (value) => {
-    if (text(value) !== expected)
-      throw new Malformed(`where "${expected}" is expected, something else stands`);
+    if (text(value) !== expected) throw new Malformed(`expected "${expected}"`);
     return expected;
   };
 }
@@ -89,7 +88,7 @@ export function shape<T extends object>(
     const unknownField = Object.keys(map).find(
       (field) => map[field] !== undefined && !Object.hasOwn(fields, field),
     );
-    if (unknownField !== undefined) throw new Malformed('a field is unknown');
+    if (unknownField !== undefined) throw new Malformed('unknown field');
     const result: Record<string, unknown> = {};
     for (const [field, read] of reads) {
       const found = read(Object.hasOwn(map, field) ? map[field] : undefined);
@@ -116,7 +115,7 @@ export function oneOf<T extends { readonly type: string }>(
 ): Validator<T> {
   return (value) => {
     const type = text(plainObject(value)['type']);
-    if (!Object.hasOwn(kinds, type)) throw new Malformed('a type is unknown');
+    if (!Object.hasOwn(kinds, type)) throw new Malformed('unknown type');
     return (kinds as Readonly<Record<string, Validator<T>>>)[type]?.(value) as T;
   };
 }
@@ -128,7 +127,7 @@ export function oneOf<T extends { readonly type: string }>(
  */
 export function plainObject(value: unknown): Readonly<Record<string, unknown>> {
   if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) {
-    throw new Malformed('a map is missing');
+    throw new Malformed('expected a map');
   }
   return value as Readonly<Record<string, unknown>>;
 }

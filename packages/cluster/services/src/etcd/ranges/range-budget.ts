@@ -69,7 +69,7 @@ export class RangeBudget {
   constructor(currentState: () => State | undefined, maxBytes: number = 256 * mebibyte) {
     const [min, max] = [4 * mebibyte, 1024 ** 4];
     if (!Number.isInteger(maxBytes) || maxBytes < min || maxBytes > max) {
-      const message = `maxRangeMemoryBytes must be an integer from ${min} to ${max}, but is ${shown(maxBytes)}.`;
+      const message = `maxRangeMemoryBytes must be an integer from ${min} to ${max}, got ${shown(maxBytes)}.`;
       throw new RuntimeError('bad-option', message);
     }
     this.#currentState = currentState;

@@ -77,10 +77,11 @@ export function etcdError(name: keyof typeof etcdErrors): EtcdError {
 /** The error for an unknown path. @param kind gRPC and the gateway report it differently */
 export function unknownMethodError(path: string, kind: 'unimplemented' | 'notFound'): EtcdError {
   if (!/^\/(?:etcdserverpb\.Auth|v3\w*\/auth)\//.test(path))
-    return new EtcdError(kind, `synod has no ${path.slice(0, 200)}.`);
+    return new EtcdError(kind, `synod does not implement ${path.slice(0, 200)}.`);
   return new EtcdError(
     'unimplemented',
-    'synod has no users and roles: certificates decide who may connect ("tls" in its configuration).',
+    'synod does not support users and roles: ' +
+      'access is controlled by client certificates ("tls" in the configuration).',
   );
 }
 

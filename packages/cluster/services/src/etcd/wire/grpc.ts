@@ -52,7 +52,7 @@ function decode(name: MessageName, bytes: Buffer, maxFields: number): object {
     return decodeMessage(name, bytes, maxFields);
   } catch (error) {
     if (error instanceof EtcdError) throw error;
-    throw new EtcdError('internal', `grpc: the request cannot be read: ${(error as Error).message}`);
+    throw new EtcdError('internal', `grpc: failed to decode the request: ${(error as Error).message}`);
   }
 }
 
@@ -69,7 +69,7 @@ class GrpcFraming implements Framing {
 
   lengthOf(bytes: Buffer): number {
     if (bytes.length < prefixBytes) return Number.POSITIVE_INFINITY;
-    if (bytes[0] !== 0) throw new EtcdError('unimplemented', 'synod takes no compressed messages.');
+    if (bytes[0] !== 0) throw new EtcdError('unimplemented', 'synod does not support compressed messages.');
     const length = bytes.readUInt32BE(1);
     if (length <= this.#maxBytes) return prefixBytes + length;
     throw new EtcdError(

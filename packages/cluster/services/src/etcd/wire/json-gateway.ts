@@ -26,11 +26,11 @@ export function handleJson(
   const method = gatewayMethods.get(path.replace(/^\/v3(?:beta)?\//, ''));
   // A browser lets any web page POST to 127.0.0.1, and marks such requests with an Origin header.
   if (origin !== undefined)
-    return rejectJson(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
+    return rejectJson(exchange, new EtcdError('denied', 'synod does not accept requests from web pages.'));
   if (method === undefined)
     return void handleEndpoint(exchange, path, endpoints(path, new URLSearchParams(query)));
   if (verb !== 'POST')
-    return rejectJson(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
+    return rejectJson(exchange, new EtcdError('unimplemented', `${path} accepts only POST.`));
   const timeoutMs = parseTimeout(headers['grpc-timeout'], 'invalid');
   if (timeoutMs instanceof EtcdError) return rejectJson(exchange, timeoutMs);
   const { connection } = exchange;
@@ -48,11 +48,11 @@ export function handleJson(
 
 function decode(name: MessageName, text: string, maxFields: number): object {
   try {
-    if (text.includes('\0')) throw new RangeError('it is in UTF-16, and must be in UTF-8');
+    if (text.includes('\0')) throw new RangeError('expected UTF-8, got UTF-16');
     return messageFromJson(name, text, maxFields);
   } catch (error) {
     if (error instanceof EtcdError) throw error;
-    throw new EtcdError('invalid', `synod: the request cannot be read: ${(error as Error).message}.`);
+    throw new EtcdError('invalid', `synod: failed to decode the request: ${(error as Error).message}.`);
   }
 }
 
@@ -141,7 +141,7 @@ class JsonFraming implements Framing {
     for (let i = this.#scanned; i < end; i += 1) if (this.#ends(bytes[i])) return i + 1;
     this.#scanned = end;
     if (bytes.length <= this.#maxBytes) return Number.POSITIVE_INFINITY;
-    throw new EtcdError('exhausted', `synod: a request may have ${this.#maxBytes} bytes of JSON.`);
+    throw new EtcdError('exhausted', `synod: the JSON request exceeds the limit of ${this.#maxBytes} bytes.`);
   }
 
   decode(message: Buffer): object | undefined {

@@ -62,7 +62,7 @@ export async function openPort(options: PortOptions): Promise<Port> {
       level: 'warn',
       event: 'etcd-refused',
       fields: { detail },
-      message: `a client of etcd's protocol was refused: ${detail}`,
+      message: `rejected an etcd client: ${detail}`,
     });
   const served = httpServers(limits, logRejection, (exchange, headers, isGrpcCall) =>
     isGrpcCall ? handleGrpc(exchange, headers, begin) : handleJson(exchange, headers, begin, endpoints),
@@ -97,8 +97,8 @@ export async function openPort(options: PortOptions): Promise<Port> {
   } catch (cause) {
     drain();
     const { code, message: detail } = cause as NodeJS.ErrnoException;
-    const reason = code === 'EADDRINUSE' ? 'another process listens there' : detail;
-    const message = `etcd's protocol cannot be served at ${addressText(address)}: ${reason}. Give another address for etcd.`;
+    const reason = code === 'EADDRINUSE' ? 'the address is already in use' : detail;
+    const message = `cannot serve the etcd API on ${addressText(address)}: ${reason}. Set "etcd" to another address.`;
     throw new RuntimeError('address-in-use', message, { cause });
   }
   return {

@@ -170,5 +170,5 @@ async function enqueue(lease: LockLease, key: Uint8Array, holder: string): Promi
 }
 
 function lockHeldError(name: string): ServiceError {
-  return new ServiceError('lock-held', `somebody else holds the lock ${name}: try again later.`);
+  return new ServiceError('lock-held', `lock ${name} is already held. Try again later.`);
 }

@@ -18,17 +18,17 @@ export type Keys = Data | { readonly prefix: Data } | { readonly from: Data; rea
  */
 export function toBytes(data: Data): Bytes {
   if (data instanceof Uint8Array) return data;
-  if (typeof data !== 'string') throw typeMismatch(data, 'a text or a Uint8Array');
+  if (typeof data !== 'string') throw typeMismatch(data, 'a string or a Uint8Array');
   if (!/\p{Cs}/u.test(data)) return Buffer.from(data);
   throw new ServiceError(
     'bad-request',
-    `${JSON.stringify(data)} is no text: it has half a character. Give bytes.`,
+    `${JSON.stringify(data)} contains an unpaired surrogate. Pass binary data as a Uint8Array.`,
   );
 }
 
 /** For JavaScript callers, whose arguments are not type-checked. */
 function typeMismatch(value: unknown, expected: string): ServiceError {
-  return new ServiceError('bad-request', `${shown(value)} is not ${expected}.`);
+  return new ServiceError('bad-request', `expected ${expected}, got ${shown(value)}.`);
 }
 
 /** As a key, the smallest key. As a range end, no upper bound. */
@@ -45,7 +45,7 @@ export function toKeyRange(keys: Keys): KeyRange {
   if (typeof keys === 'string' || keys instanceof Uint8Array) return { key: toBytes(keys) };
   if (!isRange(keys)) throw typeMismatch(keys, 'a key, { prefix } or { from, to }');
   if ('prefix' in keys) {
-    checkFields(keys, { prefix: 'any' }, 'a range with a prefix');
+    checkFields(keys, { prefix: 'any' }, 'a prefix range');
     const key = toBytes(keys.prefix);
     return key.length === 0 ? { key: zero, rangeEnd: zero } : { key, rangeEnd: prefixEnd(key) };
   }
@@ -79,5 +79,5 @@ export function checkFields<Fields extends object>(
  */
 export function checkName(name: unknown, owner: string): void {
   if (typeof name !== 'string')
-    throw new ServiceError('bad-request', `the name of ${owner} must be a text, and is ${shown(name)}.`);
+    throw new ServiceError('bad-request', `the name of ${owner} must be a string, got ${shown(name)}.`);
 }

@@ -137,7 +137,10 @@ export function createStoreClient(service: StoreService): StoreClient {
         if (!(error instanceof ServiceError) || error.code !== 'compacted') throw error;
         // The store's message is misleading if this is the oldest retained revision, but replicated results must never
         // change.
-        throw new ServiceError(error.code, `everything before revision ${revision} is forgotten already.`);
+        throw new ServiceError(
+          error.code,
+          `the history before revision ${revision} has already been compacted.`,
+        );
       });
     },
     async quota(limits = {}) {
@@ -167,12 +170,15 @@ function toPut(key: Data, value: Data, options: PutOptions = {}): OperationV2 & 
     (choice) => choice != null,
   );
   if (conflicting.length > 0)
-    throw new ServiceError('bad-request', 'a put takes one of lease, leaseId and keepLease.');
+    throw new ServiceError('bad-request', 'a put accepts only one of lease, leaseId and keepLease.');
   if (leaseId === 'keep')
-    throw new ServiceError('bad-request', 'leaseId must be the id of a lease: give keepLease.');
+    throw new ServiceError(
+      'bad-request',
+      'leaseId must be a lease ID. To keep the current lease, use keepLease.',
+    );
   const bytes = toBytes(value);
   if (keepValue === true && bytes.length > 0)
-    throw new ServiceError('bad-request', 'a put with keepValue takes an empty value.');
+    throw new ServiceError('bad-request', 'a put with keepValue must have an empty value.');
   return {
     type: 'put',
     key: toBytes(key),
@@ -245,7 +251,7 @@ const partKinds: { readonly [Type in NestedPart['type']]?: Kinds<Part<Type>> } =
 function toTransaction(transaction: NestedTransaction): TransactionV2 {
   checkFields(transaction, transactionKinds, 'a transaction');
   if (Object(transaction) !== transaction)
-    throw new ServiceError('bad-request', 'a transaction is no object.');
+    throw new ServiceError('bad-request', 'a transaction must be an object.');
   const { compare, success, failure } = transaction;
   return {
     type: 'txn',
@@ -282,7 +288,7 @@ function toComparison(condition: Condition): ComparisonV2 {
 function toOperation(part: NestedPart): OperationV2 {
   const kinds = partKinds[part.type];
   if (kinds === undefined)
-    throw new ServiceError('bad-request', 'its type is none of put, delete, range and txn.');
+    throw new ServiceError('bad-request', 'the operation type must be put, delete, range or txn.');
   checkFields<NestedPart>(part, kinds, part.type);
   if (part.type === 'put') return toPut(part.key, part.value, part);
   if (part.type === 'txn')

@@ -89,7 +89,7 @@ export function createHeldLock(
     if (!released.signal.aborted) loss.abort(lockLostError(reason));
   };
   const onLeaseEnded = (): void =>
-    lose(isNewCluster(lease.ended.reason) ? 'the members have begun a new cluster.' : leaseExpiredReason);
+    lose(isNewCluster(lease.ended.reason) ? 'a new cluster has replaced the old one.' : leaseExpiredReason);
   const write = (): void => {
     const put = { type: 'put', key, value: encodeLockValue(holder, since), lease: lease.id } as const;
     // Errors can be ignored: the value is only informational.
@@ -102,7 +102,7 @@ export function createHeldLock(
   // Node retains a composite signal as long as it has listeners, so do not listen to `end`.
   lease.ended.addEventListener('abort', onLeaseEnded);
   retryUntilAborted(() => waitForDeletion(store, ownKey, revision + 1, end, onPut), end).then(
-    () => lose('somebody has deleted its key.'),
+    () => lose('its key was deleted.'),
     () => undefined,
   );
   // The key still records when the wait started, and should record when the lock was acquired.
@@ -122,8 +122,8 @@ export function createHeldLock(
   };
 }
 
-const leaseExpiredReason = 'its holder gave no sign of life in time.';
+const leaseExpiredReason = 'its lease was not renewed in time.';
 
 export function lockLostError(reason: string = leaseExpiredReason): ServiceError {
-  return new ServiceError('lock-lost', `the lock is lost, or may be: ${reason}`);
+  return new ServiceError('lock-lost', `the lock was lost or may have been lost: ${reason}`);
 }

@@ -123,19 +123,19 @@ async function fetchReport(
       return {
         address,
         status: { ...logStatus, addresses: {}, sessions: 0 },
-        problem: 'it waits to be added',
+        problem: 'it is waiting to be added',
       };
     status = await statusRequest;
-    if (status === undefined) throw new Error('it answers no clients of services');
+    if (status === undefined) throw new Error('it does not serve a store or a replicated state machine');
     if (!isFinished) onStatus(status);
     const response = await linearizableRead;
-    if (response?.type !== 'result') throw new Error('no majority of the members answers');
+    if (response?.type !== 'result') throw new Error('a majority of the members is unreachable');
     const problem = unavailableReason(status);
     const store = decodeStoreSize(response.body);
     return { address, status, ...(store && { store }), ...(problem !== undefined && { problem }) };
   };
   const timeoutError = (): Error => {
-    const reason = status === undefined ? 'it has not answered' : 'its state was not current';
+    const reason = status === undefined ? 'it did not respond' : 'it did not complete a linearizable read';
     return new Error(`${reason} within ${timeout / 1000} s`);
   };
   try {

@@ -6,7 +6,7 @@ import type { StoreQuestion, StoreReply } from '../commands.js';
 import { checkFields, type Keys, toKeyRange } from './arguments.js';
 import type { Changes, WatchOptions } from './key-value.js';
 
-const rereadAdvice = 'read the keys, and watch from the revision after that answer';
+const rereadAdvice = 'Read the keys again, then watch from the revision after that read';
 
 /** Changes that the watcher has not received were compacted. Read the keys again, and watch from the next revision. */
 export class CompactedError extends ServiceError {
@@ -15,7 +15,7 @@ export class CompactedError extends ServiceError {
   readonly oldest: number;
 
   constructor(oldest: number) {
-    const message = `the store has forgotten all changes before revision ${oldest}: ${rereadAdvice}.`;
+    const message = `the history before revision ${oldest} has been compacted. ${rereadAdvice}.`;
     super('compacted', message);
     this.oldest = oldest;
   }
@@ -79,7 +79,7 @@ async function* changesFrom(
     if (error.code === 'compacted') throw new CompactedError((await readStatus(service)).compacted);
     if (error.code !== 'too-large') throw error;
     // The usual advice to ask for less does not apply, because a revision is never split.
-    const message = `one revision from ${cursor.next} on has changed more than fits into an answer: ${rereadAdvice}.`;
+    const message = `a revision at or after ${cursor.next} has more changes than fit in one response. ${rereadAdvice}.`;
     throw new ServiceError(error.code, message);
   }
 }

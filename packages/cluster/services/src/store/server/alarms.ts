@@ -40,7 +40,7 @@ export function reportAlarms(service: Service, log: NodeLog, stopped: Promise<vo
 function logChange(log: NodeLog, alarm: AlarmType, isActive: boolean): void {
   const fields = { alarm };
   if (isActive) {
-    const message = `alarm ${alarm} is raised: ${effects[alarm]}. "synod status" shows what to do`;
+    const message = `alarm ${alarm} is raised: ${effects[alarm]}. Run "synod status" for the next steps`;
     log({ level: 'error', event: 'alarm-raised', fields, message });
   } else log({ level: 'info', event: 'alarm-cleared', fields, message: `alarm ${alarm} is cleared` });
 }

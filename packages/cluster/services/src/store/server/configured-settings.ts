@@ -18,7 +18,7 @@ function readSettings(options: StoreSettings): StoreSettings {
   for (const name of present) {
     const problem = settingProblem(name, options[name]);
     if (problem !== undefined)
-      throw new RuntimeError('bad-option', `${name} must be ${problem}, but is ${shown(options[name])}.`);
+      throw new RuntimeError('bad-option', `${name} must be ${problem}, got ${shown(options[name])}.`);
   }
   const conflict = present.find((name) => name === 'historyBytes' || name === 'historyRetentionSeconds');
   if (options.autoCompaction === false && conflict !== undefined)

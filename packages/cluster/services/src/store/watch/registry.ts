@@ -162,16 +162,18 @@ function lastChange(state: State, key: string): Change | undefined {
 }
 
 function parseWatcher(state: State, query: unknown, send: Watcher['send'], end: () => void): Watcher {
-  const fields = parseObject(query, 'The question');
+  const fields = parseObject(query, 'The query');
   if (fields['type'] !== 'watch')
-    throw new Refusal('bad-request', 'only questions of type watch are followed.');
+    throw new Refusal('bad-request', 'only queries of type "watch" support subscriptions.');
   const revision = parseUnsigned(fields, 'revision', '');
   const [prevKv, inProcess] = [parseBoolean(fields, 'prevKv', ''), parseBoolean(fields, 'inProcess', '')];
   const watcher = { span: parseSpan(fields), prevKv, inProcess, send, end };
   // As in etcd, a watch may start at a future revision.
   if (revision <= state.revision) checkRevision(state, revision);
   if (revision !== 0 && revision < state.restoredAt) {
-    const message = `a watch cannot start before the restore: the oldest revision for it is ${state.restoredAt}.`;
+    const message =
+      'a watch cannot start before the store was restored: ' +
+      `the oldest available revision is ${state.restoredAt}.`;
     throw new Refusal('compacted', message);
   }
   return { ...watcher, from: revision === 0 ? state.revision + 1 : revision };

@@ -48,7 +48,7 @@ function recorder(): { readonly received: unknown[]; readonly send: (reply: Stor
       const encoded = encodedResults.get(reply);
       const plain = encodeData({ answer: { revision, events } });
       if (encoded && Buffer.compare(encodeData(decodeData(encoded)), plain) !== 0)
-        received.push('encoded otherwise');
+        received.push('encoded differently');
       return true;
     },
   };

@@ -242,7 +242,7 @@ function* encodeReply(
 }
 
 function encodeTooLarge(revision: number): Uint8Array {
-  const message = `the changes of revision ${revision} have more than ${maxResultBytes} bytes.`;
+  const message = `the changes in revision ${revision} exceed the limit of ${maxResultBytes} bytes.`;
   return encodeData(toRejection(new Refusal('too-large', message)));
 }
 
