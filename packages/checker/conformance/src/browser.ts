@@ -7,9 +7,13 @@
 
 export { shownConjuncts } from './conjunct.js';
 export {
-  type JudgedTrace,
+  type CheckedTrace,
+  /** @deprecated Renamed to `CheckedTrace`. */
+  type CheckedTrace as JudgedTrace,
+  checkTrace,
+  /** @deprecated Renamed to `checkTrace`. */
+  checkTrace as judgeTrace,
   type Judgement,
-  judgeTrace,
   type ReportOptions,
   reportTrace,
 } from './model/check-trace.js';

@@ -219,9 +219,15 @@ export {
   type TlcExportSource,
 } from './graph/read/export-directory.js';
 export {
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  /** @deprecated Renamed to `CheckedTrace`. */
+  type CheckedTrace as JudgedTrace,
+  /** @deprecated Renamed to `checkTrace`. */
+  checkTrace as judgeTrace,
+} from './model/check-trace.js';
+export {
+  /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   headerConstants,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   refuseOtherConstants,
 } from './model/config.js';
 export {
@@ -243,7 +249,11 @@ export {
   specSpace,
 } from './model/from-spec.js';
 export {
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  /** @deprecated Renamed to `generateTypes`. */
+  generateTypes as vocabularyText,
+} from './model/generate-types.js';
+export {
+  /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   admitted,
   /** @deprecated Use `Model`. */
   type OpenedEngine,
@@ -277,11 +287,11 @@ export {
   eventReport,
 } from './trace/explain/explain.js';
 export {
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   beyondModel,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   damagedBefore,
-  /** @deprecated Use `judgeTrace`: it checks the constants and detects out-of-bounds values. */
+  /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   nearBound,
 } from './trace/explain/inconclusive.js';
 export {

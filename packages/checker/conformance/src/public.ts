@@ -34,9 +34,9 @@ export type * from './graph/format.js';
 export { readGraph } from './graph/read/any-format.js';
 export { type Degree, type GraphStatistics, graphStatistics } from './graph/statistics.js';
 export { behaviourTo, dotText, itfText, jsonText, ndjsonText } from './graph/write.js';
-export { type JudgedTrace, judgeTrace, type ReportOptions, reportTrace } from './model/check-trace.js';
+export { type CheckedTrace, checkTrace, type ReportOptions, reportTrace } from './model/check-trace.js';
 export type { OpenModelOptions } from './model/from-graph.js';
-export { vocabularyText } from './model/generate-types.js';
+export { generateTypes } from './model/generate-types.js';
 export type { Keep, Model } from './model/model.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';
 export {

@@ -1,4 +1,4 @@
-import { InputError, describe as inWords } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { mutate } from '../../tla/fuzz/mutate.js';
 import { random } from '../../tla/fuzz/random.js';
 import { readGraph } from '../src/graph/read/any-format.js';
@@ -33,7 +33,7 @@ export async function fuzzFiles(runs: number, seed: number): Promise<FuzzCounts>
       if (again !== lines) throw new Error('the round trip changed the graph');
       counts.read++;
     } catch (error) {
-      if (!(error instanceof InputError) || inWords(error).includes('\n')) {
+      if (!(error instanceof InputError) || formatError(error).includes('\n')) {
         throw new Error(`seed ${seed}, run ${run} of the graph files: ${String(error)}`, { cause: error });
       }
       counts.refused++;

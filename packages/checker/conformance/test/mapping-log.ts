@@ -1,4 +1,4 @@
-import { InputError, describe as placed } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { type Mapping, readMapping } from '../src/trace/mapping/compile.js';
 import { type LogSource, mapLog } from '../src/trace/mapping/map-log.js';
 import { readMappedLog } from '../src/trace/mapping/read-log.js';
@@ -39,7 +39,7 @@ export async function rejectionOf(attempt: () => unknown): Promise<string> {
     await attempt();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const text = placed(error);
+    const text = formatError(error);
     if (text.includes('\n')) throw new Error(`not one line: ${text}`, { cause: error });
     return text;
   }

@@ -1,4 +1,4 @@
-import { type Chunks, InputError, describe as inWords } from '@synod/tla';
+import { type Chunks, formatError, InputError } from '@synod/tla';
 import { mutate } from '../../tla/fuzz/mutate.js';
 import { type Random, random } from '../../tla/fuzz/random.js';
 import { readExecution } from '../src/trace/read/any-format.js';
@@ -75,8 +75,8 @@ async function readOrMessage(chunks: Chunks, read: typeof readExecution): Promis
   try {
     return await read({ chunks, file: 'x' });
   } catch (error) {
-    if (error instanceof InputError && !inWords(error).includes('\n') && inWords(error).length < 500)
-      return inWords(error);
+    if (error instanceof InputError && !formatError(error).includes('\n') && formatError(error).length < 500)
+      return formatError(error);
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import { type Chunks, InputError, describe as inWords } from '@synod/tla';
+import { type Chunks, formatError, InputError } from '@synod/tla';
 import type { TraceEvent } from '../src/trace/trace.js';
 
 /** Returns the one-line message of the InputError that a task throws, with its location, as the CLI prints it. */
@@ -7,7 +7,7 @@ export async function rejectionOf(task: () => unknown): Promise<string> {
     await task();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const text = inWords(error);
+    const text = formatError(error);
     if (text.includes('\n')) throw new Error(`not one line: ${text}`, { cause: error });
     return text;
   }

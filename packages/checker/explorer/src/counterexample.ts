@@ -11,8 +11,8 @@ import {
 } from '@synod/compiler';
 import type { Label } from '@synod/spec';
 import {
-  describe,
   EvaluationError,
+  formatError,
   InputError,
   key,
   SynodError,
@@ -137,7 +137,7 @@ function evaluateAlias(spec: Evaluator, alias: string, state: State, next: State
     return { state: recordFields(spec.evaluate(alias, state, [], next)) ?? state };
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError)
-      return { state, error: describe(error) };
+      return { state, error: formatError(error) };
     throw error;
   }
 }

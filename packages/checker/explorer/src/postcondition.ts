@@ -1,6 +1,6 @@
 import { type Conjunct, type EndedRun, type Evaluator, evaluator } from '@synod/compiler';
 import { type EngineExploration, inTime } from '@synod/compiler/explore';
-import { describe, EvaluationError, InputError } from '@synod/tla';
+import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from './job.js';
 
 /** The result of one POSTCONDITION. */
@@ -65,7 +65,7 @@ function evaluate(spec: Evaluator, name: string): boolean | string {
     const value = spec.evaluate(name, undefined);
     return typeof value === 'boolean' ? value : 'its value is not a Boolean';
   } catch (error) {
-    if (error instanceof EvaluationError || error instanceof InputError) return describe(error);
+    if (error instanceof EvaluationError || error instanceof InputError) return formatError(error);
     throw error;
   }
 }

@@ -1,5 +1,5 @@
 // Turns the findings of a check into its verdict and result.
-import { describe, thousands } from '@synod/tla';
+import { formatError, thousands } from '@synod/tla';
 import { accountForChecks, accountForNoSearch } from './checks.js';
 import { type Findings, falsePostcondition, whyNoStates } from './findings.js';
 import { type Job, type Request, symmetryName } from './job.js';
@@ -39,7 +39,7 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
     return {
       verdict: 'inconclusive',
       reason: 'error',
-      message: say(describe(error)),
+      message: say(formatError(error)),
       error,
       errorTrace,
       ...details,

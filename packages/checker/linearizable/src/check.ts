@@ -77,8 +77,12 @@ interface Case {
  *
  * @throws HistoryError if the history is malformed, or has operations that the model does not support
  */
-export function judge(history: Iterable<HistoryEvent>, model: Model, limits: Limits = {}): Verdict {
-  checkOptionNames(limits, limitNames, 'judge');
+export function checkLinearizability(
+  history: Iterable<HistoryEvent>,
+  model: Model,
+  limits: Limits = {},
+): Verdict {
+  checkOptionNames(limits, limitNames, 'checkLinearizability');
   const operations = operationsOf(history).map((operation) => withKeyInArguments(operation, model));
   const timing = assignIntervals(operations, model);
   if ('earlier' in timing) {

@@ -1,17 +1,18 @@
 /**
- * Checks client histories for linearizability. Start with `readHistory` and `judge`.
+ * Checks client histories for linearizability. Start with `readHistory` and `checkLinearizability`.
  *
  * @packageDocumentation
  */
 
 export {
-  judge,
+  checkLinearizability,
   type Limits,
   type Linearizable,
   type NotLinearizable,
   type Unknown,
   type Verdict,
 } from './check.js';
+export * from './deprecated.js';
 export { HistoryError, type HistoryEvent, type Operation, operationsOf } from './history.js';
 export type { Model, Revision } from './model.js';
 export {

@@ -1,8 +1,8 @@
-import { drawText, judge, modelFor, readHistory, register } from '@synod/linearizable';
+import { checkLinearizability, drawText, modelFor, readHistory, register } from '@synod/linearizable';
 import { expect, test } from 'vitest';
 
 test.each([
-  ['judge', () => judge([], register(null), { second: 5 } as never)],
+  ['checkLinearizability', () => checkLinearizability([], register(null), { second: 5 } as never)],
   ['modelFor', () => modelFor([], { model: 'lock' } as never)],
   ['readHistory', () => readHistory('', { independant: true } as never)],
   ['drawText', () => drawText({} as never, { width: 80 } as never)],

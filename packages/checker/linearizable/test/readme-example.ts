@@ -1,4 +1,4 @@
-import { drawText, type HistoryEvent, judge, type Model, register } from '@synod/linearizable';
+import { checkLinearizability, drawText, type HistoryEvent, type Model, register } from '@synod/linearizable';
 
 /** Two clients and a register. The first value is read after the second write has completed. */
 const history: readonly HistoryEvent[] = [
@@ -12,7 +12,7 @@ const history: readonly HistoryEvent[] = [
 
 /** A diagram of the counterexample, or the verdict. */
 export function verdictOn(events: readonly HistoryEvent[] = history): string {
-  const verdict = judge(events, register(), { seconds: 10 });
+  const verdict = checkLinearizability(events, register(), { seconds: 10 });
   return verdict.type === 'not-linearizable' ? drawText(verdict) : verdict.type;
 }
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type HistoryEvent, judge } from '@synod/linearizable';
+import { checkLinearizability, type HistoryEvent } from '@synod/linearizable';
 import { expect, test } from 'vitest';
 import { counter, verdictOn } from './readme-example.js';
 
@@ -20,7 +20,7 @@ test('an increment of unknown outcome may or may not take effect', () => {
       { process, type: 'invoke', f: 'next' },
       { process, type: value === undefined ? 'info' : 'ok', f: 'next', value },
     ]);
-  expect(judge(calls(1, undefined, 2), counter).type).toBe('linearizable');
-  expect(judge(calls(1, undefined, 3), counter).type).toBe('linearizable');
-  expect(judge(calls(1, undefined, 4), counter).type).toBe('not-linearizable');
+  expect(checkLinearizability(calls(1, undefined, 2), counter).type).toBe('linearizable');
+  expect(checkLinearizability(calls(1, undefined, 3), counter).type).toBe('linearizable');
+  expect(checkLinearizability(calls(1, undefined, 4), counter).type).toBe('not-linearizable');
 });

@@ -35,7 +35,7 @@ export class InputError extends SynodError {
 }
 
 /** Formats an error as `file:line:column: message`, omitting unknown parts of the location. */
-export function describe(error: InputError | EvaluationError): string {
+export function formatError(error: InputError | EvaluationError): string {
   const { file, line, column } = error.place;
   const place = [file, line, line === undefined ? undefined : column].filter((part) => part !== undefined);
   return place.length === 0 ? error.message : `${place.join(':')}: ${error.message}`;

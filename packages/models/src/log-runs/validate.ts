@@ -9,7 +9,7 @@ import {
   withInvariants,
 } from '@synod/conformance/internal';
 import type { LogConstants } from '@synod/multipaxos';
-import { counted, describe, InputError, TlaSet, type TlaValue } from '@synod/tla';
+import { counted, formatError, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
 import type { Project } from '../project.js';
 import { type MatchOptions, type MatchResult, matchLog } from './match.js';
@@ -93,7 +93,7 @@ export async function validateLog(
     }
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    report = { ...report, verdict: 'could not tell', reason: describe(error) };
+    report = { ...report, verdict: 'could not tell', reason: formatError(error) };
   }
   return { ...report, seconds: (performance.now() - started) / 1000 };
 }
@@ -171,7 +171,10 @@ async function verdictOf(
     const message = isUnknownMember
       ? `params.a: not a member listed in constants.Acceptor: ${because}.`
       : `the trace conforms up to this event, which cannot be checked: ${because}.`;
-    return { verdict: 'could not tell', reason: describe(new InputError('window', message, { file, line })) };
+    return {
+      verdict: 'could not tell',
+      reason: formatError(new InputError('window', message, { file, line })),
+    };
   }
   const gap = logs.find((log) => log.gap !== undefined)?.gap;
   if (gap !== undefined) return { verdict: 'could not tell', reason: gapText(gap) };

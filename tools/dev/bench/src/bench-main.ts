@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, InputError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { corpusCommand } from './corpus/command.js';
@@ -22,6 +22,7 @@ import {
   summarizeRow,
   type VariantResult,
 } from './rows/row.js';
+import { taskLabel } from './rows/task-label.js';
 import { servicesCommand } from './services/command.js';
 
 interface Options {
@@ -71,7 +72,7 @@ try {
 } catch (error) {
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
   else {
-    console.error(`bench: ${error instanceof InputError ? describe(error) : (error as Error).message}`);
+    console.error(`bench: ${error instanceof InputError ? formatError(error) : (error as Error).message}`);
     process.exitCode = 2;
   }
 }
@@ -83,7 +84,7 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
     const measured: RowResult[] = [];
     for (const row of await createRows(only, { root, scratch, tlc }, large)) {
       const onRun = (variant: string, run: number): void =>
-        logProgress(`${row.work}: ${variant}, run ${run}`);
+        logProgress(`${taskLabel(row)}: ${variant}, run ${run}`);
       const { runs: subjectRuns, baselineRuns } = await alternate(row, runs, onRun, signal);
       measured.push(summarizeRow(row, subjectRuns, baselineRuns));
     }

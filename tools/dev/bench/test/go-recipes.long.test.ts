@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { isDeepStrictEqual } from 'node:util';
 import {
+  checkLinearizability,
   drawText,
   type HistoryEvent,
-  judge,
   lock,
   type Model,
   mutex,
@@ -89,7 +89,7 @@ async function runNemesis(members: TestCluster): Promise<void> {
 }
 
 const checkHistory = (name: string, events: readonly RecordedEvent[]): string => {
-  const verdict = judge(
+  const verdict = checkLinearizability(
     events.filter(({ history }) => history === name),
     models[name] as Model,
     { seconds: 240 },

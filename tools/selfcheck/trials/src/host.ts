@@ -40,7 +40,7 @@ export interface ValueNodes {
 }
 
 /** The result of validating traces against their specification. */
-export interface JudgedTrace {
+export interface CheckedTrace {
   readonly events: number;
   /** The highest ballot, if known. */
   readonly ballots?: number | undefined;
@@ -70,8 +70,8 @@ export interface TrialHost {
    */
   readonly replaceMember: (addresses: readonly string[], id: string, timeout: number) => Promise<void>;
   /** Returns a function that validates a single-decree trace against Paxos.tla. */
-  readonly valuesJudge: () => Promise<(file: string) => Promise<JudgedTrace>>;
+  readonly valuesJudge: () => Promise<(file: string) => Promise<CheckedTrace>>;
   /** Validates the traces of all members against ReplicatedLog.tla, as `synod validate --together` does. */
-  readonly judgeLog: (files: readonly string[]) => Promise<JudgedTrace>;
+  readonly judgeLog: (files: readonly string[]) => Promise<CheckedTrace>;
   readonly table: (headings: readonly string[], rows: readonly (readonly string[])[]) => string;
 }

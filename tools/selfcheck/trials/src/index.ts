@@ -15,7 +15,7 @@ import {
 } from './storage/recovery.js';
 
 export { type Members, type MembersOptions, trialMembers } from './cluster.js';
-export type { JudgedTrace, TrialHost } from './host.js';
+export type { CheckedTrace, TrialHost } from './host.js';
 export type { TrialOptions, TrialResult } from './report.js';
 export { type StorageTrial, storageText } from './storage/recovery.js';
 export { type LifeTrialOptions, tryLife } from './suites/lifecycle.js';

@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
-import { describe, InputError, isOutOfMemory, SynodError, whyUnreadable } from '@synod/tla';
+import { formatError, InputError, isOutOfMemory, SynodError, whyUnreadable } from '@synod/tla';
 import { CommanderError } from 'commander';
 import { failureJson, hasJsonFlag } from './json-frame.js';
 
@@ -21,7 +21,7 @@ export function reportFailure(error: unknown, isPrinted: boolean): number {
     if (error.code === 'commander.help') return 2;
     return fail(error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' '));
   }
-  if (error instanceof InputError) return fail(describe(error));
+  if (error instanceof InputError) return fail(formatError(error));
   if (error instanceof SynodError) return fail(error.message);
   const { code, path, syscall } = error as NodeJS.ErrnoException;
   if (code === 'ERR_WORKER_OUT_OF_MEMORY') return fail(outOfMemoryMessage());

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { joinTraces, judgeTrace, type Model, openSpecification, readExecution } from '@synod/conformance';
+import { checkTrace, joinTraces, type Model, openSpecification, readExecution } from '@synod/conformance';
 import { divergenceText, noColours } from '@synod/conformance/text';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -45,7 +45,7 @@ describe('two-phase commit as separate processes', () => {
     const parts = files.map((file) =>
       readExecution({ chunks: [readFileSync(join(out, file), 'utf8')], file, part: true }),
     );
-    const { report } = judgeTrace(joinTraces(await Promise.all(parts)), model, files);
+    const { report } = checkTrace(joinTraces(await Promise.all(parts)), model, files);
     return divergenceText(report, noColours) ?? report.verdict;
   }
 

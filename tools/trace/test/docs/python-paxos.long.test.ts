@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
+  checkTrace,
   driveBehaviours,
   generateBehaviours,
   joinTraces,
-  judgeTrace,
   type Model,
   openSpecification,
   processAdapter,
@@ -54,7 +54,7 @@ describe.skipIf(!python)(`Paxos in Python${skipNote}`, () => {
     const parts = files.map((file) =>
       readExecution({ chunks: [readFileSync(join(traces, file), 'utf8')], file, part: true }),
     );
-    return judgeTrace(joinTraces(await Promise.all(parts)), model, files).report;
+    return checkTrace(joinTraces(await Promise.all(parts)), model, files).report;
   }
 
   it.each(['calm', 'overtaken', 'restart', 'alone'])('conforms: %s', async (name) => {

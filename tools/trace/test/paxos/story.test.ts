@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openProject } from '@synod/models/internal';
 import { stories, storySchedules } from '@synod/simulator';
-import { describe as describeError, InputError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { afterAll, describe, expect, it } from 'vitest';
 import {
   findStory,
@@ -28,7 +28,7 @@ async function errorLine(name: string | undefined, options: Omit<StoryOptions, '
     (cause: unknown) => cause,
   );
   expect(error).toBeInstanceOf(InputError);
-  const line = describeError(error as InputError);
+  const line = formatError(error as InputError);
   expect(line).not.toContain('\n');
   return line;
 }
@@ -56,9 +56,7 @@ describe('synod story', () => {
     expect(status).toBe(0);
     const file = join(folder, 'chosen.ndjson');
     writeFileSync(file, stdout);
-    expect((await synod(['story', '--tell', file])).stdout).toContain(
-      'p2 has waited long enough, and begins ballot 7',
-    );
+    expect((await synod(['story', '--narrate', file])).stdout).toContain('p2 times out and starts ballot 7');
     const replayed = await synod(['simulate', '--replay', file]);
     expect({ status: replayed.status, stderr: replayed.stderr }).toEqual({ status: 0, stderr: '' });
     expect(replayed.stdout).toContain('conforms');
@@ -67,7 +65,7 @@ describe('synod story', () => {
   it('narrates in the terms of the Part-Time Parliament', async () => {
     const file = join(folder, 'bill.ndjson');
     writeFileSync(file, storyScheduleText(findStory('parliament'), undefined));
-    const { stdout } = await synod(['story', '--tell', file, '--words', 'parliament']);
+    const { stdout } = await synod(['story', '--narrate', file, '--terminology', 'parliament']);
     expect(stdout).toContain('Ben wants to pass "Build a bridge", and calls an election: NextBallot(1).');
   });
 });
@@ -76,7 +74,7 @@ describe('synod story rejects with a one-line error', () => {
   it('an unknown story', async () => {
     const { status, stdout, stderr } = await synod(['story', 'duell']);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
-    expect(stderr).toBe('synod: there is no story "duell" (did you mean duel?): "synod story" lists them\n');
+    expect(stderr).toBe('synod: unknown story "duell" (did you mean duel?); run "synod story" for a list\n');
   });
 
   it('an unknown branch, or a missing one if there are several', async () => {
@@ -84,23 +82,23 @@ describe('synod story rejects with a one-line error', () => {
     expect(names).toContain('two-met');
     expect(await errorLine('leader-dies', { schedule: true })).toContain(names.join(', '));
     expect(await errorLine('leader-dies', { schedule: 'two-mett' })).toContain('did you mean two-met?');
-    expect(await errorLine('duel', { schedule: 'long' })).toContain('give --schedule one of duel');
+    expect(await errorLine('duel', { schedule: 'long' })).toContain('--schedule with one of duel');
   });
 
   it('a file that is not a schedule, naming the invalid line', async () => {
     const file = join(folder, 'bad.ndjson');
     writeFileSync(file, `${storyScheduleText(leaderDies, 'two-met').split('\n')[0]}\n{"move":"jump"}\n`);
     expect(await errorLine(undefined, { tell: file })).toContain(`${file}:2: `);
-    expect(await errorLine(undefined, { tell: join(folder, 'none') })).toContain(
-      'the schedule cannot be read',
-    );
-    expect(await errorLine(undefined, { tell: folder })).toContain('this is not a file');
+    expect(await errorLine(undefined, { tell: join(folder, 'none') })).toContain('cannot read the schedule');
+    expect(await errorLine(undefined, { tell: folder })).toContain('not a regular file');
   });
 
   it('conflicting options', async () => {
     expect(await errorLine('duel', { tell: 'x' })).toContain('not both');
-    expect(await errorLine(undefined, { schedule: true })).toContain('name it before');
-    expect(await errorLine(undefined, { schedule: true, tell: 'x' })).toContain('--schedule is for a story');
-    expect(await errorLine('duel', { words: 'paxos' })).toContain('--words is for --tell');
+    expect(await errorLine(undefined, { schedule: true })).toContain('requires a story name');
+    expect(await errorLine(undefined, { schedule: true, tell: 'x' })).toContain(
+      'cannot be used with --narrate',
+    );
+    expect(await errorLine('duel', { words: 'paxos' })).toContain('--terminology requires --narrate');
   });
 });

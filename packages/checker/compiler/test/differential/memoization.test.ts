@@ -1,4 +1,4 @@
-import { describe, EvaluationError, key, modelValue, parseConfig } from '@synod/tla';
+import { EvaluationError, formatError, key, modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { random, runs } from '../../../tla/fuzz/random.js';
 import {
@@ -16,7 +16,7 @@ function outcome(evaluate: () => unknown): string {
   try {
     return String(evaluate());
   } catch (error) {
-    if (error instanceof EvaluationError) return `error: ${describe(error)}`;
+    if (error instanceof EvaluationError) return `error: ${formatError(error)}`;
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { type Label, labelKey } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
 import { stepsOf } from '../behaviour/by-labels.js';
-import { judgeTrace } from '../model/check-trace.js';
+import { checkTrace } from '../model/check-trace.js';
 import type { Model } from '../model/model.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
 import { wildcardText } from '../trace/pattern/empty-objects.js';
@@ -135,7 +135,7 @@ async function failureReport(
 async function traceReport(model: Model, lines: readonly string[]): Promise<TraceReport | undefined> {
   if (lines.length < 2) return undefined;
   const trace = await readTrace({ chunks: lines.map((line) => `${line}\n`), file: 'run' });
-  const { report } = judgeTrace(withoutLocations(trace), model, [], { invariants: false });
+  const { report } = checkTrace(withoutLocations(trace), model, [], { invariants: false });
   return report.verdict === 'diverges' ? report : undefined;
 }
 

@@ -1,5 +1,5 @@
 import type { Constants } from '@synod/spec';
-import { describe, InputError, type TlaValue } from '@synod/tla';
+import { formatError, InputError, type TlaValue } from '@synod/tla';
 import { eventCount, gapReason } from '../trace/events.js';
 import { explainTrace } from '../trace/explain/explain.js';
 import { beyondModel, damagedBefore, nearBound, stringKeysReason } from '../trace/explain/inconclusive.js';
@@ -15,7 +15,7 @@ import type { Model } from './model.js';
 import type { Vocabulary } from './vocabulary.js';
 
 /** The result of validating a trace against a model. */
-export interface JudgedTrace {
+export interface CheckedTrace {
   readonly validation: Validation;
   /** The verdict is `conforms` or `diverges`. A divergence comes with its explanation. */
   readonly report: TraceReport;
@@ -64,12 +64,12 @@ export function judgementOf(
  * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
  * corrupt line, reaches a search limit (code `limit`), or leaves an enforced invariant undecided (code `invariant`)
  */
-export function judgeTrace(
+export function checkTrace(
   trace: Trace,
   model: Model<Vocabulary>,
   files: readonly string[],
   options: InvariantOptions = {},
-): JudgedTrace {
+): CheckedTrace {
   const started = performance.now();
   const { validation, reason, guards } = judgementOf(trace, model, options);
   const { conforms, matched, first } = validation.outcome;
@@ -240,5 +240,5 @@ export function divergenceOf(
 
 /** The verdict and reason for a trace that could not be validated. */
 export function refusal(error: InputError): Pick<TraceReport, 'verdict' | 'reason'> {
-  return { verdict: 'could not tell', reason: describe(error) };
+  return { verdict: 'could not tell', reason: formatError(error) };
 }

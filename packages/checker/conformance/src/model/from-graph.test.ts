@@ -16,7 +16,7 @@ import { fileOf, rejectionOf } from '../../test/traces.js';
 import { readTrace } from '../trace/read/parser.js';
 import type { Trace } from '../trace/trace.js';
 import { type OpenModelOptions, openModel } from './from-graph.js';
-import { vocabularyText } from './generate-types.js';
+import { generateTypes } from './generate-types.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-model-'));
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -60,7 +60,7 @@ describe('openModel', () => {
   });
 
   it('has a vocabulary', async () => {
-    const text = vocabularyText(await openModel({ graph, spec }), 'TwoPhase');
+    const text = generateTypes(await openModel({ graph, spec }), 'TwoPhase');
     expect(text).toContain(
       "readonly Finish: { readonly p: 'p1' | 'p2' | 'p3'; readonly d: 'abort' | 'commit' };",
     );

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { constants, counter } from '../../test/counter.js';
 import { graphSpace } from '../trace/space/graph.js';
 import { modelOf } from './from-spec.js';
-import { vocabularyText } from './generate-types.js';
+import { generateTypes } from './generate-types.js';
 
 /** The generated type for a graph with one action and these argument tuples. */
 function text(
@@ -19,12 +19,12 @@ function text(
   const graph = builder.build();
   const named = formals === undefined ? {} : { formals: new Map([[action, formals]]) };
   const space = graphSpace(graph, { parameters: true, ...named });
-  return vocabularyText({ space, graph: () => graph }, 'M');
+  return generateTypes({ space, graph: () => graph }, 'M');
 }
 
-describe('vocabularyText', () => {
+describe('generateTypes', () => {
   it('uses literal types for parameter values', () => {
-    expect(vocabularyText(modelOf(counter(), constants), 'Counter')).toBe(
+    expect(generateTypes(modelOf(counter(), constants), 'Counter')).toBe(
       `export interface Counter {
   readonly actions: {
     readonly Add: { readonly by: 1 | 2 };

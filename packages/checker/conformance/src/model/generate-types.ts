@@ -18,7 +18,7 @@ const emptyObjectType = 'Readonly<Record<string, never>>';
  * @param name the interface's name
  * @returns the text of a TypeScript file
  */
-export function vocabularyText(model: Pick<Model, 'space' | 'graph'>, name: string): string {
+export function generateTypes(model: Pick<Model, 'space' | 'graph'>, name: string): string {
   const { space } = model;
   const graph = model.graph();
   // A module's Next is an action too, but it labels no transition if its disjuncts do.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { rejectionOf } from '../../test/traces.js';
 import { readTrace } from '../trace/read/parser.js';
-import { judgeTrace } from './check-trace.js';
+import { checkTrace } from './check-trace.js';
 import { specModel } from './open-specification.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-bounds-'));
@@ -28,7 +28,7 @@ Next == \\E n \\in ${range} : Begin(n)
   const events = rounds.map((n) => ({ action: 'Begin', params: [n] }));
   const lines = [{ trace: 1, spec: name }, ...events].map((line) => `${JSON.stringify(line)}\n`);
   const trace = await readTrace({ chunks: lines, file: 'run' });
-  return judgeTrace(trace, await specModel({ spec, config }), ['run']).report.verdict;
+  return checkTrace(trace, await specModel({ spec, config }), ['run']).report.verdict;
 }
 
 it.each([

@@ -7,7 +7,7 @@ import { rejectionOf } from '../../test/traces.js';
 import { randomBehaviour } from '../behaviour/random.js';
 import { driveBehaviours } from '../drive/drive.js';
 import { readTrace } from '../trace/read/parser.js';
-import { judgeTrace } from './check-trace.js';
+import { checkTrace } from './check-trace.js';
 import { openModel } from './from-graph.js';
 import type { Model } from './model.js';
 
@@ -49,7 +49,7 @@ const bare = doorGraph(() => 'Turn', 'Shut');
 
 async function verdict(model: Model, ...events: readonly object[]): Promise<string> {
   const lines = [{ trace: 1, spec: 'Door' }, ...events].map((line) => `${JSON.stringify(line)}\n`);
-  return judgeTrace(await readTrace({ chunks: lines, file: 'run' }), model, ['run']).report.verdict;
+  return checkTrace(await readTrace({ chunks: lines, file: 'run' }), model, ['run']).report.verdict;
 }
 
 const turn = { action: 'Turn', params: { by: 1 }, state: { open: 1 } };

@@ -1,4 +1,4 @@
-import { describe, InputError, type Json, type Place } from '@synod/tla';
+import { formatError, InputError, type Json, type Place } from '@synod/tla';
 import type { EventParameters, Observation, Said, Trace, TraceEvent } from './trace.js';
 
 /** Returns an event by index. Events of a long trace are materialized on demand. */
@@ -89,5 +89,5 @@ export function gapReason(trace: Trace): string | undefined {
 export function gapText(place: Place): string {
   const message =
     'steps before this line were not traced, so a later event that the specification rejects may be correct. Enable tracing on all members from their first start, and keep it enabled.';
-  return describe(new InputError('missing-events', message, place));
+  return formatError(new InputError('missing-events', message, place));
 }

@@ -1,4 +1,4 @@
-import { describe, EvaluationError, InputError, type Place } from '@synod/tla';
+import { EvaluationError, formatError, InputError, type Place } from '@synod/tla';
 import type { InvariantReport, TraceReport } from './report.js';
 import type { SearchOptions } from './search/search.js';
 import type { StateInvariant, StateSpace } from './space/state-space.js';
@@ -156,7 +156,7 @@ function evaluate({ name, holds }: StateInvariant, state: number): Failure | und
     return holds(state) ? undefined : { name };
   } catch (error) {
     if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
-    return { name, error: describe(error) };
+    return { name, error: formatError(error) };
   }
 }
 
@@ -218,7 +218,7 @@ function reportAt(
   text: string,
   { file, line }: Place,
 ): InvariantReport {
-  const message = describe(new InputError('invariant', text, { file, line }));
+  const message = formatError(new InputError('invariant', text, { file, line }));
   return {
     status,
     names,

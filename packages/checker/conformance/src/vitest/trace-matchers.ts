@@ -1,9 +1,9 @@
-import { describe, InputError, type Json, thousands } from '@synod/tla';
+import { formatError, InputError, type Json, thousands } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
 import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/report.js';
 import { coverageSuite } from '../coverage/suite.js';
 import { missedThresholds, rateText, type Thresholds } from '../coverage/thresholds.js';
-import { type JudgedTrace, judgeTrace } from '../model/check-trace.js';
+import { type CheckedTrace, checkTrace } from '../model/check-trace.js';
 import type { FileReference } from '../model/files.js';
 import { pathOf } from '../model/files.js';
 import type { Model } from '../model/model.js';
@@ -142,10 +142,10 @@ function validateInput(
   model: Model<Vocabulary>,
   fallbackName: string,
   options?: ConformOptions,
-): JudgedTrace {
+): CheckedTrace {
   return withLocation(() => {
     const { name, trace } = readInput(input, model.spec, fallbackName);
-    const result = judgeTrace(trace, model, [name], options);
+    const result = checkTrace(trace, model, [name], options);
     warn(result.report);
     return result;
   });
@@ -157,7 +157,7 @@ function withLocation<T>(work: () => T): T {
     return work();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    throw new InputError(error.code, describe(error), error.place, { cause: error });
+    throw new InputError(error.code, formatError(error), error.place, { cause: error });
   }
 }
 

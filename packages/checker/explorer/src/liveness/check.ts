@@ -8,7 +8,7 @@ import {
   type PathState,
 } from '@synod/compiler/explore';
 import { type GraphAtoms, type Lasso, temporalChecker, trueAlong } from '@synod/liveness';
-import { describe, EvaluationError, InputError } from '@synod/tla';
+import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from '../job.js';
 import { explainViolation } from './explain.js';
 
@@ -63,7 +63,7 @@ export function checkTemporalProperties(
     const done = inTime({ deadline })(() => checkGraph(graph, alreadyDecided, options.explainFairness));
     return done?.value ?? undecided('timed out');
   } catch (error) {
-    if (isModelError(error)) return undecided(describe(error));
+    if (isModelError(error)) return undecided(formatError(error));
     throw error;
   }
 }
@@ -93,7 +93,7 @@ export function walkChecker({ unchecked }: CompiledModel, depthOption: string): 
         return violation === undefined;
       } catch (error) {
         if (!isModelError(error)) throw error;
-        reason = describe(error);
+        reason = formatError(error);
         return false;
       }
     },

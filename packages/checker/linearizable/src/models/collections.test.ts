@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judge } from '../check.js';
+import { checkLinearizability } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { queue, valueSet } from './collections.js';
 
@@ -22,9 +22,9 @@ function rounds(count: number): HistoryEvent[] {
 }
 
 it('infers the enqueue order of a long queue from the dequeues', () => {
-  expect(judge(rounds(50), queue(), { configurations: 5000 }).type).toBe('linearizable');
+  expect(checkLinearizability(rounds(50), queue(), { configurations: 5000 }).type).toBe('linearizable');
   const wrong = [...rounds(2), ...rounds(1).slice(-2)];
-  expect(judge(wrong, queue()).type).toBe('not-linearizable');
+  expect(checkLinearizability(wrong, queue()).type).toBe('not-linearizable');
 });
 
 it('does not mistake a counter for a set', () => {
@@ -32,5 +32,7 @@ it('does not mistake a counter for a set', () => {
     { process: 1, type: 'invoke', f: 'read' },
     { process: 1, type: 'ok', f: 'read', value: 0 },
   ];
-  expect(() => judge(history, valueSet())).toThrow('"read" on a set must return a list of values, got 0');
+  expect(() => checkLinearizability(history, valueSet())).toThrow(
+    '"read" on a set must return a list of values, got 0',
+  );
 });

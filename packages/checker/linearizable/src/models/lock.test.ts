@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { judge } from '../check.js';
+import { checkLinearizability } from '../check.js';
 import { readHistory } from '../read/formats.js';
 import { lock } from './lock.js';
 
-const verdictOn = (text: string): string => judge(readHistory(text).events, lock()).type;
+const verdictOn = (text: string): string => checkLinearizability(readHistory(text).events, lock()).type;
 
 const held = '1 :invoke :acquire nil\n1 :ok :acquire 5\n';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { isLinearizableByBruteForce, seededRandom } from '../../test/brute-force.js';
-import { judge } from '../check.js';
+import { checkLinearizability } from '../check.js';
 import { type HistoryEvent, operationsOf } from '../history.js';
 import { canonical } from '../values.js';
 import { queue } from './collections.js';
@@ -104,7 +104,7 @@ it.each<[what: string, change: (values: unknown[]) => void, wrong: unknown, part
       { process: 0, type: 'ok', f: 'dequeue', value },
     );
   }
-  const verdict = judge(events, queue(), { configurations: 20_000 });
+  const verdict = checkLinearizability(events, queue(), { configurations: 20_000 });
   expect(verdict).toMatchObject({ type: 'not-linearizable', operation: { f: 'dequeue', answer: wrong } });
   const shown = verdict.type === 'not-linearizable' ? verdict.part : [];
   expect(shown.map(({ f, answer }) => `${f} ${String(answer)}`)).toEqual(part);
@@ -115,6 +115,6 @@ it('leaves a model that is derived from the queue to the search', () => {
     { process: 0, type: 'invoke', f: 'dequeue' },
     { process: 0, type: 'ok', f: 'dequeue', value: 7 },
   ];
-  expect(judge(history, queue()).type).toBe('not-linearizable');
-  expect(judge(history, { ...queue(), init: [7] }).type).toBe('linearizable');
+  expect(checkLinearizability(history, queue()).type).toBe('not-linearizable');
+  expect(checkLinearizability(history, { ...queue(), init: [7] }).type).toBe('linearizable');
 });

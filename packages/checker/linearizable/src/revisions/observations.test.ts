@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judge } from '../check.js';
+import { checkLinearizability } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { store } from '../models/store.js';
 import { explain } from '../report.js';
@@ -26,7 +26,7 @@ function verdictOn(...results: readonly (readonly [args: unknown, answer: object
       { process: 1, type: 'ok', f, value: answer },
     ];
   });
-  const verdict = judge([...unknownPuts, ...calls], store());
+  const verdict = checkLinearizability([...unknownPuts, ...calls], store());
   return verdict.type === 'not-linearizable' ? (explain(verdict)[0] ?? '') : verdict.type;
 }
 

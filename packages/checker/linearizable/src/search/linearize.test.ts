@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judge } from '../check.js';
+import { checkLinearizability } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { register } from '../models/register.js';
 
@@ -22,5 +22,7 @@ function rounds(count: number, writers: number): HistoryEvent[] {
 it('linearizes early only the writes whose values are read', () => {
   // If other writes took effect early too, later reads could not see them, and the search would need 100 times as many
   // configurations.
-  expect(judge(rounds(20, 24), register(), { configurations: 5000 }).type).toBe('linearizable');
+  expect(checkLinearizability(rounds(20, 24), register(), { configurations: 5000 }).type).toBe(
+    'linearizable',
+  );
 });

@@ -4,7 +4,7 @@ import {
   type Config,
   configValue,
   exactExport,
-  describe as formatError,
+  formatError,
   InputError,
   key,
   parseConfig,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { failure, fixture } from '../../test/fixture.js';
-import { describe as formatError, InputError, key, parseActionLabel, readDot } from '../index.js';
+import { formatError, InputError, key, parseActionLabel, readDot } from '../index.js';
 
 describe('parseActionLabel', () => {
   test.each([

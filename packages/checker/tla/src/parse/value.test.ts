@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { text, value } from '../../test/arbitrary.js';
 import { failure } from '../../test/fixture.js';
-import { describe as formatError, InputError, key, modelValue, nameOf, parseValue, set } from '../index.js';
+import { formatError, InputError, key, modelValue, nameOf, parseValue, set } from '../index.js';
 
 describe('parseValue', () => {
   const table: readonly (readonly [printed: string, canonical: string])[] = [

@@ -1,14 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { failure, fixture, fixtureChunks } from '../../test/fixture.js';
-import {
-  type Chunks,
-  describe as formatError,
-  InputError,
-  key,
-  parseValue,
-  readDump,
-  stateReader,
-} from '../index.js';
+import { type Chunks, formatError, InputError, key, parseValue, readDump, stateReader } from '../index.js';
 
 async function states(chunks: Chunks): Promise<string[]> {
   const read = stateReader();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { failure, fixture } from '../../test/fixture.js';
 import {
-  describe as formatError,
+  formatError,
   InputError,
   type Json,
   mapping,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { value } from '../../test/arbitrary.js';
 import { failure } from '../../test/fixture.js';
 import {
-  describe as formatError,
+  formatError,
   InputError,
   key,
   type Place,

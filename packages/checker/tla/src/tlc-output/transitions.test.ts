@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { failure, fixture, fixtureChunks } from '../../test/fixture.js';
 import {
-  describe as formatError,
+  formatError,
   InputError,
   key,
   readDot,

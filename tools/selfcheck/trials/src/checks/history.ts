@@ -1,6 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type HistoryEvent, judge, type Model, type NotLinearizable } from '@synod/linearizable';
+import {
+  checkLinearizability,
+  type HistoryEvent,
+  type Model,
+  type NotLinearizable,
+} from '@synod/linearizable';
 import { type Findings, hasPassed } from '../report.js';
 
 /** A client, as a history identifies it. */
@@ -93,7 +98,7 @@ export function checkHistories(histories: readonly History[], folder: string, fi
     calls.unknown += unknown;
     findings.services.set(name, calls);
     findings.maxWriteLatencyMs = Math.max(findings.maxWriteLatencyMs, maxWriteLatencyMs(events));
-    const verdict = judge(events, model, { seconds: checkTimeoutSeconds });
+    const verdict = checkLinearizability(events, model, { seconds: checkTimeoutSeconds });
     if (verdict.type === 'unknown')
       findings.inconclusive.push(
         `${objectName(name, verdict.key)}: the linearizability check was inconclusive`,

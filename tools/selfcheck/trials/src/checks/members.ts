@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { type Members, type MembersOptions, trialMembers } from '../cluster.js';
-import type { JudgedTrace } from '../host.js';
+import type { CheckedTrace } from '../host.js';
 import { eventually } from '../processes.js';
 import type { Findings } from '../report.js';
 
@@ -26,7 +26,7 @@ export async function withCheckedCluster(
   options: MembersOptions,
   findings: Findings,
   work: (members: Members) => Promise<Outcomes | void>,
-): Promise<{ readonly length: number; readonly traces: JudgedTrace }> {
+): Promise<{ readonly length: number; readonly traces: CheckedTrace }> {
   const { failures, inconclusive } = findings;
   const members = await trialMembers(options);
   const { ids } = members;
@@ -131,7 +131,7 @@ export function compareLogs(
 async function validateTraces(
   ids: readonly string[],
   { host, folder }: Pick<MembersOptions, 'host' | 'folder'>,
-): Promise<JudgedTrace> {
+): Promise<CheckedTrace> {
   const traces = relative(process.cwd(), join(folder, 'traces'));
   const first = ids.map((id) => join(traces, `${id}.ndjson`));
   const missing = first.find((file) => !existsSync(file));
@@ -140,7 +140,7 @@ async function validateTraces(
     .filter((name) => /^configuration\.\d+$/.test(name))
     .map((name) => join(traces, name))
     .map((dir) => readdirSync(dir).map((name) => join(dir, name)));
-  let total: JudgedTrace = { events: 0, seconds: 0, failure: undefined };
+  let total: CheckedTrace = { events: 0, seconds: 0, failure: undefined };
   for (const files of [first, ...later.map((paths) => paths.filter((file) => file.endsWith('.ndjson')))]) {
     if (files.length === 0) continue;
     const { events, seconds, failure } = await host.judgeLog(files);

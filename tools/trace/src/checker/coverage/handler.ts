@@ -12,7 +12,7 @@ import {
 } from '@synod/conformance/internal';
 import { headline, visible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
-import { describe, InputError, jsonFault } from '@synod/tla';
+import { formatError, InputError, jsonFault } from '@synod/tla';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { quoted } from '../../terminal/quoted.js';
@@ -167,7 +167,7 @@ async function countTraces(
     if ('error' in result && result.isNonTrace === true) {
       skipped.push(...result.files.map((file) => ({ file, reason: '' })));
     } else if ('error' in result) {
-      suite.add(result.files, { type: 'could not tell', events: 0, reason: describe(result.error) });
+      suite.add(result.files, { type: 'could not tell', events: 0, reason: formatError(result.error) });
     } else {
       for (const warning of result.trace.warnings) warnings.add(warning);
       addExecution(suite, result, search, model);
@@ -194,7 +194,7 @@ function addExecution(suite: CoverageSuite, execution: Execution, search: Search
     suite.add(files, { type: 'judged', validation, ...(reason === undefined ? {} : { reason }) });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: describe(error) });
+    suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: formatError(error) });
   }
 }
 

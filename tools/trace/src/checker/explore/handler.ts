@@ -1,7 +1,7 @@
 import type { CheckModelOptions } from '@synod/explorer';
 import { type CheckRun, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
-import { describe, thousands } from '@synod/tla';
+import { formatError, thousands } from '@synod/tla';
 import { terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 import { type ExploreFlags, flagNames, toOptions } from './flags.js';
 import { countMismatch, exitCodeOf, mainTrace, type Report, toReport } from './report.js';
@@ -69,6 +69,6 @@ async function print(report: Report): Promise<void> {
     writeExploredPage(flags.html, report.source, trace?.steps ?? [], summaryText(report));
   }
   if (result.verdict === 'inconclusive' && result.error !== undefined)
-    console.error(`synod: ${describe(result.error)}`);
+    console.error(`synod: ${formatError(result.error)}`);
   else if (exitCodeOf(report) === 2) console.error(`synod: ${countMismatch(report) ?? outcomeLine(report)}`);
 }

@@ -1,5 +1,5 @@
 import type { AlwaysPossibleResult, Loop, TraceStep, UnfairLoop } from '@synod/explorer';
-import { describe } from '@synod/tla';
+import { formatError } from '@synod/tla';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { alternatives } from './alternatives.js';
@@ -69,7 +69,7 @@ function outcomeName({ result: { violation }, search, flags }: Report): string {
 /** The fields that identify the violated check, the state that was found, or the error. */
 function causeJson({ result, flags }: Report): object {
   if (result.verdict === 'holds') return { name: flags.until };
-  if (result.verdict === 'inconclusive') return { error: result.error && describe(result.error) };
+  if (result.verdict === 'inconclusive') return { error: result.error && formatError(result.error) };
   const { violation } = result;
   const { name } = violation;
   switch (violation.kind) {
@@ -83,7 +83,7 @@ function causeJson({ result, flags }: Report): object {
     case 'liveness':
       return { name, part: 'behaviour' };
     case 'assertion':
-      return { error: describe(violation.error), assertion: violation.message };
+      return { error: formatError(violation.error), assertion: violation.message };
     case 'deadlock':
     case 'dead-end':
     case 'unreachable':

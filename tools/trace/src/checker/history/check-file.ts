@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import {
+  checkLinearizability,
   HistoryError,
   type HistoryText,
-  judge,
   type Model,
   modelFor,
   modelNamed,
@@ -44,13 +44,16 @@ export function checkHistoryFile(
     const name = customModel === undefined ? modelNamed(options.model ?? '') : undefined;
     const initial = options.initial === undefined ? undefined : parseInitialValue(options.initial);
     const model = customModel ?? modelFor(history.events, { name, initial });
-    const verdict = judge(history.events, model, { seconds, configurations });
+    const verdict = checkLinearizability(history.events, model, { seconds, configurations });
     if (verdict.type === 'not-linearizable' && initial === undefined && mayStartAtZero(model, history)) {
       // Many tests initialize the value to 0 without recording that write.
       const fromZero = modelFor(history.events, { name, initial: 0 });
       // Both checks share the timeout. If minimizing the counterexample used it up, allow up to 2 s more.
       const remainingSeconds = Math.max((deadline - Date.now()) / 1000, Math.min(seconds, 2));
-      const zeroVerdict = judge(history.events, fromZero, { seconds: remainingSeconds, configurations });
+      const zeroVerdict = checkLinearizability(history.events, fromZero, {
+        seconds: remainingSeconds,
+        configurations,
+      });
       if (zeroVerdict.type === 'linearizable') {
         return { file, history, model: model.name, verdict: { type: 'initial' } };
       }

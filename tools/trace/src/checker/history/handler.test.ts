@@ -1,14 +1,17 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { judge } from '@synod/linearizable';
+import { checkLinearizability } from '@synod/linearizable';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import type { HistoryOptions } from './check-file.js';
 import { historyCommand } from './handler.js';
 
 vi.mock(import('@synod/linearizable'), async (load) => {
   const real = await load();
-  return { ...real, judge: vi.fn<typeof real.judge>(real.judge) };
+  return {
+    ...real,
+    checkLinearizability: vi.fn<typeof real.checkLinearizability>(real.checkLinearizability),
+  };
 });
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-history-'));
@@ -82,11 +85,11 @@ exit code 2`,
 it('shares one timeout between both checks if the initial value is unspecified', async () => {
   const early = file('early.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
   const timeoutsPassed = async (clockStepMs: number): Promise<readonly (number | undefined)[]> => {
-    vi.mocked(judge).mockClear();
+    vi.mocked(checkLinearizability).mockClear();
     let now = 0;
     vi.spyOn(Date, 'now').mockImplementation(() => (now += clockStepMs));
     await run([early], { timeout: 30 });
-    return vi.mocked(judge).mock.calls.map(([, , limits]) => limits?.seconds);
+    return vi.mocked(checkLinearizability).mock.calls.map(([, , limits]) => limits?.seconds);
   };
   const [first, second = 0] = await timeoutsPassed(1000);
   expect(first).toBe(30);

@@ -1,5 +1,5 @@
 import { drawSvg } from '@synod/linearizable';
-import { describe, InputError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { writeToFile } from '../../terminal/write-output.js';
@@ -33,7 +33,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
     const isUnreadable = result instanceof InputError;
     exitCodes.add(isUnreadable ? 2 : exitCodeOf(result));
     if (isUnreadable) {
-      console.error(`synod: ${describe(result)}`);
+      console.error(`synod: ${formatError(result)}`);
       results.push({ file, verdict: verdictName(2), reason: result.message });
     } else {
       const misplaced = findOutOfOrder(result.history.events);

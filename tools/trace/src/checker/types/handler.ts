@@ -1,4 +1,4 @@
-import { vocabularyText } from '@synod/conformance';
+import { generateTypes } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import {
@@ -23,7 +23,7 @@ export async function typesCommand(
 ): Promise<number> {
   assertSpecificationOptions(options);
   const model = await openFromOptions(openProject, options);
-  const text = [vocabularyText(model, interfaceName(model.spec))];
+  const text = [generateTypes(model, interfaceName(model.spec))];
   await (options.out === undefined ? writeToStandardOutput(text) : writeToFile(options.out, text));
   return 0;
 }

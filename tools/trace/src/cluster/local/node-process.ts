@@ -1,4 +1,4 @@
-import { describe, InputError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import type { NodeCommandOptions } from '../node/command.js';
 import { runNode } from '../node/handler.js';
 
@@ -7,6 +7,6 @@ import { runNode } from '../node/handler.js';
 try {
   process.exitCode = await runNode(JSON.parse(process.argv[2] ?? '') as NodeCommandOptions);
 } catch (error) {
-  console.error(error instanceof InputError ? `synod: ${describe(error)}` : error);
+  console.error(error instanceof InputError ? `synod: ${formatError(error)}` : error);
   process.exitCode = 2;
 }

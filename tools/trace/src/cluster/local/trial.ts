@@ -5,7 +5,7 @@ import { readTrace, reportTrace } from '@synod/conformance/internal';
 import { headline } from '@synod/conformance/text';
 import { openProject, validateLog } from '@synod/models/internal';
 import {
-  type JudgedTrace,
+  type CheckedTrace,
   type TrialHost,
   type TrialResult,
   tryLife,
@@ -81,7 +81,7 @@ export function trialHost(progress: Progress): TrialHost {
   };
 }
 
-function toJudgedTrace(report: TraceReport): JudgedTrace {
+function toJudgedTrace(report: TraceReport): CheckedTrace {
   const { events, ballots, seconds, verdict, reason } = report;
   const failure = verdict === 'conforms' ? undefined : (headline(report) ?? reason ?? verdict);
   return { events, ballots, seconds, failure };

@@ -1,4 +1,4 @@
-import { describe, InputError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import type { ServerOptions } from './command.js';
 import { runServer } from './server.js';
 
@@ -6,6 +6,6 @@ import { runServer } from './server.js';
 try {
   process.exitCode = await runServer(JSON.parse(process.argv[2] ?? '') as ServerOptions);
 } catch (error) {
-  console.error(error instanceof InputError ? `synod: ${describe(error)}` : error);
+  console.error(error instanceof InputError ? `synod: ${formatError(error)}` : error);
   process.exitCode = 2;
 }

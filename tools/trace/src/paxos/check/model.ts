@@ -27,7 +27,7 @@ import {
   type Project,
   transcriptionOf,
 } from '@synod/models/internal';
-import { describe, InputError, SynodError } from '@synod/tla';
+import { formatError, InputError, SynodError } from '@synod/tla';
 import { type CacheableSide, cachePath, readCache, writeCache } from '../../checker/open/cache.js';
 import { assertStateCounts, committedSource, liveExport } from '../../checker/open/tlc-export.js';
 import { colours } from '../../terminal/display.js';
@@ -100,7 +100,7 @@ export async function checkConformance(job: CheckJob, onEvent: (event: CheckEven
     return { ...common(), ...comparison, divergences };
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
-    const reason = error instanceof InputError ? describe(error) : error.message;
+    const reason = error instanceof InputError ? formatError(error) : error.message;
     return { ...common(), verdict: 'could not tell', reason, divergences: [] };
   }
 }

@@ -18,7 +18,7 @@ import {
   openGraph,
   readGraph,
 } from '@synod/conformance';
-import { InputError, describe as inWords } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { afterAll, describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
 
@@ -70,8 +70,8 @@ async function openError(path: string, options: OpenGraphOptions = {}): Promise<
     (reason: unknown) => reason,
   );
   if (!(error instanceof InputError)) throw new Error(`expected an InputError, got ${String(error)}`);
-  expect(inWords(error)).not.toContain('\n');
-  return inWords(error);
+  expect(formatError(error)).not.toContain('\n');
+  return formatError(error);
 }
 
 describe('an export directory', () => {

@@ -1,4 +1,4 @@
-import { InputError, describe as inWords } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { CommanderError } from 'commander';
 import { describe, expect, it, vi } from 'vitest';
 import { program } from '../../../src/program.js';
@@ -10,7 +10,7 @@ async function optionError(options: string): Promise<string> {
     const args = ['validate', 'trace.ndjson', ...options.split(' ')];
     await program(() => {}).parseAsync(args, { from: 'user' });
   } catch (error) {
-    if (error instanceof InputError) return inWords(error);
+    if (error instanceof InputError) return formatError(error);
     if (error instanceof CommanderError) return error.message;
     throw error;
   }

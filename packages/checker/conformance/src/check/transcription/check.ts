@@ -1,6 +1,6 @@
 import { type EngineOperator, searching } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
-import { describe, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import type { FileReference } from '../../model/files.js';
 import { pathOf } from '../../model/files.js';
 import { openModel } from '../../model/from-graph.js';
@@ -43,7 +43,7 @@ export async function checkTranscription(
     return createReport(name, file, await compare(specification, { ...options, file, cfg }));
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
-    return inconclusiveReport(name, file, error instanceof InputError ? describe(error) : error.message);
+    return inconclusiveReport(name, file, error instanceof InputError ? formatError(error) : error.message);
   }
 }
 

@@ -1,7 +1,16 @@
 // `{}` is a partial function without entries, so it matches every function. `JSON.stringify` also writes it for every
 // Map, which makes such a match suspect. It is detected by matching again with `{}` restricted to empty values.
 
-import { describe, InputError, mapping, type Place, product, set, TlaSet, type TlaValue } from '@synod/tla';
+import {
+  formatError,
+  InputError,
+  mapping,
+  type Place,
+  product,
+  set,
+  TlaSet,
+  type TlaValue,
+} from '@synod/tla';
 import type { Check, EventKind } from '../search/bind.js';
 import type { Observation, Said, Trace, TraceEvent } from '../trace.js';
 import { countEmptyObjects, entriesOf, isEmptyObject, type Pattern } from './pattern.js';
@@ -99,7 +108,7 @@ export function wildcardWarning(trace: Trace, unmatched: TraceEvent | undefined)
 /** The warning for fields in which `{}` matched a non-empty function. */
 export function wildcardText(fields: readonly string[], place: Place = {}): string {
   const message = `${fields.join(' or ')}: {} compares nothing, because the specification has a non-empty function there. JSON.stringify writes {} for every Map: log its entries as {"#map":[[key,value],…]}, write [] for an empty function, or omit the field.`;
-  return describe(new InputError('empty-object', message, place));
+  return formatError(new InputError('empty-object', message, place));
 }
 
 /** The number of interpretations doubles with each `{}`. */

@@ -1,4 +1,4 @@
-import { type Chunks, describe, InputError, type Json, type Place } from '@synod/tla';
+import { type Chunks, formatError, InputError, type Json, type Place } from '@synod/tla';
 import { checkOrder } from '../order.js';
 import { createPatternReader } from '../pattern/read.js';
 import type { LeftOut, TraceEvent, TraceHeader } from '../trace.js';
@@ -144,7 +144,7 @@ export class TraceLineReader {
     }
     const message =
       'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
-    this.warnings.push(describe(new InputError('json', message, place)));
+    this.warnings.push(formatError(new InputError('json', message, place)));
     const { file = this.#file, line = 0 } = place;
     this.leftOut.push({ file, count: 1, lines: [line], reason: 'truncated by an incomplete write' });
   }

@@ -1,0 +1,6 @@
+// Exports of earlier releases, kept for compatibility.
+
+export {
+  /** @deprecated Renamed to `checkLinearizability`. */
+  checkLinearizability as judge,
+} from './check.js';
