@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { type Application, replicate } from 'synod/services';
+import { replicate, type StateMachine } from 'synod/services';
 
 interface SignUp {
   readonly name: string;
@@ -9,7 +9,7 @@ interface SignUp {
 }
 
 /** The replicated state machine: a map from each name to the person who owns it. */
-function names(): Application<SignUp, string, string, boolean> {
+function names(): StateMachine<SignUp, string, string, boolean> {
   let owners = new Map<string, string>();
   return {
     apply({ name, person }) {

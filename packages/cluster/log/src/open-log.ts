@@ -58,6 +58,8 @@ export interface ReplicatedLog {
    *
    * @param to the transferee (default: the most up-to-date member)
    */
+  transferLeadership(to?: string): Promise<void>;
+  /** @deprecated Use `transferLeadership`. */
   handOver(to?: string): Promise<void>;
   /** Shuts down gracefully: transfers leadership, finishes the work in progress, and closes everything. */
   stop(): Promise<void>;
@@ -199,9 +201,12 @@ function createLogApi(
     status: () => replicated.status,
     standing: () => replicated.standing,
     changeMembers: (change) => replicated.changeMembers(change),
-    handOver: (to) => replicated.handOver(to),
+    transferLeadership: (to) => replicated.transferLeadership(to),
+    handOver: (to) => replicated.transferLeadership(to),
     stop() {
-      stopping ??= shutdown.begun ? shutdown.stop() : replicated.handOver().then(() => shutdown.stop());
+      stopping ??= shutdown.begun
+        ? shutdown.stop()
+        : replicated.transferLeadership().then(() => shutdown.stop());
       return stopping;
     },
     stopped: shutdown.ended,

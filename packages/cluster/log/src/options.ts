@@ -1,10 +1,5 @@
-import {
-  defaultReplicaLimits,
-  defaultReplicaTiming,
-  type ReplicaLimits,
-  type ReplicaTiming,
-} from '@synod/replica';
-import { type Cluster, clusterOf, clusterProblems } from '@synod/roles';
+import { defaultReplicaLimits, type ReplicaLimits, type TimingOptions } from '@synod/replica';
+import { type Cluster, clusterOf, validateCluster } from '@synod/roles';
 import {
   type Address,
   type AnswerBytes,
@@ -80,7 +75,7 @@ export interface LogOptions {
   readonly transport?: Transport;
   /** The tick interval in milliseconds (default 50). All of `timing` is in ticks. */
   readonly tick?: number;
-  readonly timing?: Partial<ReplicaTiming>;
+  readonly timing?: TimingOptions;
   readonly limits?: Partial<ReplicaLimits>;
   readonly log?: NodeLog;
   /** Called when the leader changes, with undefined if none is known. */
@@ -93,6 +88,10 @@ const optionNames = namesOf<LogOptions>()(
   'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log onLeader metrics',
 );
 
+const timingNames = namesOf<TimingOptions>()(
+  'heartbeat electionTimeout startup resend requestTimeout patience outcome',
+);
+
 /** A vote must fit into one record of 16 MiB on disk. The replica's limit on the size of a promise relies on this, too. */
 const maxCommandBytesCeiling = 15 * 1024 ** 2;
 
@@ -100,7 +99,7 @@ const maxCommandBytesCeiling = 15 * 1024 ** 2;
 export function checkLogOptions(options: LogOptions): void {
   needOptions(options, 'openLog');
   refuseUnknown(options, optionNames, 'openLog');
-  refuseUnknown(options.timing, { ...defaultReplicaTiming, startup: true }, '"timing"');
+  refuseUnknown(options.timing, timingNames, '"timing"');
   refuseUnknown(options.limits, defaultReplicaLimits, '"limits"');
   const { maxCommandBytes = defaultMaxCommandBytes } = options;
   if (!(maxCommandBytes >= defaultMaxCommandBytes && maxCommandBytes <= maxCommandBytesCeiling)) {
@@ -137,7 +136,7 @@ export function parseMembers({
   // The order assigns the ballots, so it must not depend on how the members were listed.
   const ids = (isList ? (members as readonly string[]) : Object.keys(members)).toSorted();
   const cluster = clusterOf(ids, { name });
-  const [problem] = clusterProblems(cluster);
+  const [problem] = validateCluster(cluster);
   if (problem !== undefined) throw new RuntimeError('configuration', `Invalid members: ${problem}`);
   if (!ids.includes(id)) {
     // The ID often comes from the command line, so it may be missing despite its type.

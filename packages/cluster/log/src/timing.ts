@@ -1,4 +1,4 @@
-import { defaultReplicaTiming } from '@synod/replica';
+import { resolveTiming } from '@synod/replica';
 import type { LogOptions } from './options.js';
 
 /** The timing options of a member, with their defaults. */
@@ -12,11 +12,11 @@ export interface LogTiming {
 }
 
 export function timingOf({ tick = 50, timing }: Pick<LogOptions, 'tick' | 'timing'>): LogTiming {
-  const { heartbeat, patience } = { ...defaultReplicaTiming, ...timing };
+  const { heartbeat, electionTimeout } = resolveTiming(timing);
   return {
     tickMs: tick,
     heartbeatIntervalMs: heartbeat * tick,
-    electionTimeoutMs: patience.least * tick,
+    electionTimeoutMs: electionTimeout.min * tick,
     reachableTicks: heartbeat + 3,
   };
 }

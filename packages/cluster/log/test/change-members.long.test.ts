@@ -55,7 +55,7 @@ async function createCluster(count: number): Promise<TestCluster> {
         data: join(folder, id),
         tick: 10,
         // Half a minute, so that a slow machine does not cause timeouts.
-        timing: { outcome: 3000 },
+        timing: { requestTimeout: 3000 },
         snapshot: () => [text],
         ...overrides,
       });

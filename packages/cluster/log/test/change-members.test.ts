@@ -50,7 +50,7 @@ test('removing a member under load loses nothing, and the member exits with the 
 test('a removal is rejected if the quorum needs a member that stopped a moment ago', async () => {
   // The long timeout keeps the leader in place on a slow machine.
   const cluster = testMembers({
-    timing: { heartbeat: 10, patience: { least: 100, most: 200 }, startup: 6 },
+    timing: { heartbeat: 10, electionTimeout: { min: 100, max: 200 }, startup: 6 },
   });
   const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
   await Promise.all(members.map(caughtUp));

@@ -10,7 +10,7 @@ function options() {
   const data = mkdtempSync(join(tmpdir(), 'synod-large-command-'));
   onTestFinished(() => rmSync(data, { recursive: true }));
   const transport = memoryNetwork(['a1']).transport('a1');
-  return { id: 'a1', members: ['a1'], transport, data, tick: 10, timing: { outcome: 30_000 } };
+  return { id: 'a1', members: ['a1'], transport, data, tick: 10, timing: { requestTimeout: 30_000 } };
 }
 
 test('the largest command fits into a record on disk, and a larger one is rejected', async () => {

@@ -44,7 +44,7 @@ export function testMembers(common: Partial<LogOptions> = {}): TestMembers {
         data: disks.get(id) ?? memoryLogDisk(),
         tick: 10,
         // Half a minute, so that a slow machine does not cause timeouts.
-        timing: { outcome: 3000 },
+        timing: { requestTimeout: 3000 },
         snapshot: () => commands.map((command) => `${command}\n`),
         ...common,
         ...options,

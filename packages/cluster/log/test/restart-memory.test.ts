@@ -19,7 +19,7 @@ test('the segments read at startup are freed once a snapshot covers them', async
       transport: memoryNetwork(['a1']).transport('a1'),
       data,
       tick: 10,
-      timing: { outcome: 30_000 },
+      timing: { requestTimeout: 30_000 },
       limits: { kept: 0 },
       snapshot: () => ['state'],
     });

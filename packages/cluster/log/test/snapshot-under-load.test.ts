@@ -15,7 +15,7 @@ test('writes wait for a slow snapshot, advance with it, and all succeed', async 
     transport: memoryNetwork(['a1']).transport('a1'),
     data: memoryLogDisk(),
     tick: 10,
-    timing: { outcome: 30_000 },
+    timing: { requestTimeout: 30_000 },
     limits: { behindBytes: 4 * maxLeadBytes },
     snapshotEvery: commandBytes,
     snapshotAside: true,

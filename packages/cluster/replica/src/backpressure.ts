@@ -12,10 +12,10 @@ export const maxUnexecutedBytes = { leader: 31_457_280, follower: 49_283_072 } a
  */
 export function isDiskStalled({ state, limits, timing }: Core): boolean {
   const { writtenBytes, probedBytes, syncedBytes, probedAt, throttledAt, now } = state;
-  if (throttledAt !== undefined && now - throttledAt >= timing.outcome) return true;
+  if (throttledAt !== undefined && now - throttledAt >= timing.requestTimeout) return true;
   return (
     probedBytes > syncedBytes &&
-    now - probedAt >= timing.outcome &&
+    now - probedAt >= timing.requestTimeout &&
     writtenBytes - syncedBytes > limits.behindBytes
   );
 }

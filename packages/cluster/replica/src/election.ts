@@ -5,8 +5,8 @@ import { fetchChosen } from './catch-up.js';
 import { becomeFollower, setLeader, stepDown } from './follower.js';
 import { becomeLeader } from './leader.js';
 import type { LogMessage, NodeId } from './message.js';
-import type { ReplicaTiming } from './options.js';
 import { type Core, persist, send, sendDurably } from './state.js';
+import type { ResolvedTiming } from './timing.js';
 
 /**
  * Advances a non-leader by one tick. An election starts here: when the election timeout expires, a follower runs a
@@ -15,7 +15,7 @@ import { type Core, persist, send, sendDurably } from './state.js';
 export function tickElection(core: Core, random: number): void {
   const { state, timing } = core;
   const { role } = state;
-  const { least: min, most: max } = electionTimeoutRange(core);
+  const { min, max } = electionTimeoutRange(core);
   state.electionTimeout ??=
     state.electionElapsed + (min + Math.floor(random * (max - min + 1))) * electionBackoff(core);
   state.electionElapsed += 1;
@@ -28,7 +28,7 @@ export function tickElection(core: Core, random: number): void {
       break;
     case 'asking':
       role.elapsed += 1;
-      if (role.elapsed >= timing.patience.least) abandonElection(core);
+      if (role.elapsed >= timing.electionTimeout.min) abandonElection(core);
       else requestPreVotes(core);
       break;
     case 'preparing':
@@ -41,10 +41,13 @@ export function tickElection(core: Core, random: number): void {
   }
 }
 
-function electionTimeoutRange({ state, timing: { patience, startup } }: Core): ReplicaTiming['patience'] {
+function electionTimeoutRange({
+  state,
+  timing: { electionTimeout, startup },
+}: Core): ResolvedTiming['electionTimeout'] {
   return startup === undefined || state.contender !== undefined
-    ? patience
-    : { least: startup, most: 2 * startup };
+    ? electionTimeout
+    : { min: startup, max: 2 * startup };
 }
 
 /**
@@ -83,7 +86,7 @@ export function handlePreVote(core: Core, from: NodeId): void {
   const { state } = core;
   const { type } = state.role;
   const isLeaderActive =
-    type === 'leading' || type === 'preparing' || state.electionElapsed < electionTimeoutRange(core).least;
+    type === 'leading' || type === 'preparing' || state.electionElapsed < electionTimeoutRange(core).min;
   const yes = !isLeaderActive || state.contender?.id === from;
   const { maxBal, executed } = state;
   send(core, from, { type: 'consent', yes, maxBal, executed });
@@ -184,7 +187,7 @@ function maybeBecomeLeader(core: Core): void {
   if (role.type !== 'preparing') return;
   const { previousLeader, promises, elapsed } = role;
   const previousHasPromised = previousLeader !== undefined && promises.has(previousLeader);
-  if (previousLeader !== undefined && !previousHasPromised && elapsed < timing.patience.least) return;
+  if (previousLeader !== undefined && !previousHasPromised && elapsed < timing.electionTimeout.min) return;
   const others = [...promises.keys()].filter((member) => member !== previousLeader);
   // If there are more promises than needed, `quorumAmong` keeps the last ones.
   const quorum = quorumAmong(quorums, previousHasPromised ? [...others, previousLeader] : others);
@@ -207,7 +210,8 @@ export function handleRejection(core: Core, from: NodeId, message: LogMessage & 
   if ((role.type !== 'leading' && role.type !== 'preparing') || role.bal !== message.bal) return;
   if (message.maxBal > role.bal) {
     // The transferee has started its ballot. A new election would take leadership away from it again.
-    if (role.type === 'leading' && state.now - role.transferStartedAt < 2 * timing.patience.most) return;
+    if (role.type === 'leading' && state.now - role.transferStartedAt < 2 * timing.electionTimeout.max)
+      return;
     // An implausibly high ballot must not depose this member.
     if (isFar(message.maxBal, role.bal)) return;
     if (role.type === 'leading') return becomePreCandidate(core, message.maxBal);

@@ -51,7 +51,7 @@ export function stepDown(core: Core): void {
   state.role = { type: 'follower' };
   if (role.type !== 'leading') return;
   // There is no leader now, so grant pre-votes immediately.
-  state.electionElapsed = timing.patience.least;
+  state.electionElapsed = timing.electionTimeout.min;
   for (const { request } of role.pendingReads) respond(core, request, { type: 'not-executed' });
   setLeader(core, undefined);
 }

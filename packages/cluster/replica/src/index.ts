@@ -10,4 +10,5 @@ export { type Batch, batchName, type LogMessage, noop, type Outcome, type Vote }
 export * from './options.js';
 export { asksToTakePartInLog, openReplica, type Replica, type ReplicaStatus } from './replica.js';
 export type { LogAction, LogEffect, LogInput, LogRecord, LogStep } from './step.js';
+export * from './timing.js';
 export { actionsOf, followLogTrail, type LogTrail, newLogTrail, swallowedActions } from './trace-summary.js';

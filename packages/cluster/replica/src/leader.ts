@@ -31,7 +31,7 @@ export function becomeLeader(
   const { id, state, peers, timing } = core;
   // A member that has not promised yet may be down.
   const initialTicksSinceContact = (member: NodeId): number =>
-    promises.has(member) ? 0 : timing.patience.least;
+    promises.has(member) ? 0 : timing.electionTimeout.min;
   for (const [member, { base }] of promises) if (base > state.executed) return fetchChosen(core, member);
   const highestVotes = new Map<number, Vote>();
   let recoveredThrough = state.executed;
@@ -221,7 +221,7 @@ export function tickLeader(core: Core, leader: LeaderState): void {
   const { id, state, timing, quorums } = core;
   const active = new Set([id]);
   for (const [peer, progress] of leader.progress) {
-    if (progress.ticksSinceContact < timing.patience.most) active.add(peer);
+    if (progress.ticksSinceContact < timing.electionTimeout.max) active.add(peer);
     progress.ticksSinceContact += 1;
   }
   // Step down without a quorum: the others may have elected a new leader, and clients should go there. Also step down
@@ -230,7 +230,7 @@ export function tickLeader(core: Core, leader: LeaderState): void {
   // Followers learn of commits from heartbeats, and their watches should not wait for a long interval.
   if (state.now % timing.heartbeat === 0 || leader.unannouncedBytes > 0) broadcastHeartbeat(core, leader);
   // Reset the preferred quorum periodically: another follower may be faster by now.
-  if (state.now % timing.outcome === 0) leader.preferredQuorum = undefined;
+  if (state.now % timing.requestTimeout === 0) leader.preferredQuorum = undefined;
   const resend = timing.resend * resendFactor(Array.from(leader.inflight.values(), ({ batch }) => batch));
   for (const [slot, proposal] of leader.inflight) {
     proposal.age += 1;

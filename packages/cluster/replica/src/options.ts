@@ -1,26 +1,7 @@
 import type { Cluster } from '@synod/roles';
 import type { NodeId } from './message.js';
 import type { LogRecord } from './step.js';
-
-/** Intervals and timeouts, in ticks. */
-export interface ReplicaTiming {
-  /** The heartbeat interval. */
-  readonly heartbeat: number;
-  /**
-   * The election timeout, drawn at random from this range. A follower starts a pre-vote when it expires. A member that
-   * has heard from a leader within the last `least` ticks rejects the pre-vote.
-   */
-  readonly patience: { readonly least: number; readonly most: number };
-  /**
-   * The minimum election timeout until the member first hears from a leader or candidate (default: `patience`).
-   * It lets a cluster with a long timeout start quickly.
-   */
-  readonly startup?: number;
-  /** The retransmission interval for unacknowledged messages. */
-  readonly resend: number;
-  /** The request timeout. After it, a proposed command is reported as `unknown`. */
-  readonly outcome: number;
-}
+import type { TimingOptions } from './timing.js';
 
 /** Limits on batching, pipelining and memory. */
 export interface ReplicaLimits {
@@ -48,13 +29,6 @@ export interface ReplicaLimits {
   readonly behindBytes: number;
 }
 
-export const defaultReplicaTiming: ReplicaTiming = {
-  heartbeat: 1,
-  patience: { least: 6, most: 12 },
-  resend: 4,
-  outcome: 100,
-};
-
 export const defaultReplicaLimits: ReplicaLimits = {
   inFlight: 3,
   spare: 2,
@@ -74,7 +48,7 @@ export interface ReplicaOptions {
    * ones.
    */
   readonly life: number;
-  readonly timing?: Partial<ReplicaTiming>;
+  readonly timing?: TimingOptions;
   readonly limits?: Partial<ReplicaLimits>;
   /** Whether this log continues an earlier configuration. If so, its first leader proposes an empty batch. */
   readonly isLater?: boolean;

@@ -23,7 +23,7 @@ function sendMissingChosen(core: Core, to: NodeId, progress: Progress): void {
   const { state, timing } = core;
   const from = Math.max(progress.sentSlot, progress.executed) + 1;
   progress.sentSlot = Math.max(progress.sentSlot, state.executed);
-  if (from > state.executed || progress.ticksSinceContact >= timing.patience.least) return;
+  if (from > state.executed || progress.ticksSinceContact >= timing.electionTimeout.min) return;
   const batches = chosenFrom(core, from);
   if (batches.length > 0) send(core, to, { type: 'chosen', from, batches });
 }

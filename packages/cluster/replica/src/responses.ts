@@ -60,7 +60,8 @@ export function abandonProposal(core: Core, slot: number): void {
 /** Times out requests: as `not-executed` if they were never proposed, otherwise as `unknown`. */
 export function expireRequests(core: Core): void {
   const { state, timing } = core;
-  const isExpired = ({ since }: { readonly since: number }): boolean => state.now - since >= timing.outcome;
+  const isExpired = ({ since }: { readonly since: number }): boolean =>
+    state.now - since >= timing.requestTimeout;
   // All four collections are in arrival order.
   const expired = takeWhile(state.queue, isExpired);
   for (const { request } of expired) {

@@ -1,13 +1,8 @@
 import { type Cluster, type QuorumSystem, quorumSystem } from '@synod/roles';
 import { type Batch, bytesOf, type LogMessage, type NodeId, type Vote } from './message.js';
-import {
-  defaultReplicaLimits,
-  defaultReplicaTiming,
-  type ReplicaLimits,
-  type ReplicaOptions,
-  type ReplicaTiming,
-} from './options.js';
+import { defaultReplicaLimits, type ReplicaLimits, type ReplicaOptions } from './options.js';
 import type { LogEffect, LogRecord } from './step.js';
+import { type ResolvedTiming, resolveTiming } from './timing.js';
 
 /** A client's command, or a read barrier if there is no command. `origin` is the member that forwarded it. */
 export interface Request {
@@ -156,7 +151,7 @@ export interface Core {
   readonly cluster: Cluster;
   readonly peers: readonly NodeId[];
   readonly quorums: QuorumSystem;
-  readonly timing: ReplicaTiming;
+  readonly timing: ResolvedTiming;
   readonly limits: ReplicaLimits;
   readonly hasPredecessor: boolean;
   readonly state: ReplicaState;
@@ -174,7 +169,7 @@ export function createCore({ id, life, cluster, timing, limits, isLater = false 
     cluster,
     peers: cluster.acceptors.filter((other) => other !== id),
     quorums: quorumSystem(cluster.quorums, cluster.acceptors),
-    timing: { ...defaultReplicaTiming, ...timing },
+    timing: resolveTiming(timing),
     limits: { ...defaultReplicaLimits, ...limits },
     hasPredecessor: isLater,
     state: new ReplicaState(),

@@ -56,7 +56,7 @@ describe('a leader that its host throttles', () => {
   });
 
   it('steps down only if the host stops reporting progress', () => {
-    const a1 = createMember({ timing: { outcome: 5 } });
+    const a1 = createMember({ timing: { requestTimeout: 5 } });
     elect(a1);
     a1.step({ type: 'throttle', isOn: true });
     a1.tick(4);

@@ -35,7 +35,7 @@ describe('a candidate', () => {
 });
 
 describe('with a long election timeout', () => {
-  const timing = { heartbeat: 10, patience: { least: 100, most: 200 }, startup: 6 };
+  const timing = { heartbeat: 10, electionTimeout: { min: 100, max: 200 }, startup: 6 };
 
   it('a member uses the startup timeout only until it hears from a leader', () => {
     const a1 = createMember({ timing });

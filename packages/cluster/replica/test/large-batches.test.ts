@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { batch, createMember, elect, propose } from './member.js';
 
 const large = 'x'.repeat(3 * 1024 ** 2);
-const patience = { least: 15, most: 20 };
+const electionTimeout = { min: 15, max: 20 };
 
 it.each([
   ['a small', 4, 'x'],
   ['a 3 MiB', 12, large],
 ])('retransmits %s proposal after %i ticks', (_, ticks, command) => {
-  const a1 = createMember({ timing: { patience } });
+  const a1 = createMember({ timing: { electionTimeout } });
   elect(a1);
   a1.step(propose(1, command));
   a1.sent('2a');
@@ -16,7 +16,7 @@ it.each([
 });
 
 it('does not repeat a large response to a fetch while it may be in transit', () => {
-  const a1 = createMember({ timing: { patience } });
+  const a1 = createMember({ timing: { electionTimeout } });
   a1.receive('a2', { type: 'chosen', from: 1, batches: [batch(1, 1, large)] });
   const responses = [0, 4, 4, 4].map((ticks) => {
     a1.tick(ticks);

@@ -14,7 +14,7 @@ describe('a leader', () => {
   });
 
   it('steps down when its disk stalls with a large backlog, and stays passive until the disk recovers', () => {
-    const a1 = createMember({ limits: { behindBytes: 1000 }, timing: { outcome: 20 } });
+    const a1 = createMember({ limits: { behindBytes: 1000 }, timing: { requestTimeout: 20 } });
     const bal = elect(a1);
     a1.diskStalled = true;
     a1.step(propose(1, 'x'.repeat(2000)));

@@ -60,7 +60,7 @@ export function simulate(seed: number): SimulationResult {
       new Host(id, {
         options: {
           cluster,
-          timing: { patience: { least: 3, most: 8 }, outcome: 40 },
+          timing: { electionTimeout: { min: 3, max: 8 }, requestTimeout: 40 },
           limits: { inFlight: 1 + (seed % 4), kept: seed % 3, batchBytes: 40, behindBytes: 3000 },
         },
         trace(step) {

@@ -41,4 +41,8 @@ export { newProposer, type Phase, type ProposerState, type Reported } from './pr
 export { type QuorumSystem, type Quorums, quorumAmong, quorumSystem } from './quorums.js';
 export * from './refinement.js';
 export type { Action, Effect, Input, LedgerRecord, Role, Step, Timer } from './role.js';
-export { clusterProblems } from './validate-cluster.js';
+export {
+  validateCluster,
+  /** @deprecated Use `validateCluster`. */
+  validateCluster as clusterProblems,
+} from './validate-cluster.js';

@@ -22,7 +22,7 @@ export interface QuorumSystem {
   smallest(): readonly (readonly NodeId[])[];
 }
 
-/** Creates the quorum system of a configuration, which must have passed `clusterProblems`. */
+/** Creates the quorum system of a configuration, which must have passed `validateCluster`. */
 export function quorumSystem(quorums: Quorums, acceptors: readonly NodeId[]): QuorumSystem {
   const isQuorum = createQuorumPredicate(quorums, acceptors);
   return { isQuorum, smallest: () => minimalSets(acceptors, isQuorum) };

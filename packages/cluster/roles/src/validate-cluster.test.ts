@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Cluster, clusterOf, defaultTiming } from './cluster.js';
 import type { Quorums } from './quorums.js';
-import { clusterProblems } from './validate-cluster.js';
+import { validateCluster } from './validate-cluster.js';
 
 const three = ['a', 'b', 'c'];
 
@@ -14,7 +14,7 @@ describe('a configuration is valid', () => {
     ['with a grid', { quorums: { type: 'grid', rows: [['a'], ['b'], ['c']] } }],
     ['with one proposer', { proposers: ['p'], learners: ['p'] }],
   ])('%s', (_, options) => {
-    expect(clusterProblems(clusterOf(three, options))).toEqual([]);
+    expect(validateCluster(clusterOf(three, options))).toEqual([]);
   });
 });
 
@@ -49,7 +49,7 @@ describe('an invalid configuration is reported', () => {
       { timing: { ...defaultTiming, backoff: { least: 10, most: 5 } } },
     ],
   ])('%s', (message, options) => {
-    expect(clusterProblems(clusterOf(three, options))).toContain(message);
+    expect(validateCluster(clusterOf(three, options))).toContain(message);
   });
 
   it.each<[string, Quorums]>([
@@ -91,11 +91,11 @@ describe('an invalid configuration is reported', () => {
       { type: 'explicit', quorums: [[]] },
     ],
   ])('%s', (message, quorums) => {
-    expect(clusterProblems(clusterOf(three, { quorums }))).toEqual([message]);
+    expect(validateCluster(clusterOf(three, { quorums }))).toEqual([message]);
   });
 
   it('for an empty cluster', () => {
-    expect(clusterProblems(clusterOf([]))).toEqual([
+    expect(validateCluster(clusterOf([]))).toEqual([
       'there are no acceptors.',
       'there are no proposers.',
       'there are no learners.',

@@ -9,7 +9,7 @@ const maxAcceptors = 16;
  * Validates a configuration, and returns one message per problem. If quorums did not intersect, or two proposers shared
  * a ballot, two values could be chosen.
  */
-export function clusterProblems(cluster: Cluster): readonly string[] {
+export function validateCluster(cluster: Cluster): readonly string[] {
   const { acceptors, proposers, learners, quorums, learning, timing } = cluster;
   const problems: string[] = [];
   const reportIf = (isInvalid: boolean, message: string): void => {

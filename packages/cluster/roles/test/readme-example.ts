@@ -1,11 +1,11 @@
-import { clusterOf, clusterProblems, effectQueue, type Input, type LedgerRecord, node } from '@synod/roles';
+import { clusterOf, effectQueue, type Input, type LedgerRecord, node, validateCluster } from '@synod/roles';
 
 /** Three nodes, each of which is proposer, acceptor and learner. Any two form a quorum. */
 const cluster = clusterOf(['a1', 'a2', 'a3']);
 
 /** Proposes values, delivers all messages in order, and returns what happened. */
 export function choose(proposals: Readonly<Record<string, string>>): readonly string[] {
-  const [problem] = clusterProblems(cluster);
+  const [problem] = validateCluster(cluster);
   if (problem !== undefined) throw new Error(problem);
   const hosts = new Map(cluster.learners.map((id) => [id, start(id)]));
   const inFlight = Object.entries(proposals).map(([to, value]) => ({

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
+import { withCurrentOptionNames } from './deprecated.js';
 import { copyData } from './protocol/data.js';
 import { noQuorumError, ServiceError } from './protocol/errors.js';
 import { bootstrapAdvice, type ServiceStatus } from './protocol/status.js';
@@ -12,19 +13,19 @@ import type { HealthServer } from './server/health-server.js';
 import { type ReplicateOptions, type ServiceEvents, toLogOptions } from './server/options.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service } from './server/service.js';
-import { type Application, createApplication } from './state/application.js';
+import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine } from './state/machine.js';
 import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
 
 /** One member of a replicated application. */
-export interface Replicated<Command, Answer, Question, Reply> {
+export interface Replicated<Command, Result, Query, Reply> {
   /** Executes a command exactly once on all members. @throws ServiceError */
-  execute(command: Command): Promise<Answer>;
+  execute(command: Command): Promise<Result>;
   /** A linearizable read: the reply reflects every write that was acknowledged before the call. @throws ServiceError */
-  read(question: Question): Promise<Reply>;
+  read(query: Query): Promise<Reply>;
   /** Reads this member's local state, which may be stale. */
-  readStale(question: Question): Reply;
+  readStale(query: Query): Reply;
   status(): ServiceStatus;
   readonly events: EventEmitter<ServiceEvents>;
   /** The approximate milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
@@ -55,18 +56,18 @@ const maxPendingReads = 16_384;
  * @param create creates the application in its initial state. Instances must not share any state
  * @throws RuntimeError if the options, the data directory or the address cannot be used
  */
-export async function replicate<Command, Answer, Question, Reply>(
-  create: () => Application<Command, Answer, Question, Reply>,
+export async function replicate<Command, Result, Query, Reply>(
+  create: () => StateMachine<Command, Result, Query, Reply>,
   options: ReplicateOptions,
-): Promise<Replicated<Command, Answer, Question, Reply>> {
+): Promise<Replicated<Command, Result, Query, Reply>> {
   return (await openMember(create, options)).member;
 }
 
 /** A member, with the internals that a server for another protocol needs. */
-export interface OpenMember<Command, Answer, Question, Reply> {
-  readonly member: Replicated<Command, Answer, Question, Reply>;
+export interface OpenMember<Command, Result, Query, Reply> {
+  readonly member: Replicated<Command, Result, Query, Reply>;
   readonly service: Service;
-  readonly log: Pick<ReplicatedLog, 'handOver'>;
+  readonly log: Pick<ReplicatedLog, 'transferLeadership'>;
 }
 
 /**
@@ -74,12 +75,13 @@ export interface OpenMember<Command, Answer, Question, Reply> {
  *
  * @param extend starts the application's background work, and returns the service that clients get
  */
-export async function openMember<Command, Answer, Question, Reply>(
-  create: () => Application<Command, Answer, Question, Reply>,
-  options: ReplicateOptions,
+export async function openMember<Command, Result, Query, Reply>(
+  create: () => StateMachine<Command, Result, Query, Reply>,
+  given: ReplicateOptions,
   extend: (service: Service, stopped: Promise<void>) => Service = (same) => same,
-): Promise<OpenMember<Command, Answer, Question, Reply>> {
-  const logOptions = toLogOptions(options);
+): Promise<OpenMember<Command, Result, Query, Reply>> {
+  const logOptions = toLogOptions(given);
+  const options = withCurrentOptionNames(given);
   const events = new EventEmitter<ServiceEvents>();
   const reporter = createEventReporter(options, events);
   const state = createStateMachine(await prepareApplication(create, options, reporter), reporter);
@@ -119,12 +121,12 @@ export async function openMember<Command, Answer, Question, Reply>(
   service = instrumented;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
   const session = createLocalSession(instrumented, lifecycle, options);
-  const member: Replicated<Command, Answer, Question, Reply> = {
+  const member: Replicated<Command, Result, Query, Reply> = {
     async execute(command) {
       if (lifecycle.error !== undefined) throw lifecycle.error;
-      return (await session.current()).execute(command) as Promise<Answer>;
+      return (await session.current()).execute(command) as Promise<Result>;
     },
-    read: createReader(instrumented, lifecycle) as (question: Question) => Promise<Reply>,
+    read: createReader(instrumented, lifecycle) as (query: Query) => Promise<Reply>,
     readStale: (question) => copyData(state.query(question)) as Reply,
     status: instrumented.status,
     events,
@@ -183,18 +185,18 @@ function trackLifecycle(stopped: Promise<void>, reporter: EventReporter, close: 
  */
 async function transferLeadership(log: ReplicatedLog, clients: ConnectedClients): Promise<void> {
   if (log.status().role !== 'leading') return;
-  await log.handOver();
+  await log.transferLeadership();
   const { role, leader } = log.status();
   if (role !== 'leading' && leader !== undefined) await clients.drained();
 }
 
 /** Creates the application, with the determinism check if that is enabled. */
 async function prepareApplication(
-  factory: () => Application,
+  factory: () => StateMachine,
   { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
   { onDivergence, report }: EventReporter,
-): Promise<Application> {
-  const create = (): Application => createApplication(factory);
+): Promise<StateMachine> {
+  const create = (): StateMachine => createApplication(factory);
   if (!check) return create();
   const problem = await checkSnapshotRoundTrip(create);
   if (problem !== undefined) report('error', 'no-snapshot', problem);

@@ -4,7 +4,7 @@ import { type Backup, type Configuration, folderOf, foundLog, openBackup, skippe
 import { nodeDisk, RuntimeError } from '@synod/runtime';
 import { attempt, namesOf, refuseUnknown } from '@synod/runtime/internal';
 import { encodeEntry } from './protocol/entry.js';
-import { type Application, createApplication } from './state/application.js';
+import { createApplication, type StateMachine } from './state/application.js';
 import { createStateMachine, restoreMachine } from './state/machine.js';
 
 /** The first member of a cluster that is restored from a backup. */
@@ -41,7 +41,7 @@ const chunkBytes = 1_048_576;
  * @throws RuntimeError or ServiceError if the backup is corrupt or from another application, or the directory has data
  */
 export async function restoreBackup(
-  create: () => Application,
+  create: () => StateMachine,
   file: string,
   options: RestoreOptions,
 ): Promise<Restored> {

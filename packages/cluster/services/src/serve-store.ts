@@ -4,7 +4,7 @@ import type { MemberConfiguration } from './configuration.js';
 import { openMember, type Replicated } from './replicate.js';
 import { limitConnections } from './server/client-limits.js';
 import { electionOptions } from './server/election-timing.js';
-import type { Figures } from './server/metrics.js';
+import type { Gauges } from './server/metrics.js';
 import type { ReplicateOptions } from './server/options.js';
 import type { StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from './store/commands.js';
 import { reportAlarms } from './store/server/alarms.js';
@@ -51,7 +51,7 @@ async function startStore(
   log: NodeLog,
 ): Promise<ServedStore> {
   let member: StoreMember | undefined;
-  const figures = (): Figures => {
+  const gauges = (): Gauges => {
     const status = member?.readStale({ type: 'status' });
     return status !== undefined && 'quota' in status
       ? { bytes: status.bytes, quota: status.quota, keys: status.keys, revision: status.revision }
@@ -83,7 +83,7 @@ async function startStore(
     ...others,
     ...election,
     log: server === undefined ? log : logAndDetectJoining,
-    figures,
+    gauges,
     check: false,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
@@ -99,7 +99,7 @@ async function startStore(
   if (server === undefined) return member;
   server.serve({
     service: opened.service,
-    handOver: (to) => opened.log.handOver(to),
+    transferLeadership: (to) => opened.log.transferLeadership(to),
     takeSnapshot: () => opened.member.takeSnapshot(),
   });
   const stopped = member.stopped.finally(() => server.close());

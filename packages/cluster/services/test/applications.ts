@@ -1,9 +1,9 @@
 import { encodeData } from '../src/protocol/data.js';
 import { encodeEntry } from '../src/protocol/entry.js';
-import type { Application } from '../src/state/application.js';
+import type { StateMachine } from '../src/state/application.js';
 
 /** An application that appends each command to a list of strings, and returns the list's length. */
-export function list(changes: Partial<Application<string>> = {}): Application<string> {
+export function list(changes: Partial<StateMachine<string>> = {}): StateMachine<string> {
   let texts: string[] = [];
   return {
     apply: (text) => texts.push(text),

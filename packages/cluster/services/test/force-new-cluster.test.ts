@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { forceLog, memoryNetwork } from '@synod/log';
-import { type Application, type CommandContext, type Replicated, replicate, store } from '@synod/services';
+import { type CommandContext, type Replicated, replicate, type StateMachine, store } from '@synod/services';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 let data: string;
@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(data, { recursive: true }));
 
-async function start<C, A, Q, R>(create: () => Application<C, A, Q, R>): Promise<Replicated<C, A, Q, R>> {
+async function start<C, A, Q, R>(create: () => StateMachine<C, A, Q, R>): Promise<Replicated<C, A, Q, R>> {
   const transport = memoryNetwork(['a1']).transport('a1');
   return replicate(create, { id: 'a1', members: ['a1'], data, transport, tick: 5, log: () => {} });
 }
@@ -42,7 +42,7 @@ test('a forced cluster reuses no revision, and reports older ones as compacted',
 });
 
 /** Issues numbers from its own counter, and returns the index and session of each command. */
-function tickets(): Application<string, readonly number[], void, number> {
+function tickets(): StateMachine<string, readonly number[], void, number> {
   let last = 0;
   return {
     apply: (_, { index, session }: CommandContext) => [(last += 1), index, session],

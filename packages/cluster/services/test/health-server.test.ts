@@ -7,7 +7,7 @@ import { replicate } from '../src/index.js';
 import type { ServiceStatus } from '../src/protocol/status.js';
 import { createWatchLimit } from '../src/server/client-limits.js';
 import { startHealthServer } from '../src/server/health-server.js';
-import type { Figures } from '../src/server/metrics.js';
+import type { Gauges } from '../src/server/metrics.js';
 import type { Service } from '../src/server/service.js';
 import { createStateMachine } from '../src/state/machine.js';
 import { list } from './applications.js';
@@ -39,9 +39,9 @@ async function freeAddress(): Promise<string> {
 
 it('serves health, readiness and metrics', async () => {
   const http = await freeAddress();
-  const figures = (): Figures => ({ 'own-number': 5, votes: 7, bytes: 7, quota: 9, keys: 1, revision: 2 });
+  const gauges = (): Gauges => ({ 'own-number': 5, votes: 7, bytes: 7, quota: 9, keys: 1, revision: 2 });
   const tls = { ca: 'none', cert: 'none', key: 'none' };
-  const healthServer = await startHealthServer({ id: 'a1', http, figures, tls });
+  const healthServer = await startHealthServer({ id: 'a1', http, gauges, tls });
   onTestFinished(() => healthServer.close());
   const get = async (path: string): Promise<readonly [number, string]> => {
     const response = await fetch(`http://${http}${path}`);

@@ -10,7 +10,7 @@ import type { ServiceStatus } from '../src/protocol/status.js';
 import { createWatchLimit } from '../src/server/client-limits.js';
 import { handleRequest } from '../src/server/request-handler.js';
 import type { Service } from '../src/server/service.js';
-import type { Application } from '../src/state/application.js';
+import type { StateMachine } from '../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../src/state/machine.js';
 import { createStoreClient, type StoreService } from '../src/store/client/connect.js';
 
@@ -33,7 +33,7 @@ export interface MemoryService {
 }
 
 export function memoryService(create: () => unknown): MemoryService {
-  const state = createStateMachine(create() as Application);
+  const state = createStateMachine(create() as StateMachine);
   const entries: Entry[] = [];
   const connections = new Set<() => void>();
   let sent = 0;

@@ -1,9 +1,9 @@
 import { text } from 'node:stream/consumers';
 import { memoryNetwork } from '@synod/log';
-import { type Application, replicate } from '@synod/services';
+import { replicate, type StateMachine } from '@synod/services';
 
 /** A replicated counter. */
-function counter(): Application<number, number, null, number> {
+function counter(): StateMachine<number, number, null, number> {
   let count = 0;
   return {
     apply(number) {

@@ -1,10 +1,10 @@
 import { type MemoryLogDisk, memoryLogDisk, memoryNetwork } from '@synod/log';
 import {
-  type Application,
   type Difference,
   type Replicated,
   type ReplicateOptions,
   replicate,
+  type StateMachine,
 } from '@synod/services';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { list } from './applications.js';
@@ -14,7 +14,7 @@ type Member = Replicated<string, unknown, string, unknown>;
 /** Starts members in one process. */
 function cluster(): (
   id: string,
-  application?: () => Application<string>,
+  application?: () => StateMachine<string>,
   options?: Partial<ReplicateOptions>,
 ) => Promise<Member> {
   const members = ['a1', 'a2', 'a3'];
@@ -28,7 +28,7 @@ function cluster(): (
       data: disks.get(id) ?? memoryLogDisk(),
       tick: 10,
       // Half a minute, so that a slow machine does not cause a timeout.
-      timing: { outcome: 3000 },
+      timing: { requestTimeout: 3000 },
       check: false,
       log: () => {},
       ...options,
@@ -65,7 +65,7 @@ test('all members report the member whose results diverge', async () => {
 
 test('if only two of three members of a new cluster have started, errors name the third', async () => {
   const start = cluster();
-  const options = { timeout: 50, timing: { outcome: 5 } };
+  const options = { timeout: 50, timing: { requestTimeout: 5 } };
   const [a1] = await Promise.all([start('a1', list, options), start('a2', list, options)]);
   const message = expect.stringMatching(/Try again later\. A new cluster .* a1 is still waiting for .*a3\./);
   await expect(a1.execute('x')).rejects.toMatchObject({ code: 'not-executed', message });
@@ -74,7 +74,7 @@ test('if only two of three members of a new cluster have started, errors name th
 
 test('mutating the reply of a local read does not change the state', async () => {
   const texts: string[] = [];
-  const create = (): Application<string> => list({ apply: (text) => texts.push(text), query: () => texts });
+  const create = (): StateMachine<string> => list({ apply: (text) => texts.push(text), query: () => texts });
   const start = cluster();
   const [a1] = await Promise.all([start('a1', create), start('a2'), start('a3')]);
   await a1.execute('x');
@@ -135,7 +135,7 @@ test('a member whose application cannot take a snapshot warns, and loses no data
   const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warned.mockRestore());
   const data = memoryLogDisk();
-  const startSingle = async (application: () => Application<string>): Promise<Member> => {
+  const startSingle = async (application: () => StateMachine<string>): Promise<Member> => {
     const transport = memoryNetwork(['a1']).transport('a1');
     const options = { id: 'a1', members: ['a1'], transport, data, tick: 10 };
     const member = await replicate(application as never, options);

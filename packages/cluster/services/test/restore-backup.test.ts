@@ -112,7 +112,7 @@ test('history stays readable across two restores and a snapshot, but a watch can
       return 'kvs' in reply ? reply.kvs.map(({ value }) => String(value)).join() : 'no range';
     };
     const watch = (revision: number): unknown =>
-      application.follow?.({ type: 'watch', key: key('k'), revision }, () => true);
+      application.subscribe?.({ type: 'watch', key: key('k'), revision }, () => true);
     expect([1, 2, jump + 2, jump + 3, 2 * jump + 3].map(read)).toEqual([
       '',
       'first',

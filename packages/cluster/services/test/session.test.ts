@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Application } from '../src/index.js';
+import type { StateMachine } from '../src/index.js';
 import { encodeEntry } from '../src/protocol/entry.js';
 import { clientOf, memoryService, runTimers, runTimersUntil, turn } from './memory-service.js';
 
 /** Records every command, and returns the number of earlier ones. */
-function list(): Application<string, number, null, readonly string[]> {
+function list(): StateMachine<string, number, null, readonly string[]> {
   const all: string[] = [];
   return {
     apply: (command) => all.push(command) - 1,
@@ -132,7 +132,7 @@ describe('closing a client', () => {
 });
 
 it('follow rejects a query that is passed instead of a function', async () => {
-  const changes = clientOf(memoryService(list)).follow('x' as never);
+  const changes = clientOf(memoryService(list)).subscribe('x' as never);
   await expect(changes.next()).rejects.toMatchObject({
     code: 'bad-request',
     message: 'follow expects a function that returns the query.',

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Application } from '../src/index.js';
+import type { StateMachine } from '../src/index.js';
 import { list } from './applications.js';
 import { clientOf, memoryService } from './memory-service.js';
 
@@ -11,12 +11,12 @@ it('the subscription example from the documentation delivers changes across lost
   );
   const code = /```js\n([^`]*export function announced.*?)```/su.exec(page)?.[1] ?? '';
   const { announced } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
-    readonly announced: (create: () => Application<string>) => () => unknown;
+    readonly announced: (create: () => StateMachine<string>) => () => unknown;
   };
   const service = memoryService(announced(() => list()));
   const client = clientOf(service);
   const received: unknown[] = [];
-  for await (const texts of client.follow(() => undefined)) {
+  for await (const texts of client.subscribe(() => undefined)) {
     received.push(texts);
     if (texts === 'a b') break;
     if (texts === 'a') service.dropConnections();

@@ -8,16 +8,19 @@ import { type Names, sortedSet } from './releases.js';
 /** The exported error classes whose constructor takes a code first. Codes are grouped by class, so they can move between files. */
 const errorClasses = [
   'CodecError',
+  'CommandRejectedError',
   'HistoryError',
   'InputError',
   'LogError',
   'RecorderError',
-  'Refusal',
   'RuntimeError',
   'ScheduleError',
   'ServiceError',
   'SynodError',
 ];
+
+/** The names under which the releases record a class that has been renamed. */
+const recordedNames: Readonly<Record<string, string>> = { CommandRejectedError: 'Refusal' };
 
 /** The group of codes that are returned in a `code` property rather than thrown. */
 const property = 'property code';
@@ -44,7 +47,7 @@ export function readErrorCodes(root: string): Names {
       if (argument !== undefined) origins.push([group, argument]);
     }
   };
-  for (const name of errorClasses) followCalls(name, name, 0);
+  for (const name of errorClasses) followCalls(recordedNames[name] ?? name, name, 0);
 
   const codes: Record<string, string[]> = {};
   const seen = new Map<ts.Node, Set<string>>();

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { askMembers, type ServiceStatus } from '@synod/services';
+import { getMemberStatuses, type ServiceStatus } from '@synod/services';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { run, start } from './nodes.js';
@@ -27,7 +27,7 @@ it('keeps a paused leader if the election timeout is long', async () => {
   const leader = (): Promise<ServiceStatus> =>
     vi.waitFor(
       async () => {
-        const reports = await askMembers(addresses.slice(0, 3), { timeout: 5000 });
+        const reports = await getMemberStatuses(addresses.slice(0, 3), { timeout: 5000 });
         expect(reports.map(({ problem }) => problem)).toEqual([undefined, undefined, undefined]);
         const status = reports.find((report) => report.status?.role === 'leading')?.status;
         if (status === undefined) throw new Error('no leader');

@@ -22,7 +22,7 @@ export interface ReconfigurableLog {
   readonly status: LogStatus;
   readonly standing: LogStanding | undefined;
   /** Transfers leadership if this member is the leader. Resolves when there is a new leader, or after a timeout. */
-  handOver(to?: string): Promise<void>;
+  transferLeadership(to?: string): Promise<void>;
   /** Resolves when the new leader has answered all pending requests, or after a timeout, and all writes are durable. */
   idle(): Promise<void>;
   stop(failure?: { readonly error: unknown }): Promise<void>;
@@ -76,7 +76,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     get standing() {
       return state.current.member.standing;
     },
-    async handOver(to) {
+    async transferLeadership(to) {
       const { member } = state.current;
       const isLeader = (): boolean => member.replica.role === 'leading';
       if (!isLeader() || !member.transferLeadership(to)) return;

@@ -1,4 +1,4 @@
-import { asksToTakePartInLog, defaultReplicaTiming, type LogInput } from '@synod/replica';
+import { asksToTakePartInLog, type LogInput, resolveTiming } from '@synod/replica';
 import type { Host } from './host.js';
 import type { MemberOptions } from './options.js';
 import type { PendingRequests } from './requests.js';
@@ -30,7 +30,7 @@ export function createInputFilter(
   clients: PendingRequests,
   { isSidelined, hasState }: Readonly<Record<'isSidelined' | 'hasState', () => boolean>>,
 ): InputFilter {
-  const { outcome } = { ...defaultReplicaTiming, ...options.timing };
+  const { requestTimeout } = resolveTiming(options.timing);
   let held: { readonly input: ClientInput; readonly since: number }[] = [];
   let now = 0;
   let isPaused = false;
@@ -58,7 +58,7 @@ export function createInputFilter(
     held = [];
     for (const entry of pending) {
       if (handshake.takesPart && hasState()) step(entry.input);
-      else if (now - entry.since < outcome) held.push(entry);
+      else if (now - entry.since < requestTimeout) held.push(entry);
       else clients.complete(entry.input.id, { type: 'not-executed' });
     }
   };

@@ -4,12 +4,12 @@ import { runs } from '../../../../checker/tla/fuzz/random.js';
 import {
   type Cluster,
   clusterOf,
-  clusterProblems,
   type Input,
   learner,
   type NodeState,
   node,
   type Role,
+  validateCluster,
 } from '../../src/index.js';
 import { choices, run } from './schedule.js';
 import type { MakeNode } from './world.js';
@@ -55,7 +55,7 @@ const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
 
 describe('every step of the roles is a step of Paxos.tla or a stuttering step', () => {
   it.each(clusters)('%s', (_, cluster) => {
-    expect(clusterProblems(cluster)).toEqual([]);
+    expect(validateCluster(cluster)).toEqual([]);
     const happened = new Set<string>();
     fc.assert(
       fc.property(choices, (all) => {

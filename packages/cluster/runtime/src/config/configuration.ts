@@ -1,4 +1,4 @@
-import { type Cluster, clusterProblems, defaultTiming, type NodeId } from '@synod/roles';
+import { type Cluster, defaultTiming, type NodeId, validateCluster } from '@synod/roles';
 import * as z from 'zod';
 import { type Address, addressText, parseAddress } from '../transport/address.js';
 import { pathsFrom, type TlsFiles } from '../transport/tls/credentials.js';
@@ -22,7 +22,7 @@ export function readConfiguration(file: string): Configuration {
 export function parseConfiguration(text: string, file: string): Configuration {
   const data = parseJson(text, configurationSchema, file);
   const cluster = toCluster(data);
-  const [problem] = [...validateNodes(data), ...clusterProblems(cluster)];
+  const [problem] = [...validateNodes(data), ...validateCluster(cluster)];
   if (problem !== undefined) refuse(file, problem);
   const addresses = data.nodes.map(({ id, address }) => [id, parseNodeAddress(address, id, file)] as const);
   const duplicate = addresses.find(([, { host, port }], at) =>

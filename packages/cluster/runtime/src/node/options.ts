@@ -10,7 +10,7 @@ import type { TraceStore } from './traces.js';
 
 export interface NodeOptions {
   readonly id: NodeId;
-  /** The cluster configuration, identical on every node. It must have passed `clusterProblems`. */
+  /** The cluster configuration, identical on every node. It must have passed `validateCluster`. */
   readonly cluster: Cluster;
   /** The ledger: the node's write-ahead log. The node closes it when it stops. */
   readonly ledger: Ledger;

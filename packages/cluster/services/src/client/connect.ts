@@ -31,21 +31,23 @@ import { subscribe } from './subscription.js';
  * A client of a replicated application. It connects to the leader and fails over to the next one. Calls may be
  * concurrent.
  */
-export interface ServiceClient<Command = unknown, Answer = unknown, Question = unknown, Reply = unknown> {
+export interface ServiceClient<Command = unknown, Result = unknown, Query = unknown, Reply = unknown> {
   /** Executes a command exactly once, after all earlier commands of this client. @throws ServiceError */
-  execute(command: Command): Promise<Answer>;
+  execute(command: Command): Promise<Result>;
   /** A linearizable read: the reply reflects every write that was acknowledged before the call. @throws ServiceError */
-  read(question: Question): Promise<Reply>;
+  read(query: Query): Promise<Reply>;
   /** Reads the local state of the connected member, which may be stale. @throws ServiceError */
-  readStale(question: Question): Promise<Reply>;
+  readStale(query: Query): Promise<Reply>;
   /**
    * Subscribes to the application's events. If the connection is lost, the subscription resumes on another member.
    *
-   * @param question returns the query to subscribe with. It is called again on each reconnection, and must ask for the
+   * @param query returns the query to subscribe with. It is called again on each reconnection, and must ask for the
    * events after the last one received
    * @param signal ends the iteration
    */
-  follow(question: () => Question, signal?: AbortSignal): AsyncIterableIterator<Reply>;
+  subscribe(query: () => Query, signal?: AbortSignal): AsyncIterableIterator<Reply>;
+  /** @deprecated Use `subscribe`. */
+  follow(query: () => Query, signal?: AbortSignal): AsyncIterableIterator<Reply>;
   /** The status of the connected member. */
   status(): Promise<ServiceStatus>;
   /**
@@ -68,10 +70,10 @@ const maxQueriesInFlight = 16_384;
  * @param addresses the addresses of some or all members
  * @throws RuntimeError if no member is reachable
  */
-export async function connectService<Command, Answer, Question, Reply>(
+export async function connectService<Command, Result, Query, Reply>(
   addresses: readonly string[],
   options: ServiceClientOptions = {},
-): Promise<ServiceClient<Command, Answer, Question, Reply>> {
+): Promise<ServiceClient<Command, Result, Query, Reply>> {
   checkAddresses(addresses);
   checkOptions(options, clientOptionKinds, 'a client');
   const { ttl = 10_000, timeout = 30_000, wait = 0, ...channel } = options;
@@ -136,11 +138,11 @@ function createContext(cluster: ClusterConnection, { ttl, timeout }: ClientTimin
 type ClientTiming = Required<Pick<ServiceClientOptions, 'ttl' | 'timeout'>>;
 
 /** Creates a client on an existing cluster connection. @param dial opens additional connections */
-export function createServiceClient<Command, Answer, Question, Reply>(
+export function createServiceClient<Command, Result, Query, Reply>(
   initialCluster: ClusterConnection,
   dial: Dial,
   timing: ClientTiming,
-): ServiceClient<Command, Answer, Question, Reply> {
+): ServiceClient<Command, Result, Query, Reply> {
   const closing = new AbortController();
   // Every subscription listens to this signal.
   setMaxListeners(0, closing.signal);
@@ -157,13 +159,13 @@ export function createServiceClient<Command, Answer, Question, Reply>(
   const quorumReader = createQuorumReader(dial);
   const { query, drain } = createQueryRunner(() => currentContext().cluster, quorumReader, timing.timeout);
   const leases = new Set<ClientSession>();
-  const client: ServiceClient<Command, Answer, Question, Reply> = {
+  const client: ServiceClient<Command, Result, Query, Reply> = {
     async execute(command) {
       const context = commandContext ?? currentContext();
       commandContext = context;
       const { session, cluster } = context;
       try {
-        return (await (await session.current()).execute(command)) as Answer;
+        return (await (await session.current()).execute(command)) as Result;
       } catch (error) {
         // Later commands may depend on state that was lost. So one command fails with this code before any runs in the
         // new cluster.
@@ -173,10 +175,11 @@ export function createServiceClient<Command, Answer, Question, Reply>(
     },
     read: (question) => query('read', question) as Promise<Reply>,
     readStale: (question) => query('stale', question) as Promise<Reply>,
-    follow: (question, signal) => {
+    subscribe: (question, signal) => {
       const end = signal === undefined ? closing.signal : AbortSignal.any([closing.signal, signal]);
       return subscribe(currentContext().cluster, question, end) as AsyncIterableIterator<Reply>;
     },
+    follow: (question, signal) => client.subscribe(question, signal),
     status: () => query('status') as Promise<ServiceStatus>,
     async openSession(ttl) {
       if (closing.signal.aborted) throw clientClosedError();

@@ -106,7 +106,7 @@ async function moveLeader(member: EtcdMember, id: number, call: Call): ReturnTyp
     await sleep(20)
   ) {
     if (call.hasEnded || performance.now() > deadline) throw etcdError('timed-out');
-    await member.parts.handOver(name);
+    await member.parts.transferLeadership(name);
   }
   return { header: member.header() };
 }

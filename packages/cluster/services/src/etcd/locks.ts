@@ -231,7 +231,7 @@ function nextChange(member: EtcdMember, keys: KeyRange, revision: number, call: 
     const onReply = (reply: unknown): boolean =>
       (reply as WatchReply).events.length === 0 || end((reply as WatchReply).revision);
     try {
-      unsubscribe = member.parts.service.machine.follow(
+      unsubscribe = member.parts.service.machine.subscribe(
         { type: 'watch', ...keys, revision, inProcess: true },
         onReply,
         end,

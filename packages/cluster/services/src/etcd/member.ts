@@ -21,7 +21,7 @@ import type { Outgoing } from './wire/schema.js';
 /** The local member, and the options for connecting to its peers. */
 export interface MemberParts {
   readonly service: Service;
-  readonly handOver: ReplicatedLog['handOver'];
+  readonly transferLeadership: ReplicatedLog['transferLeadership'];
   readonly takeSnapshot: () => void;
   readonly log: NodeLog;
   readonly budget: RangeBudget;
@@ -89,7 +89,7 @@ export class EtcdMember {
     return { cluster_id, member_id, revision, raft_term };
   }
 
-  /** Queries the local state, which may be stale. @throws Refusal */
+  /** Queries the local state, which may be stale. @throws CommandRejectedError */
   query(query: QueryV2): unknown {
     return this.parts.service.machine.query(query);
   }

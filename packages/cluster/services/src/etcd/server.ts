@@ -35,7 +35,7 @@ export interface EtcdServer {
   /** Call it when the member is waiting to be added. It may be a learner. */
   serveAsLearner(): void;
   /** Starts serving requests from this member. */
-  serve(parts: Pick<MemberParts, 'service' | 'handOver' | 'takeSnapshot'>): void;
+  serve(parts: Pick<MemberParts, 'service' | 'transferLeadership' | 'takeSnapshot'>): void;
   /** Tells clients to go elsewhere, and gives running requests a moment to finish. */
   close(): Promise<void>;
 }

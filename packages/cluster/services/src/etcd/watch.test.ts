@@ -228,7 +228,7 @@ describe('previous values at the compaction revision', () => {
     const native: StoreEvent[] = [];
     const followNative = (): void => {
       const send = (reply: unknown) => native.push(...(reply as WatchReply).events) >= 0;
-      machine.follow({ ...deleteAll, type: 'watch', revision, prevKv: true }, send, () => {});
+      machine.subscribe({ ...deleteAll, type: 'watch', revision, prevKv: true }, send, () => {});
     };
     const watch = () => fixture.watch({ ...everything, start_revision: revision, prev_kv: true });
     const isNativeOpen = watcher === 'open' || watcher === 'slow';

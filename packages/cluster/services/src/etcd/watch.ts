@@ -183,7 +183,7 @@ class Watch {
     unsynced.add(this);
     try {
       const onReply = (reply: unknown): boolean => this.#onReply(reply as WatchReplyV2);
-      this.#unsubscribe = member.parts.service.machine.follow(query, onReply, () => this.#resumeLater());
+      this.#unsubscribe = member.parts.service.machine.subscribe(query, onReply, () => this.#resumeLater());
     } catch (error) {
       const reason = hasCode(error, 'compacted')
         ? { compact_revision: member.size().compacted }

@@ -1,4 +1,4 @@
-/** Why a command or query failed. Applications add their own codes with `Refusal`. */
+/** Why a command or query failed. Applications add their own codes with `CommandRejectedError`. */
 export type ServiceErrorCode =
   /** The request was not executed and never will be. It is safe to retry. */
   | 'not-executed'
@@ -34,7 +34,7 @@ export interface Known {
 /** A failed command or query. Its message says what the caller can do. */
 export class ServiceError extends Error implements Known {
   override readonly name: string = 'ServiceError';
-  /** A `ServiceErrorCode`, or the code of an application's `Refusal`. */
+  /** A `ServiceErrorCode`, or the code of an application's `CommandRejectedError`. */
   readonly code: string;
   declare readonly executed?: boolean;
   declare readonly outcome?: Promise<unknown>;
@@ -79,7 +79,8 @@ export function isNewCluster(error: unknown): boolean {
  * Thrown by an application to reject a command or query. The client receives a `ServiceError` with the same code. A
  * rejection is a result like any other, so it must be identical on all members.
  */
-export class Refusal extends Error {
+export class CommandRejectedError extends Error {
+  /** The earlier name of the class, which programs may compare. */
   override readonly name = 'Refusal';
   readonly code: string;
 
@@ -91,5 +92,5 @@ export class Refusal extends Error {
 
 /** Whether the error has this code, either as the application throws it or as a client receives it. */
 export function hasCode(error: unknown, code: string): boolean {
-  return (error instanceof Refusal || error instanceof ServiceError) && error.code === code;
+  return (error instanceof CommandRejectedError || error instanceof ServiceError) && error.code === code;
 }

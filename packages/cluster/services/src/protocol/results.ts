@@ -1,5 +1,5 @@
 import { decodeData } from './data.js';
-import { Refusal, ServiceError } from './errors.js';
+import { CommandRejectedError, ServiceError } from './errors.js';
 
 /** The outcome of a log entry, for the client that sent it. */
 export type Outcome =
@@ -28,7 +28,7 @@ export const encodedResults: WeakMap<object, Uint8Array> = new WeakMap();
 
 /** Converts an error that the application has thrown. */
 export function toRejection(error: unknown): Result {
-  const code = error instanceof Refusal ? error.code : 'refused';
+  const code = error instanceof CommandRejectedError ? error.code : 'refused';
   return { refused: { code, message: error instanceof Error ? error.message : String(error) } };
 }
 

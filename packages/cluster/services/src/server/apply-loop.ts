@@ -38,7 +38,7 @@ const stateDigestCostFactor = 1000;
 /** Applies the log and runs the periodic tasks. If an entry or snapshot cannot be applied, the member stops. */
 export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   const { state, log, send, options } = context;
-  const { remember } = options;
+  const { sessionRetentionMs } = options;
   const propose = (entry: Entry): Promise<unknown> => send(encodeEntry(entry));
   const check = scheduleConsistencyChecks(context, propose);
   /** Refreshed once per tick, because reading it costs more than applying a small command. */
@@ -50,7 +50,7 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
     election: () => `${status.configuration} ${status.ballot}`,
     propose,
     tickMs,
-    ...(remember !== undefined && { endedRetentionMs: remember }),
+    ...(sessionRetentionMs !== undefined && { endedRetentionMs: sessionRetentionMs }),
   });
   state.timeToLive = (session) => leases.remainingMs(session);
   let isProposing = false;

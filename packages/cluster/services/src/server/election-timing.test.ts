@@ -2,18 +2,18 @@ import { expect, it } from 'vitest';
 import { deriveTimeouts, type ElectionSettings, electionOptions } from './election-timing.js';
 
 it('defaults to heartbeats every 50 ms and an election after 300 to 600 ms', () => {
-  const timing = { heartbeat: 1, patience: { least: 6, most: 12 }, startup: 6, outcome: 100 };
+  const timing = { heartbeat: 1, electionTimeout: { min: 6, max: 12 }, startup: 6, requestTimeout: 100 };
   expect(electionOptions({})).toEqual({ tick: 50, timing });
 });
 
 it('rounds to ticks, and lets the election timeout follow the heartbeat interval', () => {
   expect(electionOptions({ heartbeatIntervalMs: 120, electionTimeoutMs: 4990 }).timing).toEqual({
     heartbeat: 2,
-    patience: { least: 100, most: 200 },
+    electionTimeout: { min: 100, max: 200 },
     startup: 12,
-    outcome: 288,
+    requestTimeout: 288,
   });
-  expect(electionOptions({ heartbeatIntervalMs: 100 }).timing.patience).toEqual({ least: 12, most: 24 });
+  expect(electionOptions({ heartbeatIntervalMs: 100 }).timing.electionTimeout).toEqual({ min: 12, max: 24 });
 });
 
 it.each([

@@ -39,10 +39,10 @@ export function electionOptions({
     tick: tickMs,
     timing: {
       heartbeat,
-      patience: { least: electionTicks, most: 2 * electionTicks },
+      electionTimeout: { min: electionTicks, max: 2 * electionTicks },
       startup: Math.min(electionTicks, heartbeatsPerTimeout.default * heartbeat),
       // Requests wait through a failover. With the default timeout, this is the log's default of 100 ticks.
-      outcome: 88 + 2 * electionTicks,
+      requestTimeout: 88 + 2 * electionTicks,
     },
   };
 }

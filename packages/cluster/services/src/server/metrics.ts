@@ -9,7 +9,7 @@ import type { WatchLimit } from './client-limits.js';
 import type { Service } from './service.js';
 
 /** Application-defined gauges, by name. */
-export type Figures = Readonly<Record<string, number>>;
+export type Gauges = Readonly<Record<string, number>>;
 
 /** The Prometheus metrics of a member. docs/operations.md describes them. */
 export interface ServiceMetrics {
@@ -23,7 +23,7 @@ export interface ServiceMetrics {
 export interface MetricsOptions {
   readonly id: string;
   readonly tls?: TlsFiles | undefined;
-  readonly figures?: (() => Figures) | undefined;
+  readonly gauges?: (() => Gauges) | undefined;
 }
 
 const buckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5];
@@ -51,19 +51,19 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
     help: 'Total number of snapshots saved to disk.',
     registers,
   });
-  const gauges = registerGauges(registry, options);
+  const updaters = registerGauges(registry, options);
   registerConnectionMetrics(registry);
   return {
     log: {
-      connections: gauges.connections,
+      connections: updaters.connections,
       synced: (seconds) => syncs.observe(seconds),
       snapshot(bytes) {
         snapshots.inc();
-        gauges.snapshot(bytes);
+        updaters.snapshot(bytes);
       },
     },
     instrument(service) {
-      gauges.service(service);
+      updaters.service(service);
       registerWatchMetrics(registry, service.watches);
       return {
         ...service,
@@ -93,14 +93,14 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
       };
     },
     text() {
-      gauges.refresh();
+      updaters.refresh();
       return registry.metrics();
     },
     contentType: registry.contentType,
   };
 }
 
-interface Gauges {
+interface GaugeUpdaters {
   readonly connections: (statistics: Statistics) => void;
   readonly service: (service: Service) => void;
   readonly snapshot: (bytes: number) => void;
@@ -108,7 +108,7 @@ interface Gauges {
   readonly refresh: () => void;
 }
 
-function registerGauges(registry: Registry, { tls, figures }: MetricsOptions): Gauges {
+function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): GaugeUpdaters {
   const gauge = (name: string, help: string, labelNames: string[] = []): Gauge =>
     new Gauge({ name: `synod_${name}`, help, labelNames, registers: [registry] });
   const leading = gauge('leading', 'Whether this member is the leader (1) or not (0).');
@@ -174,7 +174,7 @@ function registerGauges(registry: Registry, { tls, figures }: MetricsOptions): G
         for (const type of alarmTypes) alarm.set({ type }, status.alarms.includes(type) ? 1 : 0);
       sessions.set(machine.sessions.size);
       watches.set(machine.subscriberCount());
-      for (const [rawName, value] of Object.entries(figures?.() ?? {})) {
+      for (const [rawName, value] of Object.entries(gauges?.() ?? {})) {
         // Prometheus allows no other characters, and one invalid name would break the whole scrape.
         const name = rawName.replaceAll(/\W/g, '_');
         const metric =

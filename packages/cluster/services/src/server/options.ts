@@ -2,7 +2,7 @@ import type { LogOptions } from '@synod/log';
 import { namesOf, needOptions, refuseUnknown } from '@synod/runtime/internal';
 import type { Difference } from '../protocol/status.js';
 import { checkLimit } from './client-limits.js';
-import type { Figures } from './metrics.js';
+import type { Gauges } from './metrics.js';
 
 /** Options of a member: those of its log, except for the ones that `replicate` sets itself. */
 export interface ReplicateOptions
@@ -17,7 +17,7 @@ export interface ReplicateOptions
   /** The `HOST:PORT` of the HTTP server for health, readiness and metrics (default: none). */
   readonly http?: string;
   /** Returns application-defined gauges for the metrics: `{ bytes: 7 }` becomes `synod_state_bytes`. */
-  readonly figures?: () => Figures;
+  readonly gauges?: () => Gauges;
   /**
    * Enables the determinism check (default: true unless `NODE_ENV` is `production`). Each command is replayed on a
    * shadow instance from `create` and must return the same result. The shadow is periodically restored from a snapshot.
@@ -30,9 +30,13 @@ export interface ReplicateOptions
    */
   readonly compareEvery?: number;
   /** How long the last sequence number of an ended session is retained, in milliseconds (default: one hour). */
-  readonly remember?: number;
+  readonly sessionRetentionMs?: number;
   /** The maximum number of watches that clients have open on this member (default 200000). */
   readonly maxWatches?: number | undefined;
+  /** @deprecated Use `gauges`. */
+  readonly figures?: () => Gauges;
+  /** @deprecated Use `sessionRetentionMs`. */
+  readonly remember?: number;
 }
 
 /** The options that are passed to the log, and those that only `replicate` has. */
@@ -40,7 +44,7 @@ const logOptionNames = namesOf<Pick<ReplicateOptions, keyof ReplicateOptions & k
   'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log',
 );
 const serviceOptionNames = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
-  'program timeout http figures check compareEvery remember maxWatches',
+  'program timeout http gauges check compareEvery sessionRetentionMs maxWatches figures remember',
 );
 
 /** Validates the options and extracts those of the log. @throws RuntimeError `unknown-option` or `bad-option` */

@@ -16,7 +16,7 @@ function connectClient() {
     apply: () => undefined,
     snapshot: () => [],
     restore() {},
-    follow(_, send) {
+    subscribe(_, send) {
       subscribers.add(send);
       return () => subscribers.delete(send);
     },

@@ -3,7 +3,7 @@ import type { ClientFlow } from '@synod/runtime';
 import { structureProblem } from '@synod/runtime/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { decodeEntry } from '../protocol/entry.js';
-import { Refusal } from '../protocol/errors.js';
+import { CommandRejectedError } from '../protocol/errors.js';
 import {
   decodeServiceRequest,
   encodeServiceResponse,
@@ -265,7 +265,7 @@ function streamEvents(
     isReservedUntilStop = !hasEnded() && body.length > smallWatchBytes;
     if (!isReservedUntilStop) flow.release(body.length);
     try {
-      if (!hasEnded()) unsubscribe = machine.follow(decodeData(body), send, () => end());
+      if (!hasEnded()) unsubscribe = machine.subscribe(decodeData(body), send, () => end());
     } catch (error) {
       end({ type: 'result', id, body: encodeData(toRejection(error)) });
     }
@@ -300,7 +300,7 @@ function encodeQueryResult(work: () => unknown): Uint8Array {
   try {
     const encoded = encodeData({ answer: work() } satisfies Result);
     if (encoded.length <= maxResultBytes) return encoded;
-    throw new Refusal(
+    throw new CommandRejectedError(
       'too-large',
       `the result is ${encoded.length} bytes, which exceeds the limit of ${maxResultBytes}. ` +
         'Request less data at a time.',

@@ -34,14 +34,14 @@ export interface QuestionContext {
 
 /**
  * A replicated state machine. Each member has an instance and applies the same commands in the same order. Commands
- * must therefore be deterministic: no clocks, no random numbers and no I/O. `Answer` is the result of a command, and
- * `Question` is a read-only query.
+ * must therefore be deterministic: no clocks, no random numbers and no I/O. `Result` is the result of a command, and
+ * `Reply` that of a read-only `Query`.
  */
-export interface Application<Command = unknown, Answer = unknown, Question = unknown, Reply = unknown> {
-  /** Applies a command and returns its result. To reject the command, throw a `Refusal` before changing anything. */
-  apply(command: Command, context: CommandContext): Answer;
+export interface StateMachine<Command = unknown, Result = unknown, Query = unknown, Reply = unknown> {
+  /** Applies a command and returns its result. To reject the command, throw a `CommandRejectedError` before changing anything. */
+  apply(command: Command, context: CommandContext): Result;
   /** Runs a query. It must not change the state. */
-  query(question: Question, context?: QuestionContext): Reply;
+  query(query: Query, context?: QuestionContext): Reply;
   /**
    * Serializes the current state in chunks. They are read later, while new commands are applied, so return copies or
    * iterate over data that commands do not modify.
@@ -53,7 +53,7 @@ export interface Application<Command = unknown, Answer = unknown, Question = unk
    * Whether a command cannot grow the state. When the members' disks are nearly full, only such commands execute, and
    * others are rejected with `no-room`. Without this method, all commands are rejected then.
    */
-  needsNoRoom?(command: Command, context?: CommandContext): boolean;
+  allowedWhenDiskFull?(command: Command, context?: CommandContext): boolean;
   /**
    * Whether a command uses features that earlier versions of Synod lack and must reject. Before the first such command,
    * the members agree that all of them have upgraded, after which none can downgrade. Until all have, the command fails
@@ -76,11 +76,15 @@ export interface Application<Command = unknown, Answer = unknown, Question = unk
    * @param end makes the client resubscribe immediately
    * @returns a function that unsubscribes
    */
-  follow?(question: Question, send: (event: Reply) => boolean, end?: () => void): () => void;
+  subscribe?(query: Query, send: (event: Reply) => boolean, end?: () => void): () => void;
+  /** @deprecated Use `subscribe`. If both are defined, this one is called. */
+  follow?(query: Query, send: (event: Reply) => boolean, end?: () => void): () => void;
+  /** @deprecated Use `allowedWhenDiskFull`. If both are defined, this one is called. */
+  needsNoRoom?(command: Command, context?: CommandContext): boolean;
 }
 
 /** Calls the factory and checks its result, for JavaScript callers. @throws RuntimeError `bad-option` */
-export function createApplication(create: () => Application): Application {
+export function createApplication(create: () => StateMachine): StateMachine {
   if (typeof create !== 'function')
     throw new RuntimeError('bad-option', 'Expected a factory function that creates the state machine.');
   const application = create();

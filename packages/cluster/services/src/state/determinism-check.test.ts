@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { list } from '../../test/applications.js';
-import type { Application, CommandContext } from './application.js';
+import type { CommandContext, StateMachine } from './application.js';
 import { withShadowInstance } from './determinism-check.js';
 
 afterEach(() => void vi.useRealTimers());
@@ -8,13 +8,13 @@ afterEach(() => void vi.useRealTimers());
 const context: CommandContext = { index: 7, session: 1, isOpen: () => true };
 
 function withCheck(create: () => unknown): {
-  readonly application: Application;
+  readonly application: StateMachine;
   readonly reports: unknown[];
 } {
   vi.useFakeTimers();
   const reports: unknown[] = [];
   const application = withShadowInstance({
-    create: create as () => Application,
+    create: create as () => StateMachine,
     onDivergence: (index, afterRestore) => reports.push(afterRestore ? `lost by ${index}` : index),
     onTooLarge: () => reports.push('large'),
     onSnapshotError: (error) => reports.push((error as Error).message),
@@ -75,7 +75,7 @@ function votes<State>(
   empty: (stored?: never) => State,
   vote: (all: State, name: string) => unknown,
   count: (all: State) => unknown = () => 0,
-): () => Partial<Application<string>> {
+): () => Partial<StateMachine<string>> {
   return () => {
     let all = empty();
     return {
@@ -99,7 +99,7 @@ class Tally {
   }
 }
 
-test.each<[string, () => Partial<Application<string>>, readonly unknown[]]>([
+test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   [
     'a Map',
     votes(

@@ -1,10 +1,11 @@
+import { optionalMethods } from '../deprecated.js';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { type Result, toRejection } from '../protocol/results.js';
-import type { Application, CommandContext, Unowned } from './application.js';
+import type { CommandContext, StateMachine, Unowned } from './application.js';
 import { copyState } from './snapshot-round-trip.js';
 
 export interface DeterminismCheckOptions {
-  readonly create: () => Application;
+  readonly create: () => StateMachine;
   /**
    * Called with the first command whose result differs on the shadow instance. The check then stops.
    *
@@ -32,7 +33,7 @@ export function withShadowInstance({
   onDivergence,
   onTooLarge,
   onSnapshotError,
-}: DeterminismCheckOptions): Application {
+}: DeterminismCheckOptions): StateMachine {
   const application = create();
   let [commandCount, nextRestoreAt, lastIndex] = [0, 1, 0];
   const recentQueries = createRecentQueries();
@@ -99,12 +100,11 @@ export function withShadowInstance({
 
 /** The read-only methods, which are not replayed. */
 function readOnlyMethods(
-  application: Application,
-): Pick<Application, 'needsNoRoom' | 'needsUpgrade' | 'follow'> {
+  application: StateMachine,
+): Pick<StateMachine, 'allowedWhenDiskFull' | 'needsUpgrade' | 'subscribe'> {
   return {
-    ...(application.needsNoRoom && { needsNoRoom: application.needsNoRoom.bind(application) }),
+    ...optionalMethods(application),
     ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
-    ...(application.follow && { follow: application.follow.bind(application) }),
   };
 }
 
@@ -112,7 +112,7 @@ function readOnlyMethods(
 const noopSessions: Unowned = { open() {}, renew() {}, close() {} };
 
 function applyTwice(
-  application: Application,
+  application: StateMachine,
   shadow: ShadowInstance,
   [command, context]: readonly [command: unknown, context: CommandContext],
   diverge: () => void,
@@ -141,7 +141,7 @@ const maxRecentQueries = 16;
 /** The most recent queries. Two instances with the same state must reply to them identically. */
 function createRecentQueries(): {
   readonly add: (query: unknown) => void;
-  readonly haveSameReplies: (a: Application, b: Application) => boolean;
+  readonly haveSameReplies: (a: StateMachine, b: StateMachine) => boolean;
 } {
   const queries = new Map<string, Uint8Array>();
   return {
@@ -157,7 +157,7 @@ function createRecentQueries(): {
     },
     haveSameReplies(a, b) {
       return [...queries.values()].every((bytes) => {
-        const run = (instance: Application): Completion =>
+        const run = (instance: StateMachine): Completion =>
           attempt(() => instance.query((decodeData(bytes) as { readonly answer?: unknown }).answer));
         const answer = run(a);
         // A reply may depend on more than the state. In that case the same instance gives two different replies.
@@ -194,7 +194,7 @@ function encodeCompletion(completion: Completion): Uint8Array {
 /** A second instance of an application, which repeats the primary's work slightly later. */
 interface ShadowInstance {
   /** Queues work for the instance. It runs after a short delay, in order. */
-  enqueue(work: (instance: Application) => void): void;
+  enqueue(work: (instance: StateMachine) => void): void;
   /**
    * Replaces the instance. Work that is queued meanwhile waits for the new one.
    *
@@ -202,8 +202,8 @@ interface ShadowInstance {
    * @returns the result of `prepare`
    */
   replace<T>(
-    create: () => Application,
-    prepare: (other: Application, before: Application) => Promise<T>,
+    create: () => StateMachine,
+    prepare: (other: StateMachine, before: StateMachine) => Promise<T>,
   ): Promise<T>;
   stop(): void;
   readonly isStopped: boolean;
@@ -214,11 +214,11 @@ const replayDelayMs = 5;
 const maxQueued = 1000;
 
 /** @param caughtUp called when the queue is empty, so that the shadow has the primary's state */
-function createShadowInstance(first: Application, caughtUp: () => void): ShadowInstance {
-  let application: Application | undefined = first;
+function createShadowInstance(first: StateMachine, caughtUp: () => void): ShadowInstance {
+  let application: StateMachine | undefined = first;
   /** The previous instance is reused, because a lagging member also restores snapshots over an old state. */
-  let spare: Application | undefined;
-  let queue: ((instance: Application) => void)[] = [];
+  let spare: StateMachine | undefined;
+  let queue: ((instance: StateMachine) => void)[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
   /** Settles when the replacement is done. */
   let replacing: Promise<unknown> | undefined;

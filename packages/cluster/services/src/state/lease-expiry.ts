@@ -5,7 +5,7 @@
 // - A detached lease (etcd's LeaseGrant, or `client.grant()`) is a session that the store's commands open and renew.
 //   It belongs to no client, and the store maps its 64-bit id to the session (store/state.ts).
 //
-// The leader proposes an `expire` entry here. Each member applies it in machine.ts and calls `Application.ended`, in
+// The leader proposes an `expire` entry here. Each member applies it in machine.ts and calls `StateMachine.ended`, in
 // which the store deletes the attached keys (`endLease`).
 
 import type { Entry, ExpiryCandidate } from '../protocol/entry.js';

@@ -143,7 +143,7 @@ async function drain(chunks: AsyncIterable<unknown>): Promise<void> {
 }
 
 test('the low-disk mode rejects commands that could grow the state, and survives a restart', async () => {
-  const state = withOpenSession({ needsNoRoom: (text) => text === 'forget' });
+  const state = withOpenSession({ allowedWhenDiskFull: (text) => text === 'forget' });
   const short = (isShort: boolean): Uint8Array => encodeEntry({ type: 'room', isShort });
   state.apply(2, short(true));
   expect(applyAndGetResult(state, 3, run(1, 1, 'x'))).toMatchObject({ refused: { code: 'no-room' } });

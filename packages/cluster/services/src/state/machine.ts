@@ -1,11 +1,12 @@
 import { crc32 } from 'node:zlib';
 import { RuntimeError } from '@synod/runtime';
+import { optionalMethods } from '../deprecated.js';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
-import { Refusal, ServiceError } from '../protocol/errors.js';
+import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { maxResultBytes } from '../protocol/messages.js';
 import { type Outcome, type Result, toRejection } from '../protocol/results.js';
-import type { Application, CommandContext, QuestionContext } from './application.js';
+import type { CommandContext, QuestionContext, StateMachine } from './application.js';
 import { type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
 
@@ -15,19 +16,19 @@ export interface SessionStateMachine extends SessionState {
   apply(index: number, entry: Uint8Array): void;
   /** Skips `count` indexes, because the old cluster may have used them and they must not get a second meaning. */
   skip(count: number, cause?: 'restore' | 'force'): void;
-  /** Returns the application's reply. It may throw a `Refusal`. */
+  /** Returns the application's reply. It may throw a `CommandRejectedError`. */
   query(query: unknown): unknown;
   /** Set by the lease expiry, which tracks the remaining TTLs. */
   timeToLive: QuestionContext['timeToLive'];
   /** Whether an entry holds a command that requires the cluster to upgrade first. */
   needsUpgrade(entry: Uint8Array): boolean;
   /**
-   * Subscribes a client to events. See `Application.follow`.
+   * Subscribes a client to events. See `StateMachine.subscribe`.
    *
    * @param end called when the state is replaced, so that the client resubscribes
    * @returns a function that unsubscribes
    */
-  follow(query: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
+  subscribe(query: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
   subscriberCount(): number;
   /** The outcome of an entry that was applied at this index. */
   outcomeOf(index: number, entry: Uint8Array): Outcome;
@@ -40,7 +41,7 @@ export interface SessionStateMachine extends SessionState {
 
 /** Receives notifications from a state machine. It must not change the state. */
 export interface Observer {
-  /** The application has thrown something other than a `Refusal`. */
+  /** The application has thrown something other than a `CommandRejectedError`. */
   onError?(index: number, error: unknown): void;
   onSessionEnded?(session: number, index: number): void;
 }
@@ -52,7 +53,7 @@ export interface Observer {
 const maxCachedResults = 1024;
 const maxCachedResultBytes = 16_777_216;
 
-export function createStateMachine(application: Application, observer: Observer = {}): SessionStateMachine {
+export function createStateMachine(application: StateMachine, observer: Observer = {}): SessionStateMachine {
   const subscribers = createSubscribers(application);
   const state: SessionStateMachine = {
     sessions: new Map(),
@@ -72,7 +73,7 @@ export function createStateMachine(application: Application, observer: Observer 
     query: (query) => application.query(query, { timeToLive: state.timeToLive }),
     timeToLive: (session) => state.sessions.get(session)?.ttl,
     needsUpgrade: (entry) => !state.isUpgraded && needsUpgrade(application, entry),
-    follow: subscribers.follow,
+    subscribe: subscribers.subscribe,
     subscriberCount: subscribers.subscriberCount,
     outcomeOf: (index, entry) => lookUpOutcome(state, index, decodeEntry(entry)),
     snapshot: () => snapshotChunks(encodeSessions(state), application),
@@ -89,7 +90,7 @@ export function createStateMachine(application: Application, observer: Observer 
   return state;
 }
 
-function needsUpgrade(application: Application, bytes: Uint8Array): boolean {
+function needsUpgrade(application: StateMachine, bytes: Uint8Array): boolean {
   const entry = application.needsUpgrade && decodeEntry(bytes);
   try {
     return entry?.type === 'run' && application.needsUpgrade?.(decodeData(entry.command)) === true;
@@ -102,7 +103,7 @@ function needsUpgrade(application: Application, bytes: Uint8Array): boolean {
 /** Creates the function that applies log entries. Nothing else may change the state. */
 function createApplier(
   state: SessionState,
-  application: Application,
+  application: StateMachine,
   observer: Observer,
 ): SessionStateMachine['apply'] {
   const { sessions, ended } = state;
@@ -203,14 +204,15 @@ function subjectSession(entry: Entry | undefined, sessions: SessionState['sessio
 
 /** The event subscribers. When the state is replaced, all of them must resubscribe. */
 function createSubscribers(
-  application: Application,
-): Pick<SessionStateMachine, 'follow' | 'subscriberCount'> & { readonly end: () => void } {
+  application: StateMachine,
+): Pick<SessionStateMachine, 'subscribe' | 'subscriberCount'> & { readonly end: () => void } {
+  const { subscribe } = optionalMethods(application);
   const subscribers = new Set<() => void>();
   return {
-    follow(query, send, end) {
-      const stop = application.follow?.(query, send, end);
+    subscribe(query, send, end) {
+      const stop = subscribe?.(query, send, end);
       if (stop === undefined)
-        throw new Refusal('no-changes', 'this state machine does not support subscriptions.');
+        throw new CommandRejectedError('no-changes', 'this state machine does not support subscriptions.');
       subscribers.add(end);
       return () => {
         subscribers.delete(end);
@@ -231,7 +233,7 @@ function createSubscribers(
  * @returns its encoded `Result`
  */
 function executeCommand(
-  application: Application,
+  application: StateMachine,
   command: Uint8Array,
   { context, isShort }: { readonly context: CommandContext; readonly isShort: boolean },
   observer: Observer,
@@ -242,11 +244,12 @@ function executeCommand(
     // Decode from a copy. The application may mutate the bytes, and the log may still send the original to other
     // members.
     const decoded = decodeData(Buffer.from(command));
-    if (isShort && application.needsNoRoom?.(decoded, context) !== true) throw lowDiskRejection();
+    if (isShort && optionalMethods(application).allowedWhenDiskFull?.(decoded, context) !== true)
+      throw lowDiskRejection();
     const answer = application.apply(decoded, context);
     result = answer instanceof Promise ? rejectAsyncResult(answer) : { answer };
   } catch (error) {
-    if (!(error instanceof Refusal)) observer.onError?.(index, error);
+    if (!(error instanceof CommandRejectedError)) observer.onError?.(index, error);
     result = toRejection(error);
   }
   try {
@@ -260,9 +263,9 @@ function executeCommand(
   }
 }
 
-function lowDiskRejection(): Refusal {
+function lowDiskRejection(): CommandRejectedError {
   const message = 'the disks of the members are nearly full: delete something, or make room on them.';
-  return new Refusal('no-room', message);
+  return new CommandRejectedError('no-room', message);
 }
 
 /** Asynchronous work would run in a different order on each member. */

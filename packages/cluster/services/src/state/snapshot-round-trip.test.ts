@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { list } from '../../test/applications.js';
-import type { Application } from './application.js';
+import type { StateMachine } from './application.js';
 import { checkSnapshotRoundTrip } from './snapshot-round-trip.js';
 
 const snapshotFailed = 'the state machine failed to create a snapshot: ';
@@ -18,6 +18,6 @@ it.each<[string, Record<string, unknown>, string | undefined]>([
   ],
 ])('finds %s', async (_, changes, message) => {
   expect(
-    await checkSnapshotRoundTrip(() => list(changes as Partial<Application<string>>) as Application),
+    await checkSnapshotRoundTrip(() => list(changes as Partial<StateMachine<string>>) as StateMachine),
   ).toEqual(message);
 });

@@ -1,6 +1,6 @@
 import { ServiceError } from '../protocol/errors.js';
 import { withTimeout } from '../util/async.js';
-import type { Application } from './application.js';
+import type { StateMachine } from './application.js';
 import { createStateMachine, restoreMachine } from './machine.js';
 
 /** The initial state is small, so this is ample. */
@@ -12,7 +12,7 @@ const timeoutMs = 1000;
  *
  * @returns the error message, if the round trip fails
  */
-export async function checkSnapshotRoundTrip(create: () => Application): Promise<string | undefined> {
+export async function checkSnapshotRoundTrip(create: () => StateMachine): Promise<string | undefined> {
   try {
     await withTimeout(timeoutMs, copyState(create(), create()), () => undefined);
     return undefined;
@@ -28,8 +28,8 @@ export async function checkSnapshotRoundTrip(create: () => Application): Promise
  * @throws ServiceError if the snapshot cannot be taken or restored
  */
 export async function copyState(
-  from: Application,
-  to: Application,
+  from: StateMachine,
+  to: StateMachine,
   maxBytes: number = Infinity,
 ): Promise<boolean> {
   const buffered: Uint8Array[] = [];

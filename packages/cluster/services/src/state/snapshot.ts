@@ -1,6 +1,6 @@
 import { decodeData, encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
-import type { Application } from './application.js';
+import type { StateMachine } from './application.js';
 import type { SessionState } from './sessions.js';
 
 /** The session table at the start of a snapshot. Its property names are part of the stored format. */
@@ -71,7 +71,7 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
  */
 export function snapshotChunks(
   head: Uint8Array,
-  application: Application,
+  application: StateMachine,
 ): AsyncIterable<Uint8Array | string> {
   const length = Buffer.alloc(4);
   length.writeUInt32BE(head.length);
@@ -99,7 +99,7 @@ export function snapshotChunks(
 }
 
 function startSnapshot(
-  application: Application,
+  application: StateMachine,
 ): Iterator<Uint8Array | string> | AsyncIterator<Uint8Array | string> {
   try {
     const chunks = application.snapshot();

@@ -96,7 +96,7 @@ export type StoreQuestion =
   /** The keys that are attached to a session. */
   | { readonly type: 'lease'; readonly lease: number }
   | { readonly type: 'status' }
-  /** For `follow`: all changes from a revision on, or from now on. */
+  /** For `subscribe`: all changes from a revision on, or from now on. */
   | ({
       readonly type: 'watch';
       readonly revision?: number | undefined;

@@ -1,5 +1,5 @@
 import { maxTtlMs } from '../protocol/entry.js';
-import { Refusal } from '../protocol/errors.js';
+import { CommandRejectedError } from '../protocol/errors.js';
 import type { RangeQuestion, StoreSettings } from './commands.js';
 import type { CommandV2, ComparisonV2 } from './commands-v2.js';
 import { isWithin, type Span } from './keys.js';
@@ -88,7 +88,7 @@ function isV2Condition(condition: unknown): boolean {
  * Parses and validates untrusted input. An invalid command is rejected as a whole, before anything has changed.
  *
  * @param isOld parses like earlier versions, which some members may run, or ran when the command was logged
- * @throws Refusal
+ * @throws CommandRejectedError
  */
 export function parseCommand(input: unknown, settings: StoreSettings, isOld = false): Request {
   const { maxRequestBytes = defaultSettings.maxRequestBytes, maxTxnOps = defaultSettings.maxTxnOps } =
@@ -97,7 +97,7 @@ export function parseCommand(input: unknown, settings: StoreSettings, isOld = fa
   // A low limit must not block the note that raises it.
   const limit = request.type === 'note' ? defaultSettings.maxRequestBytes : maxRequestBytes;
   if (requestBytes(request) <= limit) return request;
-  throw new Refusal('too-large', `a request may have ${limit} bytes: send less at a time.`);
+  throw new CommandRejectedError('too-large', `a request may have ${limit} bytes: send less at a time.`);
 }
 
 function parseRequest(command: Fields, isOld: boolean, maxTxnOps: number): Request {
@@ -156,13 +156,13 @@ function parseTransaction(
 ): Transaction {
   if (depth >= maxTxnDepth || seen.count > seen.max) {
     const message = `transactions may be ${maxTxnDepth} deep, and have ${seen.max} entries in all.`;
-    throw new Refusal('too-many-operations', message);
+    throw new CommandRejectedError('too-many-operations', message);
   }
   const listOf = (name: string): readonly unknown[] => {
     const list = command[name] ?? [];
     if (!Array.isArray(list)) throw badRequest(path + name, 'is no list');
     if (list.length <= maxOps) return list;
-    throw new Refusal('too-many-operations', `${path}${name} may have ${maxOps} entries.`);
+    throw new CommandRejectedError('too-many-operations', `${path}${name} may have ${maxOps} entries.`);
   };
   // As in etcd, the longest list of a transaction counts against the limit of those nested in it.
   const lengths = ['compare', 'success', 'failure'].map((name) => [command[name] ?? []].flat().length);
@@ -182,7 +182,7 @@ function parseTransaction(
 /**
  * Returns the keys that operations may put, and the spans that they may delete.
  *
- * @throws Refusal if one execution may write a key twice, because a revision cannot order two writes of a key
+ * @throws CommandRejectedError if one execution may write a key twice, because a revision cannot order two writes of a key
  */
 function collectWrites(operations: readonly Operation[]): {
   readonly put: Set<string>;
@@ -206,7 +206,8 @@ function collectWrites(operations: readonly Operation[]): {
       for (const span of inner.deleted) spans.push(span);
     }
     const isDuplicate = keys.some((key) => put.has(key) || isDeleted(key)) || spans.some(hasPut);
-    if (isDuplicate) throw new Refusal('duplicate-key', 'a transaction may write each key once.');
+    if (isDuplicate)
+      throw new CommandRejectedError('duplicate-key', 'a transaction may write each key once.');
     for (const key of keys) put.add(key);
     for (const span of spans) {
       if (span.to === undefined) deletedKeys.add(span.from);

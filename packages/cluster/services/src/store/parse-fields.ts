@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { Refusal } from '../protocol/errors.js';
+import { CommandRejectedError } from '../protocol/errors.js';
 import { type Span, toBinaryString, toSpan } from './keys.js';
 
 /**
@@ -78,6 +78,6 @@ export function parseEnum<T>(value: unknown, allowed: readonly T[], name: string
   throw badRequest(name, `must be one of ${allowed.join(' ')}`);
 }
 
-export function badRequest(field: string, problem: string): Refusal {
-  return new Refusal('bad-request', `${field} ${problem}.`);
+export function badRequest(field: string, problem: string): CommandRejectedError {
+  return new CommandRejectedError('bad-request', `${field} ${problem}.`);
 }

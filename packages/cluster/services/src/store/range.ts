@@ -1,4 +1,4 @@
-import { Refusal } from '../protocol/errors.js';
+import { CommandRejectedError } from '../protocol/errors.js';
 import type { KeyValue, RangeReply } from './commands.js';
 import { changedItem, changeFrom, itemBefore, revisionOf } from './history.js';
 import {
@@ -20,22 +20,25 @@ import { fromBinaryString, type Span } from './keys.js';
 import type { Range } from './parse-command.js';
 import type { State } from './state.js';
 
-/** Rejects a revision that is compacted or in the future. @throws Refusal */
+/** Rejects a revision that is compacted or in the future. @throws CommandRejectedError */
 export function checkRevision({ revision, compacted }: State, requested: number): void {
   if (requested > revision)
-    throw new Refusal(
+    throw new CommandRejectedError(
       'future-revision',
       `the store is at revision ${revision}: there is no ${requested} yet.`,
     );
   if (requested !== 0 && requested < compacted)
-    throw new Refusal('compacted', `revision ${requested} is forgotten: the oldest one is ${compacted}.`);
+    throw new CommandRejectedError(
+      'compacted',
+      `revision ${requested} is forgotten: the oldest one is ${compacted}.`,
+    );
 }
 
 /**
  * Checks the revision of a read. Revisions that a restore skipped are rejected too: the old cluster may have used them
  * for changes that the backup lacks.
  *
- * @throws Refusal
+ * @throws CommandRejectedError
  */
 export function checkReadable(state: State, requested: number): void {
   checkRevision(state, requested);
@@ -44,7 +47,7 @@ export function checkReadable(state: State, requested: number): void {
   if (requested <= 1 || requested >= restoredAt) return;
   const next = changeFrom(history, requested);
   if (next < history.end && revisionOf(history, next) <= requested + 1) return;
-  throw new Refusal(
+  throw new CommandRejectedError(
     'compacted',
     `revision ${requested} is not in the backup from which the store was restored.`,
   );
@@ -64,13 +67,13 @@ export function createResultBudget(isLarge = false): ResultBudget {
 
 const minItemBytes = sizeOf({ key: '', value: '' });
 
-/** @throws Refusal if the item exceeds the budget */
+/** @throws CommandRejectedError if the item exceeds the budget */
 export function chargeBudget(budget: ResultBudget, size: number): void {
   // With a raised request limit, one value can exceed the response limit. It must still be readable.
   const isFirst = budget.remainingBytes === budget.totalBytes;
   budget.remainingBytes -= size;
   if (budget.remainingBytes >= 0 || isFirst || size === 0) return;
-  throw new Refusal(
+  throw new CommandRejectedError(
     'too-large',
     `the answer would have more than ${budget.totalBytes} bytes: set a limit, and go on after the last key.`,
   );

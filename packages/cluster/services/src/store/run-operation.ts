@@ -1,4 +1,4 @@
-import { Refusal } from '../protocol/errors.js';
+import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext } from '../state/application.js';
 import type { KeyValue, StoreAnswer } from './commands.js';
 import { historyBytes } from './history.js';
@@ -26,7 +26,7 @@ type Step =
  * Runs an operation. The operations of a transaction run in order, and each sees the effects of earlier ones. All
  * changes share one revision.
  *
- * @throws Refusal before it changes anything
+ * @throws CommandRejectedError before it changes anything
  */
 export function runOperation(
   state: State,
@@ -38,10 +38,13 @@ export function runOperation(
   const cost = { budget, growth: 0, written: 0, visits: 0, isOpen };
   const step = plan(state, operation, cost);
   if (cost.growth > 0 && bytes + cost.growth > quota)
-    throw new Refusal('no-space', `the store is full (${quota} bytes): delete keys, or raise its quota.`);
+    throw new CommandRejectedError(
+      'no-space',
+      `the store is full (${quota} bytes): delete keys, or raise its quota.`,
+    );
   const isFull = cost.written > 0 && bytes + historyBytes(state.history) + cost.written > quota;
   if (isFull && state.settings.autoCompaction === false)
-    throw new Refusal(
+    throw new CommandRejectedError(
       'no-space',
       `the store is full (${quota} bytes): compact its history, or raise its quota.`,
     );
@@ -55,8 +58,11 @@ export function runOperation(
   return result;
 }
 
-export function leaseNotFound(lease: number | string): Refusal {
-  return new Refusal('lease-not-found', `there is no lease ${lease}: it has ended, or never began.`);
+export function leaseNotFound(lease: number | string): CommandRejectedError {
+  return new CommandRejectedError(
+    'lease-not-found',
+    `there is no lease ${lease}: it has ended, or never began.`,
+  );
 }
 
 /** The remaining budget of the response, and the bytes by which the store grows. */
@@ -70,7 +76,7 @@ interface PlanCost {
   readonly isOpen: CommandContext['isOpen'];
 }
 
-/** Plans an operation against the state before the command. @throws Refusal if it cannot be executed */
+/** Plans an operation against the state before the command. @throws CommandRejectedError if it cannot be executed */
 function plan(state: State, operation: Operation, cost: PlanCost, isNested = false): Step {
   const { live, slabs } = state;
   switch (operation.type) {
@@ -102,7 +108,7 @@ function plan(state: State, operation: Operation, cost: PlanCost, isNested = fal
  */
 const maxVisits = 2_000_000;
 
-/** @throws Refusal */
+/** @throws CommandRejectedError */
 function countVisits(
   { live }: State,
   { compare: conditions, success, failure }: Transaction,
@@ -115,14 +121,20 @@ function countVisits(
   );
   for (const { span } of [...conditions, ...searches]) cost.visits += countItems(live, span);
   if (cost.visits <= maxVisits) return;
-  throw new Refusal('too-much-work', `transactions within others may go through ${maxVisits} keys in all.`);
+  throw new CommandRejectedError(
+    'too-much-work',
+    `transactions within others may go through ${maxVisits} keys in all.`,
+  );
 }
 
 function planPut({ live, slabs: { arrays }, grants }: State, put: Put, cost: PlanCost): Step {
   const { key, prevKv } = put;
   const old = getItem(live, key);
   if (old === 0 && (put.value === undefined || put.lease === 'keep'))
-    throw new Refusal('key-not-found', 'a key that does not exist can keep neither its value nor its lease.');
+    throw new CommandRejectedError(
+      'key-not-found',
+      'a key that does not exist can keep neither its value nor its lease.',
+    );
   const requestedLease = put.lease === 'keep' ? numberOf(arrays, old, 'lease') : put.lease;
   const lease = typeof requestedLease === 'string' ? grants.get(requestedLease)?.session : requestedLease;
   if (lease === undefined || (lease !== 0 && !cost.isOpen(lease))) throw leaseNotFound(requestedLease);

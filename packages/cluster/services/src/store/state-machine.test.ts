@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { Refusal } from '../protocol/errors.js';
+import { CommandRejectedError } from '../protocol/errors.js';
 import type { RangeReply, StoreAnswer, StoreCommand, WatchReply } from './commands.js';
 import { prefixEnd } from './keys.js';
 import { store } from './state-machine.js';
@@ -21,7 +21,7 @@ function rejectionOf(work: () => unknown): unknown {
   try {
     return work();
   } catch (error) {
-    return error instanceof Refusal ? `${error.code}: ${error.message}` : error;
+    return error instanceof CommandRejectedError ? `${error.code}: ${error.message}` : error;
   }
 }
 
@@ -35,7 +35,7 @@ describe('the store', () => {
       put('a'),
       { type: 'txn', failure: [put('a')] },
     ];
-    expect(found.map((command) => kvStore.needsNoRoom?.(command as StoreCommand))).toEqual([
+    expect(found.map((command) => kvStore.allowedWhenDiskFull?.(command as StoreCommand))).toEqual([
       true,
       true,
       false,
@@ -126,7 +126,7 @@ describe('the store', () => {
     const kvStore = store();
     apply(kvStore, { type: 'quota', history: 250 * 30 });
     let lastRevision = 0;
-    kvStore.follow?.({ type: 'watch', key: bytes('quiet') }, (event) => {
+    kvStore.subscribe?.({ type: 'watch', key: bytes('quiet') }, (event) => {
       lastRevision = event.revision;
       return true;
     });
@@ -134,7 +134,7 @@ describe('the store', () => {
     for (let i = 0; i < 200; i += 1) {
       apply(kvStore, put('busy'));
       const next = { type: 'watch', key: bytes('quiet'), revision: lastRevision + 1 } as const;
-      const rejection = rejectionOf(() => void kvStore.follow?.(next, () => false));
+      const rejection = rejectionOf(() => void kvStore.subscribe?.(next, () => false));
       if (rejection !== undefined) rejections.push(rejection);
     }
     expect(rejections).toEqual([]);
@@ -159,7 +159,7 @@ describe('the store', () => {
         expected.map((revision) => [revision, `${revision}`]),
       );
       const received: number[] = [];
-      member.follow?.(
+      member.subscribe?.(
         { ...all, type: 'watch', revision: compacted },
         ({ revision }) => received.push(revision) > 0,
       );
@@ -195,7 +195,7 @@ describe('the store', () => {
       const past = member.query({ ...all, revision: 14, keysOnly: true }) as RangeReply;
       expect(past.kvs.map(({ key }) => String(key))).toEqual(keys.filter((key) => key !== 'k0500'));
       const received: unknown[] = [];
-      member.follow?.({ ...bulk, type: 'watch', revision: 15 }, (reply) => {
+      member.subscribe?.({ ...bulk, type: 'watch', revision: 15 }, (reply) => {
         const { revision, events } = reply as WatchReply;
         return received.push([revision, events.length, String(events[0]?.kv.key)]) > 0;
       });
@@ -209,7 +209,7 @@ describe('the store', () => {
 
   it('applies a command although a watcher throws', () => {
     const kvStore = store();
-    kvStore.follow?.({ ...all, type: 'watch' }, ({ revision }) => {
+    kvStore.subscribe?.({ ...all, type: 'watch' }, ({ revision }) => {
       if (revision > 1) throw new Error('the connection is closed');
       return true;
     });

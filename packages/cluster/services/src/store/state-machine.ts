@@ -1,5 +1,5 @@
-import { Refusal } from '../protocol/errors.js';
-import type { Application, CommandContext, QuestionContext } from '../state/application.js';
+import { CommandRejectedError } from '../protocol/errors.js';
+import type { CommandContext, QuestionContext, StateMachine } from '../state/application.js';
 import type { Bytes, StoreAnswer, StoreCommand, StoreQuestion, StoreReply, StoreSize } from './commands.js';
 import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
 import { firstNeeded, freeCompacted, historyBytes } from './history.js';
@@ -25,7 +25,7 @@ import { createWatchRegistry } from './watch/registry.js';
  * Creates an empty key-value store with etcd's semantics. Pass it to `replicate`, or use it directly in a test.
  * `synod serve` runs it.
  */
-export function store(): Application<StoreCommand, StoreAnswer, StoreQuestion, StoreReply> {
+export function store(): StateMachine<StoreCommand, StoreAnswer, StoreQuestion, StoreReply> {
   return storeV2() as ReturnType<typeof store>;
 }
 
@@ -40,7 +40,7 @@ const freedPerTurn = 2000;
  *
  * @param onFormatChange called when a command makes the state unreadable for earlier versions
  */
-export function storeV2(onFormatChange?: () => void): Application<CommandV2, ResultV2, QueryV2, ReplyV2> {
+export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, ResultV2, QueryV2, ReplyV2> {
   let state = new State();
   const registry = createWatchRegistry();
   let freeing: NodeJS.Immediate | undefined;
@@ -58,6 +58,8 @@ export function storeV2(onFormatChange?: () => void): Application<CommandV2, Res
     trimHistory(state);
     freeLater();
   };
+  const subscribe = (query: unknown, send: (event: StoreReply) => boolean, end?: () => void): (() => void) =>
+    registry.subscribe(state, query, send, end);
   return {
     apply(command, context) {
       const { revision, settings } = state;
@@ -74,12 +76,13 @@ export function storeV2(onFormatChange?: () => void): Application<CommandV2, Res
         onFormatChange?.();
       return result;
     },
-    needsNoRoom: (command, context) =>
-      cannotGrowStore(parseObject(command, 'The command'), context?.isOld === true),
+    allowedWhenDiskFull,
+    needsNoRoom: allowedWhenDiskFull,
     needsUpgrade: (command) => usesV2Features(command),
     query: (query: unknown, context) =>
       query === stateQuery ? (state as never) : runQuery(state, parseObject(query, 'The query'), context),
-    follow: (query, send, end) => registry.follow(state, query, send, end),
+    subscribe,
+    follow: subscribe,
     snapshot: () => takeSnapshot(state),
     async restore(chunks) {
       state = await readSnapshot(chunks);
@@ -159,9 +162,12 @@ function runQuery(state: State, fields: Fields, context: QuestionContext | undef
     case 'retention':
       return queryRetention(state, fields['keep'] == null ? Infinity : parseUnsigned(fields, 'keep', ''));
     case 'watch':
-      throw new Refusal('bad-request', 'a watch cannot be run as a query. Subscribe to it with follow().');
+      throw new CommandRejectedError(
+        'bad-request',
+        'a watch cannot be run as a query. Subscribe to it with subscribe().',
+      );
     default:
-      throw new Refusal('bad-request', 'unknown query type.');
+      throw new CommandRejectedError('bad-request', 'unknown query type.');
   }
 }
 
@@ -192,7 +198,7 @@ const maxNotesLength = 1_048_576;
 /**
  * Executes a parsed command. It rejects the command before it changes anything.
  *
- * @throws Refusal, which is a result: members of different versions compare their results, so its message must never
+ * @throws CommandRejectedError, which is a result: members of different versions compare their results, so its message must never
  * change
  */
 function runCommand(state: State, request: Request, context: CommandContext, isLarge: boolean): ResultV2 {
@@ -201,7 +207,7 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
     case 'compact': {
       const { revision } = request;
       if (revision <= state.compacted)
-        throw new Refusal('compacted', `the store has forgotten revision ${revision} already.`);
+        throw new CommandRejectedError('compacted', `the store has forgotten revision ${revision} already.`);
       checkRevision(state, revision);
       compact(state, revision);
       return { type: 'compact', revision: state.revision };
@@ -214,7 +220,8 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
       return { type: 'quota', revision: state.revision };
     case 'grant': {
       const { id, ttl } = request;
-      if (state.grants.has(id)) throw new Refusal('lease-exists', `there is a lease ${id} already.`);
+      if (state.grants.has(id))
+        throw new CommandRejectedError('lease-exists', `there is a lease ${id} already.`);
       sessions?.open(ttl);
       addGrant(state, id, { session: index, ttl });
       return { type: 'grant', revision: state.revision, ttl };
@@ -234,11 +241,19 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
       const { name, text } = request;
       if (text === undefined) state.notes.delete(name);
       else if ([...state.notes, [name, text]].join().length <= maxNotesLength) state.notes.set(name, text);
-      else throw new Refusal('too-large', `all notes together may have ${maxNotesLength} characters.`);
+      else
+        throw new CommandRejectedError(
+          'too-large',
+          `all notes together may have ${maxNotesLength} characters.`,
+        );
       state.settings = settingsIn(state.notes);
       return { type: 'note', revision: state.revision };
     }
     default:
       return runOperation(state, request, createResultBudget(isLarge), isOpen);
   }
+}
+
+function allowedWhenDiskFull(command: unknown, context?: CommandContext): boolean {
+  return cannotGrowStore(parseObject(command, 'The command'), context?.isOld === true);
 }

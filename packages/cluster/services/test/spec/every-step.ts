@@ -1,6 +1,6 @@
 import { type Adapter, driveBehaviours, generateBehaviours, openSpecification } from '@synod/conformance';
 import { expect } from 'vitest';
-import type { Application } from '../../src/state/application.js';
+import type { StateMachine } from '../../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 
 /**
@@ -23,7 +23,7 @@ export async function expectEveryStep(name: string, adapter: Adapter): Promise<v
 /** A copy of the state machine that was restored from its snapshot. */
 export async function restored(
   state: SessionStateMachine,
-  application: Application,
+  application: StateMachine,
 ): Promise<SessionStateMachine> {
   const other = createStateMachine(application);
   async function* bytes(): AsyncGenerator<Uint8Array, void, undefined> {

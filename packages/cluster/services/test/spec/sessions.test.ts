@@ -1,7 +1,7 @@
 import { it } from 'vitest';
 import { decodeData } from '../../src/protocol/data.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
-import type { Application } from '../../src/state/application.js';
+import type { StateMachine } from '../../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 import { list, run } from '../applications.js';
 import { expectEveryStep, restored } from './every-step.js';
@@ -22,7 +22,7 @@ const entries: { readonly [action: string]: (...params: number[]) => Uint8Array 
 };
 
 it('the state machine takes every step of Sessions.tla, and no other', async () => {
-  const application = list as unknown as () => Application;
+  const application = list as unknown as () => StateMachine;
   let state: SessionStateMachine;
   let index = 0;
   let observed = {};

@@ -1,9 +1,9 @@
 import { it } from 'vitest';
 import { decodeData } from '../../src/protocol/data.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
-import { Refusal } from '../../src/protocol/errors.js';
+import { CommandRejectedError } from '../../src/protocol/errors.js';
 import type { Result } from '../../src/protocol/results.js';
-import type { Application } from '../../src/state/application.js';
+import type { StateMachine } from '../../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 import type { KeyValue, Operation, RangeReply, StoreAnswer, StoreCommand } from '../../src/store/commands.js';
 import { store } from '../../src/store/state-machine.js';
@@ -49,7 +49,7 @@ function commandOf(action: string, [first = 0, second = 0]: readonly number[], n
 
 /** The store in its state machine, with a client session and one session for each lease. */
 class StoreDriver {
-  #machine: SessionStateMachine = createStateMachine(store() as Application);
+  #machine: SessionStateMachine = createStateMachine(store() as StateMachine);
   readonly #client: number;
   #index = 0;
   #sequence = 0;
@@ -81,7 +81,7 @@ class StoreDriver {
   }
 
   async restore(): Promise<void> {
-    this.#machine = await restored(this.#machine, store() as Application);
+    this.#machine = await restored(this.#machine, store() as StateMachine);
   }
 
   get revision(): number {
@@ -95,7 +95,7 @@ class StoreDriver {
       const { kvs } = this.#machine.query(query) as RangeReply;
       return keys.map((key) => toSpecValue(kvs.find((kv) => bytes(key).equals(kv.key))));
     } catch (error) {
-      if (error instanceof Refusal && error.code === 'compacted') return undefined;
+      if (error instanceof CommandRejectedError && error.code === 'compacted') return undefined;
       throw error;
     }
   }

@@ -51,7 +51,7 @@ describe('a watch', () => {
     const replies = [5, 5, 7, 7, 9].map((revision, i) => ({ revision, events: i === 2 ? [change] : [] }));
     const service = {
       read: () => Promise.reject(new Error('unexpected read')),
-      async *follow() {
+      async *subscribe() {
         yield* replies;
       },
     } as unknown as StoreService;
@@ -71,7 +71,7 @@ describe('a watch', () => {
 
   it('says how to recover from a revision that is too large to send', async () => {
     const service = {
-      async *follow() {
+      async *subscribe() {
         yield { revision: 7, events: [] };
         throw new ServiceError('too-large', 'the result is 67888923 bytes, which exceeds the limit.');
       },

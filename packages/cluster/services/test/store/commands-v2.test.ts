@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { type RangeOptions, type RangeReply, Refusal, store } from '../../src/index.js';
+import { CommandRejectedError, type RangeOptions, type RangeReply, store } from '../../src/index.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
 import type { AnyRange } from '../../src/store/commands-v2.js';
 import { readWholeRange, withBounds } from '../../src/store/pagination.js';
@@ -125,7 +125,7 @@ it('assembles the same result from pages as a single read returns, despite concu
       const expected = kvStore.query(range);
       const read = async (query: AnyRange) => {
         const reply = kvStore.query(query) as RangeReply;
-        if (reply.kvs.length > 2) throw new Refusal('too-large', '');
+        if (reply.kvs.length > 2) throw new CommandRejectedError('too-large', '');
         put([5, 9]);
         return reply;
       };

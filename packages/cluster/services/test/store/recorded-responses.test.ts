@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Refusal, type StoreCommand, type StoreQuestion, store } from '@synod/services';
+import { CommandRejectedError, type StoreCommand, type StoreQuestion, store } from '@synod/services';
 import { expect, it } from 'vitest';
 import { type Json, normalizeResponse, requests } from './etcd-requests.js';
 
@@ -96,7 +96,7 @@ it('responds as etcd does', { timeout: 60_000 }, async () => {
       if (path === 'range') return kvStore.query(request as StoreQuestion);
       return kvStore.apply(request as StoreCommand, { index: 1, session: 1, isOpen: () => false });
     } catch (error) {
-      return error instanceof Refusal ? error.code : error;
+      return error instanceof CommandRejectedError ? error.code : error;
     }
   };
   expect(steps.length).toBe(800);

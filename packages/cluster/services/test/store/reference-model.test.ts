@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type KeyRange, Refusal, type StoreReply, type WatchReply } from '../../src/index.js';
+import { CommandRejectedError, type KeyRange, type StoreReply, type WatchReply } from '../../src/index.js';
 import type { CommandV2 } from '../../src/store/commands-v2.js';
 import { storeV2 as store } from '../../src/store/state-machine.js';
 import { type Step, step } from './arbitraries.js';
@@ -98,7 +98,7 @@ function attempt(work: () => unknown): unknown {
   try {
     return work();
   } catch (error) {
-    if (error instanceof Refusal) return error.code;
+    if (error instanceof CommandRejectedError) return error.code;
     throw error;
   }
 }
@@ -130,7 +130,7 @@ class Watcher {
     this.isSubscribed = true;
     const query = { type: 'watch', ...this.spec.range, revision: this.next, prevKv: true } as const;
     const rejection = attempt(
-      () => void this.member.follow?.(query, (event) => this.onReply(event as WatchReply)),
+      () => void this.member.subscribe?.(query, (event) => this.onReply(event as WatchReply)),
     );
     this.isCompacted = rejection === 'compacted';
     expectSame(this.isCompacted, this.next < this.model.compacted);

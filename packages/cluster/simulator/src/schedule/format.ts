@@ -1,4 +1,4 @@
-import { type Cluster, clusterProblems, type Learning, type Quorums } from '@synod/roles';
+import { type Cluster, type Learning, type Quorums, validateCluster } from '@synod/roles';
 import { ScheduleError } from '../errors.js';
 import type { MachineMove } from '../simulation/node.js';
 import { expectString, type FieldReader, fieldReader } from './field-reader.js';
@@ -139,7 +139,7 @@ function checkCluster(cluster: Cluster, line: number): void {
     const limits = `at most ${maxAcceptors} acceptors, ${maxNodes} proposers and ${maxNodes} learners`;
     throw new ScheduleError('limit', `the cluster is too large: the simulator supports ${limits}.`, line);
   }
-  const problem = clusterProblems(cluster)[0];
+  const problem = validateCluster(cluster)[0];
   if (problem !== undefined) throw new ScheduleError('cluster', `invalid cluster: ${problem}`, line);
 }
 

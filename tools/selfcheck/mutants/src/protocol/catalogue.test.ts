@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { clusterProblems } from '@synod/roles';
+import { validateCluster } from '@synod/roles';
 import { parse } from 'acorn';
 import { describe, expect, it } from 'vitest';
 import { packageFolder } from '../compiled-source.js';
@@ -55,7 +55,7 @@ describe('the catalogue of seeded bugs', () => {
   });
 
   it('uses only valid cluster configurations', () => {
-    for (const { id, scenario } of all) expect(clusterProblems(scenario.cluster), id).toEqual([]);
+    for (const { id, scenario } of all) expect(validateCluster(scenario.cluster), id).toEqual([]);
   });
 });
 

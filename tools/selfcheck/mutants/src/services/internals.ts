@@ -1,4 +1,4 @@
-import type { Application, ClientSession, Send, SessionOptions, StoreClient } from '@synod/services';
+import type { ClientSession, Send, SessionOptions, StateMachine, StoreClient } from '@synod/services';
 
 /** The compiled files of `@synod/services` that the checks need in addition to its index. */
 export const internalFiles = [
@@ -18,7 +18,7 @@ export interface ServiceInternals {
   readonly replicate: typeof import('@synod/services').replicate;
   readonly store: typeof import('@synod/services').store;
   readonly openSession: (send: Send, options: SessionOptions) => Promise<ClientSession>;
-  readonly createStateMachine: (application: Application) => Machine;
+  readonly createStateMachine: (application: StateMachine) => Machine;
   readonly encodeEntry: (entry: Entry) => Uint8Array;
   readonly createLeaseExpiry: (options: {
     readonly sessions: ReadonlyMap<number, { readonly ttl: number; readonly activity: number }>;
@@ -57,7 +57,7 @@ export interface MemberConnection {
 export interface Machine {
   apply(index: number, entry: Uint8Array): void;
   query(question: unknown): unknown;
-  follow(question: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
+  subscribe(question: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
   outcomeOf(index: number, entry: Uint8Array): Awaited<ReturnType<Send>>;
   readonly sessions: ReadonlyMap<number, { readonly activity: number }>;
   snapshot(): AsyncIterable<Uint8Array | string>;

@@ -36,7 +36,7 @@ const addresses = { a1: 'a1:1', a2: 'a2:1', a3: 'a3:1' };
 /** @param electionTimeout the range of the election timeout, in ticks */
 async function openCluster(
   { replicate, store, createMemberConnection }: ServiceInternals,
-  electionTimeout = { least: 6, most: 12 },
+  electionTimeout = { min: 6, max: 12 },
 ): Promise<Cluster> {
   const ids = Object.keys(addresses);
   let partitioned: string | undefined;
@@ -52,7 +52,7 @@ async function openCluster(
         members: addresses,
         transport,
         tick: 10,
-        timing: { patience: electionTimeout },
+        timing: { electionTimeout },
       });
     }),
   );
@@ -145,7 +145,7 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
    * client that confirms its reads with a second member must not get stale data.
    */
   async 'a leader that was replaced'(parts) {
-    const cluster = await openCluster(parts, { least: 6, most: 60 });
+    const cluster = await openCluster(parts, { min: 6, max: 60 });
     const reads = parts.createQuorumReader((address) => cluster.dial(address));
     const links: MemberConnection[] = [];
     const read = async (link: MemberConnection): Promise<string | undefined> =>

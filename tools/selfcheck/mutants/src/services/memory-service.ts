@@ -57,8 +57,8 @@ export function createMemoryService(
       queries.push(question);
       return decodeResult(encodeData({ answer: member.query(question) }));
     },
-    follow: (question: () => unknown, signal?: AbortSignal) =>
-      changes((onEvent) => member.follow(question(), onEvent, () => {}), signal),
+    subscribe: (question: () => unknown, signal?: AbortSignal) =>
+      changes((onEvent) => member.subscribe(question(), onEvent, () => {}), signal),
     openSession: (ttl: number) => openSession(send, { ttl, timeout }),
     close: async () => (await session).close(),
   };
@@ -87,13 +87,13 @@ export async function* toByteChunks(
 
 /** Adapts a subscription to an async iterator. */
 async function* changes(
-  follow: (onEvent: (event: unknown) => boolean) => () => void,
+  subscribe: (onEvent: (event: unknown) => boolean) => () => void,
   signal?: AbortSignal,
 ): AsyncGenerator<unknown, void, undefined> {
   const pending: unknown[] = [];
   let wake = noop;
   signal?.addEventListener('abort', () => wake());
-  const stop = follow((event) => {
+  const stop = subscribe((event) => {
     pending.push(event);
     wake();
     return true;

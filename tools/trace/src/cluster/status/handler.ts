@@ -13,9 +13,9 @@ export interface StatusOptions extends StoreOptions {
 /** Runs `synod status`. @returns 0 if the cluster is healthy, and 1 if it has a problem */
 export function statusCommand(options: StatusOptions, color: boolean): Promise<number> {
   return withMembers(options, async (addresses, client) => {
-    const { askMembers } = await import('@synod/services');
+    const { getMemberStatuses } = await import('@synod/services');
     const poll = async (): Promise<ClusterHealth> =>
-      assessHealth(await askMembers(addresses, client), connectionFlags(options));
+      assessHealth(await getMemberStatuses(addresses, client), connectionFlags(options));
     if (options.watch === true) return watch(poll, options.json === true, colours(color));
     const health = await poll();
     if (health.exitCode === 2) {

@@ -25,7 +25,7 @@ async function runReconfiguration(): Promise<void> {
         data: memoryLogDisk(),
         trace: traces,
         tick: 10,
-        timing: { outcome: 3000 },
+        timing: { requestTimeout: 3000 },
         snapshot: () => ['no state'],
       }),
     ),

@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Application } from '../../state/application.js';
+import type { StateMachine } from '../../state/application.js';
 import { createStateMachine as machineFor } from '../../state/machine.js';
 import type { KeyValue } from '../../store/commands.js';
 import type { CommandV2, OperationV2, ResultV2 } from '../../store/commands-v2.js';
@@ -29,7 +29,7 @@ const context = { index: 1, session: 1, isOpen: () => true };
 /** A member without a log or sockets. Its clients read responses unless they are started as stalled. */
 function createMember(maxBytes?: number) {
   const store = storeV2();
-  const machine = machineFor(store as Application);
+  const machine = machineFor(store as StateMachine);
   machine.isUpgraded = true;
   let index = 0;
   const service = {

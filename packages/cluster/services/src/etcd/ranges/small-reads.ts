@@ -45,7 +45,7 @@ function ifSmall<Reply>(
   }
 }
 
-/** @returns undefined if the range is large @throws Refusal */
+/** @returns undefined if the range is large @throws CommandRejectedError */
 export function readSmallRange(state: State, range: Range, maxBytes?: number): RangeReply | undefined {
   checkReadable(state, range.revision);
   return ifSmall(state, [range], (budget) => queryRange(state, range, budget), maxBytes);

@@ -1,5 +1,5 @@
 import { RuntimeError } from '@synod/runtime';
-import { Refusal, ServiceError } from '../../protocol/errors.js';
+import { CommandRejectedError, ServiceError } from '../../protocol/errors.js';
 
 /** The gRPC status codes in use, each with the HTTP status that the gateway maps it to. */
 const codes = {
@@ -91,7 +91,9 @@ const timeoutCodes: ReadonlySet<string> = new Set(['not-executed', 'outcome-unkn
 /** Converts any error to the form that an etcd client expects. */
 export function asEtcdError(error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
-  if (!(error instanceof Refusal || error instanceof ServiceError || error instanceof RuntimeError))
+  if (
+    !(error instanceof CommandRejectedError || error instanceof ServiceError || error instanceof RuntimeError)
+  )
     return new EtcdError('internal', `synod: ${String(error)}`);
   const { code, message } = error;
   if (code in etcdErrors) return etcdError(code as keyof typeof etcdErrors);

@@ -29,24 +29,24 @@ export interface MemberReport {
   readonly problem?: string;
 }
 
-export interface AskOptions extends Omit<ChannelOptions, 'limits' | 'connectTimeout' | 'admin'> {
+export interface MemberStatusOptions extends Omit<ChannelOptions, 'limits' | 'connectTimeout' | 'admin'> {
   /** The timeout for each member, in milliseconds. */
   readonly timeout: number;
 }
 
-const optionKinds: Kinds<AskOptions> = { timeout: 'time', cluster: 'text', tls: 'object' };
+const optionKinds: Kinds<MemberStatusOptions> = { timeout: 'time', cluster: 'text', tls: 'object' };
 
 /**
  * Requests the status of all members concurrently: those at the given addresses, and every member that they list.
  *
  * @returns one report per member, sorted by id
  */
-export async function askMembers(
+export async function getMemberStatuses(
   addresses: readonly string[],
-  askOptions: AskOptions,
+  statusOptions: MemberStatusOptions,
 ): Promise<readonly MemberReport[]> {
-  checkOptions(askOptions, optionKinds, 'askMembers');
-  const { timeout, ...channel } = askOptions;
+  checkOptions(statusOptions, optionKinds, 'getMemberStatuses');
+  const { timeout, ...channel } = statusOptions;
   const options = { ...channel, connectTimeout: timeout, admin: true };
   const getLogStatus = async (address: string): Promise<LogStatus> => {
     const client = await connectLog(address, { ...options, requestTimeout: timeout });

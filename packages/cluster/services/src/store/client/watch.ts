@@ -21,7 +21,7 @@ export class CompactedError extends ServiceError {
   }
 }
 
-type Service = Pick<ServiceClient<unknown, unknown, StoreQuestion, object>, 'read' | 'follow'>;
+type Service = Pick<ServiceClient<unknown, unknown, StoreQuestion, object>, 'read' | 'subscribe'>;
 
 const optionKinds: Kinds<WatchOptions> = {
   revision: 'number',
@@ -48,7 +48,7 @@ export function watch(
   const cursor = { next: 0 };
   const query = (): StoreQuestion => ({ type: 'watch', ...range, revision: cursor.next, prevKv });
   // Subscribe now too, which binds the watch to this cluster: its revisions are meaningless in a later one.
-  return changesFrom(service, service.follow(query, signal), cursor, startRevision, options);
+  return changesFrom(service, service.subscribe(query, signal), cursor, startRevision, options);
 }
 
 async function* changesFrom(

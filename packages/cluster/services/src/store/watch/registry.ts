@@ -1,4 +1,4 @@
-import { Refusal } from '../../protocol/errors.js';
+import { CommandRejectedError } from '../../protocol/errors.js';
 import { changeFrom } from '../history.js';
 import { itemAt, keyOf } from '../items.js';
 import { getItem } from '../key-index.js';
@@ -31,9 +31,9 @@ import {
 export interface WatchRegistry {
   /**
    * @param end called when the client must resubscribe
-   * @throws Refusal if the query is invalid, or its revision is compacted
+   * @throws CommandRejectedError if the query is invalid, or its revision is compacted
    */
-  follow(state: State, query: unknown, send: Watcher['send'], end?: () => void): () => void;
+  subscribe(state: State, query: unknown, send: Watcher['send'], end?: () => void): () => void;
   /** Delivers the new revision, if there is one. It runs after each command. */
   notify(state: State, isNew: boolean): void;
   clear(): void;
@@ -53,7 +53,7 @@ export function createWatchRegistry(): WatchRegistry {
     singleKeys: createUnsyncedWatchers(join),
   };
   return {
-    follow(state, query, send, end = () => {}) {
+    subscribe(state, query, send, end = () => {}) {
       const watcher = parseWatcher(state, query, send, end);
       if (isFarBehind(state, watcher)) unsynced.ranges.add(state, watcher);
       else if (catchUp(state, watcher)) join(state, watcher);
@@ -164,7 +164,7 @@ function lastChange(state: State, key: string): Change | undefined {
 function parseWatcher(state: State, query: unknown, send: Watcher['send'], end: () => void): Watcher {
   const fields = parseObject(query, 'The query');
   if (fields['type'] !== 'watch')
-    throw new Refusal('bad-request', 'only queries of type "watch" support subscriptions.');
+    throw new CommandRejectedError('bad-request', 'only queries of type "watch" support subscriptions.');
   const revision = parseUnsigned(fields, 'revision', '');
   const [prevKv, inProcess] = [parseBoolean(fields, 'prevKv', ''), parseBoolean(fields, 'inProcess', '')];
   const watcher = { span: parseSpan(fields), prevKv, inProcess, send, end };
@@ -174,7 +174,7 @@ function parseWatcher(state: State, query: unknown, send: Watcher['send'], end: 
     const message =
       'a watch cannot start before the store was restored: ' +
       `the oldest available revision is ${state.restoredAt}.`;
-    throw new Refusal('compacted', message);
+    throw new CommandRejectedError('compacted', message);
   }
   return { ...watcher, from: revision === 0 ? state.revision + 1 : revision };
 }

@@ -60,9 +60,9 @@ const watch = (keysOf: object, prevKv = false): StoreQuestion =>
 test('later commands do not wait until a large revision is delivered', async () => {
   const { kvStore, run } = filled();
   const [all, some, one] = [recorder(), recorder(), recorder()];
-  kvStore.follow?.(watch({ key: bytes('a'), rangeEnd: bytes('z') }), all.send);
-  kvStore.follow?.(watch(jobs, true), some.send);
-  kvStore.follow?.(watch({ key: bytes('job/0007') }, true), one.send);
+  kvStore.subscribe?.(watch({ key: bytes('a'), rangeEnd: bytes('z') }), all.send);
+  kvStore.subscribe?.(watch(jobs, true), some.send);
+  kvStore.subscribe?.(watch({ key: bytes('job/0007') }, true), one.send);
   const again = { type: 'put', key: bytes('job/0007'), value: bytes('w') } as const;
   run({ type: 'txn', compare: [], success: [{ type: 'delete', ...jobs }] });
   for (const command of [other('x'), again, other('y')]) run(command);
@@ -93,7 +93,7 @@ test('many single-key watchers receive the deletion and later changes, once and 
   const { kvStore, run } = filled();
   const received = new Map<string, string[]>(keys.map((key) => [key, []]));
   for (const [key, events] of received)
-    kvStore.follow?.(watch({ key: bytes(key) }), (reply) => {
+    kvStore.subscribe?.(watch({ key: bytes(key) }), (reply) => {
       for (const { type, kv } of (reply as WatchReply).events) events.push(`${type} ${String(kv.value)}`);
       return true;
     });
@@ -110,7 +110,7 @@ test('the end of a lease deletes all its keys in one revision, and no others', a
   const { kvStore, run } = filled();
   run({ type: 'delete', key: bytes('job/0001') });
   const { received, send } = recorder();
-  kvStore.follow?.(watch(jobs), send);
+  kvStore.subscribe?.(watch(jobs), send);
   kvStore.ended?.(7, 2);
   const left = kvStore.query({ type: 'range', ...jobs, countOnly: true });
   expect(left).toMatchObject({ count: count / 3, revision: count + 3 });
@@ -130,8 +130,8 @@ test('a cancelled watcher receives nothing more, and one that misses compacted c
   const { kvStore, run } = filled();
   const [cancelled, lagging] = [recorder(), recorder()];
   const end = vi.fn<() => void>();
-  const cancel = kvStore.follow?.(watch(jobs), cancelled.send);
-  kvStore.follow?.(watch(jobs), lagging.send, end);
+  const cancel = kvStore.subscribe?.(watch(jobs), cancelled.send);
+  kvStore.subscribe?.(watch(jobs), lagging.send, end);
   run({ type: 'delete', ...jobs });
   cancel?.();
   for (const value of ['x', 'y', 'z']) run(other(value));
@@ -145,7 +145,7 @@ test('all watchers receive a large revision, although it is compacted immediatel
   run({ type: 'quota', history: 100_000 });
   const all = ['x', 'y', 'z'].map((end) => {
     const one = { ...recorder(), end: vi.fn<() => void>() };
-    kvStore.follow?.(watch({ key: bytes('a'), rangeEnd: bytes(end) }), one.send, one.end);
+    kvStore.subscribe?.(watch({ key: bytes('a'), rangeEnd: bytes(end) }), one.send, one.end);
     return one;
   });
   run({ type: 'delete', ...jobs });
@@ -163,7 +163,7 @@ test('a watcher of an unchanged key is synced immediately, however much else has
   for (let i = 0; i < count; i += 1) run(other(String(i)));
   for (const key of ['job/0000', 'job/0001', 'none']) {
     const send = vi.fn<() => boolean>().mockReturnValue(true);
-    kvStore.follow?.(watch({ key: bytes(key), revision: from }), send);
+    kvStore.subscribe?.(watch({ key: bytes(key), revision: from }), send);
     expect(send).toHaveBeenCalledExactlyOnceWith({ revision: from + count - 1, events: [] });
   }
 });
@@ -172,7 +172,7 @@ test('a watcher receives the old keys and values, although their memory has been
   const { kvStore, run } = filled();
   const { received, send } = recorder();
   const end = vi.fn<() => void>();
-  kvStore.follow?.(watch(jobs, true), send, end);
+  kvStore.subscribe?.(watch(jobs, true), send, end);
   run({ type: 'delete', ...jobs });
   for (const value of ['x', 'y']) run(other(value));
   run({ type: 'compact', revision: count + 4 });
@@ -187,7 +187,7 @@ test('a few large values are delivered incrementally too', async () => {
   const value = Buffer.alloc(1_000_000, 'v');
   for (let i = 0; i < 8; i += 1) run({ type: 'put', key: bytes(`job/${i}`), value });
   const lengths: unknown[] = [];
-  kvStore.follow?.(watch(jobs, true), (reply) => {
+  kvStore.subscribe?.(watch(jobs, true), (reply) => {
     for (const { prevKv } of (reply as WatchReply).events) lengths.push(prevKv?.value.length);
     return true;
   });

@@ -1,6 +1,6 @@
 import { paced } from '@synod/log';
 import { encodeData } from '../../protocol/data.js';
-import { Refusal } from '../../protocol/errors.js';
+import { CommandRejectedError } from '../../protocol/errors.js';
 import { maxResultBytes } from '../../protocol/messages.js';
 import { encodedResults, toRejection } from '../../protocol/results.js';
 import type { StoreEvent, WatchReply } from '../commands.js';
@@ -243,7 +243,7 @@ function* encodeReply(
 
 function encodeTooLarge(revision: number): Uint8Array {
   const message = `the changes in revision ${revision} exceed the limit of ${maxResultBytes} bytes.`;
-  return encodeData(toRejection(new Refusal('too-large', message)));
+  return encodeData(toRejection(new CommandRejectedError('too-large', message)));
 }
 
 function joinEvents(revision: number, count: number, events: readonly Uint8Array[]): Uint8Array {
