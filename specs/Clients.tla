@@ -1,25 +1,25 @@
 ------------------------------ MODULE Clients -------------------------------
 (***************************************************************************)
-(* For whoever uses a replicated service: what its clients see, however    *)
-(* many machines stand behind it. Each call takes effect at one moment     *)
-(* between its beginning and its answer, and none takes effect twice. This *)
-(* is linearizability, written as a specification.                         *)
+(* The client's view of a replicated service, independent of the number of *)
+(* replicas. Each call takes effect at a single point between its          *)
+(* invocation and its response, and no call takes effect twice. This is    *)
+(* linearizability, written as a specification.                            *)
 (*                                                                         *)
-(* A client that hears nothing knows nothing: its call may still take      *)
-(* effect, at any time, or never do. Such a call just has no last step.    *)
+(* A call without a response has an unknown outcome: it may take effect at *)
+(* any later time, or never. Such a call simply has no response step.      *)
 (*                                                                         *)
-(* The object is the list of all writes that took effect, in their order.  *)
-(* The state of any other object follows from that list.                   *)
+(* The object is modelled as the sequence of writes that have taken        *)
+(* effect. The state of any other object is a function of that sequence.   *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
-CONSTANTS Write,        \* calls that change the object; each is made once
-          Read          \* calls that ask for it
+CONSTANTS Write,        \* calls that modify the object; each is made once
+          Read          \* calls that read the object
 
-VARIABLES done,         \* the writes that took effect, in their order
-          call,         \* call[c]: what the client of c knows
-          seen          \* seen[r]: the length of done when r began; then what
-                        \* r was answered: the object after so many writes
+VARIABLES done,         \* the sequence of writes that have taken effect
+          call,         \* call[c]: the status of c, as known to its client
+          seen          \* seen[r]: Len(done) when r was invoked; after the
+                        \* response, the number of writes that r observed
 
 vars == <<done, call, seen>>
 
@@ -42,7 +42,7 @@ TakeEffect(w) ==
    /\ UNCHANGED <<call, seen>>
 
 (***************************************************************************)
-(* The answer to a write can only depend on its place in the list.         *)
+(* The response to a write depends only on its position in the sequence.   *)
 (***************************************************************************)
 AnswerWrite(w) ==
    /\ call[w] = "begun"
@@ -51,8 +51,8 @@ AnswerWrite(w) ==
    /\ UNCHANGED <<done, seen>>
 
 (***************************************************************************)
-(* A read is answered with the object as it was at some moment since the   *)
-(* read began. What is older is a stale read.                              *)
+(* A read returns the state of the object at some point since the read was *)
+(* invoked. Returning an older state would be a stale read.                *)
 (***************************************************************************)
 AnswerRead(r, n) ==
    /\ call[r] = "begun"
@@ -62,8 +62,8 @@ AnswerRead(r, n) ==
    /\ UNCHANGED done
 
 (***************************************************************************)
-(* A client may be told that its write did not take effect. Then it never  *)
-(* will.                                                                   *)
+(* A client may be told that its write was rejected. A rejected write has  *)
+(* not taken effect and never will.                                        *)
 (***************************************************************************)
 Refuse(w) ==
    /\ call[w] = "begun"

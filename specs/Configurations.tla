@@ -1,31 +1,31 @@
 --------------------------- MODULE Configurations ---------------------------
 (***************************************************************************)
-(* What a replicated log is when its members change. A configuration is a  *)
-(* number and some members, and it has a log of its own. The first stop    *)
-(* command there ends it and names the next configuration. Commands behind *)
-(* the stop don't count. Seen from outside, there is one log, and it only  *)
-(* grows.                                                                  *)
+(* The abstract specification of a replicated log with membership changes. *)
+(* A configuration consists of a number and a set of members, and has its  *)
+(* own log. The first stop command in that log ends the configuration and  *)
+(* specifies the next. Commands after it are ignored. Clients observe a    *)
+(* single append-only log.                                                 *)
 (*                                                                         *)
-(* Members says how machines go from one configuration to the next.        *)
+(* Members specifies how machines move from one configuration to the next. *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
-CONSTANTS Value,        \* the commands of clients
-          Group,        \* those who may be the members of a configuration
-          First,        \* the members of the first one
-          LastNumber,   \* configurations end with this number, and the log
-          MaxLen        \* of each with this length, so that TLC can exhaust
-                        \* them
+CONSTANTS Value,        \* the client commands
+          Group,        \* the possible memberships of a configuration
+          First,        \* the membership of the first configuration
+          LastNumber,   \* the highest configuration number
+          MaxLen        \* the maximum length of each log; both bounds keep
+                        \* the model finite
 
-VARIABLE logs           \* logs[c]: what is decided in configuration c
+VARIABLE logs           \* logs[c]: the commands decided in configuration c
 
 Configuration == [number : 1..LastNumber, members : Group]
 
 Initial == [number |-> 1, members |-> First]
 
 (***************************************************************************)
-(* A stop command is the configuration that it names. Its number is one    *)
-(* higher, so nobody comes back to a configuration that has ended.         *)
+(* A stop command is represented by the next configuration. Its number is  *)
+(* one higher, so a configuration that has ended is never resumed.         *)
 (***************************************************************************)
 Stop(c) == {d \in Configuration : d.number = c.number + 1}
 
@@ -43,8 +43,8 @@ Started(c) == \/ c = Initial
 Init == logs = [c \in Configuration |-> <<>>]
 
 (***************************************************************************)
-(* As in Log, several commands may be decided in one step, or one at a     *)
-(* time.                                                                   *)
+(* As in Log, Next may decide several commands in one step, whereas        *)
+(* NextOne decides one at a time.                                          *)
 (***************************************************************************)
 Next == \E c \in Configuration :
            /\ Started(c)
@@ -68,8 +68,8 @@ SpecOne == Init /\ [][NextOne]_logs
 THEOREM SpecOne => Spec
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The one log: what c has decided up to its stop, and then what the next  *)
-(* configurations have, as far as the n-th.                                *)
+(* The combined log: the log of c up to its stop command, followed by the  *)
+(* logs of its successors, for at most n configurations in total.          *)
 (***************************************************************************)
 Part(c) == IF Ended(c) THEN SubSeq(logs[c], 1, End(c)) ELSE logs[c]
 
@@ -82,8 +82,8 @@ L == INSTANCE Log WITH Command <- Value \cup Configuration,
                        log <- From(Initial, LastNumber)
 
 (***************************************************************************)
-(* One log may have two stops, and the members that they name may have no  *)
-(* quorum in common. Only one of them is followed.                         *)
+(* A log may contain two stop commands whose configurations have disjoint  *)
+(* quorums. Only one of those configurations is started.                   *)
 (***************************************************************************)
 OneSuccessor == \A c, d \in Configuration :
                    /\ c.number = d.number
@@ -93,23 +93,23 @@ OneSuccessor == \A c, d \in Configuration :
 THEOREM Spec => []OneSuccessor /\ L!Spec
 
 (***************************************************************************)
-(* If the logs grow by one command at a time, so does the whole. Log alone *)
-(* would let it grow by a part that was decided long before.               *)
+(* If each log grows by one command at a time, so does the combined log.   *)
+(* Log!Spec alone would allow appending commands decided long before.      *)
 (***************************************************************************)
 ByOne == L!SpecOne
 
 THEOREM SpecOne => ByOne
 -----------------------------------------------------------------------------
-(* Mistakes, each in the place of one definition: Stop <- StopToAny.       *)
+(* Seeded bugs. Each overrides one definition: Stop <- StopToAny.          *)
 
-(* A stop may name a configuration that has ended.                         *)
+(* A stop command may specify a configuration that has already ended.      *)
 StopToAny(c) == Configuration \ {c}
 
-(* Each stop in a log starts a configuration, not only the first one.      *)
+(* Every stop command in a log starts a configuration, not just the first. *)
 StartedByAny(c) ==
    \/ c = Initial
    \/ \E d \in Configuration : \E i \in Stops(d) : logs[d][i] = c
 
-(* What is decided behind the stop counts.                                 *)
+(* Commands decided after the stop command are part of the log.            *)
 PartWithRest(c) == logs[c]
 =============================================================================

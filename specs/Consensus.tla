@@ -1,14 +1,14 @@
 ----------------------------- MODULE Consensus -----------------------------
 (***************************************************************************)
-(* What agreement is, before anything is said of how to reach it.          *)
+(* The consensus problem, specified without an algorithm that solves it.   *)
 (*                                                                         *)
-(* The whole state is one variable: the set of values that have been       *)
-(* chosen. It starts empty, at most one step ever changes it, and that     *)
-(* step puts a single proposed value into it. A system reaches consensus   *)
-(* when each of its steps, looked at through some mapping, is either this  *)
-(* step or no step at all. Voting and Paxos are held to exactly that.      *)
+(* The only variable is the set of chosen values. It is initially empty,   *)
+(* and at most one step changes it, by adding a single proposed value. A   *)
+(* system implements consensus if, under a refinement mapping, each of its *)
+(* steps is either that step or a stuttering step. Voting and Paxos both   *)
+(* implement this specification in that sense.                             *)
 (*                                                                         *)
-(* The modules Consensus, Voting and Paxos have the structure and the      *)
+(* The modules Consensus, Voting and Paxos follow the structure and the    *)
 (* names of Leslie Lamport's modules for his lecture "The Paxos algorithm, *)
 (* or how to win a Turing Award".                                          *)
 (***************************************************************************)
@@ -16,7 +16,7 @@ EXTENDS Naturals, FiniteSets
 
 CONSTANT Value          \* the values that may be proposed
 
-VARIABLE chosen         \* those that have been chosen
+VARIABLE chosen         \* the set of chosen values
 
 TypeOK == /\ chosen \subseteq Value
           /\ IsFiniteSet(chosen)
@@ -24,8 +24,8 @@ TypeOK == /\ chosen \subseteq Value
 Init == chosen = {}
 
 (***************************************************************************)
-(* Choosing happens once. Afterwards the guard is false for ever, so a     *)
-(* value is never replaced, never joined by another, and never forgotten.  *)
+(* A value is chosen at most once. Next is then disabled forever, so the   *)
+(* chosen value is never replaced or removed, and no other is added.       *)
 (***************************************************************************)
 Next == /\ chosen = {}
         /\ \E v \in Value : chosen' = {v}
@@ -33,7 +33,7 @@ Next == /\ chosen = {}
 Spec == Init /\ [][Next]_chosen
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Agreement, as something that can be seen in one state.                  *)
+(* The safety property: at most one value is chosen.                       *)
 (***************************************************************************)
 Inv == /\ TypeOK
        /\ Cardinality(chosen) <= 1
@@ -41,8 +41,8 @@ Inv == /\ TypeOK
 THEOREM Invariance == Spec => []Inv
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* So far a system may do nothing at all. It chooses if it goes on trying: *)
-(* a step that remains possible is taken in the end.                       *)
+(* Spec allows a behaviour that stutters forever. Weak fairness rules it   *)
+(* out: a step that stays enabled is eventually taken.                     *)
 (***************************************************************************)
 LiveSpec == Spec /\ WF_chosen(Next)
 

@@ -1,21 +1,21 @@
 --------------------------- MODULE FlexiblePaxos ----------------------------
 (***************************************************************************)
-(* Paxos with two families of quorums, one for each phase. The acceptors   *)
-(* and the messages are those of Paxos. Only two things change: a leader   *)
-(* names a value when a quorum of phase 1 has answered, and whoever counts *)
-(* votes takes a value for chosen when it has those of a quorum of phase 2.*)
+(* Paxos with a separate quorum system for each phase. The acceptors and   *)
+(* messages are those of Paxos. There are two differences: a leader        *)
+(* proposes a value once a phase 1 quorum has replied, and a value is      *)
+(* chosen once a phase 2 quorum has voted for it.                          *)
 (*                                                                         *)
-(* The second is not an action of anybody here. It stands in ChosenAt of   *)
+(* The second difference affects no action. It appears only in ChosenAt of *)
 (* FlexibleVoting, which this module refines as Paxos refines Voting.      *)
 (***************************************************************************)
 EXTENDS Integers
 
 CONSTANTS Value,        \* the values that may be proposed
-          Acceptor,     \* those who vote
-          Quorum1,      \* sets of acceptors, each large enough to show safety
-          Quorum2,      \* sets of acceptors, each large enough to choose
-          Ballot,       \* the numbers of the ballots: 0, 1, 2, ...
-          None          \* stands for "no value" where nobody has voted
+          Acceptor,     \* the set of acceptors
+          Quorum1,      \* the phase 1 quorums, which show that a value is safe
+          Quorum2,      \* the phase 2 quorums, which choose a value
+          Ballot,       \* the ballot numbers: 0, 1, 2, ...
+          None          \* the value of an acceptor that has not voted
 
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum1 \cup Quorum2 : Q \subseteq Acceptor /\ Q # {}
@@ -34,7 +34,7 @@ Message ==
    \cup [type : {"2a"}, bal : Ballot, val : Value]
    \cup [type : {"2b"}, acc : Acceptor, bal : Ballot, val : Value]
 -----------------------------------------------------------------------------
-VARIABLES maxBal,       \* maxBal[a]: the highest ballot a has taken part in
+VARIABLES maxBal,       \* maxBal[a]: the highest ballot a promised or voted in
           maxVBal,      \* maxVBal[a]: the ballot of a's last vote, or -1
           maxVal,       \* maxVal[a]: the value of that vote, or None
           msgs          \* all messages sent so far
@@ -67,9 +67,9 @@ Phase1b(a) ==
    /\ UNCHANGED <<maxVBal, maxVal>>
 
 (***************************************************************************)
-(* All of some quorum of phase 1 must have answered. The vote in the       *)
-(* highest ballot that they report counts, though it may be a single one:  *)
-(* a value may have been chosen by so few that Q met only one of them.     *)
+(* Every member of some phase 1 quorum Q must have replied. The highest    *)
+(* reported vote determines the value even if only one acceptor reports    *)
+(* it, because Q may share just one acceptor with a phase 2 quorum.        *)
 (***************************************************************************)
 Phase2a(b, v) ==
    /\ ~ \E m \in msgs : m.type = "2a" /\ m.bal = b
@@ -102,7 +102,7 @@ Next == \/ \E b \in Ballot : \/ Phase1a(b)
 Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The refinement mapping to FlexibleVoting is that of Paxos to Voting.    *)
+(* The refinement mapping is the same as the one from Paxos to Voting.     *)
 (***************************************************************************)
 votes ==
    [a \in Acceptor |->
@@ -130,6 +130,20 @@ Inv ==
                                /\ \E mm \in msgs : /\ mm.type = "2a"
                                                    /\ mm.bal = m.bal
                                                    /\ mm.val = m.val
+
+(***************************************************************************)
+(* Inv is invariant but not inductive. It also needs the fact that a 1b    *)
+(* message reports the sender's last vote below the message's ballot.      *)
+(***************************************************************************)
+LastVote ==
+   \A m \in msgs :
+      m.type = "1b" =>
+         /\ m.mbal < m.bal
+         /\ \A c \in (m.mbal+1)..(m.bal-1) : V!DidNotVoteAt(m.acc, c)
+
+InductiveInv == Inv /\ LastVote
+
+THEOREM Induction == Spec => []InductiveInv
 
 THEOREM Invariance == Spec => []Inv
 

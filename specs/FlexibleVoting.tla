@@ -1,32 +1,32 @@
 --------------------------- MODULE FlexibleVoting ---------------------------
 (***************************************************************************)
-(* Voting with two families of quorums. Phase 1 finds out that a value is  *)
-(* safe, by asking a quorum of the first family. Phase 2 chooses it, by    *)
-(* the votes of a quorum of the second.                                    *)
+(* Voting with two quorum systems. Phase 1 uses a quorum of the first to   *)
+(* establish that a value is safe. Phase 2 chooses the value with the      *)
+(* votes of a quorum of the second.                                        *)
 (*                                                                         *)
-(* Voting asks that any two quorums meet. That is more than is needed: two *)
-(* quorums of phase 1 may be strangers to each other, and so may two of    *)
-(* phase 2. Only one of each kind must share an acceptor. So if phase 1,   *)
-(* which is rare, asks more acceptors, then phase 2, which each value has  *)
-(* to go through, can do with fewer.                                       *)
+(* Voting requires any two quorums to intersect, which is stronger than    *)
+(* necessary. Two phase 1 quorums may be disjoint, and so may two phase 2  *)
+(* quorums. It suffices that every phase 1 quorum intersects every phase 2 *)
+(* quorum. Larger quorums in phase 1, which is rare, therefore allow       *)
+(* smaller ones in phase 2, which runs for every value.                    *)
 (*                                                                         *)
-(* Where both families are the same, the steps are those of Voting. What   *)
-(* is as it is there is explained there.                                   *)
+(* If the two quorum systems are equal, the steps are those of Voting. See *)
+(* that module for the definitions that are unchanged.                     *)
 (***************************************************************************)
 EXTENDS Integers
 
 CONSTANTS Value,        \* the values that may be proposed
-          Acceptor,     \* those who vote
-          Quorum1,      \* sets of acceptors, each large enough to show safety
-          Quorum2,      \* sets of acceptors, each large enough to choose
-          Ballot        \* the numbers of the ballots: 0, 1, 2, ...
+          Acceptor,     \* the set of acceptors
+          Quorum1,      \* the phase 1 quorums, which show that a value is safe
+          Quorum2,      \* the phase 2 quorums, which choose a value
+          Ballot        \* the ballot numbers: 0, 1, 2, ...
 
 (***************************************************************************)
-(* With four acceptors, phase 1 may ask three, and phase 2 do with two. Or *)
-(* acceptors stand in rows and columns: phase 1 asks a row, and the votes  *)
-(* of a column choose.                                                     *)
+(* For example, with four acceptors, phase 1 can use any three and phase 2 *)
+(* any two. Or, with the acceptors arranged in a grid, phase 1 can use a   *)
+(* row and phase 2 a column.                                               *)
 (*                                                                         *)
-(* That no quorum is empty follows in Voting, where each meets itself.     *)
+(* In Voting, quorums are nonempty because each one intersects itself.     *)
 (***************************************************************************)
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum1 \cup Quorum2 : Q \subseteq Acceptor /\ Q # {}
@@ -37,7 +37,7 @@ ASSUME BallotAssumption ==
        /\ \A b \in Ballot : 0..b \subseteq Ballot
 -----------------------------------------------------------------------------
 VARIABLES votes,        \* votes[a]: the <<ballot, value>> pairs a voted for
-          maxBal        \* maxBal[a]: a will not vote in a ballot below it
+          maxBal        \* maxBal[a]: a will not vote in any lower ballot
 
 TypeOK == /\ votes \in [Acceptor -> SUBSET (Ballot \X Value)]
           /\ maxBal \in [Acceptor -> Ballot \cup {-1}]
@@ -45,21 +45,21 @@ TypeOK == /\ votes \in [Acceptor -> SUBSET (Ballot \X Value)]
 VotedFor(a, b, v) == <<b, v>> \in votes[a]
 
 (***************************************************************************)
-(* The one place where the second family is needed.                        *)
+(* This is the only definition that uses the phase 2 quorums.              *)
 (***************************************************************************)
 ChosenAt(b, v) == \E Q \in Quorum2 : \A a \in Q : VotedFor(a, b, v)
 
 chosen == {v \in Value : \E b \in Ballot : ChosenAt(b, v)}
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Which outcomes of a ballot are still open. If somebody voted for v in   *)
-(* b, then v is the only value that b can choose, since a ballot has one   *)
-(* value. And if a whole quorum of phase 1 cannot vote in b any more, then *)
-(* b chooses nothing: each quorum of phase 2 has one of them as a member.  *)
+(* The possible outcomes of a ballot. If an acceptor voted for v in b,     *)
+(* then only v can be chosen in b, because a ballot has only one value. If *)
+(* no member of some phase 1 quorum can vote in b, then no value can be    *)
+(* chosen in b, because every phase 2 quorum intersects that quorum.       *)
 (*                                                                         *)
-(* In Voting, a quorum of votes for v keeps other values out by itself.    *)
-(* Here it does not: another quorum of phase 2 may have none of its        *)
-(* members. That the ballot has one value does.                            *)
+(* In Voting, a quorum of votes for v excludes other values by itself.     *)
+(* Here it does not, because two phase 2 quorums may be disjoint. Other    *)
+(* values are excluded by OneValuePerBallot instead.                       *)
 (***************************************************************************)
 DidNotVoteAt(a, b) == \A v \in Value : ~ VotedFor(a, b, v)
 
@@ -84,12 +84,12 @@ OneValuePerBallot ==
       VotedFor(a1, b, v1) /\ VotedFor(a2, b, v2) => (v1 = v2)
 
 (***************************************************************************)
-(* Why that is enough. Suppose v was chosen in ballot c and w in ballot b. *)
-(* If c = b, then v = w, for the ballot has one value. In Voting it is     *)
-(* enough there that each acceptor votes once. If c is smaller, the votes  *)
-(* for w in b were safe: either somebody voted for w in c, and w = v; or a *)
-(* whole quorum of phase 1 did not vote in c. But one of its members is in *)
-(* the quorum that chose v there.                                          *)
+(* Proof sketch. Suppose v is chosen in ballot c and w in ballot b. If c = *)
+(* b, then v = w by OneValuePerBallot. (In Voting, OneVote suffices for    *)
+(* this case.) If c < b, then w is safe at b. So either an acceptor voted  *)
+(* for w in c, and w = v, or no member of some phase 1 quorum voted in c.  *)
+(* The latter is impossible, because that quorum intersects the phase 2    *)
+(* quorum that chose v in c.                                               *)
 (***************************************************************************)
 THEOREM VotesSafeImpliesConsistency ==
            VotesSafe /\ OneValuePerBallot =>
@@ -99,10 +99,10 @@ THEOREM VotesSafeImpliesConsistency ==
 Inv == TypeOK /\ VotesSafe /\ OneValuePerBallot
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* How a quorum Q of phase 1 shows that v is safe at b: as in Voting, by   *)
-(* the vote of its members in the highest ballot c. Between c and b all of *)
-(* Q abstained, and must go on abstaining, which keeps every quorum of     *)
-(* phase 2 from choosing there.                                            *)
+(* A phase 1 quorum Q shows that v is safe at b as in Voting, using the    *)
+(* highest ballot c in which one of its members voted. No member of Q has  *)
+(* voted or can vote between c and b, so no phase 2 quorum can choose a    *)
+(* value in those ballots.                                                 *)
 (***************************************************************************)
 ShowsSafeAt(Q, b, v) ==
    /\ \A a \in Q : maxBal[a] >= b

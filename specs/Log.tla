@@ -1,18 +1,18 @@
 -------------------------------- MODULE Log ---------------------------------
 (***************************************************************************)
-(* What a replicated log is, whoever keeps it: one sequence of commands    *)
-(* that only grows. Log is to a sequence what Consensus is to a value.     *)
+(* The abstract specification of a replicated log: an append-only sequence *)
+(* of commands. Log is to a sequence what Consensus is to a single value.  *)
 (*                                                                         *)
-(* It may grow by several commands at once. Commands are chosen for slots  *)
-(* in any order. When the last gap in front of some slots is filled, they  *)
-(* all join the log in one step.                                           *)
+(* One step may append several commands, because slots can be chosen in    *)
+(* any order. When the last gap before a run of chosen slots is filled,    *)
+(* all of those slots join the log at once.                                *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS Command,      \* the commands that may be proposed
-          MaxLen        \* the sequence ends here, so that TLC can exhaust it
+          MaxLen        \* a bound on the length, so that the model is finite
 
-VARIABLE log            \* the commands that are decided, in their order
+VARIABLE log            \* the sequence of decided commands
 
 Lists(n) == [1..n -> Command]     \* the sequences of n commands
 
@@ -26,8 +26,8 @@ Next == \E n \in 1..(MaxLen - Len(log)) :
 Spec == Init /\ [][Next]_log
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Machines execute one command after the other: seen from the one that is *)
-(* furthest, the log grows by one at a time.                               *)
+(* Replicas execute one command at a time, so the log of the most advanced *)
+(* replica grows by one command per step.                                  *)
 (***************************************************************************)
 NextOne == \E c \in Command : Len(log) < MaxLen /\ log' = Append(log, c)
 

@@ -1,5 +1,5 @@
 -------------------------- MODULE MCConfigurations --------------------------
-(* Up to three configurations, each with one of two groups of members and  *)
-(* with two commands.                                                      *)
+(* Up to three configurations, each with one of two memberships and a log  *)
+(* of at most two commands.                                                *)
 EXTENDS Configurations
 =============================================================================

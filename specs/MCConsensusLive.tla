@@ -1,13 +1,13 @@
 -------------------------- MODULE MCConsensusLive --------------------------
-(* Whether Consensus chooses, with two values; the constants are in        *)
+(* Liveness of Consensus with two values; the constants are in             *)
 (* MCConsensusLive.cfg.                                                    *)
 EXTENDS Consensus
 
-CONSTANT Dropped        \* the names of the conjuncts that are left out
+CONSTANT Dropped        \* the names of the conjuncts to omit
 
 ASSUME Dropped \subseteq {"Next"}
 
-(* LiveSpec, unless a conjunct is dropped.                                 *)
+(* LiveSpec without the conjuncts in Dropped.                              *)
 WeakenedLiveSpec ==
    /\ Spec
    /\ "Next" \notin Dropped => WF_chosen(Next)

@@ -1,11 +1,11 @@
 -------------------------- MODULE MCFlexiblePaxos ---------------------------
-(* FlexiblePaxos with three acceptors. Phase 1 asks all of them, and then  *)
-(* one vote is enough to choose. Two values and ballots 0..1; the          *)
-(* constants are in MCFlexiblePaxos.cfg.                                   *)
+(* FlexiblePaxos with three acceptors. Phase 1 requires all of them, so a  *)
+(* single vote chooses a value. Two values and ballots 0..1; the constants *)
+(* are in MCFlexiblePaxos.cfg.                                             *)
 EXTENDS FlexiblePaxos
 
-(* The theorem Implementation, and what follows from it with the theorem   *)
-(* of that name in FlexibleVoting, under names that a cfg file can give.   *)
+(* The refinements of FlexibleVoting and, by transitivity, of Consensus    *)
+(* (the Implementation theorems), named for use in a cfg file.             *)
 ImplementsVoting == V!Spec
 ImplementsConsensus == V!C!Spec
 =============================================================================

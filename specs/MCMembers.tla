@@ -1,5 +1,5 @@
 ----------------------------- MODULE MCMembers ------------------------------
-(* The machine a1 is replaced by a3, under two leaders.                    *)
+(* Member a1 is replaced by a3. The old configuration has two leaders.     *)
 EXTENDS Members
 ImplementsChain == C!Spec
 =============================================================================

@@ -1,8 +1,8 @@
 ---------------------------- MODULE MCMultiPaxos ----------------------------
-(* MultiPaxos with two acceptors, one command beside the no-op, two slots  *)
+(* MultiPaxos with two acceptors, one command plus the no-op, two slots    *)
 (* and ballots 0..1; the constants are in MCMultiPaxos.cfg.                *)
 EXTENDS MultiPaxos
 
-(* A part of the theorem about Spec, under a name that a cfg file can give.*)
+(* The refinement of Log, named for use in a cfg file.                     *)
 ImplementsLog == L!Spec
 =============================================================================

@@ -1,8 +1,8 @@
 ------------------------- MODULE MCMultiPaxosLeader -------------------------
-(* MultiPaxosLeader with two acceptors, one command beside the no-op, two  *)
+(* MultiPaxosLeader with two acceptors, one command plus the no-op, two    *)
 (* slots and ballots 0..1; the constants are in MCMultiPaxosLeader.cfg.    *)
 EXTENDS MultiPaxosLeader
 
-(* What follows from the theorems, under a name that a cfg file can give.  *)
+(* The refinement of Log, named for use in a cfg file.                     *)
 ImplementsLog == L!Spec
 =============================================================================

@@ -1,13 +1,13 @@
 -------------------------- MODULE MCMultiPaxosLive --------------------------
-(* Whether MultiPaxos chooses a command in every slot, with two acceptors, *)
-(* two slots and ballots 0..2; the constants are in MCMultiPaxosLive.cfg.  *)
-(* The ballot that goes on has one below it, in which somebody may have    *)
-(* voted, and one above it, which could disturb it.                        *)
+(* Liveness of MultiPaxos in every slot, with two acceptors, two slots and *)
+(* ballots 0..2; the constants are in MCMultiPaxosLive.cfg. LiveBallot has *)
+(* a lower ballot, in which acceptors may already have voted, and a higher *)
+(* ballot, which could preempt it.                                         *)
 EXTENDS MultiPaxos
 
 CONSTANTS LiveBallot,   \* b in LiveSpec(b, Q)
           LiveQuorum,   \* Q in LiveSpec(b, Q)
-          Dropped       \* the names of the conjuncts that are left out
+          Dropped       \* the names of the conjuncts to omit
 
 ASSUME /\ LiveBallot \in Ballot
        /\ LiveQuorum \in Quorum
@@ -15,8 +15,8 @@ ASSUME /\ LiveBallot \in Ballot
        /\ Dropped \subseteq {"Phase1a", "Phase1b", "Phase2a", "Phase2b",
                              "NoHigherBallot"}
 
-(* LiveSpec(LiveBallot, LiveQuorum), unless a conjunct is dropped. The     *)
-(* last one is part of the first here, as in MCPaxosLive.                  *)
+(* LiveSpec(LiveBallot, LiveQuorum) without the conjuncts in Dropped. Its  *)
+(* last conjunct is merged into the first, as in MCPaxosLive.              *)
 WeakenedLiveSpec ==
    /\ Init
    /\ [][/\ Next

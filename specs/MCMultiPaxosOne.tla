@@ -1,5 +1,5 @@
 --------------------------- MODULE MCMultiPaxosOne --------------------------
-(* A log of one slot, which is Paxos.                                      *)
+(* MultiPaxos with a single slot, which is equivalent to Paxos.            *)
 EXTENDS MultiPaxos
 ImplementsLog == L!Spec
 =============================================================================

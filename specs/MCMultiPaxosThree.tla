@@ -1,9 +1,9 @@
 ------------------------- MODULE MCMultiPaxosThree --------------------------
-(* MultiPaxos with three acceptors, any two of which are a quorum, one     *)
-(* command beside the no-op, two slots and ballots 0..1; the constants are *)
+(* MultiPaxos with three acceptors, any two of which form a quorum, one    *)
+(* command plus the no-op, two slots and ballots 0..1; the constants are   *)
 (* in MCMultiPaxosThree.cfg.                                               *)
 EXTENDS MultiPaxos
 
-(* A part of the theorem about Spec, under a name that a cfg file can give.*)
+(* The refinement of Log, named for use in a cfg file.                     *)
 ImplementsLog == L!Spec
 =============================================================================

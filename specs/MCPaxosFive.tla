@@ -3,8 +3,8 @@
 (* and ballots 0..1; the constants are in MCPaxosFive.cfg.                 *)
 EXTENDS Paxos
 
-(* The theorem Implementation, and what follows from it with the theorem   *)
-(* of that name in Voting, under names that a cfg file can give.           *)
+(* The refinements of Voting and, by transitivity, of Consensus (the       *)
+(* Implementation theorems), named for use in a cfg file.                  *)
 ImplementsVoting == V!Spec
 ImplementsConsensus == V!C!Spec
 =============================================================================

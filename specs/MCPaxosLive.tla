@@ -1,13 +1,13 @@
 ---------------------------- MODULE MCPaxosLive -----------------------------
-(* Whether Paxos chooses, with three acceptors, any two of which are a     *)
-(* quorum, two values and ballots 0..2; the constants are in               *)
-(* MCPaxosLive.cfg. The ballot that goes on has one below it, in which     *)
-(* somebody may have voted, and one above it, which could disturb it.      *)
+(* Liveness of Paxos with three acceptors, any two of which form a quorum, *)
+(* two values and ballots 0..2; the constants are in MCPaxosLive.cfg.      *)
+(* LiveBallot has a lower ballot, in which acceptors may already have      *)
+(* voted, and a higher ballot, which could preempt it.                     *)
 EXTENDS Paxos
 
 CONSTANTS LiveBallot,   \* b in LiveSpec(b, Q)
           LiveQuorum,   \* Q in LiveSpec(b, Q)
-          Dropped       \* the names of the conjuncts that are left out
+          Dropped       \* the names of the conjuncts to omit
 
 ASSUME /\ LiveBallot \in Ballot
        /\ LiveQuorum \in Quorum
@@ -15,10 +15,10 @@ ASSUME /\ LiveBallot \in Ballot
        /\ Dropped \subseteq {"Phase1a", "Phase1b", "Phase2a", "Phase2b",
                              "NoHigherBallot"}
 
-(* LiveSpec(LiveBallot, LiveQuorum), unless a conjunct is dropped. TLC     *)
-(* takes one conjunct of the form [][A]_vars. The last one of LiveSpec is  *)
-(* therefore part of the first here: [][A]_vars /\ [][B]_vars is the same  *)
-(* as [][A /\ B]_vars.                                                     *)
+(* LiveSpec(LiveBallot, LiveQuorum) without the conjuncts in Dropped. TLC  *)
+(* accepts only one conjunct of the form [][A]_vars, so the last conjunct  *)
+(* of LiveSpec is merged into the first: [][A]_vars /\ [][B]_vars is       *)
+(* equivalent to [][A /\ B]_vars.                                          *)
 WeakenedLiveSpec ==
    /\ Init
    /\ [][/\ Next

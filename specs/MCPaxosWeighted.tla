@@ -1,11 +1,11 @@
 -------------------------- MODULE MCPaxosWeighted ---------------------------
-(* Paxos with four acceptors of which a1 weighs as much as two others: a1  *)
-(* and any other are a quorum, and so are the other three together. Two    *)
+(* Paxos with four acceptors, where a1 has twice the weight of each other  *)
+(* one. A quorum is a1 plus any other acceptor, or the other three. Two    *)
 (* values, ballots 0..1; the constants are in MCPaxosWeighted.cfg.         *)
 EXTENDS Paxos
 
-(* The theorem Implementation, and what follows from it with the theorem   *)
-(* of that name in Voting, under names that a cfg file can give.           *)
+(* The refinements of Voting and, by transitivity, of Consensus (the       *)
+(* Implementation theorems), named for use in a cfg file.                  *)
 ImplementsVoting == V!Spec
 ImplementsConsensus == V!C!Spec
 =============================================================================

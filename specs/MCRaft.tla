@@ -3,9 +3,9 @@
 (* MCRaft.cfg.                                                             *)
 EXTENDS Raft
 
-(* A part of the theorem about Spec, under a name that a cfg file can give.*)
+(* The refinement of Log, named for use in a cfg file.                     *)
 ImplementsLog == L!Spec
 
-(* For ALIAS in a cfg file: what to show of the states of a counterexample.*)
+(* An ALIAS for a cfg file, which shortens the states of a counterexample. *)
 Short == [logs |-> log, committed |-> committed]
 =============================================================================

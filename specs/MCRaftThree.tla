@@ -3,6 +3,6 @@
 (* longer log than the new leader. The constants are in MCRaftThree.cfg.   *)
 EXTENDS Raft
 
-(* A part of the theorem about Spec, under a name that a cfg file can give.*)
+(* The refinement of Log, named for use in a cfg file.                     *)
 ImplementsLog == L!Spec
 =============================================================================

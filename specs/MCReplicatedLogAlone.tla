@@ -1,5 +1,5 @@
 ------------------------ MODULE MCReplicatedLogAlone ------------------------
-(* One machine, which leads two ballots, one after the other.              *)
+(* A single replica that leads two successive ballots.                     *)
 EXTENDS ReplicatedLog
 ImplementsLog == L!Spec
 ImplementsExecutedLog == E!SpecOne

@@ -1,6 +1,6 @@
 ------------------------ MODULE MCReplicatedLogBehind -----------------------
-(* Two machines in one ballot. The first one chooses alone, and the second *)
-(* has votes, slots or a snapshot from it.                                 *)
+(* Two replicas and one ballot. The first is a quorum by itself. The       *)
+(* second lags, and catches up by executing slots or from a snapshot.      *)
 EXTENDS ReplicatedLog
 ImplementsLog == L!Spec
 ImplementsExecutedLog == E!SpecOne

@@ -1,11 +1,11 @@
 ------------------------ MODULE MCReplicatedLogThree ------------------------
-(* ReplicatedLog with three acceptors, any two of which are a quorum, one  *)
+(* ReplicatedLog with three acceptors, any two of which form a quorum, one *)
 (* slot, two commands and ballots 0..1; the constants are in               *)
-(* MCReplicatedLogThree.cfg. With two acceptors, one that has forgotten    *)
-(* a slot is in every quorum, and hides what a leader does wrong.          *)
+(* MCReplicatedLogThree.cfg. With only two acceptors, one that has         *)
+(* compacted a slot is in every quorum, which masks bugs in the leader.    *)
 EXTENDS ReplicatedLog
 
-(* Parts of the theorem about Spec, under names that a cfg file can give.  *)
+(* The refinements in the theorem about Spec, named for use in a cfg file. *)
 ImplementsLog == L!Spec
 ImplementsExecutedLog == E!SpecOne
 =============================================================================

@@ -3,7 +3,7 @@
 (* and ballots 0..2; the constants are in MCVoting.cfg.                    *)
 EXTENDS Voting
 
-(* The theorems of Voting under names that a cfg file can give.            *)
+(* The theorems of Voting, named for use in a cfg file.                    *)
 AllSafeAtZeroHolds == AllSafeAtZero
 ChoosableThmHolds == ChoosableThm
 ShowsSafetyHolds == ShowsSafety

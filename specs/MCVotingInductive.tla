@@ -1,11 +1,11 @@
 ------------------------- MODULE MCVotingInductive --------------------------
-(* Inv of Voting is inductive: from every state that satisfies it, whether *)
-(* it can be reached or not, each step leads to one that satisfies it.     *)
+(* Checks that Voting's Inv is inductive: every step from a state that     *)
+(* satisfies Inv, reachable or not, leads to a state that satisfies it.    *)
 (* Three acceptors, two values, ballots 0..1; the constants are in         *)
 (* MCVotingInductive.cfg.                                                  *)
 EXTENDS Voting
 
-(* The theorems of Voting under names that a cfg file can give.            *)
+(* The theorems of Voting, named for use in a cfg file.                    *)
 AllSafeAtZeroHolds == AllSafeAtZero
 ChoosableThmHolds == ChoosableThm
 ShowsSafetyHolds == ShowsSafety

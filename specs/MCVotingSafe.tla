@@ -3,6 +3,6 @@
 (* values and ballots 0..1; the constants are in MCVotingSafe.cfg.         *)
 EXTENDS VotingSafe
 
-(* A part of the theorem about SafeSpec, under a name for a cfg file.      *)
+(* The refinement of Consensus, named for use in a cfg file.               *)
 ImplementsConsensus == C!Spec
 =============================================================================

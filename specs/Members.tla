@@ -1,27 +1,27 @@
 ------------------------------ MODULE Members -------------------------------
 (***************************************************************************)
-(* For whoever replaces a machine of a replicated log: how the log goes on *)
-(* with other members. The old and the new configuration have a MultiPaxos *)
-(* each, taken as it is, with slots, ballots and votes of its own. A stop  *)
-(* command ends the old one's log, and the new one starts from the state   *)
-(* there.                                                                  *)
+(* Reconfiguration of a replicated log, for example to replace a machine.  *)
+(* The old and the new configuration each run an unmodified instance of    *)
+(* MultiPaxos, with its own slots, ballots and votes. A stop command ends  *)
+(* the old configuration's log, and the new configuration starts from the  *)
+(* state at that point.                                                    *)
 (*                                                                         *)
-(* This is one change of members. Configurations has any number of them,   *)
-(* and this refines it.                                                    *)
+(* This module specifies a single membership change. It refines            *)
+(* Configurations, which allows any number of them.                        *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
-CONSTANTS Value,        \* the commands of clients
-          None,         \* stands for "no command", and for "no state"
+CONSTANTS Value,        \* the client commands
+          None,         \* represents "no command" and "no state"
           Old, OldQuorum, OldBallot, OldSlot,   \* as in MultiPaxos, for the
           New, NewQuorum, NewBallot, NewSlot    \* old and the new members
 
 VARIABLES oldBal, oldVotes, oldMsgs,    \* maxBal, accepted and msgs of the
           newBal, newVotes, newMsgs,    \* old and of the new configuration
-          state,        \* state[a]: what the old log comes to at the stop,
-                        \* if a has it; here, the log itself up to there
-          closed        \* the old configuration is over, and the machines
-                        \* that leave are switched off
+          state,        \* state[a]: the state at the stop, if a has it,
+                        \* modelled as the old log up to the stop
+          closed        \* TRUE once the old configuration has ended and the
+                        \* departing members are shut down
 
 old == <<oldBal, oldVotes, oldMsgs>>
 new == <<newBal, newVotes, newMsgs>>
@@ -30,7 +30,7 @@ vars == <<old, new, state, closed>>
 Machine == Old \cup New
 
 (***************************************************************************)
-(* The stop names the next configuration.                                  *)
+(* The stop command specifies the next configuration.                      *)
 (***************************************************************************)
 Stop == [number |-> 2, members |-> New]
 
@@ -52,8 +52,8 @@ Init == /\ O!Init
         /\ closed = FALSE
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The first stop in the log counts. A stop behind a gap is not yet in the *)
-(* log: another one may come before it.                                    *)
+(* The first stop command in the log takes effect. One that follows a gap  *)
+(* is not yet in the log, because another may be chosen before it.         *)
 (***************************************************************************)
 Stops == {s \in O!Ready : O!log[s] = Stop}
 
@@ -64,15 +64,15 @@ FirstStop == CHOOSE s \in Stops : \A t \in Stops : s <= t
 UpToStop == IF Stopped THEN SubSeq(O!log, 1, FirstStop) ELSE O!log
 
 (***************************************************************************)
-(* The old members may choose more commands behind the stop. These are not *)
-(* executed.                                                               *)
+(* The old members may choose further commands after the stop command.     *)
+(* Those commands are not executed.                                        *)
 (***************************************************************************)
 OldNext == O!Next
 
 OldStep == ~ closed /\ OldNext /\ UNCHANGED <<new, state, closed>>
 
 (***************************************************************************)
-(* A new member takes part once it has the state, and not before.          *)
+(* A new member participates only after it has obtained the state.         *)
 (***************************************************************************)
 MayStart == Stopped
 
@@ -84,8 +84,8 @@ NewStep == /\ MayStart
            /\ UNCHANGED <<old, state, closed>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* An old member executes the log up to the stop. If it is a new member    *)
-(* too, it has the state already.                                          *)
+(* An old member executes the log up to the stop command. If it is also a  *)
+(* new member, it then has the state without a transfer.                   *)
 (***************************************************************************)
 Snapshot == UpToStop
 
@@ -97,7 +97,7 @@ Finish(a) ==
    /\ UNCHANGED <<old, new, closed>>
 
 (***************************************************************************)
-(* A new member gets the state from c, which has it and is switched on.    *)
+(* A new member fetches the state from c, which has it and is running.     *)
 (***************************************************************************)
 Fetch(a, c) ==
    /\ state[a] = None
@@ -107,9 +107,9 @@ Fetch(a, c) ==
    /\ UNCHANGED <<old, new, closed>>
 
 (***************************************************************************)
-(* A machine whose disk is lost takes no more steps in a configuration     *)
-(* where it has taken part. It comes back with the next one, and may keep  *)
-(* its name: promises are for one configuration.                           *)
+(* A machine that loses its disk takes no further steps in a configuration *)
+(* in which it has participated. It can rejoin the next one under the same *)
+(* name, because promises apply to a single configuration.                 *)
 (***************************************************************************)
 LoseDisk(a) ==
    /\ newBal[a] = -1
@@ -118,8 +118,8 @@ LoseDisk(a) ==
    /\ UNCHANGED <<old, new, closed>>
 
 (***************************************************************************)
-(* Machines are switched off once the new members have chosen something.   *)
-(* Then a quorum of them has the state.                                    *)
+(* Departing members are shut down once the new configuration has chosen a *)
+(* command, which implies that a quorum of its members has the state.      *)
 (***************************************************************************)
 NewChoice == \E s \in NewSlot : N!Chosen(s) # {}
 
@@ -149,9 +149,9 @@ SameStart == \A a \in Machine : state[a] # None => state[a] = UpToStop
 StateHeld == closed => \A Q \in NewQuorum : \E a \in Q : state[a] # None
 
 (***************************************************************************)
-(* An old leader answers reads from its own state, as in Reads, until it   *)
-(* knows of a stop: phase 1 has reported one, or it has named one itself.  *)
-(* Before that, the new members have chosen nothing that it could miss.    *)
+(* An old leader serves reads from its local state, as in Reads, until it  *)
+(* knows of a stop command, either from phase 1 or because it proposed     *)
+(* one. Until then, the new configuration has not chosen any command.      *)
 (***************************************************************************)
 Leads(b) == \E Q \in OldQuorum : /\ O!Answered(b, Q)
                                  /\ \A a \in Q : oldBal[a] <= b
@@ -172,7 +172,7 @@ Inv == /\ Agreement /\ StartedByStop /\ SameStart /\ StateHeld
        /\ ReadsCurrent
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* These are two of the configurations that follow each other.             *)
+(* The refinement mapping to Configurations, with two configurations.      *)
 (***************************************************************************)
 Longest == IF O!LastSlot > N!LastSlot THEN O!LastSlot ELSE N!LastSlot
 
@@ -186,30 +186,30 @@ C == INSTANCE Configurations WITH
 
 THEOREM Spec => []Inv /\ C!Spec
 -----------------------------------------------------------------------------
-(* Two invariants that are false, to show what may happen.                 *)
+(* Two predicates that are not invariant. They show what can happen.       *)
 
 NothingBehindStop == Stopped => Len(O!log) = Len(UpToStop)
 
-(* Whoever was not told the outcome of a command proposes it again.        *)
+(* A client that did not learn the outcome of a command retries it.        *)
 ChosenOnce == \A v \in Value, s \in OldSlot, t \in NewSlot :
                  ~ (v \in O!Chosen(s) /\ v \in N!Chosen(t))
 
-(* Mistakes, each in the place of one definition: MayVote <- VotesAtOnce.  *)
+(* Seeded bugs. Each overrides one definition: MayVote <- VotesAtOnce.     *)
 
 (* New members vote before they have the state.                            *)
 VotesAtOnce(a) == TRUE
 
-(* Only those wait for the state who were no members before. But an old    *)
-(* member may have missed the stop.                                        *)
+(* Only members that were not in the old configuration wait for the state. *)
+(* But an old member may have missed the stop command.                     *)
 VotesAsBefore(a) == a \in Old \/ state[a] # None
 
-(* The new members start when a leader has named the stop.                 *)
+(* The new members start as soon as a leader proposes the stop command.    *)
 StopNamed == \E b \in OldBallot : NamedStop(b)
 
-(* The snapshot has what was chosen behind the stop.                       *)
+(* The snapshot includes commands chosen after the stop command.           *)
 SnapshotOfAll == O!log
 
-(* A leader names commands without looking at what phase 1 reports.        *)
+(* A leader ignores the votes reported in phase 1.                         *)
 OldNextUnheeded ==
    \/ O!Next
    \/ \E b \in OldBallot, s \in OldSlot, v \in Value \cup {Stop} :
@@ -218,7 +218,7 @@ OldNextUnheeded ==
          /\ O!Send([type |-> "2a", bal |-> b, slot |-> s, val |-> v])
          /\ UNCHANGED <<oldBal, oldVotes>>
 
-(* A machine votes again in the same configuration after it lost its disk. *)
+(* A member votes again in the same configuration after losing its disk.   *)
 OldNextBlank ==
    \/ O!Next
    \/ \E a \in Old :

@@ -1,24 +1,24 @@
 ------------------------------ MODULE Mistakes ------------------------------
 (***************************************************************************)
-(* Mistakes that people make when they write a replicated log, each as one *)
-(* definition that a cfg file puts in the place of the right one, such as  *)
-(* Reported <- ReportIgnored. mistakes.json says which property of         *)
-(* ReplicatedLog notices each, and after how many states.                  *)
+(* Common bugs in replicated logs. Each is a definition that a cfg file    *)
+(* substitutes for the correct one, for example Reported <- ReportIgnored. *)
+(* mistakes.json lists the properties of ReplicatedLog that each bug       *)
+(* violates, and the length of each counterexample.                        *)
 (***************************************************************************)
 EXTENDS ReplicatedLog
 
-(* A part of the theorem about Spec, under a name that a cfg file can give.*)
+(* A conjunct of the theorem about Spec, named for use in a cfg file.      *)
 ExecutedLog == E!SpecOne
 
-(* The leader does not look at what phase 1 reports.                       *)
+(* The leader ignores the votes reported in phase 1.                       *)
 ReportIgnored(b, Q, s) == {}
 
-(* Phase 1 asks for the slots that the new leader knows of: the first.     *)
+(* Phase 1 covers only the slots that the new leader knows of: slot 1.     *)
 ReportOfFirstSlot(b, Q, s) ==
    IF s > 1 THEN {}
    ELSE {m.votes[s] : m \in Promises(b, Q)} \ {NoVote}
 
-(* The leader takes the report of the lowest ballot.                       *)
+(* The leader adopts the reported vote with the lowest ballot.             *)
 AllowsLowest(b, Q, s, v) ==
    LET R == Reported(b, Q, s)
    IN  IF Forgotten(b, Q, s) THEN FALSE
@@ -28,7 +28,7 @@ AllowsLowest(b, Q, s, v) ==
        ELSE /\ v # Noop
             /\ \A t \in 1..(s-1) : Named(b, t) \/ Chosen(t) # {}
 
-(* It fills a gap before it looks whether a vote is reported there.        *)
+(* The leader fills a gap without first checking for a reported vote.      *)
 AllowsNoopFirst(b, Q, s, v) ==
    LET R == Reported(b, Q, s)
    IN  IF Forgotten(b, Q, s) THEN FALSE
@@ -38,29 +38,29 @@ AllowsNoopFirst(b, Q, s, v) ==
        ELSE /\ v # Noop
             /\ \A t \in 1..(s-1) : Named(b, t) \/ Chosen(t) # {}
 
-(* It takes slots for free that somebody has forgotten.                    *)
+(* The leader treats compacted slots as free.                              *)
 NeverForgotten(b, Q, s) == FALSE
 
-(* It names a second command for a slot in the same ballot.                *)
+(* The leader proposes a second command for a slot in the same ballot.     *)
 Phase2aAgain(b, s, v) ==
    /\ \E Q \in Quorum : Answered(b, Q) /\ Allows(b, Q, s, v)
    /\ Send([type |-> "2a", bal |-> b, slot |-> s, val |-> v])
    /\ UNCHANGED <<maxBal, accepted, done, base>>
 
-(* A machine executes what is chosen, with a gap in front of it.           *)
+(* A replica executes a chosen command, skipping a gap before it.          *)
 ExecuteOverGap(a, s, v) ==
    /\ s > Len(done[a])
    /\ v \in Chosen(s)
    /\ done' = [done EXCEPT ![a] = Append(done[a], v)]
    /\ UNCHANGED <<maxBal, accepted, base, msgs>>
 
-(* It forgets slots that it has not executed, perhaps not even chosen.     *)
+(* A replica compacts slots that are not executed, or not even chosen.     *)
 SnapshotEarly(a, s) ==
    /\ s > base[a]
    /\ base' = [base EXCEPT ![a] = s]
    /\ accepted' = [accepted EXCEPT ![a] = Forget(accepted[a], s)]
    /\ UNCHANGED <<maxBal, done, msgs>>
 
-(* With a snapshot, it forgets its votes for the slots behind it too.      *)
+(* A snapshot also discards the replica's votes for later slots.           *)
 ForgetAll(f, s) == [t \in Slot |-> NoVote]
 =============================================================================

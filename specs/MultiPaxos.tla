@@ -1,21 +1,21 @@
 ----------------------------- MODULE MultiPaxos -----------------------------
 (***************************************************************************)
-(* A log of commands: for each of its slots, Paxos chooses one. All slots  *)
-(* share their ballots, and this makes it cheap. A leader does phase 1     *)
-(* once, for every slot there is or will be; from then on, each command    *)
-(* costs phase 2 alone. This is section 3 of "Paxos Made Simple".          *)
+(* Multi-Paxos chooses a log of commands, with one instance of Paxos per   *)
+(* slot. All slots share the same ballots, so a leader runs phase 1 only   *)
+(* once, for all present and future slots. After that, each command needs  *)
+(* only phase 2. See section 3 of "Paxos Made Simple".                     *)
 (*                                                                         *)
-(* Here a leader may name any command for a slot that phase 1 leaves free. *)
-(* What a good leader does with this freedom is in MultiPaxosLeader.       *)
+(* Here, a leader may propose any command for a slot that phase 1 leaves   *)
+(* unconstrained. MultiPaxosLeader specifies a practical policy.           *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS Command,      \* the commands that may be proposed
-          Acceptor,     \* those who vote
-          Quorum,       \* sets of acceptors, each large enough to choose
-          Ballot,       \* the numbers of the ballots: 0, 1, 2, ...
-          Slot,         \* the places in the log: 1, 2, 3, ...
-          None          \* stands for "no command" where nobody has voted
+          Acceptor,     \* the set of acceptors
+          Quorum,       \* the quorums, each a set of acceptors
+          Ballot,       \* the ballot numbers: 0, 1, 2, ...
+          Slot,         \* the log positions: 1, 2, 3, ...
+          None          \* the command of an acceptor that has not voted
 
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum : Q \subseteq Acceptor
@@ -39,8 +39,8 @@ NoVote == [bal |-> -1, val |-> None]
 Vote == [bal : Ballot, val : Command] \cup {NoVote}
 
 (***************************************************************************)
-(* A 1a message asks for all slots at once, and a 1b message answers for   *)
-(* all of them. 2a and 2b messages are for one slot.                       *)
+(* A 1a or 1b message applies to all slots. A 2a or 2b message applies to  *)
+(* the single slot that it specifies.                                      *)
 (***************************************************************************)
 Message ==
         [type : {"1a"}, bal : Ballot]
@@ -49,7 +49,7 @@ Message ==
    \cup [type : {"2b"}, acc : Acceptor, bal : Ballot, slot : Slot,
          val : Command]
 -----------------------------------------------------------------------------
-VARIABLES maxBal,       \* maxBal[a]: the highest ballot a has taken part in
+VARIABLES maxBal,       \* maxBal[a]: the highest ballot a promised or voted in
           accepted,     \* accepted[a][s]: a's last vote for slot s
           msgs          \* all messages sent so far
 
@@ -66,15 +66,15 @@ Init == /\ maxBal = [a \in Acceptor |-> -1]
 Send(m) == msgs' = msgs \cup {m}
 
 (***************************************************************************)
-(* Ballot b begins, for all slots.                                         *)
+(* The leader starts ballot b for all slots.                               *)
 (***************************************************************************)
 Phase1a(b) ==
    /\ Send([type |-> "1a", bal |-> b])
    /\ UNCHANGED <<maxBal, accepted>>
 
 (***************************************************************************)
-(* An acceptor promises to take part in no lower ballot, whatever the      *)
-(* slot, and reports its last vote for each slot.                          *)
+(* An acceptor promises not to vote in a lower ballot in any slot, and     *)
+(* reports its last vote for each slot.                                    *)
 (***************************************************************************)
 Phase1b(a, b) ==
    /\ [type |-> "1a", bal |-> b] \in msgs
@@ -84,8 +84,8 @@ Phase1b(a, b) ==
    /\ UNCHANGED accepted
 
 (***************************************************************************)
-(* What the leader of b has heard from a quorum Q: the 1b messages, then   *)
-(* whether all of Q have sent one, and the votes that they report for s.   *)
+(* The 1b messages for ballot b from quorum Q, whether every member of Q   *)
+(* has sent one, and the votes that these messages report for slot s.      *)
 (***************************************************************************)
 Promises(b, Q) == {m \in msgs : m.type = "1b" /\ m.bal = b /\ m.acc \in Q}
 
@@ -94,16 +94,16 @@ Answered(b, Q) == \A a \in Q : \E m \in Promises(b, Q) : m.acc = a
 Reported(b, Q, s) == {m.votes[s] : m \in Promises(b, Q)} \ {NoVote}
 
 (***************************************************************************)
-(* The leader may name v for s if a quorum's answers show that v is safe   *)
-(* there: it is the command of the highest vote that they report for s, or *)
-(* they report none.                                                       *)
+(* The leader may propose v for slot s if the replies of a quorum show     *)
+(* that v is safe in that slot: either they report no vote for s, or v is  *)
+(* the command of the highest vote that they report.                       *)
 (***************************************************************************)
 Allows(b, Q, s, v) ==
    LET R == Reported(b, Q, s)
    IN  R = {} \/ \E r \in R : r.val = v /\ \A q \in R : r.bal >= q.bal
 
 (***************************************************************************)
-(* In one ballot, a slot gets one command.                                 *)
+(* A leader proposes at most one command per slot in each ballot.          *)
 (***************************************************************************)
 Named(b, s) == \E m \in msgs : m.type = "2a" /\ m.bal = b /\ m.slot = s
 
@@ -114,8 +114,8 @@ Phase2a(b, s, v) ==
    /\ UNCHANGED <<maxBal, accepted>>
 
 (***************************************************************************)
-(* An acceptor votes for the command that is named for a slot, unless it   *)
-(* has taken part in a higher ballot, for whichever slot.                  *)
+(* An acceptor votes for the command proposed for a slot, unless it has    *)
+(* promised or voted in a higher ballot in any slot.                       *)
 (***************************************************************************)
 Phase2b(a, b, s, v) ==
    /\ [type |-> "2a", bal |-> b, slot |-> s, val |-> v] \in msgs
@@ -133,8 +133,8 @@ Next == \/ \E b \in Ballot : Phase1a(b)
 Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* In each slot this is Voting, with the votes that 2b messages announce   *)
-(* for the slot, and one maxBal for all slots.                             *)
+(* Each slot implements Voting. Its votes are those in the 2b messages for *)
+(* that slot, and all slots share maxBal.                                  *)
 (***************************************************************************)
 VotesIn(s) ==
    [a \in Acceptor |->
@@ -147,8 +147,8 @@ V(s) == INSTANCE Voting WITH votes <- VotesIn(s), Value <- Command
 Chosen(s) == V(s)!chosen
 
 (***************************************************************************)
-(* The log: the commands of the first slots, as far as all are chosen. A   *)
-(* model has finitely many slots, and the log ends with the last one.      *)
+(* The log consists of the commands in the longest prefix of chosen slots. *)
+(* In a finite model, the last slot bounds its length.                     *)
 (***************************************************************************)
 Ready == {s \in Slot : \A t \in 1..s : Chosen(t) # {}}
 
@@ -161,8 +161,8 @@ L == INSTANCE Log WITH MaxLen <- LastSlot
 Agreement == \A s \in Slot : \A v, w \in Chosen(s) : v = w
 
 (***************************************************************************)
-(* What a leader names is safe in the sense of Voting. This fails first    *)
-(* when phase 1 is done wrongly, long before two commands are chosen.      *)
+(* Every proposal is safe in the sense of Voting. A bug in phase 1         *)
+(* violates this invariant long before two commands are chosen for a slot. *)
 (***************************************************************************)
 NamedSafe == \A m \in msgs : m.type = "2a" => V(m.slot)!SafeAt(m.bal, m.val)
 
@@ -175,22 +175,92 @@ OneCommandPerBallot ==
 Inv == TypeOK /\ Agreement /\ NamedSafe /\ OneCommandPerBallot
 
 (***************************************************************************)
-(* TLC takes no property with a quantifier around an instance's Spec, so   *)
-(* this says it in one formula: in each slot, a step is one of Voting.     *)
+(* TLC cannot check a property that quantifies over an instance's Spec, so *)
+(* this single formula asserts that every slot implements Voting.          *)
 (***************************************************************************)
 VotingStep == \A s \in Slot : \/ UNCHANGED <<VotesIn(s), maxBal>>
                               \/ V(s)!Next
 
 VotingInEachSlot == (\A s \in Slot : V(s)!Init) /\ [][VotingStep]_vars
-
-THEOREM Spec => []Inv /\ VotingInEachSlot /\ L!Spec
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* A command is chosen in every slot if one leader goes on undisturbed: it *)
-(* begins some ballot b and names a command for each slot; the members of  *)
-(* some quorum Q answer it and vote; and nobody begins a ballot above b.   *)
-(* Fairness is asked for each slot by itself: while others get commands,   *)
-(* none may be left out for ever.                                          *)
+(* Inv is invariant but not inductive. The rest of the inductive invariant *)
+(* relates the acceptors' variables and the messages to the votes cast.    *)
+(* IsVote(a, s, r) holds iff r is NoVote or a vote that a cast in slot s.  *)
+(***************************************************************************)
+Voted(a, b, s, v) ==
+   [type |-> "2b", acc |-> a, bal |-> b, slot |-> s, val |-> v] \in msgs
+
+IsVote(a, s, r) == r = NoVote \/ Voted(a, r.bal, s, r.val)
+
+(***************************************************************************)
+(* An acceptor records only votes that it cast, and none above its maxBal. *)
+(***************************************************************************)
+AcceptorInv ==
+   \A a \in Acceptor, s \in Slot :
+      /\ accepted[a][s].bal <= maxBal[a]
+      /\ IsVote(a, s, accepted[a][s])
+
+(***************************************************************************)
+(* The sender of a 1b message has raised its maxBal, and reports for each  *)
+(* slot its last vote below the message's ballot.                          *)
+(***************************************************************************)
+Phase1bInv ==
+   \A m \in msgs :
+      m.type = "1b" =>
+         /\ m.bal <= maxBal[m.acc]
+         /\ \A s \in Slot :
+               m.votes[s].bal < m.bal /\ IsVote(m.acc, s, m.votes[s])
+         /\ \A n \in msgs :
+               n.type = "2b" /\ n.acc = m.acc /\ n.bal < m.bal
+                  => n.bal <= m.votes[n.slot].bal
+
+(***************************************************************************)
+(* Some quorum shows that each proposal is safe. Voting's VoteFor requires *)
+(* this, and NamedSafe does not imply it.                                  *)
+(***************************************************************************)
+Phase2aInv ==
+   \A m \in msgs :
+      m.type = "2a" => \E Q \in Quorum : V(m.slot)!ShowsSafeAt(Q, m.bal, m.val)
+
+(***************************************************************************)
+(* Every vote is for a proposed command, and its ballot is no higher than  *)
+(* that of the acceptor's recorded vote for the slot.                      *)
+(***************************************************************************)
+Phase2bInv ==
+   \A m \in msgs :
+      m.type = "2b" =>
+         /\ m.bal <= accepted[m.acc][m.slot].bal
+         /\ [type |-> "2a", bal |-> m.bal, slot |-> m.slot, val |-> m.val] \in msgs
+
+InductiveInv ==
+   /\ TypeOK
+   /\ OneCommandPerBallot
+   /\ AcceptorInv
+   /\ Phase2bInv
+   /\ Phase1bInv
+   /\ Phase2aInv
+   /\ NamedSafe
+
+THEOREM Induction == Spec => []InductiveInv
+
+THEOREM Invariance == Spec => []Inv
+
+THEOREM Refinement == Spec => VotingInEachSlot
+
+(***************************************************************************)
+(* L!Spec depends on LastSlot, which is undefined if Slot is empty or      *)
+(* infinite. The hypothesis excludes both cases.                           *)
+(***************************************************************************)
+THEOREM Implementation ==
+           (\E s \in Slot : \A t \in Slot : t <= s) => (Spec => L!Spec)
+-----------------------------------------------------------------------------
+(***************************************************************************)
+(* A command is eventually chosen in every slot if one leader runs without *)
+(* interference: it starts some ballot b and proposes a command for each   *)
+(* slot, the members of some quorum Q reply and vote, and no ballot above  *)
+(* b is started. Fairness is required for each slot separately, so that    *)
+(* progress in other slots cannot starve it.                               *)
 (***************************************************************************)
 LiveSpec(b, Q) ==
    /\ Spec

@@ -1,18 +1,18 @@
 -------------------------- MODULE MultiPaxosLeader --------------------------
 (***************************************************************************)
-(* What a leader does where MultiPaxos leaves it free. It names commands   *)
-(* of its clients slot by slot, so that they are chosen in their order and *)
-(* wait for nothing; and where a slot is free in front of one that is not, *)
-(* it fills the gap with a command that does nothing.                      *)
+(* A leader's policy for the slots that MultiPaxos leaves unconstrained.   *)
+(* The leader proposes client commands in slot order, so that no command   *)
+(* waits for an unused earlier slot. It fills a gap, which is a slot       *)
+(* without a reported vote that precedes a slot with one, with a no-op.    *)
 (***************************************************************************)
 EXTENDS MultiPaxos
 
-CONSTANT Noop           \* the command that does nothing
+CONSTANT Noop           \* the no-op command
 
 ASSUME NoopAssumption == Noop \in Command
 
 (***************************************************************************)
-(* Somebody in Q has voted for a slot behind s.                            *)
+(* A member of Q has reported a vote for a slot after s.                   *)
 (***************************************************************************)
 Gap(b, Q, s) == \E t \in Slot : t > s /\ Reported(b, Q, t) # {}
 

@@ -1,24 +1,24 @@
 ------------------------------- MODULE Paxos --------------------------------
 (***************************************************************************)
-(* Voting, done by processes that know of each other only what messages    *)
-(* tell them.                                                              *)
+(* The Paxos consensus algorithm: an implementation of Voting by processes *)
+(* that communicate only by sending messages.                              *)
 (*                                                                         *)
-(* A ballot has two phases. In the first, its leader asks the acceptors to *)
-(* promise (1a), and each answers with its promise and its last vote (1b). *)
-(* When a quorum has answered, these answers show a value to be safe, by   *)
-(* the reasoning of Voting's ShowsSafeAt. In the second phase the leader   *)
-(* names that value (2a), and the acceptors vote for it (2b).              *)
+(* A ballot has two phases. In phase 1, its leader requests promises (1a), *)
+(* and each acceptor replies with a promise and its last vote (1b). The    *)
+(* replies of a quorum show that some value is safe, in the sense of       *)
+(* Voting's ShowsSafeAt. In phase 2, the leader proposes that value (2a),  *)
+(* and the acceptors vote for it (2b).                                     *)
 (*                                                                         *)
-(* Leaders are not modelled. A 1a or 2a message is sent by whoever owns    *)
-(* the ballot; that a ballot gets one value is the guard of Phase2a.       *)
+(* Leaders are not modelled explicitly: the ballot's owner sends its 1a    *)
+(* and 2a messages. The guard of Phase2a ensures one proposal per ballot.  *)
 (***************************************************************************)
 EXTENDS Integers
 
 CONSTANTS Value,        \* the values that may be proposed
-          Acceptor,     \* those who vote
-          Quorum,       \* sets of acceptors, each large enough to choose
-          Ballot,       \* the numbers of the ballots: 0, 1, 2, ...
-          None          \* stands for "no value" where nobody has voted
+          Acceptor,     \* the set of acceptors
+          Quorum,       \* the quorums, each a set of acceptors
+          Ballot,       \* the ballot numbers: 0, 1, 2, ...
+          None          \* the value of an acceptor that has not voted
 
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum : Q \subseteq Acceptor
@@ -31,8 +31,8 @@ ASSUME BallotAssumption ==
 ASSUME NoneAssumption == None \notin Value
 
 (***************************************************************************)
-(* bal is the ballot that a message belongs to. A 1b message also carries  *)
-(* the sender's last vote: mval in ballot mbal, or None and -1.            *)
+(* The field bal is the message's ballot. A 1b message also reports the    *)
+(* sender's last vote: mval in ballot mbal, or None and -1 if it has none. *)
 (***************************************************************************)
 Message ==
         [type : {"1a"}, bal : Ballot]
@@ -42,12 +42,12 @@ Message ==
    \cup [type : {"2b"}, acc : Acceptor, bal : Ballot, val : Value]
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* msgs holds every message ever sent. Nothing is taken out of it, so a    *)
-(* message can be received by many, late, and more than once. That one can *)
-(* also be lost needs no action of its own: a step that receives it may    *)
-(* simply never be taken.                                                  *)
+(* The set msgs contains every message ever sent. Messages are never       *)
+(* removed, so they can be delayed, duplicated and received by several     *)
+(* processes. Message loss needs no separate action, because Spec does not *)
+(* require that a message is ever received.                                *)
 (***************************************************************************)
-VARIABLES maxBal,       \* maxBal[a]: the highest ballot a has taken part in
+VARIABLES maxBal,       \* maxBal[a]: the highest ballot a promised or voted in
           maxVBal,      \* maxVBal[a]: the ballot of a's last vote, or -1
           maxVal,       \* maxVal[a]: the value of that vote, or None
           msgs          \* all messages sent so far
@@ -67,15 +67,15 @@ Init == /\ maxBal = [a \in Acceptor |-> -1]
 Send(m) == msgs' = msgs \cup {m}
 
 (***************************************************************************)
-(* Ballot b begins. Sending the same message again changes nothing.        *)
+(* The leader starts ballot b. Resending the message is a stuttering step. *)
 (***************************************************************************)
 Phase1a(b) ==
    /\ Send([type |-> "1a", bal |-> b])
    /\ UNCHANGED <<maxBal, maxVBal, maxVal>>
 
 (***************************************************************************)
-(* An acceptor hears of a ballot higher than any it has taken part in. It  *)
-(* raises maxBal, which is its promise, and reports its last vote.         *)
+(* An acceptor receives a 1a message for a ballot above its maxBal. It     *)
+(* promises that ballot by raising maxBal, and reports its last vote.      *)
 (***************************************************************************)
 Phase1b(a) ==
    /\ \E m \in msgs :
@@ -87,10 +87,10 @@ Phase1b(a) ==
    /\ UNCHANGED <<maxVBal, maxVal>>
 
 (***************************************************************************)
-(* The leader of b names the ballot's one value. All of some quorum Q must *)
-(* have answered; Q1bv are the answers that report a vote. Without any, no *)
-(* value can have been chosen below b, and v is free. Otherwise v must be  *)
-(* the value of the vote in the highest ballot reported.                   *)
+(* The leader of ballot b proposes v. It does so at most once, after every *)
+(* member of some quorum Q has replied. Q1bv is the set of replies that    *)
+(* report a vote. If it is empty, no value can be chosen below b, and v is *)
+(* arbitrary. Otherwise, v is the value of the highest reported vote.      *)
 (***************************************************************************)
 Phase2a(b, v) ==
    /\ ~ \E m \in msgs : m.type = "2a" /\ m.bal = b
@@ -108,8 +108,8 @@ Phase2a(b, v) ==
    /\ UNCHANGED <<maxBal, maxVBal, maxVal>>
 
 (***************************************************************************)
-(* An acceptor votes as it is told, unless it has promised a higher ballot *)
-(* not to. It may vote in a ballot whose 1a it has never seen.             *)
+(* An acceptor votes for a proposal unless it has promised a higher        *)
+(* ballot. It need not have received the ballot's 1a message.              *)
 (***************************************************************************)
 Phase2b(a) ==
    \E m \in msgs :
@@ -127,9 +127,9 @@ Next == \/ \E b \in Ballot : \/ Phase1a(b)
 Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The refinement mapping to Voting: an acceptor has cast the votes that   *)
-(* its 2b messages announce. The other variable of Voting, maxBal, is the  *)
-(* variable of that name here.                                             *)
+(* The refinement mapping to Voting. An acceptor's votes are those in the  *)
+(* 2b messages that it has sent. Voting's other variable, maxBal, is       *)
+(* implemented by the variable of the same name.                           *)
 (***************************************************************************)
 votes ==
    [a \in Acceptor |->
@@ -139,9 +139,9 @@ votes ==
 V == INSTANCE Voting
 
 (***************************************************************************)
-(* Why Phase2b is a vote that Voting allows: each 2a message is backed by  *)
-(* a quorum that shows its value safe, and is the only one of its ballot;  *)
-(* and what a 1b message reports is a vote that was really cast.           *)
+(* Inv implies that a Phase2b step is a vote that Voting allows. Each 2a   *)
+(* message is the only one for its ballot, and some quorum shows that its  *)
+(* value is safe. Every vote reported in a 1b message was actually cast.   *)
 (***************************************************************************)
 Inv ==
    /\ TypeOK
@@ -163,21 +163,35 @@ Inv ==
                                                    /\ mm.bal = m.bal
                                                    /\ mm.val = m.val
 
+(***************************************************************************)
+(* Inv is invariant but not inductive. It also needs the fact that a 1b    *)
+(* message reports the sender's last vote below the message's ballot.      *)
+(***************************************************************************)
+LastVote ==
+   \A m \in msgs :
+      m.type = "1b" =>
+         /\ m.mbal < m.bal
+         /\ \A c \in (m.mbal+1)..(m.bal-1) : V!DidNotVoteAt(m.acc, c)
+
+InductiveInv == Inv /\ LastVote
+
+THEOREM Induction == Spec => []InductiveInv
+
 THEOREM Invariance == Spec => []Inv
 
 THEOREM Implementation == Spec => V!Spec
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* So far everybody may stop for ever, and nothing be chosen. A value is   *)
-(* chosen if in some ballot b enough of them go on: its leader, until it   *)
-(* has named a value; and the members of some quorum Q, who answer and     *)
-(* vote as long as they can. All others may do what they like, or nothing, *)
-(* but for one thing: nobody begins a ballot above b, for which members of *)
-(* Q would promise to vote in b no more.                                   *)
+(* Spec allows every process to stop before a value is chosen. A value is  *)
+(* eventually chosen if, for some ballot b and quorum Q, the actions of    *)
+(* the leader of b and of the members of Q are weakly fair, and no ballot  *)
+(* above b is started. (A higher ballot could make members of Q promise    *)
+(* not to vote in b.) All other processes may take any steps that Spec     *)
+(* allows, or none at all.                                                 *)
 (*                                                                         *)
-(* Fairness speaks of steps that change something, and so does the last    *)
-(* conjunct: a 1a message that is there already may be sent again. Of Q it *)
-(* is taken for granted that it is finite.                                 *)
+(* Like the fairness conditions, the last conjunct constrains only         *)
+(* nonstuttering steps, so a 1a message that is already in msgs may be     *)
+(* sent again. Q is assumed to be finite.                                  *)
 (***************************************************************************)
 LiveSpec(b, Q) ==
    /\ Spec

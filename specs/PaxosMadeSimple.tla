@@ -1,19 +1,19 @@
 --------------------------- MODULE PaxosMadeSimple --------------------------
 (***************************************************************************)
-(* The statements from which "Paxos Made Simple" derives the algorithm, as *)
-(* invariants of Paxos. Agreement needs P2; P2a implies P2, P2b implies    *)
-(* P2a, and P2c implies P2b. Behind them are mistakes that break them: a   *)
-(* cfg file puts one in the place of a definition, such as                 *)
-(* Phase2a <- Phase2aUnasked.                                              *)
+(* The requirements from which "Paxos Made Simple" derives the algorithm,  *)
+(* stated as invariants of Paxos. Agreement requires P2; P2a implies P2,   *)
+(* P2b implies P2a, and P2c implies P2b. They are followed by seeded bugs  *)
+(* that violate them. A cfg file enables a bug by overriding a definition, *)
+(* for example Phase2a <- Phase2aUnasked.                                  *)
 (*                                                                         *)
-(* To accept a proposal is to vote for it, and it is issued when a 2a      *)
-(* message names it.                                                       *)
+(* In the paper's terms, an acceptor accepts a proposal by voting for it,  *)
+(* and a proposal is issued when its 2a message is sent.                   *)
 (***************************************************************************)
 EXTENDS Paxos
 
 (***************************************************************************)
-(* Phase2b with a name for the rule by which an acceptor accepts. A cfg    *)
-(* file has Phase2b <- Accept, so that P1 can speak of the rule.           *)
+(* Phase2b with its acceptance condition factored out, so that P1 can      *)
+(* refer to it. The cfg file substitutes Phase2b <- Accept.                *)
 (***************************************************************************)
 MayAccept(a, m) == m.bal >= maxBal[a]
 
@@ -30,7 +30,7 @@ Issued(b, v) == [type |-> "2a", bal |-> b, val |-> v] \in msgs
 
 (***************************************************************************)
 (* P1. An acceptor must accept the first proposal that it receives, unless *)
-(* it has promised not to. Otherwise nothing may ever be chosen.           *)
+(* it has promised not to. Otherwise, a value might never be chosen.       *)
 (***************************************************************************)
 P1 == \A a \in Acceptor, m \in msgs :
          m.type = "2a" /\ maxBal[a] = -1 => MayAccept(a, m)
@@ -43,24 +43,24 @@ P2 == \A b, c \in Ballot, v, w \in Value :
          V!ChosenAt(b, v) /\ c > b /\ V!ChosenAt(c, w) => w = v
 
 (***************************************************************************)
-(* P2a. Every value accepted in a higher ballot is v: nothing can be       *)
-(* chosen that nobody accepts.                                             *)
+(* P2a. Every value accepted in a higher ballot is v. This implies P2,     *)
+(* because a value must be accepted to be chosen.                          *)
 (***************************************************************************)
 P2a == \A a \in Acceptor, b, c \in Ballot, v, w \in Value :
           V!ChosenAt(b, v) /\ c > b /\ V!VotedFor(a, c, w) => w = v
 
 (***************************************************************************)
-(* P2b. Every value issued in a higher ballot is v: nothing can be         *)
-(* accepted that nobody issues. An acceptor that hears of no other         *)
-(* proposal must accept by P1, so P2a cannot be left to the acceptors.     *)
+(* P2b. Every value issued in a higher ballot is v. This implies P2a, as   *)
+(* only issued values are accepted. The acceptors cannot enforce P2a       *)
+(* themselves, because by P1 they must accept the first proposal they see. *)
 (***************************************************************************)
 P2b == \A b, c \in Ballot, v, w \in Value :
           V!ChosenAt(b, v) /\ c > b /\ Issued(c, w) => w = v
 
 (***************************************************************************)
-(* P2c. If w is issued in ballot c, there is a quorum of which nobody has  *)
-(* accepted anything below c, or w is what it has accepted last below c.   *)
-(* A leader can make sure of this by asking, and it implies P2b.           *)
+(* P2c. If w is issued in ballot c, then some quorum either has accepted   *)
+(* nothing below c, or its highest accepted proposal below c has value w.  *)
+(* A leader can ensure this by querying a quorum, and it implies P2b.      *)
 (***************************************************************************)
 AcceptedBelow(Q, c) ==
    {vote \in UNION {votes[a] : a \in Q} : vote[1] < c}
@@ -77,19 +77,19 @@ NothingChosen == V!chosen = {}
 
 Agreement == V!C!Inv
 -----------------------------------------------------------------------------
-(* An acceptor refuses the first proposal that it receives.                *)
+(* An acceptor rejects the first proposal that it receives.                *)
 MayAcceptLater(a, m) == maxVBal[a] # -1 /\ m.bal >= maxBal[a]
 
-(* It accepts what it has promised not to.                                 *)
+(* An acceptor accepts a proposal in violation of its promise.             *)
 MayAcceptAnything(a, m) == TRUE
 
-(* A leader issues a proposal without asking anybody.                      *)
+(* A leader issues a proposal without running phase 1.                     *)
 Phase2aUnasked(b, v) ==
    /\ ~ \E m \in msgs : m.type = "2a" /\ m.bal = b
    /\ Send([type |-> "2a", bal |-> b, val |-> v])
    /\ UNCHANGED <<maxBal, maxVBal, maxVal>>
 
-(* It asks a quorum, and does not heed the answers.                        *)
+(* A leader runs phase 1 but ignores the reported votes.                   *)
 Phase2aUnheeded(b, v) ==
    /\ \E Q \in Quorum : \A a \in Q :
          \E m \in msgs : m.type = "1b" /\ m.acc = a /\ m.bal = b

@@ -1,23 +1,23 @@
 -------------------------------- MODULE Raft --------------------------------
 (***************************************************************************)
-(* Raft as a case of Paxos. This is the algorithm of the paper "In Search  *)
-(* of an Understandable Consensus Algorithm" (Ongaro and Ousterhout), and  *)
-(* can be read beside its Figure 2: terms, elections, the consistency      *)
-(* check, and when an entry is committed. In each slot of the log, servers *)
-(* that store entries cast votes in the sense of Voting. VotesIn says      *)
-(* which votes these are.                                                  *)
+(* Raft as a refinement of Paxos. The module follows Figure 2 of "In       *)
+(* Search of an Understandable Consensus Algorithm" (Ongaro and            *)
+(* Ousterhout): terms, elections, the consistency check and the commit     *)
+(* rule. In each slot of the log, a server that stores an entry casts a    *)
+(* vote in the sense of Voting. VotesIn defines the refinement mapping for *)
+(* these votes.                                                            *)
 (*                                                                         *)
-(* Clients, timers, snapshots and changes of members are left out. So are  *)
-(* messages: what a leader ever sent is a part of its log as it last was   *)
-(* in its term, and can be read there late, twice or never.                *)
+(* Clients, timers, snapshots and membership changes are omitted. So are   *)
+(* messages: everything that a leader sent is part of its latest log in    *)
+(* that term, which other servers may read late, repeatedly or never.      *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
-CONSTANTS Server,       \* those who keep the log
-          Quorum,       \* sets of servers, each large enough to decide
-          Term,         \* the numbers of the terms: 0, 1, 2, ...
-          MaxLen,       \* logs end here, so that TLC can exhaust them
-          None          \* stands for "no log" where a term has no leader
+CONSTANTS Server,       \* the set of servers
+          Quorum,       \* the quorums, each a set of servers
+          Term,         \* the term numbers: 0, 1, 2, ...
+          MaxLen,       \* a bound on log length, so that the model is finite
+          None          \* the log of a term that has no leader
 
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum : Q \subseteq Server
@@ -30,17 +30,17 @@ ASSUME TermAssumption ==
 Slot == 1..MaxLen
 
 (***************************************************************************)
-(* An entry is the number of the term in which it was made. The leader of  *)
-(* a term puts one command into a slot, so slot and term say which it is.  *)
+(* An entry is represented by the term in which it was created. A leader   *)
+(* creates at most one entry per slot, so slot and term identify it.       *)
 (***************************************************************************)
 Logs == {SubSeq(l, 1, n) : l \in [Slot -> Term], n \in 0..MaxLen}
 -----------------------------------------------------------------------------
-VARIABLES term,         \* term[s]: the last term s has taken part in, or -1
+VARIABLES term,         \* term[s]: the current term of s, or -1
           log,          \* log[s]: the entries that s stores
-          electors,     \* electors[s]: who voted for s to lead in term[s]
+          electors,     \* electors[s]: the servers that voted for s in term[s]
           sent,         \* sent[t]: the log of the leader of t, or None
-          stored        \* stored[t][s]: how many entries of sent[t] s has
-                        \* told the leader of t to have (its matchIndex)
+          stored        \* stored[t][s]: how many entries of sent[t] server s
+                        \* has acknowledged to the leader of t (matchIndex)
 
 vars == <<term, log, electors, sent, stored>>
 
@@ -57,20 +57,20 @@ Init == /\ term = [s \in Server |-> -1]
         /\ stored = [t \in Term |-> [s \in Server |-> 0]]
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Elections (5.2). A server that hears of no leader stands for a higher   *)
-(* term. Others hear of that term when they vote or store something in it. *)
-(* To hear of it earlier would only keep them from doing things. For the   *)
-(* same reason nobody stands or votes in a term that has its leader.       *)
+(* Leader election (5.2). A server that times out becomes a candidate for  *)
+(* a higher term. Other servers learn of that term when they vote or store *)
+(* entries in it; learning of it earlier would only disable actions. For   *)
+(* the same reason, no server campaigns or votes in a term with a leader.  *)
 (*                                                                         *)
-(* A server has one vote in a term, and after it takes nothing from        *)
-(* leaders of earlier terms. This is a promise, as in phase 1 of Paxos.    *)
+(* A server votes once per term, and then rejects requests from leaders of *)
+(* earlier terms. This corresponds to a promise in phase 1 of Paxos.       *)
 (***************************************************************************)
 Elected(s, t) == /\ term[s] = t
                  /\ \E Q \in Quorum : Q \subseteq electors[s]
 
 Leads(s, t) == Elected(s, t) /\ sent[t] # None
 
-(* Server s stands for leader of term t.                                   *)
+(* Server s becomes a candidate in term t.                                 *)
 Stand(s, t) ==
    /\ t > term[s]
    /\ sent[t] = None
@@ -79,11 +79,11 @@ Stand(s, t) ==
    /\ UNCHANGED <<log, sent, stored>>
 
 (***************************************************************************)
-(* Whose log is up to date (5.4.1)? The one whose last entry is of a later *)
-(* term, or the longer one if these terms are the same. So nobody is       *)
-(* elected who lacks an entry that is committed. In Paxos anyone may lead, *)
-(* and learns in phase 1 what must be proposed again. Here phase 1 decides *)
-(* who leads.                                                              *)
+(* The election restriction (5.4.1). A log is more up to date if its last  *)
+(* entry has a later term or, if the terms are equal, if it is longer. A   *)
+(* server that lacks a committed entry therefore cannot be elected. In     *)
+(* Paxos, any process may lead, and learns in phase 1 what it must propose *)
+(* again. In Raft, phase 1 restricts which server may lead.                *)
 (***************************************************************************)
 LastTerm(l) == IF l = <<>> THEN -1 ELSE l[Len(l)]
 
@@ -91,7 +91,7 @@ UpToDate(l, m) == \/ LastTerm(l) > LastTerm(m)
                   \/ /\ LastTerm(l) = LastTerm(m)
                      /\ Len(l) >= Len(m)
 
-(* Server s votes for c as the leader of term t.                           *)
+(* Server s votes for candidate c in term t.                               *)
 RequestVote(s, c, t) ==
    /\ term[c] = t
    /\ electors[c] # {}
@@ -102,7 +102,7 @@ RequestVote(s, c, t) ==
    /\ electors' = [electors EXCEPT ![c] = @ \cup {s}, ![s] = {}]
    /\ UNCHANGED <<log, sent, stored>>
 
-(* Server s has the votes of a majority, and leads term t.                 *)
+(* Server s has a majority of the votes and becomes leader of term t.      *)
 Lead(s, t) ==
    /\ Elected(s, t)
    /\ sent[t] = None
@@ -110,7 +110,7 @@ Lead(s, t) ==
    /\ stored' = [stored EXCEPT ![t][s] = Len(log[s])]
    /\ UNCHANGED <<term, log, electors>>
 -----------------------------------------------------------------------------
-(* The leader s puts a command of a client behind its log, in term t.      *)
+(* Leader s appends a client command to its log in term t.                 *)
 Propose(s, t) ==
    /\ Leads(s, t)
    /\ Len(log[s]) < MaxLen
@@ -121,17 +121,17 @@ Propose(s, t) ==
 
 (***************************************************************************)
 (* Log replication (5.3). The leader of t asks s to store its entries      *)
-(* behind slot k, up to slot n; without entries (k = n) this is a          *)
-(* heartbeat. First comes the consistency check: s must have the leader's  *)
-(* entry in slot k. Logs that have the same entry in a slot are the same   *)
-(* up to there.                                                            *)
+(* after slot k, up to slot n. A request without entries (k = n) is a      *)
+(* heartbeat. The consistency check requires that s has the same entry as  *)
+(* the leader in slot k. Logs with the same entry in a slot are identical  *)
+(* up to that slot.                                                        *)
 (***************************************************************************)
 Fits(s, t, k) ==
    k > 0 => k <= Len(log[s]) /\ log[s][k] = sent[t][k]
 
 (***************************************************************************)
-(* Only an entry that differs removes what s has from there on. A request  *)
-(* that comes late may know of fewer entries than s has from this leader.  *)
+(* Only a conflicting entry truncates the log of s. A delayed request may  *)
+(* carry fewer entries than s has already received from the same leader.   *)
 (***************************************************************************)
 Merged(l, new, k, n) ==
    IF n <= Len(l) /\ \A i \in (k+1)..n : l[i] = new[i]
@@ -161,9 +161,9 @@ Next == \/ \E s \in Server, t \in Term :
 Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Which entries are committed (5.4.2)? The leader of t counts who stores  *)
-(* its first n entries, but only if it made the last of them itself. Those *)
-(* in front of it are then committed too.                                  *)
+(* The commit rule (5.4.2). The leader of t counts the replicas of its     *)
+(* first n entries only if it created entry n itself. Committing that      *)
+(* entry also commits all earlier ones.                                    *)
 (***************************************************************************)
 Counts(t, n) == sent[t][n] = t
 
@@ -173,8 +173,8 @@ Commits(t) ==
    {i \in Slot : \E n \in i..MaxLen : Majority(t, n) /\ Counts(t, n)}
 
 (***************************************************************************)
-(* The log that all leaders have committed. Should two of them disagree on *)
-(* a slot, the later one is believed: a loss is then a change of this log. *)
+(* The log committed by all leaders. If two leaders disagree on a slot,    *)
+(* the later one takes precedence, so a lost entry changes this log.       *)
 (***************************************************************************)
 Committed(i, e) ==
    \E t \in Term : /\ i \in Commits(t)
@@ -188,17 +188,17 @@ committed == [i \in Ready |-> CHOOSE e \in Term : Committed(i, e)]
 L == INSTANCE Log WITH log <- committed, Command <- Term
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The votes. By telling the leader of t that it stores n entries, s votes *)
-(* for all of them at once, each in its slot and in ballot t, provided     *)
-(* that they count: the last of them must be of term t.                    *)
+(* The refinement mapping. When s acknowledges n entries to the leader of  *)
+(* t, it votes for each of them in its slot, in ballot t, provided that    *)
+(* the last of these entries is from term t.                               *)
 (*                                                                         *)
-(* Why must it? An entry of an earlier term may be one that a server with  *)
-(* a later last entry never saw. That server can still be elected, and     *)
-(* remove it. Once an entry of term t follows, and a majority stores it,   *)
-(* that server can win no more.                                            *)
+(* This condition is necessary. A server whose last entry has a later term *)
+(* may lack an entry from an earlier term. It can still be elected and     *)
+(* overwrite the entry, but only until a majority stores a subsequent      *)
+(* entry from term t.                                                      *)
 (*                                                                         *)
-(* Not for each of these votes does a single quorum show that it is safe,  *)
-(* as Voting asks. So this is VotingSafe.                                  *)
+(* Voting requires a single quorum to show that each vote is safe, which   *)
+(* does not always hold here. Raft therefore implements VotingSafe.        *)
 (***************************************************************************)
 VotesIn(i) ==
    [s \in Server |->
@@ -215,27 +215,27 @@ VotingStep == \A i \in Slot : \/ UNCHANGED <<VotesIn(i), term>>
 VotingInEachSlot == (\A i \in Slot : V(i)!Init) /\ [][VotingStep]_vars
 
 (***************************************************************************)
-(* What Raft calls committed, Paxos calls chosen.                          *)
+(* An entry is committed in Raft iff it is chosen in the sense of Paxos.   *)
 (***************************************************************************)
 CommittedIsChosen ==
    \A i \in Slot, e \in Term : Committed(i, e) <=> e \in V(i)!chosen
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The properties of the paper's Figure 3, but for one: that a leader only *)
-(* appends to its log can be read in Propose and AppendEntries.            *)
+(* The properties in Figure 3 of the paper, except Leader Append-Only,     *)
+(* which is evident from Propose and AppendEntries.                        *)
 (***************************************************************************)
 
-(* No term has two leaders.                                                *)
+(* At most one leader is elected in each term.                             *)
 ElectionSafety ==
    \A s, r \in Server, t \in Term : Leads(s, t) /\ Leads(r, t) => s = r
 
-(* Logs with the same entry in a slot are the same up to there.            *)
+(* Logs with the same entry in a slot are identical up to that slot.       *)
 LogMatching ==
    \A s, r \in Server : \A i \in 1..Len(log[s]) :
       i <= Len(log[r]) /\ log[s][i] = log[r][i]
       => SubSeq(log[s], 1, i) = SubSeq(log[r], 1, i)
 
-(* Later leaders have what was committed.                                  *)
+(* A committed entry is in the log of every leader of a later term.        *)
 LeaderCompleteness ==
    \A t, u \in Term : t < u /\ sent[u] # None =>
       \A i \in Commits(t) : i <= Len(sent[u]) /\ sent[u][i] = sent[t][i]
@@ -251,23 +251,23 @@ Inv == /\ TypeOK /\ CommittedIsChosen
 
 THEOREM Spec => []Inv /\ VotingInEachSlot /\ L!Spec
 -----------------------------------------------------------------------------
-(* Mistakes, each in the place of one definition: UpToDate <- AnyLog.      *)
+(* Seeded bugs. Each overrides one definition: UpToDate <- AnyLog.         *)
 
-(* Whoever asks first gets the vote.                                       *)
+(* A server votes for the first candidate, without comparing logs.         *)
 AnyLog(l, m) == TRUE
 
-(* The longer log is up to date, whatever its entries are.                 *)
+(* Logs are compared by length only.                                       *)
 LongerLog(l, m) == Len(l) >= Len(m)
 
-(* Of logs with the same last term, each is up to date.                    *)
+(* Logs are compared by last term only.                                    *)
 LaterLog(l, m) == LastTerm(l) >= LastTerm(m)
 
 (* There is no consistency check.                                          *)
 FitsAnything(s, t, k) == k <= Len(log[s])
 
-(* A request removes all that is behind its entries, even if it is late.   *)
+(* A request truncates the log after its entries, even if it is delayed.   *)
 Cut(l, new, k, n) == SubSeq(l, 1, k) \o SubSeq(new, k + 1, n)
 
-(* Entries of earlier terms are counted too: Figure 8 of the paper.        *)
+(* Replicas of entries from earlier terms also count (Figure 8).           *)
 CountsAll(t, n) == TRUE
 =============================================================================

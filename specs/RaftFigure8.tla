@@ -1,12 +1,12 @@
 ---------------------------- MODULE RaftFigure8 -----------------------------
 (***************************************************************************)
-(* This is Raft without one of its rules. A leader also counts who stores  *)
-(* entries of earlier terms. Then an entry can be lost that was committed, *)
+(* Raft without its commit restriction: a leader also commits entries from *)
+(* earlier terms by counting replicas. A committed entry can then be lost, *)
 (* as Figure 8 of the Raft paper shows. An entry is shown as the term in   *)
-(* which it was made, and the log has one slot.                            *)
+(* which it was created, and the log has one slot.                         *)
 (***************************************************************************)
 EXTENDS Raft, TLC
 
-(* Servers stand for each other, so that there are fewer states.           *)
+(* Servers are symmetric, which reduces the state space.                   *)
 Alike == Permutations(Server)
 =============================================================================

@@ -1,23 +1,23 @@
 ------------------------------- MODULE Reads --------------------------------
 (***************************************************************************)
-(* For whoever answers reads from a replicated log: how a read costs no    *)
-(* slot and is never stale. The leader answers with what it has executed,  *)
-(* once two things are true: it has executed all that phase 1 reported,    *)
-(* and a quorum has confirmed, after the read came, that it still leads.   *)
-(* It may look at its state before the quorum has confirmed, and the       *)
-(* quorum may confirm before it leads. So a client can ask the leader and  *)
-(* another machine at the same time.                                       *)
+(* Linearizable reads from a replicated log that do not use a slot. The    *)
+(* leader answers from its executed state once two conditions hold: it has *)
+(* executed every slot reported in phase 1, and a quorum has confirmed its *)
+(* ballot after the read was invoked. The leader may read its state before *)
+(* the quorum confirms, and the quorum may confirm before the leader has   *)
+(* completed phase 1. A client can therefore query the leader and another  *)
+(* replica in parallel.                                                    *)
 (*                                                                         *)
-(* Each leader is named by its ballot. This refines Clients, with one read *)
-(* and a write for each slot.                                              *)
+(* A leader is identified by its ballot. This module refines Clients, with *)
+(* one read, and one write per slot.                                       *)
 (***************************************************************************)
 EXTENDS MultiPaxosLeader
 
 VARIABLES run,          \* run[b]: the leader of b has executed slots 1..run[b]
-          read          \* the read: what its client knows; the ballot of the
-                        \* leader that it asks; who has confirmed this ballot;
-                        \* what the leader had executed when it looked; and
-                        \* `seen', as in Clients
+          read          \* the read: its status; the ballot of the leader that
+                        \* serves it; the acceptors that confirmed the ballot;
+                        \* the executed index at which the leader read its
+                        \* state; and `seen', as in Clients
 
 NoRead == [call |-> "new", bal |-> 0, yes |-> {}, ran |-> None, seen |-> 0]
 
@@ -26,9 +26,9 @@ ReadInit == Init /\ run = [b \in Ballot |-> 0] /\ read = NoRead
 Leads(b) == \E Q \in Quorum : Answered(b, Q)
 
 (***************************************************************************)
-(* The slots that some leader has executed. Only these can be known to     *)
-(* anybody: the leader alone counts votes, and all others, later leaders   *)
-(* too, learn from it what is chosen.                                      *)
+(* The number of slots that some leader has executed. No process can know  *)
+(* of any others: only the leader counts votes, and all other processes,   *)
+(* including later leaders, learn from it what is chosen.                  *)
 (***************************************************************************)
 Known == CHOOSE n \in {0} \cup Slot : /\ \E b \in Ballot : run[b] = n
                                       /\ \A b \in Ballot : run[b] <= n
@@ -36,8 +36,8 @@ Known == CHOOSE n \in {0} \cup Slot : /\ \E b \in Ballot : run[b] = n
 Counted(b, s) == \E v \in Command : V(s)!ChosenAt(b, v)
 
 (***************************************************************************)
-(* A leader may know what earlier ones have executed. One that hears of a  *)
-(* later one gives up.                                                     *)
+(* A leader may learn what earlier leaders have executed. A leader that    *)
+(* learns of a later one steps down.                                       *)
 (***************************************************************************)
 Learned(b, s) == \E c \in Ballot : c < b /\ s <= run[c]
 
@@ -49,8 +49,8 @@ Execute(b) ==
    /\ UNCHANGED <<vars, read>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The client will have its answer from the leader of b, which perhaps     *)
-(* does not lead yet.                                                      *)
+(* The client sends the read to the leader of b, which may not have        *)
+(* completed phase 1 yet.                                                  *)
 (***************************************************************************)
 Ask(b) ==
    /\ read.call = "new"
@@ -58,7 +58,7 @@ Ask(b) ==
    /\ UNCHANGED <<vars, run>>
 
 (***************************************************************************)
-(* An acceptor confirms a ballot if it takes part in no higher one.        *)
+(* An acceptor confirms a ballot if it has not promised a higher one.      *)
 (***************************************************************************)
 Confirm(a) ==
    /\ read.call = "begun"
@@ -97,8 +97,8 @@ ReadNext == \/ LeaderNext /\ UNCHANGED <<run, read>>
 ReadSpec == ReadInit /\ [][ReadNext]_<<vars, run, read>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* A write has begun when somebody names a command for its slot, and takes *)
-(* effect when a leader executes it. No slot is 0, so this is the read.    *)
+(* A write is invoked when a command is proposed for its slot, and takes   *)
+(* effect when a leader executes it. Call 0 is the read, as no slot is 0.  *)
 (***************************************************************************)
 Calls == [c \in {0} \cup Slot |->
              IF c = 0 THEN read.call
@@ -113,19 +113,19 @@ Linearizable == C!Spec
 
 THEOREM ReadSpec => Linearizable
 -----------------------------------------------------------------------------
-(* Mistakes, each in the place of one definition: Confirmed <- AsItThinks. *)
+(* Seeded bugs. Each overrides one definition: Confirmed <- AsItThinks.    *)
 
-(* The leader asks nobody whether it still leads.                          *)
+(* The leader does not confirm its leadership.                             *)
 AsItThinks == TRUE
 
-(* A new leader answers at once.                                           *)
+(* A new leader serves reads immediately.                                  *)
 AtOnce(b) == TRUE
 
-(* It answers when it has executed something that was chosen in its own    *)
-(* ballot. This is Raft's rule. But here a leader names again what phase 1 *)
-(* reports, and the first of these commands may not be the last.           *)
+(* A new leader serves reads once it has executed a slot chosen in its own *)
+(* ballot, as in Raft. But here it proposes the reported commands again,   *)
+(* and may have executed the first of them but not the last.               *)
 OwnExecuted(b) == \E s \in 1..run[b] : Counted(b, s)
 
-(* Machines that don't lead count votes too, and tell clients the outcome. *)
+(* Followers also count votes and respond to clients.                      *)
 CountedByAnybody(b, s) == Chosen(s) # {}
 =============================================================================

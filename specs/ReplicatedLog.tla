@@ -1,24 +1,24 @@
 ---------------------------- MODULE ReplicatedLog ---------------------------
 (***************************************************************************)
-(* MultiPaxos as it is deployed. Machines execute the log; they forget     *)
-(* their votes for slots that a snapshot covers, so that neither memory    *)
-(* nor disk grows with age; and one that is too far behind takes the       *)
-(* snapshot in the place of the slots. Paxos says nothing of all this, and *)
-(* it is where deployed logs break. Running nodes are held to this module. *)
+(* MultiPaxos as it is deployed. Replicas execute the log. They compact it *)
+(* by discarding their votes for the slots that a snapshot covers, which   *)
+(* bounds memory and disk usage. A replica that lags too far installs a    *)
+(* snapshot instead. Paxos covers none of this, and it is a common source  *)
+(* of bugs. Traces of running nodes are validated against this module.     *)
 (*                                                                         *)
-(* It is whole, so that it can be read alone. To MultiPaxos and the policy *)
-(* of MultiPaxosLeader it adds the variables `done' and `base', the care   *)
-(* of leaders for forgotten slots, and the last three actions.             *)
+(* The module is self-contained. To MultiPaxos and the leader policy of    *)
+(* MultiPaxosLeader, it adds the variables `done' and `base', the leader's *)
+(* handling of compacted slots, and the last three actions.                *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS Command,      \* the commands that may be proposed
-          Noop,         \* the one that does nothing
-          Acceptor,     \* those who vote, and execute
-          Quorum,       \* sets of acceptors, each large enough to choose
-          Ballot,       \* the numbers of the ballots: 0, 1, 2, ...
-          Slot,         \* the places in the log: 1, 2, 3, ...
-          None          \* stands for "no command" where nobody has voted
+          Noop,         \* the no-op command
+          Acceptor,     \* the replicas, which vote and execute
+          Quorum,       \* the quorums, each a set of acceptors
+          Ballot,       \* the ballot numbers: 0, 1, 2, ...
+          Slot,         \* the log positions: 1, 2, 3, ...
+          None          \* the command of an acceptor that has not voted
 
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum : Q \subseteq Acceptor
@@ -39,14 +39,14 @@ NoVote == [bal |-> -1, val |-> None]
 Vote == [bal : Ballot, val : Command] \cup {NoVote}
 
 (***************************************************************************)
-(* The first slots of a log, for some number of slots.                     *)
+(* The set of all possible log prefixes.                                   *)
 (***************************************************************************)
 Prefix == UNION {[1..n -> Command] : n \in {0} \cup Slot}
 
 (***************************************************************************)
-(* A 1b message also says which slots its sender has forgotten: those up   *)
-(* to base. A snapshot holds what executing the first slots comes to; here *)
-(* it is these commands themselves.                                        *)
+(* A 1b message also reports that its sender has compacted the slots up to *)
+(* base. A snapshot holds the state that results from executing a prefix   *)
+(* of the log. Here, that state is modelled as the prefix itself.          *)
 (***************************************************************************)
 Message ==
         [type : {"1a"}, bal : Ballot]
@@ -57,10 +57,10 @@ Message ==
          val : Command]
    \cup [type : {"snapshot"}, log : Prefix]
 -----------------------------------------------------------------------------
-VARIABLES maxBal,       \* maxBal[a]: the highest ballot a has taken part in
+VARIABLES maxBal,       \* maxBal[a]: the highest ballot a promised or voted in
           accepted,     \* accepted[a][s]: a's last vote for slot s
           done,         \* done[a]: the commands a has executed, in order
-          base,         \* base[a]: a has forgotten the slots 1..base[a]
+          base,         \* base[a]: a has compacted the slots 1..base[a]
           msgs          \* all messages sent so far
 
 vars == <<maxBal, accepted, done, base, msgs>>
@@ -98,8 +98,8 @@ Answered(b, Q) == \A a \in Q : \E m \in Promises(b, Q) : m.acc = a
 Reported(b, Q, s) == {m.votes[s] : m \in Promises(b, Q)} \ {NoVote}
 
 (***************************************************************************)
-(* Somebody in Q has forgotten slot s, so a command is chosen there. It    *)
-(* may be that nobody in Q can say which one.                              *)
+(* A member of Q has compacted slot s, so a command is chosen for it. It   *)
+(* is possible that no member of Q can still report that command.          *)
 (***************************************************************************)
 Forgotten(b, Q, s) == \E m \in Promises(b, Q) : s <= m.base
 
@@ -122,11 +122,11 @@ Chosen(s) == V(s)!chosen
 Named(b, s) == \E m \in msgs : m.type = "2a" /\ m.bal = b /\ m.slot = s
 
 (***************************************************************************)
-(* What the leader of b may name for s after hearing from Q: nothing where *)
-(* somebody has forgotten the slot; the command of the highest vote where  *)
-(* one is reported; the no-op in a gap; and otherwise a client's command,  *)
-(* if nothing in front of it is open. A leader need not name again what it *)
-(* knows to be chosen.                                                     *)
+(* What the leader of b may propose for slot s, given the replies of Q:    *)
+(* nothing if a member of Q has compacted the slot; the command of the     *)
+(* highest reported vote, if any; the no-op in a gap; and otherwise a      *)
+(* client command, provided that every earlier slot is proposed or chosen. *)
+(* A leader need not propose again a command that it knows to be chosen.   *)
 (***************************************************************************)
 Allows(b, Q, s, v) ==
    LET R == Reported(b, Q, s)
@@ -144,7 +144,7 @@ Phase2a(b, s, v) ==
    /\ UNCHANGED <<maxBal, accepted, done, base>>
 
 (***************************************************************************)
-(* An acceptor doesn't vote for a slot that it has forgotten.              *)
+(* An acceptor does not vote in a slot that it has compacted.              *)
 (***************************************************************************)
 Phase2b(a, b, s, v) ==
    /\ [type |-> "2a", bal |-> b, slot |-> s, val |-> v] \in msgs
@@ -156,8 +156,8 @@ Phase2b(a, b, s, v) ==
    /\ UNCHANGED <<done, base>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* A machine executes the slots in their order, each once its command is   *)
-(* chosen.                                                                 *)
+(* A replica executes the slots in order. It executes a slot only after a  *)
+(* command has been chosen for it.                                         *)
 (***************************************************************************)
 Execute(a, s, v) ==
    /\ s = Len(done[a]) + 1
@@ -168,8 +168,8 @@ Execute(a, s, v) ==
 Forget(f, s) == [t \in Slot |-> IF t <= s THEN NoVote ELSE f[t]]
 
 (***************************************************************************)
-(* A machine takes a snapshot of the first s slots, which it has executed, *)
-(* and forgets its votes for them.                                         *)
+(* A replica takes a snapshot of the first s slots, which it has executed, *)
+(* and discards its votes for them.                                        *)
 (***************************************************************************)
 Snapshot(a, s) ==
    /\ s > base[a]
@@ -180,8 +180,8 @@ Snapshot(a, s) ==
    /\ UNCHANGED <<maxBal, done>>
 
 (***************************************************************************)
-(* A machine that has not executed slot s takes over somebody's snapshot   *)
-(* of the first s slots. It keeps its votes for the slots behind them.     *)
+(* A replica that has not executed slot s installs a snapshot of the first *)
+(* s slots from another replica. It keeps its votes for later slots.       *)
 (***************************************************************************)
 Install(a, s) ==
    /\ s > Len(done[a])
@@ -204,10 +204,10 @@ Next == \/ \E b \in Ballot : Phase1a(b)
 Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Voting alone doesn't show every mistake that can be made here. If votes *)
-(* are forgotten for slots where nothing is chosen, or somebody executes   *)
-(* over a gap, each slot goes on as Voting allows. These invariants tell   *)
-(* such a mistake at once.                                                 *)
+(* Refinement of Voting does not detect every bug at this level. If a      *)
+(* replica discards its votes for an undecided slot, or skips a gap when   *)
+(* it executes, each slot still behaves as Voting allows. The following    *)
+(* invariants detect such bugs immediately.                                *)
 (***************************************************************************)
 Agreement == \A s \in Slot : \A v, w \in Chosen(s) : v = w
 
@@ -227,7 +227,7 @@ ForgottenChosen == \A a \in Acceptor : \A s \in 1..base[a] : Chosen(s) # {}
 ForgottenExecuted == \A a \in Acceptor : base[a] <= Len(done[a])
 
 (***************************************************************************)
-(* Of a slot that it has not forgotten, an acceptor knows its last vote.   *)
+(* An acceptor retains its last vote for every slot it has not compacted.  *)
 (***************************************************************************)
 VotesKept ==
    \A a \in Acceptor, s \in Slot :
@@ -241,7 +241,7 @@ Inv == /\ TypeOK /\ Agreement /\ OneCommandPerBallot /\ NamedSafe
        /\ ExecutedChosen /\ ForgottenChosen /\ ForgottenExecuted /\ VotesKept
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* In each slot, a step is one of Voting, as in MultiPaxos.                *)
+(* Every slot implements Voting, as in MultiPaxos.                         *)
 (***************************************************************************)
 VotingStep == \A s \in Slot : \/ UNCHANGED <<VotesIn(s), maxBal>>
                               \/ V(s)!Next
@@ -249,8 +249,8 @@ VotingStep == \A s \in Slot : \/ UNCHANGED <<VotesIn(s), maxBal>>
 VotingInEachSlot == (\A s \in Slot : V(s)!Init) /\ [][VotingStep]_vars
 
 (***************************************************************************)
-(* The log as it is chosen, and as it is executed by the machine that is   *)
-(* furthest. Only the second one shows that somebody executes over a gap.  *)
+(* The chosen log, and the log executed by the most advanced replica. Only *)
+(* the latter reveals a replica that skips a gap.                          *)
 (***************************************************************************)
 Ready == {s \in Slot : \A t \in 1..s : Chosen(t) # {}}
 
@@ -267,8 +267,8 @@ L == INSTANCE Log WITH MaxLen <- LastSlot
 E == INSTANCE Log WITH MaxLen <- LastSlot, log <- executed
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* This is MultiPaxos, in which nobody forgets: 2b messages say which      *)
-(* votes an acceptor has forgotten, so it is taken to remember them.       *)
+(* The refinement mapping to MultiPaxos, which has no compaction. It       *)
+(* reconstructs an acceptor's discarded votes from its 2b messages.        *)
 (***************************************************************************)
 LastOf(W) ==
    IF W = {} THEN NoVote

@@ -1,15 +1,15 @@
 ------------------------------ MODULE Retries -------------------------------
 (***************************************************************************)
-(* For whoever writes a client: clients that send a command again and      *)
-(* again within its session, until they hear what became of it. Others see *)
-(* each command run at most once: this refines Clients.                    *)
+(* Clients that retry a command within their session until they learn its  *)
+(* outcome. Each command is still executed at most once: this module       *)
+(* refines Clients.                                                        *)
 (*                                                                         *)
-(* Commands that were sent may come into the log at any time and any       *)
-(* number of times, also when the client no longer waits for them.         *)
+(* A command that was sent may be appended to the log at any time and any  *)
+(* number of times, even after the client has stopped waiting for it.      *)
 (***************************************************************************)
 EXTENDS Sessions
 
-VARIABLE heard          \* heard[c]: what is known to the client of command
+VARIABLE heard          \* heard[c]: the client's view of the status of command
                         \* c = <<s, n>>: "new", "begun", "answered", "refused"
 
 Command == Session \X Number
@@ -17,7 +17,7 @@ Command == Session \X Number
 RetryInit == Init /\ heard = [c \in Command |-> "new"]
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* A client need not wait for its earlier commands.                        *)
+(* A client need not wait for responses to its earlier commands.           *)
 (***************************************************************************)
 Send(s, n) ==
    /\ heard[<<s, n>>] = "new"
@@ -33,8 +33,8 @@ Arrive(s, n, f) ==
    /\ UNCHANGED heard
 
 (***************************************************************************)
-(* The client finds the answer, or that the session has ended before. If   *)
-(* it finds neither, it has to ask again, or the outcome stays unknown.    *)
+(* The client learns the result, or that the session ended before the      *)
+(* command ran. Otherwise it must retry, or the outcome remains unknown.   *)
 (***************************************************************************)
 Answer(s, n) ==
    /\ heard[<<s, n>>] = "begun"
@@ -65,11 +65,11 @@ Linearizable == C!Spec
 
 THEOREM RetrySpec => Linearizable
 -----------------------------------------------------------------------------
-(* Mistakes, each in the place of one definition: IsNext <- Anyone.        *)
+(* Seeded bugs. Each overrides one definition: IsNext <- Anyone.           *)
 
-(* Commands have no numbers: whatever stands in the log runs.              *)
+(* Commands have no sequence numbers, so every log entry is executed.      *)
 Anyone(s, n) == TRUE
 
-(* Commands of a session that has ended run too.                           *)
+(* Commands of a session that has ended are also executed.                 *)
 SignOfAnything(s) == state[s] # "unknown" /\ UNCHANGED alive
 =============================================================================

@@ -1,28 +1,28 @@
 ------------------------------ MODULE Sessions ------------------------------
 (***************************************************************************)
-(* For whoever keeps replicated state: how a command runs once, although   *)
-(* clients send it again and again until they hear of it. All that decides *)
-(* this stands in the log, so every machine decides alike.                 *)
+(* Client sessions ensure that a command is executed only once, although   *)
+(* clients retry it until they get a response. Deduplication depends only  *)
+(* on the log, so every replica makes the same decision.                   *)
 (*                                                                         *)
-(* Each step is an entry of the log. Entries for which there is no step    *)
-(* change nothing: such as a command of a session that has ended.          *)
+(* Each step corresponds to a log entry. An entry without a corresponding  *)
+(* step, such as a command of a session that has ended, has no effect.     *)
 (*                                                                         *)
-(* The program machine.ts in packages/services takes all of these steps,   *)
-(* and no others: a test leads it through them.                            *)
+(* A model-based test checks that machine.ts in packages/cluster/services  *)
+(* takes all of these steps and no others.                                 *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
-CONSTANTS Session,      \* a session's number is the place in the log of the
-                        \* entry that opens it
-          Number,       \* the numbers of a session's commands: 1, 2, ...
-          MaxLen        \* the log ends here, so that TLC can exhaust it
+CONSTANTS Session,      \* the session IDs; each is the log index of the entry
+                        \* that opens the session
+          Number,       \* the sequence numbers of commands: 1, 2, ...
+          MaxLen        \* a bound on log length, so that the model is finite
 
 VARIABLES index,        \* the length of the log
           state,        \* state[s]: "open", "ended", or else "unknown"
-          alive,        \* alive[s]: the place of its last sign of life
-          last,         \* last[s]: the number of its last command that ran
-          answers,      \* answers[s][n]: the answer to its command n, or 0
-          ran           \* the commands that ran, in their order
+          alive,        \* alive[s]: the index of its last command or renewal
+          last,         \* last[s]: the number of its last executed command
+          answers,      \* answers[s][n]: the result of its command n, or 0
+          ran           \* the sequence of executed commands
 
 machine == <<index, state, alive, last, answers, ran>>
 
@@ -36,7 +36,7 @@ Init == /\ index = 0
         /\ ran = <<>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* An entry takes the next place in the log.                               *)
+(* An entry is appended to the log.                                        *)
 (***************************************************************************)
 Enter == index < MaxLen /\ index' = index + 1
 
@@ -50,10 +50,10 @@ Open(s) ==
    /\ UNCHANGED <<last, answers, ran>>
 
 (***************************************************************************)
-(* Command n of session s runs if it is the next one. If it ran before,    *)
-(* its answer is still there: the client says with f up to which command   *)
-(* it has all answers, and only these are forgotten. The answer to a       *)
-(* command is its place among all that ran.                                *)
+(* Command n of session s is executed if it is next in sequence. If it was *)
+(* executed before, its result is still cached: the client acknowledges    *)
+(* the results up to command f, and only those are discarded. The result   *)
+(* of a command is modelled as its position among all executed commands.   *)
 (***************************************************************************)
 IsNext(s, n) == n = last[s] + 1
 
@@ -78,7 +78,7 @@ Renew(s) ==
    /\ UNCHANGED <<state, last, answers, ran>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The log remembers of an ended session how many of its commands ran.     *)
+(* An ended session retains the number of its last executed command.       *)
 (***************************************************************************)
 End(s) ==
    /\ state[s] = "open"
@@ -90,9 +90,9 @@ End(s) ==
 Close(s) == Enter /\ End(s)
 
 (***************************************************************************)
-(* The leader proposes the end of a session that gave no sign of life for  *)
-(* too long since entry i. If there is a later one in the log by now, the  *)
-(* session goes on. So no clock decides.                                   *)
+(* The leader proposes to expire a session that has been idle for too long *)
+(* since entry i. If the log now has a later entry for the session, the    *)
+(* session stays open. The outcome therefore does not depend on a clock.   *)
 (***************************************************************************)
 Expire(s, i) ==
    /\ Enter
@@ -114,7 +114,7 @@ Next == \E s \in Session :
 Spec == Init /\ [][Next]_machine
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Each command ran once, those of a session in their order.               *)
+(* Each command is executed only once, and in order within its session.    *)
 (***************************************************************************)
 Once == \A s \in Session, n \in Number :
            LET places == {p \in 1..Len(ran) : ran[p] = <<s, n>>}
@@ -123,8 +123,8 @@ Once == \A s \in Session, n \in Number :
                /\ answers[s][n] # 0 => answers[s][n] \in places
 
 (***************************************************************************)
-(* Seen from Log, to which all entries are alike, the log has grown by one *)
-(* whenever anything has changed.                                          *)
+(* The refinement mapping to Log, which abstracts from the contents of     *)
+(* entries. Every step appends exactly one entry.                          *)
 (***************************************************************************)
 L == INSTANCE Log WITH Command <- {"entry"},
                        log <- [i \in 1..index |-> "entry"]

@@ -1,22 +1,22 @@
 ------------------------------- MODULE Store --------------------------------
 (***************************************************************************)
-(* For whoever uses the key-value store, or keeps it: what it holds after  *)
-(* each command of the log, now and at older revisions. All names mean     *)
-(* what they mean in etcd. Steps that would change nothing are left out.   *)
+(* The key-value store: its contents after each command of the log, at the *)
+(* current revision and at older ones. All terms have the same meaning as  *)
+(* in etcd. Commands that would have no effect are omitted.                *)
 (*                                                                         *)
-(* The store of packages/services takes all of these steps, and no others: *)
-(* a test leads it through them.                                           *)
+(* A model-based test checks that the store in packages/cluster/services   *)
+(* takes all of these steps and no others.                                 *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
-CONSTANTS Key,          \* 1, 2, ...: keys in the order of their bytes
-          Lease,        \* the sessions that keys may end with, from 1 on
-          MaxRevision   \* the store ends here, so that TLC can exhaust it
+CONSTANTS Key,          \* the keys, in byte order: 1, 2, ...
+          Lease,        \* the leases that keys can be attached to: 1, 2, ...
+          MaxRevision   \* a bound on revisions, so that the model is finite
 
-VARIABLES open,         \* the leases that have not ended
+VARIABLES open,         \* the leases that are still active
           oldest,       \* the oldest revision that can be read
-          past          \* the store at each revision from there on: what
-                        \* stands first was at the oldest
+          past          \* the contents at each revision, starting with
+                        \* revision `oldest'
 
 vars == <<open, oldest, past>>
 
@@ -25,9 +25,9 @@ revision == oldest + Len(past) - 1
 now == past[Len(past)]
 
 (***************************************************************************)
-(* Of a key, the store knows which revisions created it and changed it     *)
-(* last, how often it was changed since it was created, and its lease. The *)
-(* value itself is left out: the last change stands for it.                *)
+(* For each key, the store records its create revision, its mod revision,  *)
+(* its version (the number of writes since its creation) and its lease.    *)
+(* The value is not modelled, because the mod revision identifies it.      *)
 (***************************************************************************)
 Absent == [create |-> 0, mod |-> 0, version |-> 0, lease |-> 0]
 
@@ -42,7 +42,7 @@ Init == /\ open = Lease
         /\ past = <<[k \in Key |-> Absent]>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Whatever one command changes makes one revision.                        *)
+(* All changes made by one command form a single revision.                 *)
 (***************************************************************************)
 Commit(keys) == /\ revision < MaxRevision
                 /\ past' = Append(past, keys)
@@ -51,7 +51,7 @@ Commit(keys) == /\ revision < MaxRevision
 Without(K) == [k \in Key |-> IF k \in K THEN Absent ELSE now[k]]
 
 (***************************************************************************)
-(* Lease 0 is none: the key stays.                                         *)
+(* Lease 0 means that the key has no lease.                                *)
 (***************************************************************************)
 Put(k, l) ==
    /\ l \in {0} \cup open
@@ -64,9 +64,9 @@ Delete(first, last) ==
    /\ UNCHANGED open
 
 (***************************************************************************)
-(* A transaction looks at a key, and does one thing or the other: if       *)
-(* revision n changed key 1 last, it writes all keys, and otherwise it     *)
-(* deletes them all. What does not exist was changed last in revision 0.   *)
+(* A transaction compares a key and takes one of two branches. If the mod  *)
+(* revision of key 1 is n, it writes all keys, and otherwise it deletes    *)
+(* them all. The mod revision of an absent key is 0.                       *)
 (***************************************************************************)
 Txn(n) ==
    /\ IF now[1].mod = n THEN Commit([j \in Key |-> Written(j, 0)])
@@ -74,7 +74,7 @@ Txn(n) ==
    /\ UNCHANGED open
 
 (***************************************************************************)
-(* The keys of a lease end with it, in one revision.                       *)
+(* When a lease ends, its keys are deleted in a single revision.           *)
 (***************************************************************************)
 End(l) ==
    /\ l \in open
@@ -84,7 +84,7 @@ End(l) ==
       IN  IF K = {} THEN UNCHANGED <<oldest, past>> ELSE Commit(Without(K))
 
 (***************************************************************************)
-(* Revision n itself can still be read afterwards.                         *)
+(* Compaction discards the revisions before n; n itself remains readable.  *)
 (***************************************************************************)
 Compact(n) ==
    /\ n \in (oldest + 1)..revision
@@ -103,8 +103,8 @@ Spec == Init /\ [][Next]_vars
 At(n) == past[n - oldest + 1]
 
 (***************************************************************************)
-(* At each revision, nothing is newer than that revision, and no key has a *)
-(* lease that ended before.                                                *)
+(* The contents at a revision refer to no later revision, and no current   *)
+(* key is attached to a lease that has ended.                              *)
 (***************************************************************************)
 Inv == /\ \A n \in oldest..revision, k \in Key :
              LET key == At(n)[k]
@@ -113,13 +113,13 @@ Inv == /\ \A n \in oldest..revision, k \in Key :
        /\ \A k \in Key : now[k].lease \in {0} \cup open
 
 (***************************************************************************)
-(* The past never changes, as far as it can be read.                       *)
+(* The contents at a revision never change while it remains readable.      *)
 (***************************************************************************)
 PastStays == [][\A n \in oldest'..revision : At(n)' = At(n)]_vars
 
 (***************************************************************************)
-(* Seen from Log, to which all commands are alike, the log has grown by    *)
-(* one whenever there is a new revision. Compaction takes nothing of it.   *)
+(* The refinement mapping to Log, which abstracts from the contents of     *)
+(* commands. Each revision appends one, and compaction removes none.       *)
 (***************************************************************************)
 L == INSTANCE Log WITH Command <- {"change"},
                        MaxLen <- MaxRevision - 1,

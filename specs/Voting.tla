@@ -1,44 +1,44 @@
 ------------------------------- MODULE Voting -------------------------------
 (***************************************************************************)
-(* How a value gets chosen without anybody being in charge: acceptors vote *)
-(* in numbered ballots, and a value is chosen when, in one ballot, all     *)
-(* members of a quorum voted for it.                                       *)
+(* A consensus algorithm without a distinguished process. Acceptors vote   *)
+(* in numbered ballots, and a value is chosen when every member of some    *)
+(* quorum has voted for it in the same ballot.                             *)
 (*                                                                         *)
-(* There are no messages yet: an acceptor decides by looking at the others *)
-(* directly. What is left is the one idea that Paxos rests on, namely for  *)
-(* which values it is safe to vote, and what it takes to know it.          *)
+(* There are no messages at this level: an acceptor reads the state of the *)
+(* others directly. What remains is the central idea of Paxos: which       *)
+(* values are safe to vote for, and how an acceptor can determine that.    *)
 (*                                                                         *)
-(* The difficulty: different ballots may not choose different values, yet  *)
-(* acceptors may stop for ever in the middle of any ballot, so a later     *)
-(* ballot cannot wait to hear how an earlier one ended. The way out: an    *)
-(* acceptor can promise to cast no more votes below some ballot number.    *)
-(* What it has not voted for by then, it never will.                       *)
+(* Different ballots must not choose different values. But acceptors may   *)
+(* fail in the middle of any ballot, so a later ballot cannot wait for the *)
+(* outcome of an earlier one. Instead, an acceptor can promise to cast no  *)
+(* more votes in ballots below a given number. Its votes in those ballots  *)
+(* are then final.                                                         *)
 (***************************************************************************)
 EXTENDS Integers
 
 CONSTANTS Value,        \* the values that may be proposed
-          Acceptor,     \* those who vote
-          Quorum,       \* sets of acceptors, each large enough to choose
-          Ballot        \* the numbers of the ballots: 0, 1, 2, ...
+          Acceptor,     \* the set of acceptors
+          Quorum,       \* the quorums, each a set of acceptors
+          Ballot        \* the ballot numbers: 0, 1, 2, ...
 
 (***************************************************************************)
-(* Two quorums share an acceptor. Nothing else is asked of them: they may  *)
-(* be majorities, or weighted, or the rows and columns of a grid.          *)
+(* The only requirement on quorums is that any two intersect. They may be  *)
+(* majorities, weighted majorities, or a row plus a column of a grid.      *)
 (***************************************************************************)
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum : Q \subseteq Acceptor
        /\ \A Q1, Q2 \in Quorum : Q1 \cap Q2 # {}
 
 (***************************************************************************)
-(* The algorithm takes all natural numbers for its ballots; a model that   *)
-(* TLC can exhaust takes the first few. No number is left out between.     *)
+(* The algorithm uses all natural numbers as ballots. A finite model for   *)
+(* TLC uses an initial segment of them.                                    *)
 (***************************************************************************)
 ASSUME BallotAssumption ==
        /\ Ballot \subseteq Nat
        /\ \A b \in Ballot : 0..b \subseteq Ballot
 -----------------------------------------------------------------------------
 VARIABLES votes,        \* votes[a]: the <<ballot, value>> pairs a voted for
-          maxBal        \* maxBal[a]: a will not vote in a ballot below it
+          maxBal        \* maxBal[a]: a will not vote in any lower ballot
 
 TypeOK == /\ votes \in [Acceptor -> SUBSET (Ballot \X Value)]
           /\ maxBal \in [Acceptor -> Ballot \cup {-1}]
@@ -48,17 +48,17 @@ VotedFor(a, b, v) == <<b, v>> \in votes[a]
 ChosenAt(b, v) == \E Q \in Quorum : \A a \in Q : VotedFor(a, b, v)
 
 (***************************************************************************)
-(* The refinement mapping: the variable of Consensus, as a function of the *)
-(* votes.                                                                  *)
+(* The refinement mapping: the variable `chosen' of Consensus, defined as  *)
+(* a state function of the votes.                                          *)
 (***************************************************************************)
 chosen == {v \in Value : \E b \in Ballot : ChosenAt(b, v)}
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Which outcomes of a ballot are still open. An acceptor that has not     *)
-(* voted in ballot b and whose maxBal is higher will never vote in it. If  *)
-(* everyone in some quorum either voted for v in b or cannot vote in b any *)
-(* more, then no other value can be chosen in b, now or ever: any quorum   *)
-(* that chose another one would share an acceptor with this quorum.        *)
+(* These operators describe the possible outcomes of a ballot. An acceptor *)
+(* that has not voted in ballot b and whose maxBal exceeds b will never    *)
+(* vote in b. If each member of some quorum has voted for v in b or cannot *)
+(* vote in b, then no other value has been or can be chosen in b, because  *)
+(* a quorum that chose another value would intersect this one.             *)
 (***************************************************************************)
 DidNotVoteAt(a, b) == \A v \in Value : ~ VotedFor(a, b, v)
 
@@ -70,9 +70,9 @@ NoneOtherChoosableAt(b, v) ==
       \A a \in Q : VotedFor(a, b, v) \/ CannotVoteAt(a, b)
 
 (***************************************************************************)
-(* A value is safe at a ballot when no smaller ballot has chosen, or can   *)
-(* still choose, any other. Once true this stays true, because votes are   *)
-(* never taken back and maxBal never falls.                                *)
+(* A value is safe at ballot b if no other value has been or can be chosen *)
+(* in a lower ballot. SafeAt(b, v) is stable, because votes are never      *)
+(* retracted and maxBal never decreases.                                   *)
 (***************************************************************************)
 SafeAt(b, v) == \A c \in 0..(b-1) : NoneOtherChoosableAt(c, v)
 
@@ -83,8 +83,8 @@ THEOREM ChoosableThm ==
               ChosenAt(b, v) => NoneOtherChoosableAt(b, v)
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* What the votes must satisfy for agreement. In one ballot, all votes are *)
-(* for one value; and nobody has voted for a value that was not safe.      *)
+(* The conditions on votes that ensure agreement: every vote is for a safe *)
+(* value, and all votes in one ballot are for the same value.              *)
 (***************************************************************************)
 VotesSafe == \A a \in Acceptor, b \in Ballot, v \in Value :
                 VotedFor(a, b, v) => SafeAt(b, v)
@@ -97,11 +97,11 @@ OneValuePerBallot ==
       VotedFor(a1, b, v1) /\ VotedFor(a2, b, v2) => (v1 = v2)
 
 (***************************************************************************)
-(* Why that is enough. Suppose v was chosen in ballot c and w in ballot b. *)
-(* If c = b, the two quorums share an acceptor, which voted once. If c is  *)
-(* smaller, then the votes for w in b were safe: in c some quorum holds    *)
-(* only acceptors that voted for w or can no longer vote; it shares an     *)
-(* acceptor with the quorum that chose v, and that one did vote, for v.    *)
+(* Proof sketch. Suppose v is chosen in ballot c and w in ballot b. If c = *)
+(* b, the two quorums share an acceptor, which voted only once. If c < b,  *)
+(* then w is safe at b, so each member of some quorum has voted for w in c *)
+(* or cannot vote in c. That quorum shares an acceptor with the one that   *)
+(* chose v. This acceptor voted for v in c, so v = w.                      *)
 (***************************************************************************)
 THEOREM VotesSafeImpliesConsistency ==
            VotesSafe /\ OneVote =>
@@ -111,23 +111,23 @@ THEOREM VotesSafeImpliesConsistency ==
 Inv == TypeOK /\ VotesSafe /\ OneValuePerBallot
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* How somebody finds out that v is safe at b by asking a single quorum Q. *)
-(* All its members have promised: none will vote below b any more. Let c   *)
-(* be the last ballot below b in which anybody in Q voted, or -1.          *)
+(* A single quorum Q can show that v is safe at b. Every member of Q must  *)
+(* have promised not to vote in a ballot below b. Let c be the highest     *)
+(* ballot below b in which a member of Q voted, or -1 if there is none.    *)
 (*                                                                         *)
-(* - Nobody in Q has voted (c = -1). Then in each ballot below b a whole   *)
-(*   quorum has not voted and never will, so nothing was or can be chosen  *)
-(*   there: every value is safe, and the choice is free.                   *)
+(* - If c = -1, then in each ballot below b an entire quorum has not voted *)
+(*   and never will. No value has been or can be chosen in those ballots,  *)
+(*   so every value is safe.                                               *)
 (*                                                                         *)
-(* - Somebody in Q voted for v in ballot c. Between c and b nothing can be *)
-(*   chosen, since there too all of Q abstained and must go on abstaining. *)
-(*   In c itself only v got votes, as a ballot has one value. And below c  *)
-(*   there is nothing to find out: v was safe at c, or there would be no   *)
-(*   vote for it. So v is safe at b; and v alone may be, for it may be     *)
-(*   that v was chosen in c.                                               *)
+(* - Otherwise, a member of Q voted for v in ballot c. No value can be     *)
+(*   chosen between c and b, because no member of Q has voted or can vote  *)
+(*   there. All votes in c are for v, because a ballot has only one value. *)
+(*   And no other value can be chosen below c, because v was safe at c     *)
+(*   when that vote was cast. So v is safe at b. It may be the only safe   *)
+(*   value, because it may have been chosen in c.                          *)
 (*                                                                         *)
-(* It is the vote in the highest ballot that counts, not the value most    *)
-(* often voted for: a later voter had to respect the earlier ballots.      *)
+(* The value is determined by the vote in the highest ballot, not by the   *)
+(* number of votes: that vote already accounts for all lower ballots.      *)
 (***************************************************************************)
 ShowsSafeAt(Q, b, v) ==
    /\ \A a \in Q : maxBal[a] >= b
@@ -143,7 +143,7 @@ Init == /\ votes = [a \in Acceptor |-> {}]
         /\ maxBal = [a \in Acceptor |-> -1]
 
 (***************************************************************************)
-(* An acceptor may stop taking part in small ballots at any time.          *)
+(* An acceptor may increase its maxBal at any time.                        *)
 (***************************************************************************)
 IncreaseMaxBal(a, b) ==
    /\ b > maxBal[a]
@@ -151,10 +151,10 @@ IncreaseMaxBal(a, b) ==
    /\ UNCHANGED votes
 
 (***************************************************************************)
-(* It may vote for v in b if it has promised nothing higher, has not voted *)
-(* in b before, nobody else voted for another value in b, and some quorum  *)
-(* shows that v is safe. Voting in b is also a promise to stay out of the  *)
-(* ballots below.                                                          *)
+(* Acceptor a may vote for v in ballot b if it has not promised a higher   *)
+(* ballot, it has not yet voted in b, no acceptor has voted for another    *)
+(* value in b, and some quorum shows that v is safe at b. The vote is also *)
+(* a promise not to vote in any lower ballot.                              *)
 (***************************************************************************)
 VoteFor(a, b, v) ==
    /\ maxBal[a] <= b
@@ -174,8 +174,8 @@ Spec == Init /\ [][Next]_<<votes, maxBal>>
 THEOREM Invariance == Spec => []Inv
 
 (***************************************************************************)
-(* Voting implements Consensus: with `chosen' computed from the votes,     *)
-(* each step is a step of Consensus or leaves `chosen' as it is.           *)
+(* Voting implements Consensus under the refinement mapping `chosen': each *)
+(* step is a step of Consensus or leaves `chosen' unchanged.               *)
 (***************************************************************************)
 C == INSTANCE Consensus
 

@@ -1,17 +1,17 @@
 ----------------------------- MODULE VotingSafe -----------------------------
 (***************************************************************************)
-(* Voting in which an acceptor may vote for whatever is safe, however that *)
-(* is known. In Voting, one quorum must show it, all of whose members have *)
-(* promised to vote in no lower ballot.                                    *)
+(* A generalization of Voting in which an acceptor may vote for any safe   *)
+(* value. In Voting, a single quorum must also show that the value is      *)
+(* safe, and its members must have promised the ballot.                    *)
 (*                                                                         *)
-(* This is all that agreement needs: Inv of Voting asks that votes are     *)
-(* safe, and not how. Raft needs the freedom. Its servers never report     *)
-(* their last votes, and know by other means what they may vote for.       *)
+(* Safe votes suffice for agreement: Voting's Inv does not depend on how   *)
+(* safety is established. Raft needs this generality, because its servers  *)
+(* never report their last votes and ensure safety by other means.         *)
 (***************************************************************************)
 EXTENDS Voting
 
 (***************************************************************************)
-(* As VoteFor in Voting, but for its fourth conjunct.                      *)
+(* VoteFor of Voting, with SafeAt in place of its fourth conjunct.         *)
 (***************************************************************************)
 VoteForSafe(a, b, v) ==
    /\ maxBal[a] <= b
@@ -29,9 +29,9 @@ SafeNext == \E a \in Acceptor, b \in Ballot :
 SafeSpec == Init /\ [][SafeNext]_<<votes, maxBal>>
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* It lies between Voting and Consensus. What a quorum shows to be safe is *)
-(* safe (ShowsSafety), so that Voting implements it; and it implements     *)
-(* Consensus for the reason that Voting does.                              *)
+(* VotingSafe lies between Voting and Consensus. Voting implements it,     *)
+(* because ShowsSafeAt implies SafeAt (theorem ShowsSafety). It implements *)
+(* Consensus by the same argument as Voting.                               *)
 (***************************************************************************)
 THEOREM Spec => SafeSpec
 

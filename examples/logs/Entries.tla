@@ -1,20 +1,20 @@
 ------------------------------ MODULE Entries ------------------------------
 (***************************************************************************)
-(* How a leader replicates its log to the other nodes, and what it may     *)
-(* call committed.  As there is one leader only, logs are as good as their *)
-(* lengths; when the others learn what is committed is left out.           *)
+(* Log replication from a single leader, and its commit rule. With only    *)
+(* one leader, a log is determined by its length. How the followers learn  *)
+(* the commit index is not modelled.                                       *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANTS Node,      \* the nodes
-          Leader,    \* the one that leads
-          Quorum,    \* sets of nodes of which any two intersect
-          MaxLength  \* a bound on logs, for TLC
+          Leader,    \* the leader
+          Quorum,    \* the quorums; any two intersect
+          MaxLength  \* a bound on log length, for TLC
 
-VARIABLES length,  \* length[n]: how many entries n has
-          sent,    \* sent[n]: how many of them the leader has sent to n
-          acked,   \* acked[n]: how many n has acknowledged to the leader
-          commit   \* how many are committed, as the leader knows
+VARIABLES length,  \* length[n]: the number of entries in the log of n
+          sent,    \* sent[n]: the number that the leader has sent to n
+          acked,   \* acked[n]: the number that n has acknowledged
+          commit   \* the leader's commit index
 
 vars == <<length, sent, acked, commit>>
 
@@ -26,29 +26,29 @@ Init ==
   /\ acked = [n \in Follower |-> 0]
   /\ commit = 0
 
-\* The leader takes an entry from a client.
+\* The leader appends an entry from a client.
 Append ==
   /\ length[Leader] < MaxLength
   /\ length' = [length EXCEPT ![Leader] = @ + 1]
   /\ UNCHANGED <<sent, acked, commit>>
 
-\* It sends n what n may lack.
+\* The leader sends its outstanding entries to n.
 Send(n) ==
   /\ sent' = [sent EXCEPT ![n] = length[Leader]]
   /\ UNCHANGED <<length, acked, commit>>
 
-\* n takes over what was sent to it.
+\* Node n stores the entries that were sent to it.
 Receive(n) ==
   /\ length' = [length EXCEPT ![n] = sent[n]]
   /\ UNCHANGED <<sent, acked, commit>>
 
-\* The leader hears from n that it has i entries, which it did not know.
+\* The leader receives a new acknowledgement of i entries from n.
 Acknowledge(n, i) ==
   /\ i \in acked[n] + 1..length[n]
   /\ acked' = [acked EXCEPT ![n] = i]
   /\ UNCHANGED <<length, sent, commit>>
 
-\* A quorum has i entries.
+\* The leader commits i entries, which a quorum has stored.
 Commit(i) ==
   /\ i \in commit + 1..length[Leader]
   /\ \E Q \in Quorum : \A n \in Q \ {Leader} : acked[n] >= i
@@ -59,6 +59,6 @@ Next == \/ Append
         \/ \E n \in Follower : Send(n) \/ Receive(n) \/ \E i \in 1..MaxLength : Acknowledge(n, i)
         \/ \E i \in 1..MaxLength : Commit(i)
 
-\* What is committed is in the logs of a quorum.
+\* Every committed entry is stored by a quorum.
 Durable == \E Q \in Quorum : \A n \in Q : length[n] >= commit
 =============================================================================

@@ -1,5 +1,5 @@
 ------------------------------ MODULE MCTerms ------------------------------
-(* A model of Terms: three nodes, two of which stand for election, one of them twice. *)
+(* Terms with three nodes. Two become candidates, one of them twice.       *)
 EXTENDS Terms
 
 CONSTANTS n1, n2, n3

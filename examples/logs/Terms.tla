@@ -1,20 +1,20 @@
 ------------------------------- MODULE Terms -------------------------------
 (***************************************************************************)
-(* Who leads in which term: an election among a few nodes, as far as terms *)
-(* and votes go.  That a node has voted is known to all from then on; how  *)
-(* the others hear of it is left out.                                      *)
+(* Leader election among a few nodes, modelling only terms and votes. A    *)
+(* vote is visible to all nodes as soon as it is cast; the messages that   *)
+(* carry it are not modelled.                                              *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANTS Node,     \* the nodes
-          Standing, \* who may stand for election in which term, <<t, n>>: it bounds the model
-          Quorum,   \* sets of nodes of which any two intersect
-          None      \* no node
+          Standing, \* the allowed <<term, candidate>> pairs: a model bound
+          Quorum,   \* the quorums; any two intersect
+          None      \* represents "no node"
 
-VARIABLES term,  \* term[n]: the last term that n knows of
-          vote,  \* vote[n]: whom n has voted for in that term, or None
+VARIABLES term,  \* term[n]: the current term of n
+          vote,  \* vote[n]: the node that n voted for in that term, or None
           role,  \* role[n]: "follower", "candidate" or "leader"
-          votes  \* every vote there was: <<term, from whom, for whom>>
+          votes  \* all votes cast so far: <<term, voter, candidate>>
 
 vars == <<term, vote, role, votes>>
 
@@ -24,20 +24,20 @@ Init ==
   /\ role = [n \in Node |-> "follower"]
   /\ votes = {}
 
-\* n enters term t as r, having voted for v.
+\* Node n enters term t in role r, with its vote set to v.
 Enter(n, t, r, v) ==
   /\ term' = [term EXCEPT ![n] = t]
   /\ role' = [role EXCEPT ![n] = r]
   /\ vote' = [vote EXCEPT ![n] = v]
 
-\* n has heard of no leader for too long: it stands for election, and votes for itself.
+\* Node n times out, becomes a candidate and votes for itself.
 Stand(n) ==
   /\ role[n] # "leader"
   /\ <<term[n] + 1, n>> \in Standing
   /\ Enter(n, term[n] + 1, "candidate", n)
   /\ votes' = votes \cup {<<term[n] + 1, n, n>>}
 
-\* n votes for c, who stands in term t.
+\* Node n votes for candidate c in term t.
 Vote(n, c, t) ==
   /\ n # c
   /\ <<t, c, c>> \in votes
@@ -46,14 +46,14 @@ Vote(n, c, t) ==
   /\ Enter(n, t, "follower", c)
   /\ votes' = votes \cup {<<t, n, c>>}
 
-\* A quorum has voted for n.
+\* Node n becomes leader with the votes of a quorum.
 Lead(n) ==
   /\ role[n] = "candidate"
   /\ \E Q \in Quorum : \A m \in Q : <<term[n], m, n>> \in votes
   /\ role' = [role EXCEPT ![n] = "leader"]
   /\ UNCHANGED <<term, vote, votes>>
 
-\* n hears of a later term than its own, or of another leader of its own.
+\* Node n learns of a later term, or of another leader in its own term.
 Follow(n) ==
   /\ \E m \in Node : \/ term[m] > term[n] /\ Enter(n, term[m], "follower", None)
                      \/ term[m] = term[n] /\ role[m] = "leader" /\ role[n] = "candidate"

@@ -1,25 +1,25 @@
 ---------------------------- MODULE EndlessPaxos ----------------------------
 (***************************************************************************)
-(* Paxos without a last ballot, and still with finitely many states. Of    *)
-(* ballot numbers only the order matters to Paxos. So after each step the  *)
-(* numbers in use are replaced by 0, 1, 2 and so on, in their order, and a *)
-(* run can come back to where it was.                                      *)
+(* Paxos with unbounded ballots but a finite state space. Paxos depends    *)
+(* only on the order of ballot numbers, so after each step the numbers in  *)
+(* use are renumbered 0, 1, 2 and so on, preserving their order. A         *)
+(* behaviour can therefore return to an earlier state.                     *)
 (*                                                                         *)
-(* A proposer names its value as soon as a majority has promised. It       *)
-(* begins a new ballot only when a node has refused it for a later one,    *)
-(* and none once the answer is known. Votes are sent to everybody.         *)
+(* A proposer proposes its value as soon as a majority has promised. It    *)
+(* starts a new ballot only after a node has rejected it for a higher one, *)
+(* and never after a value is decided. Votes are broadcast.                *)
 (***************************************************************************)
 EXTENDS Study
 
-CONSTANTS Proposer,     \* who leads ballots
-          Leader,       \* the one that CalmSpec speaks of
-          Wish          \* Wish[p]: the value that p names if it is free to
+CONSTANTS Proposer,     \* the processes that lead ballots
+          Leader,       \* the distinguished proposer of CalmSpec
+          Wish          \* Wish[p]: the value that p proposes if unconstrained
 
 VARIABLES ballot,       \* ballot[p]: the ballot that p leads, 0 for none
-          promises,     \* promises[p]: who has promised it
-          reported,     \* reported[p]: the latest vote that they told p of
-          named,        \* named[p]: the value that p has named in it
-          maxBal,       \* maxBal[n]: the highest ballot that n has heard of
+          promises,     \* promises[p]: the nodes that have promised it
+          reported,     \* reported[p]: the highest vote that they reported
+          named,        \* named[p]: the value that p has proposed in it
+          maxBal,       \* maxBal[n]: the highest ballot that n has seen
           vote          \* vote[n]: its last vote, as <<ballot, value>>
 
 vars == <<ballot, promises, reported, named, maxBal, vote, common>>
@@ -30,8 +30,8 @@ IsMajority(S) == 2 * Cardinality(S) > Cardinality(Node)
 
 Decided == answers
 
-(* The next values of all variables with ballot numbers. Each number       *)
-(* becomes the number of those in use that are lower.                      *)
+(* Assigns all variables that contain ballot numbers, replacing each       *)
+(* number by its rank among the numbers in use.                            *)
 Ranked(b, r, m, w) ==
    LET Used == {0} \cup {b[p] : p \in Proposer}
                    \cup {r[p][1] : p \in Proposer}
@@ -42,10 +42,10 @@ Ranked(b, r, m, w) ==
        /\ maxBal' = [n \in Node |-> Rank[m[n]]]
        /\ vote' = [n \in Node |-> <<Rank[w[n][1]], w[n][2]>>]
 
-(* More than any number in use.                                            *)
+(* Greater than every ballot number in use.                                *)
 Higher == 1 + 2 * Cardinality(Proposer) + 2 * Cardinality(Node)
 
-(* Proposer p begins a ballot that is higher than all others.              *)
+(* Proposer p starts a ballot that is higher than all others.              *)
 Phase1a(p) == /\ answers = {}
               /\ \/ ballot[p] = 0
                  \/ \E n \in Node : maxBal[n] > ballot[p]
@@ -55,9 +55,9 @@ Phase1a(p) == /\ answers = {}
               /\ named' = [named EXCEPT ![p] = None]
               /\ UNCHANGED common
 
-(* Node n promises p to vote in no earlier ballot, and tells its last      *)
-(* vote. With a majority, p names the value of the latest vote that it was *)
-(* told of, or its own wish if there is none.                              *)
+(* Node n promises p not to vote in a lower ballot, and reports its last   *)
+(* vote. Once a majority has promised, p proposes the value of the highest *)
+(* reported vote, or its own value if there is none.                       *)
 Phase1b(n, p) ==
    /\ n \in Up
    /\ named[p] = None /\ ballot[p] > maxBal[n]
@@ -76,7 +76,7 @@ Phase1b(n, p) ==
                     [maxBal EXCEPT ![n] = ballot[p]], vote)
    /\ UNCHANGED common
 
-(* Node n votes for the value of p, unless it has promised not to.         *)
+(* Node n votes for the proposal of p, unless it promised a higher ballot. *)
 Phase2b(n, p) ==
    /\ n \in Up
    /\ named[p] # None /\ ballot[p] >= maxBal[n]
@@ -108,7 +108,7 @@ Spec == /\ Init /\ [][Next]_vars
         /\ Answering
         /\ \A p \in Proposer : WF_vars(Phase1a(p))
 
-(* The same, but from some time on, only the Leader begins ballots.        *)
+(* Like Spec, but eventually only Leader starts ballots.                   *)
 CalmSpec == /\ Init /\ [][Next]_vars
             /\ Answering
             /\ WF_vars(Phase1a(Leader))

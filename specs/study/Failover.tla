@@ -1,37 +1,37 @@
 ------------------------------ MODULE Failover ------------------------------
 (***************************************************************************)
-(* The leader copies its value to the others. A node that hears nothing    *)
-(* for a long time takes over, with the copy if it has one.                *)
+(* The leader replicates its value to the other nodes. A node that times   *)
+(* out takes over as leader, using its copy of the value if it has one.    *)
 (***************************************************************************)
 EXTENDS Study
 
-VARIABLES value,        \* value[n]: what n keeps
-          leads         \* the nodes that take themselves for the leader
+VARIABLES value,        \* value[n]: the value that n stores
+          leads         \* the nodes that consider themselves leader
 
 vars == <<value, leads, common>>
 
 Decided == {value[n] : n \in leads \cap Up} \ {None}
 
-(* The proposal v reaches n, which takes itself for the leader. It keeps   *)
-(* the first one.                                                          *)
+(* Node n, which considers itself leader, receives proposal v. It stores   *)
+(* the first proposal that it receives.                                    *)
 Propose(n, v) == /\ n \in leads \cap Up
                  /\ v \in proposed
                  /\ value[n] = None
                  /\ value' = [value EXCEPT ![n] = v]
                  /\ UNCHANGED <<leads, common>>
 
-(* The copy of leader m reaches node n.                                    *)
+(* Node n receives a copy of the value from leader m.                      *)
 Hear(n, m) == /\ n \in Up /\ m \in leads
               /\ value[m] # None /\ value[n] = None
               /\ value' = [value EXCEPT ![n] = value[m]]
               /\ UNCHANGED <<leads, common>>
 
-(* Node n has heard nothing for too long, and takes over.                  *)
+(* Node n times out and takes over as leader.                              *)
 TimeOut(n) == /\ n \in Up \ leads
               /\ leads' = leads \cup {n}
               /\ UNCHANGED <<value, common>>
 
-(* A client asks a leader, and gets v.                                     *)
+(* A client queries a leader and gets v.                                   *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED <<value, leads>>
 
 (* Node n crashes.                                                         *)

@@ -1,10 +1,10 @@
 ----------------------------- MODULE FixedRule ------------------------------
 (***************************************************************************)
-(* There is no leader. Each node tells the others its value, and all       *)
-(* choose among the values by the same rule, such as "the smallest one".   *)
+(* There is no leader. Each node broadcasts its value, and all nodes pick  *)
+(* one of the values by the same deterministic rule, such as the minimum.  *)
 (*                                                                         *)
-(* A node answers once it has heard from Enough nodes. That may be one,    *)
-(* which is itself, or all.                                                *)
+(* A node answers once it knows the values of Enough nodes. Enough can     *)
+(* range from one (the node itself) to all of them.                        *)
 (***************************************************************************)
 EXTENDS Study
 
@@ -20,7 +20,7 @@ Known(n) == {says[m] : m \in heard[n]}
 Decided == {First(Known(n)) :
               n \in {m \in Up : Cardinality(heard[m]) >= Enough}}
 
-(* The proposal v reaches node n, which had none so far.                   *)
+(* Node n receives its first proposal, v.                                  *)
 Propose(n, v) == /\ n \in Up
                  /\ v \in proposed
                  /\ says[n] = None
@@ -28,13 +28,13 @@ Propose(n, v) == /\ n \in Up
                  /\ heard' = [heard EXCEPT ![n] = @ \cup {n}]
                  /\ UNCHANGED common
 
-(* Node n hears the value of node m.                                       *)
+(* Node n receives the value of node m.                                    *)
 Hear(n, m) == /\ n \in Up
               /\ says[m] # None /\ m \notin heard[n]
               /\ heard' = [heard EXCEPT ![n] = @ \cup {m}]
               /\ UNCHANGED <<says, common>>
 
-(* A client asks a node that has heard enough, and gets v.                 *)
+(* A client queries a node that knows enough values, and gets v.           *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED <<says, heard>>
 
 (* Node n crashes.                                                         *)

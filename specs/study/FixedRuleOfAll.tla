@@ -1,6 +1,6 @@
 --------------------------- MODULE FixedRuleOfAll ---------------------------
 (***************************************************************************)
-(* FixedRule, where a node answers only when it has heard from all nodes.  *)
+(* FixedRule in which a node answers only once it knows all nodes' values. *)
 (***************************************************************************)
 EXTENDS FixedRule
 =============================================================================

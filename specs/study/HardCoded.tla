@@ -1,13 +1,13 @@
 ----------------------------- MODULE HardCoded ------------------------------
 (***************************************************************************)
-(* The answer is written into the program, so nobody needs to talk to      *)
-(* anybody.                                                                *)
+(* The decided value is hard-coded in the program, so the nodes do not     *)
+(* need to communicate.                                                    *)
 (***************************************************************************)
 EXTENDS Study
 
 Decided == {First(Value)}
 
-(* A client asks, and gets v: it stands in the program.                    *)
+(* A client queries and gets the hard-coded value v.                       *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED crashed
 
 (* Node n crashes.                                                         *)

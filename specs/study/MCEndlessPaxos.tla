@@ -1,6 +1,6 @@
 --------------------------- MODULE MCEndlessPaxos ---------------------------
 (***************************************************************************)
-(* Two proposers with a wish each.                                         *)
+(* Two proposers, each with its own preferred value.                       *)
 (***************************************************************************)
 EXTENDS EndlessPaxos, TLC
 

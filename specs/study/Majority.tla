@@ -1,7 +1,7 @@
 ------------------------------ MODULE Majority ------------------------------
 (***************************************************************************)
-(* Each node votes for the first value that it hears of. The value that    *)
-(* more than half of the nodes voted for is decided.                       *)
+(* Each node votes for the first value that it receives. A value is        *)
+(* decided when a majority of the nodes has voted for it.                  *)
 (***************************************************************************)
 EXTENDS Study
 
@@ -9,19 +9,19 @@ VARIABLE vote           \* vote[n]: the value that n voted for
 
 vars == <<vote, common>>
 
-(* How many votes for v a client can see: it asks the nodes that are up.   *)
+(* The number of votes for v that a client can see on the live nodes.      *)
 For(v) == Cardinality({n \in Up : vote[n] = v})
 
 Decided == {v \in Value : 2 * For(v) > Cardinality(Node)}
 
-(* The proposal v reaches node n before any other, and n votes for it.     *)
+(* Node n receives its first proposal, v, and votes for it.                *)
 Propose(n, v) == /\ n \in Up
                  /\ v \in proposed
                  /\ vote[n] = None
                  /\ vote' = [vote EXCEPT ![n] = v]
                  /\ UNCHANGED common
 
-(* A client asks all nodes. More than half have voted for v.               *)
+(* A client queries all nodes and finds a majority for v.                  *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED vote
 
 (* Node n crashes.                                                         *)

@@ -1,6 +1,6 @@
 --------------------------- MODULE MajorityOfFour ---------------------------
 (***************************************************************************)
-(* Majority with an even number of nodes: they may split two against two.  *)
+(* Majority with an even number of nodes, so the vote can split evenly.    *)
 (***************************************************************************)
 EXTENDS Majority
 =============================================================================

@@ -1,7 +1,7 @@
 ------------------------ MODULE MajorityThreeValues -------------------------
 (***************************************************************************)
-(* Majority with three nodes and three values: each node may vote for      *)
-(* another one.                                                            *)
+(* Majority with three nodes and three values, so each node can vote for a *)
+(* different value.                                                        *)
 (***************************************************************************)
 EXTENDS Majority
 =============================================================================

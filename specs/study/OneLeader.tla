@@ -1,10 +1,10 @@
 ----------------------------- MODULE OneLeader ------------------------------
 (***************************************************************************)
-(* One node, the leader, keeps the first value that it hears of.           *)
+(* A single node, the leader, stores the first value that it receives.     *)
 (***************************************************************************)
 EXTENDS Study
 
-VARIABLE value          \* what the leader keeps
+VARIABLE value          \* the value that the leader stores
 
 vars == <<value, common>>
 
@@ -12,14 +12,14 @@ Leader == First(Node)
 
 Decided == IF Leader \in Up THEN {value} \ {None} ELSE {}
 
-(* The proposal v reaches the leader n, which keeps the first one.         *)
+(* Leader n receives its first proposal, v, and stores it.                 *)
 Propose(n, v) == /\ n = Leader /\ n \in Up
                  /\ v \in proposed
                  /\ value = None
                  /\ value' = v
                  /\ UNCHANGED common
 
-(* A client asks the leader, and gets v.                                   *)
+(* A client queries the leader and gets v.                                 *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED value
 
 (* Node n crashes.                                                         *)

@@ -1,8 +1,8 @@
 -------------------------- MODULE PaxosTwoBallots ---------------------------
 (***************************************************************************)
-(* Paxos.tla behind the operators of the study, with ballots 0 and 1. It   *)
-(* passes everything, and falsely so: nobody can interrupt who leads the   *)
-(* last ballot. EndlessPaxos shows what happens where ballots go on.       *)
+(* Paxos.tla in the study's interface, with ballots 0 and 1. It satisfies  *)
+(* every property, but only because the leader of the last ballot cannot   *)
+(* be preempted. EndlessPaxos shows what happens with unbounded ballots.   *)
 (***************************************************************************)
 EXTENDS Study
 
@@ -24,19 +24,19 @@ Voted(n, b, v) == [type |-> "2b", acc |-> n, bal |-> b, val |-> v] \in msgs
 Decided == {v \in Value : \E b \in Ballot, S \in Majorities :
               S \subseteq Up /\ \A n \in S : Voted(n, b, v)}
 
-(* The leader of ballot b asks for promises.                               *)
+(* The leader of ballot b requests promises.                               *)
 Phase1a(b) == P!Phase1a(b) /\ UNCHANGED common
 
 (* Node n promises.                                                        *)
 Phase1b(n) == n \in Up /\ P!Phase1b(n) /\ UNCHANGED common
 
-(* The leader of ballot b names the value v.                               *)
+(* The leader of ballot b proposes v.                                      *)
 Phase2a(b, v) == v \in proposed /\ P!Phase2a(b, v) /\ UNCHANGED common
 
 (* Node n votes.                                                           *)
 Phase2b(n) == n \in Up /\ P!Phase2b(n) /\ UNCHANGED common
 
-(* A client asks all nodes, and finds v decided.                           *)
+(* A client queries all nodes and finds that v is decided.                 *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED own
 
 (* Node n crashes.                                                         *)

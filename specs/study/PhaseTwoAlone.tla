@@ -1,14 +1,14 @@
 --------------------------- MODULE PhaseTwoAlone ----------------------------
 (***************************************************************************)
-(* Paxos without its first phase. There are ballots, each with a leader.   *)
-(* The leader names a value, and nodes vote for it, unless they have voted *)
-(* in a later ballot. A value with a majority in one ballot is decided.    *)
+(* Paxos without phase 1. Each ballot has a leader, which proposes a       *)
+(* value. A node votes for the proposal unless it has voted in a higher    *)
+(* ballot. A value is decided when a majority votes for it in one ballot.  *)
 (***************************************************************************)
 EXTENDS Study
 
-CONSTANT Ballot         \* numbers from 1 on: who leads one is a process too
+CONSTANT Ballot         \* the ballots, from 1; each has its own leader process
 
-VARIABLES named,        \* named[b]: the value that the leader of b has named
+VARIABLES named,        \* named[b]: the value that the leader of b proposed
           vote          \* vote[n]: the last vote of n, as <<ballot, value>>
 
 vars == <<named, vote, common>>
@@ -17,19 +17,19 @@ Decided == {v \in Value : \E b \in Ballot :
               2 * Cardinality({n \in Up : vote[n] = <<b, v>>})
                 > Cardinality(Node)}
 
-(* The leader of ballot b names the value v.                               *)
+(* The leader of ballot b proposes v.                                      *)
 Propose(b, v) == /\ v \in proposed
                  /\ named[b] = None
                  /\ named' = [named EXCEPT ![b] = v]
                  /\ UNCHANGED <<vote, common>>
 
-(* Node n hears from the leader of ballot b, and votes for its value.      *)
+(* Node n receives the proposal of ballot b and votes for it.              *)
 Hear(n, b) == /\ n \in Up
               /\ named[b] # None /\ b > vote[n][1]
               /\ vote' = [vote EXCEPT ![n] = <<b, named[b]>>]
               /\ UNCHANGED <<named, common>>
 
-(* A client asks all nodes. More than half have voted for v in one ballot. *)
+(* A client queries all nodes and finds a majority for v in one ballot.    *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED <<named, vote>>
 
 (* Node n crashes.                                                         *)

@@ -1,10 +1,10 @@
 --------------------------- MODULE PlainVariable ----------------------------
 (***************************************************************************)
-(* One node keeps the value in a variable, and each proposal replaces it.  *)
+(* One node stores the value in a variable. Each proposal overwrites it.   *)
 (***************************************************************************)
 EXTENDS Study
 
-VARIABLE value          \* what the node keeps
+VARIABLE value          \* the value that the node stores
 
 vars == <<value, common>>
 
@@ -12,13 +12,13 @@ Keeper == First(Node)
 
 Decided == IF Keeper \in Up THEN {value} \ {None} ELSE {}
 
-(* The proposal v reaches node n, and replaces what is there.              *)
+(* Node n receives proposal v and overwrites its value.                    *)
 Propose(n, v) == /\ n = Keeper /\ n \in Up
                  /\ v \in proposed
                  /\ value' = v
                  /\ UNCHANGED common
 
-(* A client asks the node, and gets v.                                     *)
+(* A client queries the node and gets v.                                   *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED value
 
 (* Node n crashes.                                                         *)

@@ -1,7 +1,7 @@
 ------------------------------- MODULE Revote -------------------------------
 (***************************************************************************)
-(* As Majority. But a node may vote for another value when nothing has     *)
-(* been decided for a long time, as far as it knows.                       *)
+(* Like Majority, but a node may change its vote if it times out before it *)
+(* learns of a decision.                                                   *)
 (***************************************************************************)
 EXTENDS Study
 
@@ -9,26 +9,26 @@ VARIABLE vote           \* vote[n]: the value that n votes for
 
 vars == <<vote, common>>
 
-(* How many votes for v a client can see: it asks the nodes that are up.   *)
+(* The number of votes for v that a client can see on the live nodes.      *)
 For(v) == Cardinality({n \in Up : vote[n] = v})
 
 Decided == {v \in Value : 2 * For(v) > Cardinality(Node)}
 
-(* The proposal v reaches node n before any other, and n votes for it.     *)
+(* Node n receives its first proposal, v, and votes for it.                *)
 Propose(n, v) == /\ n \in Up
                  /\ v \in proposed
                  /\ vote[n] = None
                  /\ vote' = [vote EXCEPT ![n] = v]
                  /\ UNCHANGED common
 
-(* Node n has waited for too long, and votes for v instead.                *)
+(* Node n times out and changes its vote to v.                             *)
 TimeOut(n, v) == /\ n \in Up
                  /\ v \in proposed
                  /\ vote[n] \notin {None, v}
                  /\ vote' = [vote EXCEPT ![n] = v]
                  /\ UNCHANGED common
 
-(* A client asks all nodes. More than half are for v now.                  *)
+(* A client queries all nodes and finds a current majority for v.          *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED vote
 
 (* Node n crashes.                                                         *)

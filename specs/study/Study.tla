@@ -1,26 +1,26 @@
 ------------------------------- MODULE Study --------------------------------
 (***************************************************************************)
-(* What the algorithms of this study share. Clients propose values. Then   *)
-(* they ask which value is decided, and all answers should be the same     *)
-(* one.                                                                    *)
+(* Definitions shared by the algorithms of this study. Clients propose     *)
+(* values and then query the decided value. All queries should return the  *)
+(* same value.                                                             *)
 (*                                                                         *)
-(* Some nodes may crash. A crashed node does nothing any more, and nobody  *)
-(* can tell it from a slow one.                                            *)
+(* Nodes may crash. A crashed node takes no further steps, and is          *)
+(* indistinguishable from a slow one.                                      *)
 (*                                                                         *)
-(* Each algorithm adds its variables, its steps, and Decided. The steps    *)
-(* have the same names everywhere: Propose, Hear, TimeOut, Query and       *)
-(* Crash.                                                                  *)
+(* Each algorithm adds its variables, its actions and the operator         *)
+(* Decided. The algorithms use the same action names: Propose, Hear,       *)
+(* TimeOut, Query and Crash.                                               *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
 CONSTANTS Value,        \* the values that clients may propose
-          Node,         \* the machines
-          Faults,       \* how many of them may crash
-          Favourite,    \* a value and a node that a fixed rule prefers
-          None          \* stands where there is no value
+          Node,         \* the set of nodes
+          Faults,       \* the maximum number of nodes that may crash
+          Favourite,    \* the value and the node that a fixed rule prefers
+          None          \* represents "no value"
 
 VARIABLES proposed,     \* the values that clients have proposed
-          answers,      \* the values that clients were given as answers
+          answers,      \* the values that have been returned to clients
           crashed       \* the nodes that have crashed
 
 common == <<proposed, answers, crashed>>
@@ -31,20 +31,20 @@ Proposed == proposed
 
 Answers == answers
 
-(* A fixed rule that all nodes know: of several values, or nodes, it takes *)
-(* a favourite if there is one.                                            *)
+(* A deterministic rule known to all nodes. It picks a favourite from a    *)
+(* set of values or nodes, if the set contains one.                        *)
 First(S) == CHOOSE x \in S : Favourite \cap S # {} => x \in Favourite
 
-(* At the start each client has made up its mind. No node has heard of it. *)
+(* Initially, the proposals are fixed, but no node has received any.       *)
 Start == /\ proposed \in (SUBSET Value) \ {{}}
          /\ answers = {}
          /\ crashed = {}
 
-(* A client gets v as the answer.                                          *)
+(* A client receives the answer v.                                         *)
 Answer(v) == /\ answers' = answers \cup {v}
              /\ UNCHANGED <<proposed, crashed>>
 
-(* Node n crashes, if one more may.                                        *)
+(* Node n crashes, provided that fewer than Faults nodes have crashed.     *)
 Fail(n) == /\ n \in Up
            /\ Cardinality(crashed) < Faults
            /\ crashed' = crashed \cup {n}
@@ -53,12 +53,12 @@ Fail(n) == /\ n \in Up
 (* Two clients never get different answers.                                *)
 Agreement == Cardinality(Answers) <= 1
 
-(* Nobody gets a value that no client has proposed.                        *)
+(* Every answer is a value that some client proposed.                      *)
 Validity == Answers \subseteq Proposed
 
-(* When all nodes stay up, somebody gets an answer in the end.             *)
+(* If no node crashes, some client eventually gets an answer.              *)
 DecidesWhenNobodyFails == [](crashed = {}) => <>(Answers # {})
 
-(* The same although one crashes: Faults = 1.                              *)
+(* Some client eventually gets an answer despite a crash (Faults = 1).     *)
 DecidesAlthoughOneFails == <>(Answers # {})
 =============================================================================

@@ -1,8 +1,8 @@
 ------------------------------ MODULE TieBreak ------------------------------
 (***************************************************************************)
-(* As Majority. But where no value has a majority, and at most Missing     *)
-(* votes are missing, a fixed rule takes one of the values with the most   *)
-(* votes.                                                                  *)
+(* Like Majority, but if no value has a majority and at most Missing votes *)
+(* are outstanding, a deterministic rule picks one of the values with the  *)
+(* most votes.                                                             *)
 (***************************************************************************)
 EXTENDS Study
 
@@ -12,7 +12,7 @@ VARIABLE vote           \* vote[n]: the value that n votes for
 
 vars == <<vote, common>>
 
-(* How many votes for v a client can see: it asks the nodes that are up.   *)
+(* The number of votes for v that a client can see on the live nodes.      *)
 For(v) == Cardinality({n \in Up : vote[n] = v})
 
 Votes == Cardinality({n \in Up : vote[n] # None})
@@ -24,14 +24,14 @@ Leading == {v \in Value : \A w \in Value : For(v) >= For(w)}
 Decided == IF Majority = {} /\ Votes + Missing >= Cardinality(Node)
               THEN {First(Leading)} ELSE Majority
 
-(* The proposal v reaches node n before any other, and n votes for it.     *)
+(* Node n receives its first proposal, v, and votes for it.                *)
 Propose(n, v) == /\ n \in Up
                  /\ v \in proposed
                  /\ vote[n] = None
                  /\ vote' = [vote EXCEPT ![n] = v]
                  /\ UNCHANGED common
 
-(* A client asks all nodes, and gets v, by majority or by the rule.        *)
+(* A client queries all nodes and gets v, by majority or by tie-break.     *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED vote
 
 (* Node n crashes.                                                         *)

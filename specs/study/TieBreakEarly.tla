@@ -1,6 +1,6 @@
 --------------------------- MODULE TieBreakEarly ----------------------------
 (***************************************************************************)
-(* TieBreak does not wait for the last vote: its node may have crashed.    *)
+(* TieBreak without waiting for the last vote, as that node may be down.   *)
 (***************************************************************************)
 EXTENDS TieBreak
 =============================================================================

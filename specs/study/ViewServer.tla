@@ -1,11 +1,11 @@
 ----------------------------- MODULE ViewServer -----------------------------
 (***************************************************************************)
-(* A primary and a backup keep the value together: the primary answers     *)
-(* with what the backup has confirmed. A view server watches both. When it *)
-(* misses one of them, it names the other to serve alone.                  *)
+(* Primary-backup replication. The primary answers only with a value that  *)
+(* the backup has acknowledged. A view server monitors both nodes. When it *)
+(* suspects that one has failed, it appoints the other to serve alone.     *)
 (*                                                                         *)
-(* With Asked, each answer needs the word of a view server. Without Guess, *)
-(* a view server is never mistaken: it misses only who has crashed.        *)
+(* If Asked is TRUE, every answer requires a live view server. If Guess is *)
+(* FALSE, failure detection is perfect: only crashed nodes are suspected.  *)
 (***************************************************************************)
 EXTENDS Study
 
@@ -13,9 +13,9 @@ CONSTANTS Primary, Backup,
           Views,        \* the view servers
           Asked, Guess
 
-VARIABLES value,        \* value[s]: what s keeps, s being one of the two
-          view,         \* view[w]: who serves alone, as w has decided
-          knows         \* knows[s]: who serves alone, as far as s knows
+VARIABLES value,        \* value[s]: the value that primary or backup s stores
+          view,         \* view[w]: the node that w appointed to serve alone
+          knows         \* knows[s]: the node that s believes to serve alone
 
 vars == <<value, view, knows, common>>
 
@@ -30,8 +30,8 @@ Serves(s) == IF Together(s) THEN s = Primary ELSE knows[s] = s
 Decided == IF Asked /\ Views \cap Up = {} THEN {}
            ELSE {value[s] : s \in {t \in Pair \cap Up : Serves(t)}} \ {None}
 
-(* The proposal v reaches n. This is the backup, to which the primary      *)
-(* passes it on, or a node that serves alone.                              *)
+(* Node n receives proposal v, either as the backup, to which the primary  *)
+(* forwards it, or as a node that serves alone.                            *)
 Propose(n, v) == /\ n \in Pair \cap Up
                  /\ v \in proposed
                  /\ value[n] = None
@@ -42,8 +42,8 @@ Propose(n, v) == /\ n \in Pair \cap Up
                  /\ value' = [value EXCEPT ![n] = v]
                  /\ UNCHANGED <<view, knows, common>>
 
-(* Node n hears from m. Either the backup confirms the value to the        *)
-(* primary, or a view server says who serves alone.                        *)
+(* Node n receives a message from m. Either the backup acknowledges the    *)
+(* value to the primary, or a view server announces who serves alone.      *)
 Hear(n, m) == \/ /\ n = Primary /\ m = Backup /\ n \in Up
                  /\ Together(n) /\ value[n] = None /\ value[m] # None
                  /\ value' = [value EXCEPT ![n] = value[m]]
@@ -53,15 +53,15 @@ Hear(n, m) == \/ /\ n = Primary /\ m = Backup /\ n \in Up
                  /\ knows' = [knows EXCEPT ![n] = view[m]]
                  /\ UNCHANGED <<value, view, common>>
 
-(* View server n has heard nothing of m for too long, and names the other  *)
-(* one.                                                                    *)
+(* View server n times out waiting for m, and appoints the other node to   *)
+(* serve alone.                                                            *)
 TimeOut(n, m) == /\ n \in Views \cap Up /\ m \in Pair
                  /\ Guess \/ m \in crashed
                  /\ view[n] = None
                  /\ view' = [view EXCEPT ![n] = Other(m)]
                  /\ UNCHANGED <<value, knows, common>>
 
-(* A client asks a node that serves, and gets v.                           *)
+(* A client queries a serving node and gets v.                             *)
 Query(v) == v \in Decided /\ Answer(v) /\ UNCHANGED <<value, view, knows>>
 
 (* Node n crashes.                                                         *)

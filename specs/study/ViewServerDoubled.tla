@@ -1,7 +1,7 @@
 ------------------------- MODULE ViewServerDoubled --------------------------
 (***************************************************************************)
-(* There are two view servers, so that one may crash. Each may take a slow *)
-(* node for a crashed one.                                                 *)
+(* Two view servers, so that one of them may crash. Each may mistake a     *)
+(* slow node for a crashed one.                                            *)
 (***************************************************************************)
 EXTENDS ViewServer
 =============================================================================

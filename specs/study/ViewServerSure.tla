@@ -1,7 +1,7 @@
 --------------------------- MODULE ViewServerSure ---------------------------
 (***************************************************************************)
-(* The view server never takes a slow node for a crashed one, and clients  *)
-(* need no word of it. No real network lets it be so sure.                 *)
+(* The view server never mistakes a slow node for a crashed one, and       *)
+(* answers do not depend on it. No real network allows such a detector.    *)
 (***************************************************************************)
 EXTENDS ViewServer
 =============================================================================
