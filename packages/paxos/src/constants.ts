@@ -18,7 +18,7 @@ export function constants(assignment: Assignment): Constants {
   };
   const k = readConstants('Paxos', shapes, assignment) as Constants;
   assumeVoting('Paxos', k);
-  assume('Paxos', 'NoneAssumption', NoneAssumption(k), 'None is also a value that may be proposed; rename one');
+  assume('Paxos', 'NoneAssumption', NoneAssumption(k), 'None must not be in Value; rename one of them');
   return k;
 }
 

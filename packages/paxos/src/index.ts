@@ -5,6 +5,7 @@
  */
 
 export { NoneAssumption } from './constants.js';
+export { InductiveInv, LastVote } from './InductiveInv.js';
 export { Init } from './Init.js';
 export { Inv } from './Inv.js';
 export { Next } from './Next.js';

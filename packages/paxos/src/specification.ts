@@ -1,6 +1,7 @@
 import type { Specification } from '@synod/spec';
 import { type Acceptor, type Ballot, type Value, Voting } from '@synod/voting';
 import { constants } from './constants.js';
+import { InductiveInv, LastVote } from './InductiveInv.js';
 import { Init } from './Init.js';
 import { Inv } from './Inv.js';
 import { Next } from './Next.js';
@@ -33,6 +34,8 @@ export const Paxos: Specification<Constants, State, PaxosVocabulary> = {
     votes: { formals: {}, value: votes },
     TypeOK: { formals: {}, value: TypeOK },
     Inv: { formals: {}, value: Inv },
+    LastVote: { formals: {}, value: LastVote },
+    InductiveInv: { formals: {}, value: InductiveInv },
   },
   invariants: ['TypeOK', 'Inv'],
   refinements: [{ name: 'V', above: Voting, constants: (k: Constants) => k, mapping: V }],

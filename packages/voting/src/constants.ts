@@ -25,7 +25,7 @@ export function assumeVoting(module: string, k: Constants): void {
     module,
     'QuorumAssumption',
     QuorumAssumption(k),
-    'a quorum has a member that is not an acceptor, or two quorums have no member in common; change Quorum',
+    'a quorum contains a non-acceptor, or two quorums are disjoint; change Quorum',
   );
-  assume(module, 'BallotAssumption', BallotAssumption(k), 'Ballot must hold 0 to some number, none left out');
+  assume(module, 'BallotAssumption', BallotAssumption(k), 'Ballot must be 0..n for some n, without gaps');
 }

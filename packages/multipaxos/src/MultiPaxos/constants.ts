@@ -22,14 +22,14 @@ export const shapes: { readonly [name in keyof Constants]: Shape } = {
 export function constants(assignment: Assignment): Constants {
   const k = readConstants('MultiPaxos', shapes, assignment) as Constants;
   assumeSlots('MultiPaxos', k);
-  assume('MultiPaxos', 'NoneAssumption', NoneAssumption(k), 'None is also a command; rename one');
+  assume('MultiPaxos', 'NoneAssumption', NoneAssumption(k), 'None must not be in Command; rename one of them');
   return k;
 }
 
 /** Checks the assumptions of MultiPaxos about quorums, ballots and slots. ReplicatedLog shares them. */
 export function assumeSlots(module: string, k: Constants): void {
   assumeVoting(module, ofVoting(k));
-  assume(module, 'SlotAssumption', SlotAssumption(k), 'Slot must hold 1 to some number, none left out');
+  assume(module, 'SlotAssumption', SlotAssumption(k), 'Slot must be 1..n for some n, without gaps');
 }
 
 /** The constants of Voting, with the commands as its values. */

@@ -7,6 +7,14 @@
 export type { Command } from '../Log/index.js';
 export { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b, Send } from './actions.js';
 export { assumeSlots, NoneAssumption, ofVoting, SlotAssumption, shapes } from './constants.js';
+export {
+  AcceptorInv,
+  InductiveInv,
+  IsVote,
+  Phase1bInv,
+  Phase2aInv,
+  Phase2bInv,
+} from './inductive-invariant.js';
 export { Agreement, Inv, NamedSafe, OneCommandPerBallot } from './invariants.js';
 export { Allows, Answered, Named, Promises, Reported } from './leading.js';
 export { Chosen, L, LastSlot, log, Ready, V, VotesIn } from './slots.js';

@@ -3,6 +3,14 @@ import { type Acceptor, type Ballot, type Quorum, Voting } from '@synod/voting';
 import { type Command, Log } from '../Log/index.js';
 import { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
 import { constants, ofVoting } from './constants.js';
+import {
+  AcceptorInv,
+  InductiveInv,
+  Phase1bInv,
+  Phase2aInv,
+  Phase2bInv,
+  Voted,
+} from './inductive-invariant.js';
 import { Agreement, Inv, NamedSafe, OneCommandPerBallot } from './invariants.js';
 import { Allows, Answered, Named, Promises, Reported } from './leading.js';
 import { Chosen, L, LastSlot, log, Ready, V, VotesIn } from './slots.js';
@@ -64,6 +72,15 @@ export const MultiPaxos: Specification<Constants, State, MultiPaxosVocabulary> =
     NamedSafe: { formals: {}, value: NamedSafe },
     OneCommandPerBallot: { formals: {}, value: OneCommandPerBallot },
     Inv: { formals: {}, value: Inv },
+    Voted: {
+      formals: { a: 'Acceptor', ...bs, v: 'Command' },
+      value: (_, state, a: Acceptor, b: Ballot, s: Slot, v: Command) => Voted(state, a, b, s, v),
+    },
+    AcceptorInv: { formals: {}, value: AcceptorInv },
+    Phase1bInv: { formals: {}, value: Phase1bInv },
+    Phase2aInv: { formals: {}, value: Phase2aInv },
+    Phase2bInv: { formals: {}, value: Phase2bInv },
+    InductiveInv: { formals: {}, value: InductiveInv },
   },
   invariants: ['TypeOK', 'Inv'],
   refinements: [

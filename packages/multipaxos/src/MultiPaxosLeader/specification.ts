@@ -29,8 +29,8 @@ function constants(assignment: Assignment): Constants {
   const module = 'MultiPaxosLeader';
   const k = readConstants(module, { ...shapes, Noop: scalar }, assignment) as Constants;
   assumeSlots(module, k);
-  assume(module, 'NoneAssumption', NoneAssumption(k), 'None is also a command; rename one');
-  assume(module, 'NoopAssumption', NoopAssumption(k), 'Noop must be one of the commands; add it to Command');
+  assume(module, 'NoneAssumption', NoneAssumption(k), 'None must not be in Command; rename one of them');
+  assume(module, 'NoopAssumption', NoopAssumption(k), 'Noop must be in Command; add it there');
   return k;
 }
 

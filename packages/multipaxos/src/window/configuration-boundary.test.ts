@@ -30,9 +30,9 @@ it.each<[string, readonly LogEnd[], readonly LogStart[], string]>([
       { ...start, before: 7 },
       { ...start, before: 8 },
     ],
-    'begun with 8',
+    'from index 8',
   ],
-  ['SameStart', [end, { ...end, index: 9 }], [start], 'after 7, 9 commands'],
+  ['SameStart', [end, { ...end, index: 9 }], [start], 'commands: 7, 9'],
 ])('%s fails: %#', (property, ends, starts, because) => {
   expect(seamProblem(ends, starts)).toEqual({ property, because: expect.stringContaining(because) });
 });

@@ -34,18 +34,21 @@ export function seamProblem(ends: readonly LogEnd[], starts: readonly LogStart[]
   if (end === undefined)
     return {
       property: 'StartedByStop',
-      because: 'no member of the configuration before has executed a stop',
+      because: 'no member of the previous configuration has executed a stop command',
     };
   const stop = describeConfiguration(end);
   const conflictingStop = others.map(describeConfiguration).find((name) => name !== stop);
   if (conflictingStop !== undefined)
     return {
       property: 'OneSuccessor',
-      because: `one member has executed a stop for ${stop}, and another one for ${conflictingStop}`,
+      because: `one member executed a stop command for ${stop}, and another for ${conflictingStop}`,
     };
   const unexpectedStart = starts.map(describeConfiguration).find((name) => name !== stop);
   if (unexpectedStart !== undefined)
-    return { property: 'StartedByStop', because: `the stop names ${stop}, and ${unexpectedStart} has begun` };
+    return {
+      property: 'StartedByStop',
+      because: `the stop command specifies ${stop}, but ${unexpectedStart} has started`,
+    };
   const indices = new Set([
     ...ends.map(({ index }) => index),
     ...starts.flatMap(({ before }) => before ?? []),
@@ -54,11 +57,11 @@ export function seamProblem(ends: readonly LogEnd[], starts: readonly LogStart[]
   const startIndices = starts.flatMap(({ before }) => before ?? []);
   const because =
     startIndices.length > 0 && ends.every(({ index }) => index === end.index)
-      ? `the stop comes after ${end.index} commands, and a member has begun with ${startIndices.find((index) => index !== end.index)}`
-      : `members have executed the stop after ${ends.map(({ index }) => index).join(', ')} commands`;
+      ? `the stop command follows ${end.index} commands, but a member started from index ${startIndices.find((index) => index !== end.index)}`
+      : `members executed the stop command after different numbers of commands: ${ends.map(({ index }) => index).join(', ')}`;
   return { property: 'SameStart', because };
 }
 
 function describeConfiguration({ number, members }: LogEnd | LogStart): string {
-  return `configuration ${number} of ${members.toSorted().join(', ')}`;
+  return `configuration ${number} with members ${members.toSorted().join(', ')}`;
 }

@@ -31,10 +31,10 @@ function checkDomains({ acceptors }: WindowState, { params }: LogEvent): FalseGu
   if ('b' in params && !(Number.isSafeInteger(params.b) && params.b >= 0))
     falseGuards.push({
       guard: 'b \\in Ballot',
-      because: `ballots are 0, 1, 2, ..., and this is ${params.b}`,
+      because: `expected a ballot (0, 1, 2, ...), got ${params.b}`,
     });
   if ('s' in params && !(Number.isSafeInteger(params.s) && params.s >= 1))
-    falseGuards.push({ guard: 's \\in Slot', because: `slots are 1, 2, 3, ..., and this is ${params.s}` });
+    falseGuards.push({ guard: 's \\in Slot', because: `expected a slot (1, 2, 3, ...), got ${params.s}` });
   return falseGuards;
 }
 
@@ -64,7 +64,7 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
         const before = findProposal(state, b, s)?.val;
         fail(
           '~ Named(b, s)',
-          `ballot ${b} has a command for slot ${s}${before === undefined ? '' : `: ${before}`}`,
+          `ballot ${b} already has a proposal for slot ${s}${before === undefined ? '' : `: ${before}`}`,
         );
       }
       return checkQuorumGuard(state, { b, s, v }, fail);
@@ -103,11 +103,12 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       const { a, s } = event.params;
       const { done } = acceptorOf(state, a);
       if (!(s > done)) fail('s > Len(done[a])', `Len(done[${a}]) is ${done}`);
-      else if (!state.snapshots.has(s)) fail('Len(m.log) = s', `nobody has a snapshot of ${s} slots`);
+      else if (!state.snapshots.has(s))
+        fail('Len(m.log) = s', `no member has taken a snapshot of ${s} slots`);
       return undefined;
     }
     default:
-      fail('Next', `it has no action ${(event as { readonly action: string }).action}`);
+      fail('Next', `the specification has no action ${(event as { readonly action: string }).action}`);
       return undefined;
   }
 }
@@ -118,7 +119,7 @@ export function acceptorOf({ acceptors }: WindowState, a: string): Acceptor {
 }
 
 function outsideWindow({ first }: WindowState, s: number): Problem {
-  const because = `it is about slot ${s}, and only the slots from ${first} on are still known`;
+  const because = `the event refers to slot ${s}, but only the slots from ${first} on are retained`;
   return { type: 'unjudged', because };
 }
 
@@ -139,7 +140,7 @@ function checkQuorumGuard(
     else reasons.add(reason);
   }
   if (isInconclusive) return outsideWindow(state, s);
-  const because = quorums.length === 0 ? `no quorum has answered ballot ${b}` : [...reasons].join('; ');
+  const because = quorums.length === 0 ? `no quorum has promised ballot ${b}` : [...reasons].join('; ');
   fail('\\E Q \\in Quorum : Answered(b, Q) /\\ Allows(b, Q, s, v)', because);
   return undefined;
 }
@@ -153,21 +154,23 @@ function allows(
   { b, s, v }: Proposal,
 ): string | undefined {
   const { noop } = state;
-  if (s <= base) return `a quorum that has answered has forgotten the slots up to ${base}`;
+  if (s <= base) return `a member of a quorum that promised has compacted the slots up to ${base}`;
   if (s <= lastVotedSlot) {
     if (s < state.first) return 'dropped';
     const last = lastVote(state, members, b, s);
     if (last !== undefined) {
       if (v === last.val) return undefined;
-      return `the last vote that a quorum has reported for slot ${s} is for ${last.val}, in ballot ${last.bal}`;
+      return `the highest vote that a quorum reported for slot ${s} is for ${last.val}, in ballot ${last.bal}`;
     }
     if (s < lastVotedSlot)
-      return v === noop ? undefined : `slot ${s} is a gap before slot ${lastVotedSlot}: only ${noop} fits`;
+      return v === noop
+        ? undefined
+        : `slot ${s} is a gap before slot ${lastVotedSlot}, so only ${noop} may be proposed`;
   }
-  if (v === noop) return `slot ${s} is no gap, so ${noop} doesn't fit`;
+  if (v === noop) return `slot ${s} is not a gap, so ${noop} may not be proposed`;
   const settled = settledPrefix(state, b, s - 1);
   if (settled >= s - 1) return undefined;
-  return `slot ${settled + 1} is neither named in ballot ${b} nor chosen`;
+  return `slot ${settled + 1} is neither proposed in ballot ${b} nor chosen`;
 }
 
 /** The proposal with the highest ballot below `b` that one of these acceptors voted for in a slot. */

@@ -78,19 +78,20 @@ export function initialState(
   limits: WindowLimits,
 ): WindowState {
   if (acceptors.length === 0 || acceptors.length > 30)
-    throw new InputError('constants', `a log has from 1 to 30 acceptors, not ${acceptors.length}.`);
+    throw new InputError('constants', `expected 1 to 30 acceptors, got ${acceptors.length}.`);
   const byName = new Map(
     acceptors.map((name, i) => [name, { name, bit: 1 << i, maxBal: -1, done: 0, base: 0, lastVotedSlot: 0 }]),
   );
   const sets = quorums.map((quorum) => {
     const unknown = quorum.find((name) => !byName.has(name));
     if (unknown !== undefined)
-      throw new InputError('constants', `${unknown} is in a quorum, and is not an acceptor.`);
+      throw new InputError('constants', `${unknown} is in a quorum but is not an acceptor.`);
     return quorum.reduce((set, name) => set | (byName.get(name)?.bit ?? 0), 0);
   });
-  if (sets.length === 0) throw new InputError('constants', 'there are no quorums: nothing could be chosen.');
+  if (sets.length === 0)
+    throw new InputError('constants', 'there are no quorums, so no command could be chosen.');
   if (sets.some((a) => sets.some((b) => (a & b) === 0)))
-    throw new InputError('constants', 'two quorums have no acceptor in common: each could choose a command.');
+    throw new InputError('constants', 'two quorums are disjoint, so they could choose different commands.');
   return {
     acceptors: byName,
     quorums: sets,

@@ -72,7 +72,7 @@ describe('a window', () => {
     }
     expect(window.take(execute('a3', 1, '0.1'))).toEqual({
       type: 'unjudged',
-      because: 'it is about slot 1, and only the slots from 81 on are still known',
+      because: expect.stringMatching(/slot 1, .* from 81 on/),
     });
     expect(window.take(install('a3', 95))).toMatchObject({ type: 'refused' });
     take(install('a3', 90), execute('a3', 91, '0.91'), promise('a3', 0), vote('a3', 0, 95, '0.95'));
@@ -80,10 +80,10 @@ describe('a window', () => {
   });
 
   it.each([
-    [{ ...constants, quorums: [['a1'], ['a2', 'a3']] }, 'two quorums have no acceptor in common'],
-    [{ ...constants, quorums: [['a1', 'a4']] }, 'a4 is in a quorum, and is not an acceptor'],
+    [{ ...constants, quorums: [['a1'], ['a2', 'a3']] }, 'two quorums are disjoint'],
+    [{ ...constants, quorums: [['a1', 'a4']] }, 'a4 is in a quorum but is not an acceptor'],
     [{ ...constants, quorums: [] }, 'there are no quorums'],
-    [{ ...constants, acceptors: [] }, 'a log has from 1 to 30 acceptors'],
+    [{ ...constants, acceptors: [] }, '1 to 30 acceptors'],
   ])('rejects constants that violate an assumption: %#', (invalid, message) => {
     expect(() => newWindow(invalid)).toThrow(message);
   });

@@ -164,7 +164,7 @@ function checkNamedSafe(
     for (const { bit, maxBal } of acceptors.values())
       if (maxBal > bal && (voters & bit) === 0) cannotVote |= bit;
     if (quorums.some((quorum) => (cannotVote & quorum) === quorum)) continue;
-    const because = `ballot ${b} names ${v} for slot ${s}, and ballot ${bal} has chosen ${val} or still can`;
+    const because = `ballot ${b} proposes ${v} for slot ${s}, but ballot ${bal} has chosen or can still choose ${val}`;
     return { type: 'violated', invariant: 'NamedSafe', because };
   }
   return undefined;

@@ -52,7 +52,7 @@ function accepted(specification: Specification, constants: Constants): string {
     specification.constants(constants);
     return 'accepted';
   } catch (error) {
-    if (error instanceof InputError) return `refused: ${error.message}`;
+    if (error instanceof InputError) return `rejected: ${error.message}`;
     throw error;
   }
 }

@@ -1,6 +1,7 @@
 import { assumptions } from './table/assumptions.js';
 import { consensus } from './table/consensus.js';
 import { multiPaxosActions } from './table/multi-paxos-actions.js';
+import { multiPaxosInductiveInvariant } from './table/multi-paxos-inductive-invariant.js';
 import { multiPaxosInvariants } from './table/multi-paxos-invariants.js';
 import { multiPaxosTypes } from './table/multi-paxos-types.js';
 import { paxosActions } from './table/paxos-actions.js';
@@ -22,6 +23,7 @@ export const witnesses: readonly Witness[] = [
   ...paxosActions,
   ...multiPaxosTypes,
   ...multiPaxosInvariants,
+  ...multiPaxosInductiveInvariant,
   ...multiPaxosActions,
   ...replicatedLogTypes,
   ...replicatedLogInvariants,

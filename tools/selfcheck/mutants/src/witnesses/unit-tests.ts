@@ -56,7 +56,7 @@ export function createUnitTestRunner(scratch: string): UnitTests {
     before.set(cacheKey, baseline);
     const broken = baseline.find(({ failure }) => failure !== undefined);
     if (beneath === undefined && broken !== undefined) {
-      throw new Error(`the test "${broken.title}" in ${file} fails without any damage`);
+      throw new Error(`the test "${broken.title}" in ${file} fails without any mutation`);
     }
     const compare = (mutatedTree: MutatedTree): Promise<Difference | undefined> =>
       firstDifference(tests, mutatedTree, baseline);
@@ -129,7 +129,10 @@ function compile(scratch: string): string {
     ...filesIn(`${name}/test`, /(?<!\.test)\.ts$/),
   ]);
   if (sources.length === 0) {
-    throw new InputError('needs-clone', 'only unit tests show it, and they are not in an installed package');
+    throw new InputError(
+      'needs-clone',
+      'only unit tests kill this mutant, and an installed package does not include them',
+    );
   }
   const folder = mkdtempSync(join(scratch, 'tests-'));
   const compiler = join(packages, '../node_modules/typescript/bin/tsc');

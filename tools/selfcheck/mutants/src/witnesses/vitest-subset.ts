@@ -68,11 +68,11 @@ function matchers(actual: unknown): Matchers {
       const isExpected = error !== undefined && error.code === code && error.message.includes(message);
       check(
         isExpected,
-        `refused: ${message}`,
-        error === undefined ? 'accepted' : `refused: ${error.message}`,
+        `rejected: ${message}`,
+        error === undefined ? 'accepted' : `rejected: ${error.message}`,
       );
     },
-    not: { toEqual: (expected) => check(!isDeepStrictEqual(actual, expected), 'another value', actual) },
+    not: { toEqual: (expected) => check(!isDeepStrictEqual(actual, expected), 'a different value', actual) },
   };
 }
 

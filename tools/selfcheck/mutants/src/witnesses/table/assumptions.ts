@@ -71,7 +71,7 @@ export const assumptions: readonly StateWitness[] = [
   },
   {
     module: 'Voting',
-    why: 'That b is in Ballot need not be asked of a ballot b: it says the same without.',
+    why: 'The mutant is equivalent: b ranges over Ballot, so checking that b is in Ballot is redundant.',
     constants: { ...threeAcceptors, Ballot: '{0}' },
     call: 'constants',
     file: 'assumptions.test.ts',

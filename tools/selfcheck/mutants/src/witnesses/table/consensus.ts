@@ -20,7 +20,7 @@ export const consensus: readonly StateWitness[] = [
   },
   {
     module: 'Consensus',
-    why: 'Whatever is chosen is a set here, and every set of this code is finite.',
+    why: 'In every reachable state, chosen is a set, and all sets in the transcription are finite.',
     test: { file, title: 'TypeOK: something that is not a set' },
     constants,
     state: { chosen: '[elements |-> <<>>]' },

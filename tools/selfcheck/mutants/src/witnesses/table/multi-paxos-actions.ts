@@ -2,9 +2,10 @@ import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
 import { assumed, twoBallots } from './reasons.js';
 
-const byOne = 'No model has the formula SpecOne: machines take its steps in those of ReplicatedLog.';
+const byOne =
+  'No model uses SpecOne as its specification. It is only checked as a refinement in the models of ReplicatedLog.';
 
-const oneQuorum = 'The models of the module have one quorum, or two slots.';
+const oneQuorum = 'The models of this module have only one quorum, or only two slots.';
 
 /** Witnesses for mutants of the actions and assumptions of Log, MultiPaxos and MultiPaxosLeader. */
 export const multiPaxosActions: readonly StateWitness[] = [

@@ -3,7 +3,7 @@ import { logWitnesses } from './log-defaults.js';
 import { invariant } from './reasons.js';
 
 const announced =
-  'In every reachable state a 2b message follows the 2a message of its ballot, and only votes have both an acceptor and a slot.';
+  'In every reachable state, each 2b message has a matching 2a message, and only 2b messages have both an acceptor and a slot.';
 
 /** Witnesses for mutants of the invariants of Log, MultiPaxos and MultiPaxosLeader. */
 export const multiPaxosInvariants: readonly StateWitness[] = [

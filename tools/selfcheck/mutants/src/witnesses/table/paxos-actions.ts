@@ -15,7 +15,7 @@ const initial = {
 export const paxosActions: readonly StateWitness[] = [
   {
     ...common,
-    why: 'Whatever is sent in a ballot is sent after its 1a message, which allows the same promise.',
+    why: 'Every message of a ballot is sent after its 1a message, which enables the same promise.',
     test: { file, title: 'Phase1b: a message that is not a 1a' },
     state: { ...initial, msgs: '{[type |-> "2a", bal |-> 1, val |-> v1]}' },
     call: 'Phase1b(a1)',
@@ -23,7 +23,7 @@ export const paxosActions: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: 'Whoever has voted in b was told so by a 2a message of b, and the guard before it turns b away.',
+    why: 'A vote in ballot b implies a 2a message for b, so the preceding guard already disables the action.',
     test: { file, title: 'Phase2a: messages of a quorum that are not 1b' },
     state: {
       ...initial,
@@ -70,7 +70,7 @@ export const paxosActions: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: 'What reports no vote is below what reports one: it can be neither the highest nor above it.',
+    why: 'A promise without a vote has mbal = -1, so it never affects which reported vote is the highest.',
     state: {
       ...initial,
       msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, mbal |-> 0, mval |-> v1], [type |-> "1b", acc |-> a2, bal |-> 2, mbal |-> -1, mval |-> v2]}',
@@ -82,7 +82,7 @@ export const paxosActions: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: 'What reports no vote is below what reports one: it can be neither the highest nor above it.',
+    why: 'A promise without a vote has mbal = -1, so it never affects which reported vote is the highest.',
     state: {
       ...initial,
       msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, mbal |-> 0, mval |-> v1], [type |-> "1b", acc |-> a2, bal |-> 2, mbal |-> -1, mval |-> None]}',

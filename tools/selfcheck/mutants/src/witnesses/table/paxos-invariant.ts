@@ -3,6 +3,7 @@ import { perAcceptor, threeAcceptors } from './constants.js';
 import { invariant } from './reasons.js';
 
 const file = 'packages/paxos/src/Inv.test.ts';
+const inductiveFile = 'packages/paxos/src/InductiveInv.test.ts';
 const common = { module: 'Paxos', constants: { ...threeAcceptors, None: 'None' } } as const;
 const initial = {
   maxBal: perAcceptor(-1, -1, -1),
@@ -11,7 +12,7 @@ const initial = {
   msgs: '{}',
 };
 
-/** Witnesses for mutants of the inductive invariant of Paxos. */
+/** Witnesses for mutants of Inv, LastVote and InductiveInv in Paxos. */
 export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
@@ -189,5 +190,73 @@ export const paxosInvariant: readonly StateWitness[] = [
       'Paxos!Inv:mm.val===m.val→dropped#2',
       'Paxos!Inv:m in m.val→mm#2',
     ],
+  },
+  {
+    ...common,
+    why: invariant,
+    test: { file: inductiveFile, title: 'LastVote: a reported vote in the promised ballot' },
+    state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> 1, mval |-> v1]}' },
+    call: 'LastVote',
+    mutants: [
+      'Paxos!LastVote:return forAll(s.msgs,(m)=>!(m.type==…(k,above,m.acc,c))))→TRUE',
+      'Paxos!LastVote:m.mbal<→<=',
+      'Paxos!LastVote:m.mbal<m.bal→dropped',
+    ],
+  },
+  {
+    ...common,
+    why: invariant,
+    test: { file: inductiveFile, title: 'LastVote: an unreported vote in the lowest ballot' },
+    state: {
+      ...initial,
+      msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, mbal |-> -1, mval |-> None], [type |-> "2b", acc |-> a1, bal |-> 0, val |-> v1]}',
+    },
+    call: 'LastVote',
+    mutants: [
+      'Paxos!LastVote:forAll(s.msgs)→the first only',
+      'Paxos!LastVote:forAll(ballots(m.mbal+1,m.bal-1),(c)…At(k,above,m.acc,c))→dropped',
+      'Paxos!LastVote:m.mbal+1→m.mbal+2',
+      'Paxos!LastVote:m.mbal in m.mbal+1→bal',
+      'Paxos!LastVote:(c)=>DidNotVoteAt(k,above,m.acc,c)→TRUE',
+    ],
+  },
+  {
+    ...common,
+    why: invariant,
+    test: { file: inductiveFile, title: 'LastVote: an unreported vote just below the promised ballot' },
+    state: {
+      ...initial,
+      msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, mbal |-> -1, mval |-> None], [type |-> "2b", acc |-> a1, bal |-> 1, val |-> v1]}',
+    },
+    call: 'LastVote',
+    mutants: [
+      'Paxos!LastVote:forAll(ballots(m.mbal+1,m.bal-1))→the first only',
+      'Paxos!LastVote:m.bal-1→m.bal-2',
+    ],
+  },
+  {
+    ...common,
+    why: invariant,
+    test: { file: inductiveFile, title: 'InductiveInv: only Inv is false' },
+    state: { ...initial, msgs: '{[type |-> "1a", bal |-> 7]}' },
+    call: 'InductiveInv',
+    mutants: [
+      'Paxos!InductiveInv:Inv(k,s)→dropped',
+      'Paxos!InductiveInv:return Inv(k,s)&&LastVote(k,s)→TRUE',
+    ],
+  },
+  {
+    ...common,
+    why: invariant,
+    test: { file: inductiveFile, title: 'InductiveInv: only LastVote is false' },
+    state: {
+      ...initial,
+      maxBal: '(a1 :> 1 @@ a2 :> 0 @@ a3 :> 0)',
+      maxVBal: '(a1 :> 0 @@ a2 :> -1 @@ a3 :> -1)',
+      maxVal: '(a1 :> v1 @@ a2 :> None @@ a3 :> None)',
+      msgs: '{[type |-> "2a", bal |-> 0, val |-> v1], [type |-> "2b", acc |-> a1, bal |-> 0, val |-> v1], [type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> -1, mval |-> None]}',
+    },
+    call: 'InductiveInv',
+    mutants: ['Paxos!InductiveInv:LastVote(k,s)→dropped'],
   },
 ];

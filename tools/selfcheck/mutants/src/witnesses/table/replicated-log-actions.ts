@@ -2,7 +2,7 @@ import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
 import { assumed, twoBallots } from './reasons.js';
 
-const oneQuorum = 'The models of the module have one quorum, or two slots.';
+const oneQuorum = 'The models of this module have only one quorum, or only two slots.';
 
 /** Witnesses for mutants of the actions and assumptions of ReplicatedLog. */
 export const replicatedLogActions: readonly StateWitness[] = [
@@ -59,7 +59,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
     },
   ]),
   ...logWitnesses(
-    'Where the small models have two promises, the first has forgotten as much as the second.',
+    'Whenever a small model has two promises, the first has compacted at least as many slots as the second.',
     [
       {
         title: 'Forgotten is true if only the second member of a quorum has compacted the slot',

@@ -2,7 +2,8 @@ import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
 import { invariant } from './reasons.js';
 
-const implied = 'What is executed is chosen, and what is forgotten is executed: so it is chosen.';
+const implied =
+  'The conjunct is implied by the others: compacted slots are executed, and executed slots are chosen.';
 
 /** Witnesses for mutants of the invariants of ReplicatedLog. */
 export const replicatedLogInvariants: readonly StateWitness[] = [

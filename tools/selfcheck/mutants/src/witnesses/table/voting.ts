@@ -11,7 +11,7 @@ const common = { module: 'Voting', constants: threeAcceptors } as const;
 export const voting: readonly StateWitness[] = [
   {
     ...common,
-    why: 'The guard before it has turned away an acceptor that has voted in b already.',
+    why: 'The preceding guard already excludes an acceptor that has voted in ballot b.',
     state: { votes: perAcceptor('{<<0, v2>>}', '{}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'VoteFor(a1, 0, v1)',
     file: 'actions.test.ts',
@@ -156,7 +156,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: 'VotesSafe is an invariant: what holds because of it holds in every reachable state.',
+    why: 'VotesSafe is an invariant, so its consequences hold in every reachable state.',
     test: { file: theorems, title: 'VotesSafeImpliesConsistency: two values are chosen, by unsafe votes' },
     state: {
       votes: perAcceptor('{<<0, v1>>}', '{<<0, v1>>, <<1, v2>>}', '{<<1, v2>>}'),
@@ -170,7 +170,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: 'OneVote is an invariant: what holds because of it holds in every reachable state.',
+    why: 'OneVote is an invariant, so its consequences hold in every reachable state.',
     test: { file: theorems, title: 'VotesSafeImpliesConsistency: two values are chosen, by double votes' },
     state: {
       votes: perAcceptor('{<<0, v1>>, <<0, v2>>}', '{<<0, v1>>, <<0, v2>>}', '{}'),
@@ -181,7 +181,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: 'It is a theorem where any two quorums have a common member, as they have in every model.',
+    why: 'The definition is a theorem if any two quorums intersect, as they do in every model.',
     test: {
       file: theorems,
       title: 'VotesSafeImpliesConsistency: two values are chosen, by disjoint quorums',
@@ -197,7 +197,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: 'Inv is an invariant: what holds because of it holds in every reachable state.',
+    why: 'Inv is an invariant, so its consequences hold in every reachable state.',
     test: { file: theorems, title: 'ShowsSafety: an unsafe vote shows an unsafe value to be safe' },
     state: {
       votes: perAcceptor('{<<1, v1>>}', '{<<0, v2>>}', '{<<0, v2>>}'),
