@@ -33,12 +33,22 @@ export const exceptions: readonly Exception[] = [
   },
   {
     type: 'none',
-    definitions: ['Consensus!Invariance', 'Voting!Invariance', 'Paxos!Invariance'],
+    definitions: ['Consensus!Invariance', 'Voting!Invariance', 'Paxos!Invariance', 'MultiPaxos!Invariance'],
     reason: 'a temporal theorem; TLC checks Inv, and `synod check` evaluates it in every state',
   },
   {
     type: 'none',
-    definitions: ['Voting!Implementation', 'Paxos!Implementation'],
+    definitions: ['Paxos!Induction', 'MultiPaxos!Induction'],
+    reason: "a temporal theorem; `synod check` compares the value of InductiveInv with TLC's in every state",
+  },
+  {
+    type: 'none',
+    definitions: [
+      'Voting!Implementation',
+      'Paxos!Implementation',
+      'MultiPaxos!Refinement',
+      'MultiPaxos!Implementation',
+    ],
     reason:
       'a temporal theorem; TLC checks it, and `synod check` maps every transition to the abstract specification',
   },
