@@ -20,7 +20,7 @@ export const assumptions: readonly StateWitness[] = [
       'Voting!QuorumAssumption:forAll(k.Quorum)→exists#3',
       'Voting!QuorumAssumption:Q1 in intersection(Q1,Q2)→Q2',
       "Voting!constants:assumeVoting('Voting',k)→left out",
-      "Voting!assumeVoting:assume(module,'QuorumAssumption',Quo…mmon;change Quorum')→left out",
+      "Voting!assumeVoting:assume(module,'QuorumAssumption',Quo…oint;change Quorum')→left out",
     ],
   },
   {
@@ -44,7 +44,7 @@ export const assumptions: readonly StateWitness[] = [
       'Voting!BallotAssumption:forAll(k.Ballot)→exists',
       'Voting!BallotAssumption:forAll(k.Ballot,(b)=>b>=0)→dropped',
       'Voting!BallotAssumption:return forAll(k.Ballot,(b)=>b>=0)&&f…)=>k.Ballot.has(c)))→TRUE',
-      "Voting!assumeVoting:assume(module,'BallotAssumption',Bal…mber,none left out')→left out",
+      "Voting!assumeVoting:assume(module,'BallotAssumption',Bal…ome n,without gaps')→left out",
     ],
   },
   {
@@ -93,7 +93,7 @@ export const assumptions: readonly StateWitness[] = [
     constants: { ...threeAcceptors, None: 'v1' },
     call: 'constants',
     mutants: [
-      "Paxos!constants:assume('Paxos','NoneAssumption',None…roposed;rename one')→left out",
+      "Paxos!constants:assume('Paxos','NoneAssumption',None…rename one of them')→left out",
       'Paxos!NoneAssumption:return!k.Value.has(k.None)→TRUE',
     ],
   },

@@ -68,7 +68,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       constants: { None: 'v1' },
       mutants: [
         'MultiPaxos!NoneAssumption:return!k.Command.has(k.None)→TRUE',
-        "MultiPaxos!constants:assume('MultiPaxos','NoneAssumption'…command;rename one')→left out",
+        "MultiPaxos!constants:assume('MultiPaxos','NoneAssumption'…rename one of them')→left out",
       ],
     },
     {
@@ -83,7 +83,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
         'MultiPaxos!SlotAssumption:range(1,s)→2',
         'MultiPaxos!SlotAssumption:range(1,s)→without its first',
         'MultiPaxos!SlotAssumption:return forAll(k.Slot,(s)=>s>0)&&forA…(t)=>k.Slot.has(t)))→TRUE',
-        "MultiPaxos!assumeSlots:assume(module,'SlotAssumption',SlotA…mber,none left out')→left out",
+        "MultiPaxos!assumeSlots:assume(module,'SlotAssumption',SlotA…ome n,without gaps')→left out",
       ],
     },
     {
@@ -124,7 +124,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       constants: { Noop: 'idle' },
       mutants: [
         'MultiPaxosLeader!NoopAssumption:return k.Command.has(k.Noop)→TRUE',
-        "MultiPaxosLeader!constants:assume(module,'NoopAssumption',NoopA…;add it to Command')→left out",
+        "MultiPaxosLeader!constants:assume(module,'NoopAssumption',NoopA…mmand;add it there')→left out",
       ],
     },
     {
@@ -133,7 +133,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       call: 'constants',
       constants: { None: 'v1' },
       mutants: [
-        "MultiPaxosLeader!constants:assume(module,'NoneAssumption',NoneA…command;rename one')→left out",
+        "MultiPaxosLeader!constants:assume(module,'NoneAssumption',NoneA…rename one of them')→left out",
       ],
     },
     {
