@@ -8,7 +8,7 @@ describe('this repository', () => {
   it('quotes every definition exactly or has an exception for it', async () => {
     const comparison = await compareTree(root);
     expect(comparison.problems).toEqual([]);
-    expect(summary(comparison)).toBe('203 definitions: 140 transcribed, 63 exceptions');
+    expect(summary(comparison)).toBe('217 definitions: 149 transcribed, 68 exceptions');
   });
 
   it('locates each definition and its counterpart', async () => {
