@@ -20,7 +20,7 @@ describe('the Consensus specification', () => {
   });
 
   it.each([
-    ['{{v1}}', 'must be a set, each element of it a model value, a string or an integer, not {{v1}}'],
+    ['{{v1}}', 'a model value, a string or an integer, got {{v1}}'],
     ['v1', 'must be a set'],
   ])('rejects the values %s', (values, message) => {
     expect(() => instantiate(Consensus, { Value: parseValue(values) })).toThrow(message);

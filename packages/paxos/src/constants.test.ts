@@ -13,7 +13,7 @@ describe('Paxos rejects invalid constants', () => {
     expect(() => read(k)).toThrow(
       expect.objectContaining({
         code: 'assumption',
-        message: expect.stringContaining(`the constants contradict ${assumption} of Paxos`),
+        message: expect.stringContaining(`the constants violate ${assumption} of Paxos`),
       }),
     );
     expect(NoneAssumption(k)).toBe(assumption !== 'NoneAssumption');

@@ -21,7 +21,7 @@ describe('Voting rejects invalid constants', () => {
     expect(() => read(k)).toThrow(
       expect.objectContaining({
         code: 'assumption',
-        message: expect.stringContaining(`the constants contradict ${assumption} of Voting`),
+        message: expect.stringContaining(`the constants violate ${assumption} of Voting`),
       }),
     );
     const holds = { QuorumAssumption: QuorumAssumption(k), BallotAssumption: BallotAssumption(k) };

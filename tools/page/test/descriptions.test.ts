@@ -154,6 +154,6 @@ it('describes a step with the comment above its action, unless that comment is a
     const modules = await loadModules(module, async (name) => readSpecs(folder)[`${name}.tla`]);
     return actionSentence(modules, { key: action, action, parameters });
   };
-  expect(await describe('specs', 'Raft', 'Stand', 3, 0)).toBe('Server 3 stands for leader of term 0');
+  expect(await describe('specs', 'Raft', 'Stand', 3, 0)).toBe('Server 3 becomes a candidate in term 0');
   expect(await describe('examples/two-phase-commit', 'TwoPhase', 'AskAll')).toBeUndefined();
 });

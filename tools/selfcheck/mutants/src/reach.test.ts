@@ -31,6 +31,7 @@ describe('the reach of a mutation', () => {
 
   it('includes all transitive users of the definition, across packages', () => {
     expect(reach('Voting!SafeAt').definitions.toSorted()).toEqual([
+      'MultiPaxos!InductiveInv',
       'MultiPaxos!Inv',
       'MultiPaxos!NamedSafe',
       'ReplicatedLog!Inv',

@@ -15,6 +15,6 @@ it('runs the README example', async () => {
     compare: typeof compareText,
   ) => Promise<void>;
   await run(compareText);
-  expect(log.mock.calls).toEqual([['55 counterparts']]);
+  expect(log.mock.calls).toEqual([['57 counterparts']]);
   log.mockRestore();
 });
