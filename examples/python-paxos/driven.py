@@ -109,7 +109,7 @@ def subsets(messages: list[dict]) -> Iterator[tuple[dict, ...]]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="MISTAKE")
-    parser.add_argument("--restart", action="store_true", help="an acceptor is killed and started before each step")
+    parser.add_argument("--restart", action="store_true", help="restart an acceptor before each step")
     given = parser.parse_args()
     world = World(given.broken, given.restart)
     for line in sys.stdin:

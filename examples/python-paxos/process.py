@@ -46,7 +46,7 @@ def prepare(proposer: Proposer, acceptors: dict[str, int]) -> str:
 def propose(proposer: Proposer, acceptors: dict[str, int]) -> str:
     val = proposer.proposal()
     if val is None:
-        return "has no quorum, and proposes nothing"
+        return "no quorum, nothing proposed"
     votes = ask_all(proposer, acceptors, proposer.propose(val), "2b")
     return f"{val}, voted for by {senders(votes)}"
 
@@ -57,7 +57,7 @@ def ask_all(proposer: Proposer, acceptors: dict[str, int], message: dict, wanted
 
 
 def senders(answers: list[dict]) -> str:
-    return ", ".join(sorted(answer["acc"] for answer in answers)) or "nobody"
+    return ", ".join(sorted(answer["acc"] for answer in answers)) or "no acceptor"
 
 
 if __name__ == "__main__":

@@ -60,7 +60,7 @@ class Child:
     def hear(self) -> dict:
         line = self.process.stdout.readline()
         if line == "":
-            raise SystemExit(f"run.py: {' '.join(self.process.args)} ended too early")
+            raise SystemExit(f"run.py: {' '.join(self.process.args)} exited unexpectedly")
         return json.loads(line)
 
     def kill(self) -> None:
@@ -94,7 +94,7 @@ class Cluster:
     def restart(self, name: str) -> None:
         self.acceptors[name].kill()
         self.start_acceptor(name)
-        print(f"{name} is killed and started again")
+        print(f"{name} is killed and restarted")
 
     def stop(self) -> None:
         for child in [*self.acceptors.values(), *self.proposers.values()]:
@@ -126,7 +126,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scenario", choices=[*SCENARIOS, "race"])
     parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="MISTAKE")
-    parser.add_argument("--seed", type=int, default=1, help="of the scenario race")
+    parser.add_argument("--seed", type=int, default=1, help="random seed for the race scenario")
     parser.add_argument("--out", type=Path, default=Path("traces"), metavar="FOLDER")
     given = parser.parse_args()
     given.out.mkdir(parents=True, exist_ok=True)

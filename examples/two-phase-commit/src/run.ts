@@ -5,7 +5,7 @@ import { runInOneProcess } from './in-one-process.ts';
 import { runInProcesses, runRole } from './in-processes.ts';
 import { broken, type Options, rules } from './protocol.ts';
 
-const usage = `usage: run.ts [--one-file [--seed N]] [--unable p2]… [--broken ${Object.keys(broken).join('|')}] [--out FOLDER]`;
+const usage = `usage: run.ts [--one-file [--seed N]] [--unable p2]… [--broken ${Object.keys(broken).join('|')}] [--out DIR]`;
 const participants = ['p1', 'p2', 'p3'];
 
 try {

@@ -25,7 +25,7 @@ it.each([
   const { failure } = await driveBehaviours(model, adapter(broken[bug] ?? rules), behaviours);
   expect(failure?.kind).toBe('not-allowed');
   expect(failure?.message).toBe(
-    `the implementation takes ${step}, which the specification does not allow here`,
+    `the implementation accepted ${step}, which the specification does not allow here`,
   );
   expect(failure?.report && divergenceText(failure.report)).toContain(`false: ${conjunct}`);
 });

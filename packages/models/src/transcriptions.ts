@@ -66,6 +66,6 @@ export function transcriptionOf(module: string): Transcription {
   const known = transcribedModules.join(', ');
   throw new InputError(
     'unknown-module',
-    `there is no TypeScript for the module ${module}; there is for ${known}`,
+    `module ${module} has no TypeScript transcription; the transcribed modules are ${known}`,
   );
 }

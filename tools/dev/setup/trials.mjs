@@ -26,11 +26,14 @@ const rows = (seed) => {
       'simulate in a model',
       `${synod} simulate --model MCPaxosTiny --coverage --min-states 95 --seeds ${seed}..${seed + 49_999}`,
     ],
-    ['cluster', `${synod} cluster --rounds 200 --bound 30 --seed ${seed}`],
+    ['cluster', `${synod} cluster --rounds 200 --decision-timeout 30 --seed ${seed}`],
     ['services', `${synod} cluster --services --rounds 200 --seed ${seed}`],
-    ['upgrades', `${synod} cluster --life 10 --earlier "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`],
+    [
+      'upgrades',
+      `${synod} cluster --lifecycle 10 --upgrade-from "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`,
+    ],
     ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
-    ['ledger', `${synod} ledger --trial --every-value`],
+    ['ledger', `${synod} ledger --crash-test --every-value`],
     ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
     [
       'drive Python',

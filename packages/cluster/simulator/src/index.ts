@@ -13,6 +13,7 @@ export {
   type RolesAdapter,
   rolesAdapter,
 } from './adapters/roles.js';
+export * from './deprecated.js';
 export { ScheduleError } from './errors.js';
 export type {
   LogAnswers,
@@ -55,9 +56,9 @@ export { type ShrinkOptions, type Shrunk, shrinkLog, shrinkSchedule } from './si
 export { logStories } from './stories/cases/new-leader.js';
 export { stories } from './stories/catalog.js';
 export type { Answer, Fact, Vote } from './stories/fact.js';
-export { type LogStory, logStorySchedule, tellLogStory } from './stories/log-story.js';
+export { type LogStory, logStorySchedule, narrateLogStory } from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
-export { type StorySchedule, storySchedules, tellStory } from './stories/render.js';
+export { narrateStory, type StorySchedule, storySchedules } from './stories/render.js';
 export type { StoryState as Standing } from './stories/state.js';
 export type { Part, Story } from './stories/story.js';
 export { studyPrograms } from './study/programs.js';

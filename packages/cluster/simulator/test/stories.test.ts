@@ -7,7 +7,7 @@ import { traceOf } from '../src/paxos/run.js';
 import { replay } from '../src/paxos/world.js';
 import { deployed } from '../src/simulation/protocols.js';
 import { stories } from '../src/stories/catalog.js';
-import { storySchedules, tellStory } from '../src/stories/render.js';
+import { narrateStory, storySchedules } from '../src/stories/render.js';
 import { claim, type Part, type Story } from '../src/stories/story.js';
 
 const storyNamed = (name: string): Story => {
@@ -36,7 +36,7 @@ const claimsOf = (parts: readonly Part[]): readonly (Part & { type: 'claim' })[]
 describe('stories (update the golden files with vitest run packages/cluster/simulator -u)', () => {
   for (const story of stories) {
     it(`${story.name} matches its golden file`, async () => {
-      const text = tellStory(story);
+      const text = narrateStory(story);
       expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
       await expect(text).toMatchFileSnapshot(`../stories/${story.name}.txt`);
     });
@@ -72,7 +72,7 @@ describe('claims are checked against the run', () => {
           count += 1;
           return count - 1 === i ? claim(part.text, (state) => !part.holds(state)) : part;
         });
-        expect(() => tellStory(negated)).toThrow(`false claim in story ${story.name}`);
+        expect(() => narrateStory(negated)).toThrow(`false claim in story ${story.name}`);
       }
     });
   }
@@ -84,7 +84,7 @@ describe('claims are checked against the run', () => {
           ? claim(part.text, ({ everything, remembered }) => everything(offset) === remembered('round'))
           : part,
       );
-      expect(() => tellStory(story)).toThrow('The state has repeated');
+      expect(() => narrateStory(story)).toThrow('The state has repeated');
     }
   });
 
@@ -98,7 +98,7 @@ describe('claims are checked against the run', () => {
           }
         : part,
     );
-    expect(() => tellStory({ ...story, parts })).toThrow('K is chosen, although no node');
+    expect(() => narrateStory({ ...story, parts })).toThrow('K is chosen, although no node');
   });
 
   it('stories that depend on adopting a reported value throw if proposers ignore reported votes', () => {
@@ -115,7 +115,7 @@ describe('claims are checked against the run', () => {
     const affected = stories.filter(({ name }) => !['free-choice', 'duel', 'back-off'].includes(name));
     expect(affected).toHaveLength(6);
     for (const story of affected) {
-      expect(() => tellStory(story, { protocol: { ...deployed, node } })).toThrow('false claim in story');
+      expect(() => narrateStory(story, { protocol: { ...deployed, node } })).toThrow('false claim in story');
     }
   });
 
@@ -134,7 +134,7 @@ describe('claims are checked against the run', () => {
       };
     };
     for (const name of ['duel', 'free-choice', 'six-acceptors']) {
-      expect(() => tellStory(storyNamed(name), { protocol: { ...deployed, node } })).toThrow(
+      expect(() => narrateStory(storyNamed(name), { protocol: { ...deployed, node } })).toThrow(
         'false claim in story',
       );
     }

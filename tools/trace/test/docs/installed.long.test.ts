@@ -26,7 +26,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
   };
   /** Deletes the line that the example tells the user to delete. */
   const injectBug = (): void =>
-    writeFileSync(program, original.replace(/(\/\/ Delete the next line to see red.*\n).*\n/, '$1'));
+    writeFileSync(program, original.replace(/(\/\/ Delete the next line.*\n).*\n/, '$1'));
   const repair = (): void => writeFileSync(program, original);
 
   /** Packs a small wrapper around the synod installed above, because installing it again would double the test time. */
@@ -88,7 +88,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     const text = readFileSync(workflow, 'utf8');
     expect(text.match(/^.*<-.*$/gm)).toHaveLength(2);
     const unknown = runWorkflow(workflow, job);
-    expect(unknown.output).toContain('say in the line marked <- where npm gets synod from');
+    expect(unknown.output).toContain('set SYNOD in this workflow');
     expect([unknown.step, unknown.status === 0]).toEqual(['Install synod', false]);
 
     writeFileSync(workflow, text.replace(/SYNOD: ""(?= # <-)/, `SYNOD: ${JSON.stringify(tarball)}`));
@@ -102,7 +102,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     injectBug();
     const red = runWorkflow(workflow, { ...job, without: 'Install synod' });
     repair();
-    expect([red.step, red.status]).toEqual(['Check the log against the specification', 1]);
+    expect([red.step, red.status]).toEqual(['Validate the trace against the specification', 1]);
     expect(red.output).toMatch(/^::error file=synod\/trace\.ndjson,line=5[,:].*Pay\(alice, A1\)/m);
     expect(readFileSync(join(project, 'synod/report.xml'), 'utf8')).toContain('<failure');
     expect(readFileSync(join(project, 'synod/report.html'), 'utf8')).toContain('<html');

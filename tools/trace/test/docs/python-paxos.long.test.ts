@@ -91,14 +91,14 @@ describe.skipIf(!python)(`Paxos in Python${skipNote}`, () => {
   it.each([
     [
       'votes-below-promise',
-      'the implementation takes Phase2b(a1), which the specification does not allow here',
+      'the implementation accepted Phase2b(a1), which the specification does not allow here',
     ],
+    ['hides-vote', "after Phase1b(a1), the implementation's state does not match the specification: msgs"],
     [
-      'hides-vote',
-      'after Phase1b(a1), the implementation shows a state that the specification does not have: msgs',
+      'ignores-votes',
+      'the implementation accepted Phase2a(1, v2), which the specification does not allow here',
     ],
-    ['ignores-votes', 'the implementation takes Phase2a(1, v2), which the specification does not allow here'],
-  ])('is caught by generated tests alone: %s', async (bug, reason) => {
+  ])('is detected by generated tests alone: %s', async (bug, reason) => {
     const adapter = driven('--broken', bug);
     const { failure } = await driveBehaviours(model, adapter, behaviours);
     await adapter.close();

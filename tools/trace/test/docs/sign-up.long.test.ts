@@ -89,7 +89,7 @@ describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', (
       signUp(second, 'ada', 'other@example.org'),
     ]);
     expect(answers.filter((answer) => answer.endsWith('is yours.'))).toHaveLength(1);
-    expect(answers.filter((answer) => answer.startsWith('Somebody else has'))).toHaveLength(1);
+    expect(answers.filter((answer) => answer.endsWith('is already taken.'))).toHaveLength(1);
   });
 
   it('stays available when any one process is killed', async () => {
@@ -104,6 +104,6 @@ describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', (
     }
     // The last process to restart has caught up.
     await kill('a1');
-    expect(await signUp(pages[2] as Page, 'a3 gone 0', 'other@example.org')).toContain('Somebody else');
+    expect(await signUp(pages[2] as Page, 'a3 gone 0', 'other@example.org')).toContain('is already taken');
   });
 });

@@ -29,7 +29,7 @@ describe('synod check', () => {
 
 describe('a cached result', () => {
   const notice =
-    'synod: 1 export and 1 specification not read again, unchanged since an earlier check; --fresh reads everything\n';
+    'synod: used cached results for 1 export and 1 specification unchanged since an earlier check; --fresh ignores the cache\n';
 
   it('is reused, and gives the same output', slow, async () => {
     await withFolder(async (cache) => {
@@ -78,7 +78,7 @@ describe('a guard that is too strong', () => {
       const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
       expect(status).toBe(1);
       expect(stdout.split('\n\n')[0]?.replace(/at \S*?(packages\/\S+)$/, 'at $1')).toBe(
-        `MCPaxosTiny: TLC and the compiled text take the step Phase2b(a1), and the code does not (1,008 such steps of Phase2b)
+        `MCPaxosTiny: TLC and the compiled specification allow the step Phase2b(a1), but the TypeScript does not (1,008 such transitions of Phase2b)
   after 4 steps:
     1. Phase1a(0)
     2. Phase1b(a1)
@@ -92,13 +92,13 @@ describe('a guard that is too strong', () => {
                [acc |-> a2, bal |-> 0, mbal |-> -1, mval |-> None, type |-> "1b"],
                [bal |-> 0, type |-> "1a"],
                [bal |-> 0, type |-> "2a", val |-> v1]}
-  TLC:      Phase2b(a1) leads to
+  TLC:        Phase2b(a1) leads to
     /\\ maxVBal' = (a1 :> 0 @@ a2 :> -1 @@ a3 :> -1)
     /\\ maxVal' = (a1 :> v1 @@ a2 :> None @@ a3 :> None)
     /\\ msgs' = msgs \\cup {[acc |-> a1, bal |-> 0, type |-> "2b", val |-> v1]}
-  the text: the same as TLC
-  the code: Phase2b(a1) is not possible
-  decided by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:11`,
+  compiled:   same as TLC
+  TypeScript: Phase2b(a1) is disabled
+  caused by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:11`,
       );
     },
   );
@@ -126,22 +126,22 @@ describe('a guard that is too strong', () => {
 describe('other bugs', () => {
   it.each([
     {
-      what: 'a guard that is too weak, by the conjunct of the specification that is false',
+      what: 'a weakened guard, with the false conjunct of the specification',
       change: { package: 'paxos', file: 'Phase1b.js', from: 'm.bal > at(', to: 'm.bal >= at(' },
       model: 'MCPaxosOne',
       says: [
-        /the code takes the step Phase1b\(a1\), and TLC and the compiled text do not/,
-        /decided by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
+        /the TypeScript allows the step Phase1b\(a1\), but TLC and the compiled specification do not/,
+        /caused by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
       ],
     },
     {
-      what: 'an effect that is forgotten, by the conjunct that assigns the variable',
+      what: 'a missing assignment, with the conjunct that assigns the variable',
       change: { package: 'paxos', file: 'Phase2b.js', from: 'except(s.maxVBal, a, m.bal)', to: 's.maxVBal' },
       model: 'MCPaxosOne',
-      says: [/decided by: maxVBal' = \[maxVBal EXCEPT !\[a\] = m\.bal\] .*Paxos\.tla:\d+/],
+      says: [/caused by: maxVBal' = \[maxVBal EXCEPT !\[a\] = m\.bal\] .*Paxos\.tla:\d+/],
     },
     {
-      what: 'an operator of another value, with the arguments for which it differs',
+      what: 'an incorrect operator, with the arguments for which it differs',
       change: {
         package: 'voting',
         file: 'safety.js',
@@ -150,7 +150,7 @@ describe('other bugs', () => {
       },
       model: 'MCVoting',
       says: [
-        /CannotVoteAt has another value in the code than in TLC and the compiled text/,
+        /CannotVoteAt has a different value in the TypeScript than in TLC and the compiled specification/,
         /for the arguments: a1, 0/,
       ],
     },
@@ -164,8 +164,8 @@ describe('other bugs', () => {
       },
       model: 'MCPaxosOne',
       says: [
-        /TLC and the compiled text have an initial state that the code lacks/,
-        /the code has an initial state that TLC and the compiled text lack/,
+        /TLC and the compiled specification have an initial state that the TypeScript lacks/,
+        /the TypeScript has an initial state that TLC and the compiled specification lack/,
       ],
     },
   ])('are reported: $what', slow, async ({ change, model, says: patterns }) => {
@@ -178,7 +178,7 @@ describe('other bugs', () => {
 describe('when two sides agree and the third differs', () => {
   it.each([
     {
-      what: 'a compiler that reads a comparison otherwise',
+      what: 'a compiler that mistranslates a comparison',
       change: {
         package: 'conformance',
         file: 'check/transcription/open-sides.js',
@@ -186,15 +186,15 @@ describe('when two sides agree and the third differs', () => {
         to: `compileModel({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
       },
       says: [
-        /the compiled text takes the step Phase1b\(a1\), and TLC and the code do not/,
-        /the text: Phase1b\(a1\) leads to/,
-        /the code: the same as TLC/,
-        /TLC and the code agree, so the compiler seems to misread the module/,
-        /decided by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
+        /the compiled specification allows the step Phase1b\(a1\), but TLC and the TypeScript do not/,
+        /compiled: +Phase1b\(a1\) leads to/,
+        /TypeScript: same as TLC/,
+        /TLC and the TypeScript agree, .* bug in the compiler/,
+        /caused by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
       ],
     },
     {
-      what: 'compiled operators of other values',
+      what: 'incorrectly compiled operators',
       change: {
         package: 'conformance',
         file: 'check/operators/evaluate-compiled.js',
@@ -202,8 +202,8 @@ describe('when two sides agree and the third differs', () => {
         to: 'decode(number) === true ? 0 : 1',
       },
       says: [
-        /V!ChosenAt has another value in the compiled text than in TLC and the code/,
-        /TLC and the code agree, so the compiler/,
+        /V!ChosenAt has a different value in the compiled specification than in TLC and the TypeScript/,
+        /TLC and the TypeScript agree, .* bug in the compiler/,
       ],
     },
   ])('blames $what', slow, async ({ change, says: patterns }) => {

@@ -3,20 +3,20 @@ import { synod } from '../synod.js';
 
 /** The expected output of `synod check`, one row per committed model, with ` | ` between columns and `T` for times. */
 export const checkedTable: readonly string[] = [
-  'model | states | steps | operators | refinement steps | invariants | time | verdict',
-  'MCConsensus | 4 | 3 | 2 in 8 values | none above | 2 | T | conforms',
-  'MCVoting | 6,752 | 26,904 | 19 in 567,168 values | C 26,904 | 7 | T | conforms',
-  'MCPaxosOne | 25 | 81 | 22 in 725 values | V 81, V!C 81 | 2 | T | conforms',
-  'MCPaxosTiny | 3,921 | 22,994 | 22 in 247,023 values | V 22,994, V!C 22,994 | 2 | T | conforms',
-  'MCVotingAll | 110,592 | 0 | 19 in 6,635,520 values | C 0 | 5 | T | conforms',
-  'MCVotingInductive | 2,771 | 10,329 | 19 in 166,260 values | C 10,329 | 7 | T | conforms',
-  'MCLog | 7 | 10 | 1 in 7 values | none above | 1 | T | conforms',
-  'MCMultiPaxosOne | 377 | 1,790 | 20 in 11,687 values | V(1) 1,790, L 1,790 | 2 | T | conforms',
-  'MCReplicatedLogAlone | 325 | 1,479 | 22 in 12,675 values | V(1) 1,479, V(2) 1,479, L 1,479, E 1,479, M 1,479 | 2 | T | conforms',
-  'MCReplicatedLogBehind | 532 | 3,128 | 22 in 14,896 values | V(1) 3,128, V(2) 3,128, L 3,128, E 3,128, M 3,128 | 2 | T | conforms',
-  'MCMultiPaxosLeader | 673 | 3,880 | 22 in 28,939 values | V(1) 3,880, V(2) 3,880, L 3,880, MultiPaxos 3,880 | 2 | T | conforms',
-  'MCMultiPaxos | 3,913 | 24,846 | 20 in 121,303 values | V(1) 24,846, V(2) 24,846, L 24,846 | 2 | T | conforms',
-  'MCReplicatedLog | 6,099 | 41,613 | 22 in 237,861 values | V(1) 41,613, V(2) 41,613, L 41,613, E 41,613, M 41,613 | 2 | T | conforms',
+  'model | states | transitions | operators | refinement transitions | invariants | time | verdict',
+  'MCConsensus | 4 | 3 | 2 (8 values) | none | 2 | T | conforms',
+  'MCVoting | 6,752 | 26,904 | 19 (567,168 values) | C 26,904 | 7 | T | conforms',
+  'MCPaxosOne | 25 | 81 | 22 (725 values) | V 81, V!C 81 | 2 | T | conforms',
+  'MCPaxosTiny | 3,921 | 22,994 | 22 (247,023 values) | V 22,994, V!C 22,994 | 2 | T | conforms',
+  'MCVotingAll | 110,592 | 0 | 19 (6,635,520 values) | C 0 | 5 | T | conforms',
+  'MCVotingInductive | 2,771 | 10,329 | 19 (166,260 values) | C 10,329 | 7 | T | conforms',
+  'MCLog | 7 | 10 | 1 (7 values) | none | 1 | T | conforms',
+  'MCMultiPaxosOne | 377 | 1,790 | 20 (11,687 values) | V(1) 1,790, L 1,790 | 2 | T | conforms',
+  'MCReplicatedLogAlone | 325 | 1,479 | 22 (12,675 values) | V(1) 1,479, V(2) 1,479, L 1,479, E 1,479, M 1,479 | 2 | T | conforms',
+  'MCReplicatedLogBehind | 532 | 3,128 | 22 (14,896 values) | V(1) 3,128, V(2) 3,128, L 3,128, E 3,128, M 3,128 | 2 | T | conforms',
+  'MCMultiPaxosLeader | 673 | 3,880 | 22 (28,939 values) | V(1) 3,880, V(2) 3,880, L 3,880, MultiPaxos 3,880 | 2 | T | conforms',
+  'MCMultiPaxos | 3,913 | 24,846 | 20 (121,303 values) | V(1) 24,846, V(2) 24,846, L 24,846 | 2 | T | conforms',
+  'MCReplicatedLog | 6,099 | 41,613 | 22 (237,861 values) | V(1) 41,613, V(2) 41,613, L 41,613, E 41,613, M 41,613 | 2 | T | conforms',
 ];
 
 /** These three take most of the time, so only `npm run test:all` checks them. */

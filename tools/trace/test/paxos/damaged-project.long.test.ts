@@ -17,21 +17,21 @@ const exportFile = (project: string, file: string): string => join(project, 'tra
 describe('a corrupt export gives a one-line error', () => {
   it.each<[string, (project: string) => void, RegExp]>([
     [
-      'a gzip that breaks off',
+      'a truncated gzip file',
       (p) => truncateSync(exportFile(p, 'steps.dot.gz'), 900),
-      /steps\.dot\.gz.*breaks off/,
+      /steps\.dot\.gz.*truncated/,
     ],
-    ['a file that is empty', (p) => truncateSync(exportFile(p, 'states.txt.gz'), 0), /states\.txt\.gz/],
-    ['a file that is missing', (p) => rmSync(exportFile(p, 'states.txt.gz')), /states\.txt\.gz.*missing/],
+    ['an empty file', (p) => truncateSync(exportFile(p, 'states.txt.gz'), 0), /states\.txt\.gz/],
+    ['a missing file', (p) => rmSync(exportFile(p, 'states.txt.gz')), /states\.txt\.gz.*missing/],
     ['no manifest', (p) => rmSync(exportFile(p, 'manifest.json')), /manifest\.json/],
-    ['a manifest that is cut', (p) => truncateSync(exportFile(p, 'manifest.json'), 300), /manifest\.json/],
+    ['a truncated manifest', (p) => truncateSync(exportFile(p, 'manifest.json'), 300), /manifest\.json/],
     [
-      'a graph cut in a label',
+      'a graph truncated in a label',
       (p) => rewrite(exportFile(p, 'steps.dot.gz'), (text) => text.slice(0, text.indexOf('maxVBal') + 3)),
       /steps\.dot/,
     ],
     [
-      'a graph of another content',
+      'a modified graph',
       (p) =>
         rewrite(exportFile(p, 'steps.dot.gz'), (text) =>
           text.replace('maxBal = (a1 :> 0)', 'maxBal = (a1 :> 1)'),
@@ -39,7 +39,7 @@ describe('a corrupt export gives a one-line error', () => {
       /steps\.dot/,
     ],
     [
-      'operators of another content',
+      'modified operator values',
       (p) =>
         rewrite(exportFile(p, 'states.txt.gz'), (text) =>
           text.replace('FALSE', 'TRUE').replace('TRUE', 'FALSE'),
@@ -61,7 +61,7 @@ describe('a corrupt export gives a one-line error', () => {
       });
       expectOneLine(
         await synod(['--project', project, 'check', 'MCPaxosTiny']),
-        /MCPaxosOne, a model of Paxos, and not of MCPaxosTiny/,
+        /expected the export of MCPaxosTiny, got that of MCPaxosOne/,
       );
     });
   });
@@ -97,7 +97,7 @@ describe('an invalid specification or model gives a one-line error', () => {
       /MCPaxosOne\.cfg.*None/,
     ],
     [
-      'a cfg that cannot be read',
+      'a cfg with a syntax error',
       (p) => edit(join(p, 'specs/MCPaxosOne.cfg'), '{v1}', '{v1'),
       /MCPaxosOne\.cfg:\d+/,
     ],

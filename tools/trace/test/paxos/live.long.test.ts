@@ -53,16 +53,16 @@ describe('synod live', () => {
   it('confirms the liveness of Consensus, and shows a lasso without fairness', async () => {
     const { status, stdout, stderr } = await synod(['live', 'MCConsensusLive']);
     expect(stdout.replace(/in \d+\.\d s/, 'in 0.0 s')).toBe(`MCConsensusLive: LiveSpec => Success
-3 states and 2 steps of Spec, explored and searched in 0.0 s
+3 states and 2 transitions of Spec, checked in 0.0 s
 
-dropped  its text         states  explorer
-nothing                        3  confirmed                  as claimed
-Next     WF_chosen(Next)       3  refuted, lasso of 1 state  as claimed
+dropped  formula          states  Synod
+nothing                        3  holds                       as expected
+Next     WF_chosen(Next)       3  violated, lasso of 1 state  as expected
 
-Without Next, a behaviour that never reaches Success:
+Counterexample without Next (Success is never reached):
   in the initial state
     /\\ chosen = {}
-  it stays for ever
+  the behaviour stutters forever
 `);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });
@@ -128,28 +128,28 @@ Without Next, a behaviour that never reaches Success:
     };
     const { status, stdout } = await synodWith(change, ['live', 'MCConsensusLive']);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/^nothing .* refuted, lasso of 1 state {2}Success does not follow$/m);
-    expect(stdout).toContain('With every conjunct, a behaviour that never reaches Success:');
+    expect(stdout).toMatch(/^nothing .* violated, lasso of 1 state {2}Success does not follow$/m);
+    expect(stdout).toContain('Counterexample with all conjuncts');
   });
 
   it.each([
     ['a mistyped model', ['live', 'MCPaxosLife'], 'did you mean MCPaxosLive?', { from: '', to: '' }],
     [
-      'nothing to drop',
+      'a cfg without Dropped',
       ['live'],
-      'MCPaxosLive.cfg: must have the line Dropped = {}',
+      'MCPaxosLive.cfg: must contain the line Dropped = {}',
       { from: '    Dropped = {}\n', to: '' },
     ],
     [
-      'something dropped already',
+      'a non-empty Dropped',
       ['live'],
-      'must have the line Dropped = {}',
+      'must contain the line Dropped = {}',
       { from: 'Dropped = {}', to: 'Dropped = {"Phase1a"}' },
     ],
     [
-      'no ballot above',
+      'no higher ballot',
       ['live', 'MCPaxosLive'],
-      'no ballot is above LiveBallot, 1',
+      'no ballot is higher than LiveBallot (1)',
       { from: 'LiveBallot = 0', to: 'LiveBallot = 1' },
     ],
     [
@@ -158,7 +158,12 @@ Without Next, a behaviour that never reaches Success:
       'LiveQuorum must be an element of Quorum',
       { from: 'LiveQuorum = {a1, a2}', to: 'LiveQuorum = {a1}' },
     ],
-    ['an operator', ['live'], 'is given by an operator', { from: 'Ballot = {0, 1}', to: 'Ballot <- Nat' }],
+    [
+      'an operator',
+      ['live'],
+      'is overridden by an operator',
+      { from: 'Ballot = {0, 1}', to: 'Ballot <- Nat' },
+    ],
   ])('exits with 2 for %s', slow, async (_, args, message, change) => {
     await withProject(async (project) => {
       const file = join(project, 'specs', 'MCPaxosLive.cfg');
@@ -182,7 +187,7 @@ Without Next, a behaviour that never reaches Success:
       rmSync(join(project, 'specs', 'MCPaxosLive.cfg'));
       const { status, stderr } = await synod(['--project', project, 'live']);
       expect(status).toBe(2);
-      expect(stderr).toContain('the model MCPaxosLive has no cfg file that can be read');
+      expect(stderr).toContain('cannot read the cfg file of model MCPaxosLive');
     });
     const { status, stderr } = await synod(['live', '--tlc', 'MCConsensusLive'], {
       env: { PATH: '', JAVA_HOME: '' },
@@ -216,7 +221,7 @@ describe.skipIf(tlc === undefined)('synod live --tlc, with the real TLC', slow, 
       writeFileSync(file, readFileSync(file, 'utf8').replace('WF_chosen(Next)', 'TRUE'));
       const { status, stdout } = await synod(['--project', project, 'live', '--tlc', 'MCConsensusLive']);
       expect(status).toBe(1);
-      expect(stdout).toMatch(/^nothing .* confirmed .* refuted, lasso of 1 state .* the two disagree$/m);
+      expect(stdout).toMatch(/^nothing .* holds .* violated, lasso of 1 state .* Synod and TLC disagree$/m);
     });
   });
 

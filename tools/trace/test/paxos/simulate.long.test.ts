@@ -70,7 +70,7 @@ describe('synod simulate', { timeout: 120_000 }, () => {
     expect(status).toBe(1);
     expect(stdout).toContain('conforms: ');
     expect(stderr).toMatch(
-      /^synod: states: \d+\.\d % of 3,921 were taken \(\d+\), and 95 % are asked for\.\n$/u,
+      /^synod: states: \d+\.\d % covered \(\d+ of 3,921\), below the threshold of 95 %\.\n$/u,
     );
     expect((await synod([...args, '--min-states', '2'])).status).toBe(0);
   });
@@ -78,9 +78,11 @@ describe('synod simulate', { timeout: 120_000 }, () => {
   it('prints statistics, and checks the whole mapped state with --mapping', async () => {
     const [exitCode, text] = await runSimulate({ seeds: '5..64', nodes: 5, mapping: true });
     expect(exitCode).toBe(0);
-    expect(text).toMatch(/^runs {5}60 of 5 nodes; quorums: majority; learning: all; faults: all\n/u);
+    expect(text).toMatch(/^runs {5}60 with 5 nodes; quorums: majority; learning: all; faults: all\n/u);
     expect(text).toMatch(/\nfaults {3}.*\n(?: .*\n)* +\d+ crashes\n/u);
-    expect(text).toContain('\nconforms: every run maps to a behaviour of Paxos; nobody learned two values,');
+    expect(text).toContain(
+      '\nconforms: every run maps to a behaviour of Paxos; agreement and validity hold.',
+    );
   });
 
   it('records traces that validate accepts, with and without a model', async () => {
@@ -98,13 +100,11 @@ describe('synod simulate', { timeout: 120_000 }, () => {
     const save = join(folder, 'found.ndjson');
     const [exitCode, text] = await runSimulate({ save, faults: 'none' }, ignoresVotes);
     expect(exitCode).toBe(1);
-    expect(text).toMatch(
-      /\nseed \d+ fails\. A shortest schedule that fails in the same way \(\d+ of \d+ moves, /u,
-    );
+    expect(text).toMatch(/\nseed \d+ failed\. Shrunk schedule with the same failure \(\d+ of \d+ moves, /u);
     expect(text).toMatch(/\n {3}1 {2}a client proposes v\d to n\d\n/u);
     expect(text).toMatch(/Phase2a\(/u);
     expect(text).toContain('at specs/Paxos.tla:');
-    expect(text).toContain(`To run it again: synod simulate --replay ${save}`);
+    expect(text).toContain(`To replay it: synod simulate --replay ${save}`);
     const lines = readFileSync(save, 'utf8').trimEnd().split('\n');
     expect(lines.length).toBeLessThan(40);
 
@@ -137,14 +137,14 @@ describe('synod simulate', { timeout: 120_000 }, () => {
       [['--replay', file], `synod: ${file}:1: `],
       [
         ['--replay', join(folder, 'none')],
-        `synod: ${join(folder, 'none')}: the schedule cannot be read: there is no such file`,
+        `synod: ${join(folder, 'none')}: cannot read the schedule: no such file`,
       ],
       // An endless file.
-      [['--replay', '/dev/zero'], 'synod: /dev/zero: this is not a file'],
-      [['--seeds', '9..1'], 'synod: --seeds 9..1 has no seeds'],
+      [['--replay', '/dev/zero'], 'synod: /dev/zero: not a regular file'],
+      [['--seeds', '9..1'], 'synod: --seeds 9..1 is an empty range'],
       [['--model', 'MCPaxosTini'], 'synod: '],
       // The parent exists and is writable, but is not a directory.
-      [['--record', join(file, 'runs')], `synod: ${join(file, 'runs')}: the folder cannot be made: `],
+      [['--record', join(file, 'runs')], `synod: ${join(file, 'runs')}: cannot create the directory: `],
     ] as const) {
       const { status, stdout, stderr } = await synod(['simulate', ...args]);
       expect([status, stdout]).toEqual([2, '']);

@@ -19,7 +19,7 @@ it.runIf(hasTlc)('exports a model without TypeScript through TLC, by name and by
     0,
     expect.stringMatching(/^MCLight: 4 states, exported/),
   ]);
-  expect(await runInProject(project, 'export', '--compare')).toEqual([0, 'MCLight: exported anew, the same']);
+  expect(await runInProject(project, 'export', '--compare')).toEqual([0, 'MCLight: matches a fresh export']);
   const spec = join(project, 'specs/study/MCLight.tla');
   const [exitCode] = await runInProject(project, 'export', '--spec', spec, '--out', join(project, 'out'));
   expect(exitCode).toBe(0);

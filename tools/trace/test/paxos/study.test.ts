@@ -14,14 +14,14 @@ it('lists and explores a model without TypeScript in a subdirectory', async () =
     line(/^MCLight +Light +4 .* Room = \{r1, r2\}/),
   );
   const explored = await runInProject(project, 'explore', 'MCLight');
-  expect(explored.slice(0, 2)).toEqual([0, 'MCLight: all states explored, nothing wrong']);
+  expect(explored.slice(0, 2)).toEqual([0, 'MCLight: all states explored, no violation found']);
 });
 
 it('checks only the compiled specification, and says so', async () => {
   const [exitCode, note, , row, ...more] = await runInProject(project, 'check');
   expect(exitCode).toBe(0);
   expect(note).toBe(
-    'synod: MCLight: there is no TypeScript for Light: only its text, compiled, was compared with what TLC found',
+    "synod: MCLight: Light has no TypeScript transcription; only the compiled specification was compared with TLC's result",
   );
   expect(row).toMatch(/^MCLight +4 +8 .* conforms$/);
   // There is no summary about the code, because there is no code.
@@ -43,6 +43,8 @@ it('finds where the specification differs from the export', async () => {
   const [exitCode, ...output] = await runInProject(project, 'check');
   expect(exitCode).toBe(1);
   expect(output).toContainEqual(
-    line(/TLC takes the step Press\(r1\), and the compiled text does not \(4 such steps of Press\)/),
+    line(
+      /TLC allows the step Press\(r1\), but the compiled specification does not \(4 such transitions of Press\)/,
+    ),
   );
 });

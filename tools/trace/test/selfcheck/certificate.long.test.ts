@@ -16,7 +16,7 @@ function withCertificate(action: (folder: string, file: string) => Promise<void>
   return withProject(async (folder) => {
     const project = await openProject(folder);
     const entry = project.models.find(({ name }) => name === 'MCPaxosTiny');
-    if (entry === undefined) throw new Error('there is no MCPaxosTiny');
+    if (entry === undefined) throw new Error('MCPaxosTiny not found');
     const { graph } = await openGraph(join(project.traces, entry.name));
     await writeCertificate(project, await withMetadata(project, entry, certifyGraph(graph)));
     await action(folder, join(project.traces, entry.name, 'certificate.json'));
@@ -28,14 +28,14 @@ describe('synod certificate', () => {
     await withCertificate(async (project) => {
       const { status, stdout, stderr } = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(status, stderr).toBe(0);
-      expect(stdout).toBe('MCPaxosTiny: 3,921 states, as certified\n');
+      expect(stdout).toBe('MCPaxosTiny: 3,921 states, matches the certificate\n');
 
       const change = { package: 'paxos', file: 'Phase2b.js', from: 'm.bal >= at(', to: 'm.bal > at(' };
       const other = await synodWith(change, ['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(other.status).toBe(1);
-      expect(other.stdout).toMatch(/^MCPaxosTiny: the code has \d+ states, where the certificate has 3921/);
+      expect(other.stdout).toMatch(/^MCPaxosTiny: the TypeScript has \d+ states, .* 3921/);
       // The specification is compiled independently, so the bug in the code does not affect it.
-      expect(other.stdout).not.toMatch(/the compiled text has/);
+      expect(other.stdout).not.toMatch(/the compiled specification has/);
     });
   });
 
@@ -48,20 +48,20 @@ describe('synod certificate', () => {
       const mismatch = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(mismatch.status).toBe(1);
       expect(mismatch.stdout).toMatch(
-        /the code has other steps than the certificate.*; the compiled text has other steps/,
+        /the TypeScript has transitions that differ.*; the compiled specification has transitions that differ/,
       );
 
       writeFileSync(file, text.slice(0, 200));
       const truncated = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(truncated.status).toBe(2);
-      expect(truncated.stderr).toMatch(/certificate\.json: is not JSON/);
+      expect(truncated.stderr).toMatch(/certificate\.json: invalid JSON/);
 
       writeFileSync(file, text);
       const cfg = join(project, 'specs/MCPaxosTiny.cfg');
       writeFileSync(cfg, `${readFileSync(cfg, 'utf8')}\n`);
       const stale = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(stale.status).toBe(2);
-      expect(stale.stderr).toMatch(/MCPaxosTiny\.cfg: has changed since the certificate/);
+      expect(stale.stderr).toMatch(/MCPaxosTiny\.cfg: modified since the certificate/);
     });
   });
 });

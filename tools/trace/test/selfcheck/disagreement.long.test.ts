@@ -13,7 +13,7 @@ describe('with disjoint quorums', () => {
   }, async () => {
     const { status, stdout } = await synod(['disagreement', '--no-tlc']);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^the explorer finds two chosen values after 8 steps:/);
+    expect(stdout).toMatch(/^Synod found two chosen values after 8 steps:/);
     expect(stdout).toMatch(/8\. Phase2b\(a\d\)/);
     expect(stdout).toMatch(/type \|-> "2b", val \|-> v1\]/);
     expect(stdout).toMatch(/type \|-> "2b", val \|-> v2\]/);
@@ -22,7 +22,7 @@ describe('with disjoint quorums', () => {
   it.skipIf(!hasTlc)('TLC finds a counterexample of the same length', { timeout: 60_000 }, async () => {
     const { status, stdout } = await synod(['disagreement']);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/TLC finds two chosen values after 8 steps:/);
-    expect(stdout).toMatch(/the two paths have the same length\n$/);
+    expect(stdout).toMatch(/TLC found two chosen values after 8 steps:/);
+    expect(stdout).toMatch(/the two counterexamples have the same length\n$/);
   });
 });

@@ -21,7 +21,7 @@ describe('synod specrefs', () => {
   it('prints one line if the specifications and the code agree', slow, async () => {
     const { status, stdout } = await synod(['specrefs']);
     expect(status).toBe(0);
-    expect(stdout).toBe('203 definitions: 140 transcribed, 63 exceptions\n');
+    expect(stdout).toBe('217 definitions: 149 transcribed, 68 exceptions\n');
   });
 
   it('prints one line per mismatch', slow, async () => {
@@ -58,7 +58,7 @@ describe('synod specrefs', () => {
   it('prints the result as JSON', slow, async () => {
     expect(JSON.parse((await synod(['specrefs', '--json'])).stdout)).toMatchObject({
       exitCode: 0,
-      counts: { definitions: 203, transcribed: 140, exceptions: 63 },
+      counts: { definitions: 217, transcribed: 149, exceptions: 68 },
       problems: [],
     });
     await withProject(async (project) => {
@@ -88,42 +88,42 @@ describe('a specification that has changed since its export', () => {
 
   it.each<[string, string, string, string]>([
     [
-      'by the definition and the conjunct',
+      'with the definition and the conjunct',
       '/\\ m.bal >= maxBal[a]',
       '/\\ m.bal > maxBal[a]',
-      ': Phase2b has "m.bal > maxBal[a]" (line 117) where the code transcribes "m.bal >= maxBal[a]" (packages/paxos/src/Phase2b.ts:11)',
+      ': Phase2b has "m.bal > maxBal[a]" (line 117) where the transcription has "m.bal >= maxBal[a]" (packages/paxos/src/Phase2b.ts:11)',
     ],
     [
-      'by a conjunct too few',
+      'with a removed conjunct',
       '\n      /\\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, val |-> m.val])',
       '',
-      ': Phase2b has ended (line 120) where the code transcribes "/\\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, val |-> m.val])" (packages/paxos/src/Phase2b.ts:16)',
+      ': Phase2b ends (line 120) where the transcription has "/\\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, val |-> m.val])" (packages/paxos/src/Phase2b.ts:16)',
     ],
     [
-      'by a new definition',
+      'with a new definition',
       'Send(m) ==',
       'Quiet == msgs = {}\n\nSend(m) ==',
-      ': Quiet has no counterpart in packages/paxos: it needs an exported function of its name with "@spec Paxos!Quiet", or a reason in tools/selfcheck/specrefs/src/exceptions.ts',
+      ': Quiet has no counterpart in packages/paxos; add an exported function of that name tagged "@spec Paxos!Quiet", or an exception in tools/selfcheck/specrefs/src/exceptions.ts',
     ],
     [
-      'by the first of several changes',
+      'with the first of several changes',
       'm.type = "1a"',
       'm.type = "1b" /\\ TRUE',
-      ': Phase1b has "m.type = "1b"" (line 82) where the code transcribes "m.type = "1a"" (packages/paxos/src/Phase1b.ts:11)',
+      ': Phase1b has "m.type = "1b"" (line 82) where the transcription has "m.type = "1a"" (packages/paxos/src/Phase1b.ts:11)',
     ],
     [
-      'by what it is not, where only a comment is another',
+      'as harmless if only a comment has changed',
       'Leaders are not modelled',
       'Leaders are not shown',
-      ': not in anything that the code transcribes',
+      ': no transcribed definition is affected',
     ],
-    ['at least by its name, where it is not TLA+ any more', 'Send(m) ==', 'Send(m ==', ''],
+    ['by file name if it no longer parses', 'Send(m) ==', 'Send(m ==', ''],
   ])('is reported %s', slow, async (_, from, to, detail) => {
     await withProject(async (project) => {
       edit(project, 'Paxos.tla', from, to);
       const { status, stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
       expect(status).toBe(2);
-      expect(relativize(stderr, project)).toBe(`${prefix}${detail}: ${advice}`);
+      expect(relativize(stderr, project)).toBe(`${prefix}${detail}${detail === '' ? ':' : ';'} ${advice}`);
     });
   });
 
@@ -133,7 +133,7 @@ describe('a specification that has changed since its export', () => {
       edit(project, 'Paxos.tla', '/\\ m.bal > maxBal[a]\n', '/\\ m.bal # maxBal[a]\n');
       const { stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
       expect(relativize(stderr, project)).toBe(
-        `${prefix}: Phase1b has "m.bal # maxBal[a]" (line 83) where the code transcribes "m.bal > maxBal[a]" (packages/paxos/src/Phase1b.ts:12), and there is more: ${advice}`,
+        `${prefix}: Phase1b has "m.bal # maxBal[a]" (line 83) where the transcription has "m.bal > maxBal[a]" (packages/paxos/src/Phase1b.ts:12), among other differences; ${advice}`,
       );
     });
   });

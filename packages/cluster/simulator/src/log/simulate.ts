@@ -170,7 +170,7 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
 
   private describeStall(id: NodeId): string {
     const { program, replica } = this.world.node(id);
-    const { role, leader = 'nobody', ballot } = replica.status;
+    const { role, leader = 'none', ballot } = replica.status;
     const seconds = ((this.now - this.lastFault) / 1000).toFixed(0);
     const state = `${id} (role ${role}, leader ${leader}, ballot ${ballot})`;
     return `${seconds} s after the last fault, ${state} has executed ${program.slot} of ${this.world.journal.slots.length} slots, and its client is still waiting.`;

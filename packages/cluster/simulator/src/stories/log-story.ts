@@ -31,7 +31,7 @@ const width = 96;
  *
  * @throws Error naming the story and the claim, if a claim is false
  */
-export function tellLogStory(
+export function narrateLogStory(
   story: LogStory,
   { protocol }: { readonly protocol?: LogProtocol | undefined } = {},
 ): string {

@@ -30,7 +30,7 @@ interface Narration {
  * @param options `protocol` replaces the production implementation, to see which stories a change breaks
  * @throws Error naming the story and the claim, if a claim is false
  */
-export function tellStory(story: Story, options: { readonly protocol?: Protocol } = {}): string {
+export function narrateStory(story: Story, options: { readonly protocol?: Protocol } = {}): string {
   const blocks = [heading(story.title, '=')];
   const main = startNarration(story, options);
   for (const part of mergeMoves(story.parts)) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { deployedLog, logStories, logStorySchedule, replayLog, tellLogStory } from '../../src/index.js';
+import { deployedLog, logStories, logStorySchedule, narrateLogStory, replayLog } from '../../src/index.js';
 import type { LogStoryState } from '../../src/stories/log-story.js';
 import { expectConforms } from './scenario.js';
 
 describe.each(logStories.map((story) => [story.name, story] as const))('the story %s', (name, story) => {
   it('matches its golden file (update with vitest run packages/cluster/simulator -u)', async () => {
-    const text = tellLogStory(story);
+    const text = narrateLogStory(story);
     expect(Math.max(...text.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(100);
     await expect(text).toMatchFileSnapshot(`../../stories/${name}.txt`);
   });
@@ -26,7 +26,7 @@ describe.each(logStories.map((story) => [story.name, story] as const))('the stor
           : part,
       );
       if (story.parts[negated]?.type !== 'claim') continue;
-      expect(() => tellLogStory({ ...story, parts })).toThrow(`false claim in story ${name}`);
+      expect(() => narrateLogStory({ ...story, parts })).toThrow(`false claim in story ${name}`);
     }
   });
 
@@ -53,7 +53,7 @@ describe.each(logStories.map((story) => [story.name, story] as const))('the stor
         },
       };
     };
-    expect(() => tellLogStory(story, { protocol: { ...deployedLog, openReplica } })).toThrow(
+    expect(() => narrateLogStory(story, { protocol: { ...deployedLog, openReplica } })).toThrow(
       'false claim in story',
     );
   });

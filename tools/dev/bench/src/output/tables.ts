@@ -1,6 +1,7 @@
 import { thousands } from '@synod/tla';
 import Table from 'cli-table3';
 import type { Goal, Row, RowResult, VariantResult } from '../rows/row.js';
+import { taskLabel } from '../rows/task-label.js';
 
 export type Cells = readonly string[];
 
@@ -73,7 +74,7 @@ export function markdownTable(head: Cells, rows: readonly Cells[]): string {
 
 function resultRow({ row, subject, baseline, ratio, met }: RowResult): ResultRow {
   const cells = [
-    row.work,
+    taskLabel(row),
     subject.name,
     secondsText(subject),
     subject.peakBytes === undefined ? '' : `${thousands(Math.round(subject.peakBytes / 1e6))} MB`,

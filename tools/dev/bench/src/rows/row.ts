@@ -14,6 +14,7 @@ export interface Variant {
 export interface Row {
   readonly id: string;
   readonly group: Group;
+  /** The description of the task in the JSON, which stays the same across releases. Tables show `taskLabel`. */
   readonly work: string;
   /** The program to measure. */
   readonly subject: Variant;

@@ -21,7 +21,7 @@ export { hiddenMistakes };
 
 /** Formats the catalogue of seeded bugs as Markdown, for docs/seeded-bugs.md. */
 export function protocolMarkdown(): string {
-  const rows = mistakes.map((bug) => row(bug.id, bug.mistake, bug.scenario.name));
+  const rows = mistakes.map((bug) => row(bug.id, bug.mistake, bug.scenario.label ?? bug.scenario.name));
   const hidden = hiddenMistakes.map((bug) => row(bug.id, bug.mistake, bug.proof));
   return `${[
     '# Seeded bugs',

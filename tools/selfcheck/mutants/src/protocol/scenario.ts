@@ -4,7 +4,10 @@ import { checks } from '../services/checks.js';
 
 /** A simulated cluster, the values that clients propose, and the faults to inject. */
 export interface Scenario {
+  /** Identifies the scenario in JSON, and stays the same across releases. */
   readonly name: string;
+  /** The text that reports show. Defaults to the name. */
+  readonly label?: string;
   readonly cluster: Cluster;
   readonly values: readonly string[];
   /** Defaults to all faults. */
@@ -39,7 +42,7 @@ export const compacted: Scenario = { ...three, name: 'three nodes, ledgers compa
 /** A replicated log on three nodes. */
 const log: Scenario = { ...scenario('a log on three nodes', 3), values: [], log: true };
 
-export const scenarios: readonly Scenario[] = [
+const definitions: readonly Scenario[] = [
   // Short timeouts and message loss produce votes in many ballots.
   {
     ...scenario('five nodes that duel', 5, {
@@ -91,6 +94,33 @@ export const scenarios: readonly Scenario[] = [
   // One scenario for each check of the services.
   ...Object.keys(checks).map((check) => ({ ...three, name: check, values: [], check })),
 ];
+
+const labels: Readonly<Record<string, string>> = {
+  'five nodes that duel': 'five nodes, duelling proposers',
+  'three nodes with slow disks': 'three nodes, slow disks',
+  'weights 2, 1, 1': 'weighted quorums (2, 1, 1)',
+  'a grid of 2 by 2': 'grid quorums (2 by 2)',
+  'one distinguished learner': 'distinguished learner',
+  'three nodes, ledgers compacted': 'three nodes, WAL compaction',
+  'three nodes whose disks fail': 'three nodes, failed syncs',
+  'three nodes, one without its ledger': 'three nodes, lost WAL',
+  'a log on three nodes': 'three-node log',
+  'a log on three nodes that are cut off and crash': 'three-node log, partitions and crashes',
+  'a log on four nodes': 'four-node log',
+  'ended sessions': 'session expiry',
+  'waiting reads': 'linearizable reads',
+  'lost places in a queue': 'expired lock waiters',
+  'decided names': 'write-once values',
+  'members that are cut off': 'partitioned members',
+  'a leader that was replaced': 'deposed leader',
+  'leases on all members': 'replicated lease expiry',
+  'times of sessions': 'session timeouts',
+};
+
+export const scenarios: readonly Scenario[] = definitions.map((definition) => {
+  const label = labels[definition.name];
+  return label === undefined ? definition : { ...definition, label };
+});
 
 function sets(...names: readonly string[]): readonly (readonly NodeId[])[] {
   return names.map((set) => set.split(' '));

@@ -62,7 +62,7 @@ function failureKind({ violations }: Run, validation: Validation | undefined): s
   const [violation] = violations;
   if (violation !== undefined) return violation.type;
   if (validation === undefined || validation.outcome.conforms) return undefined;
-  return `diverges at ${validation.outcome.first?.action ?? 'what a learner knows'}`;
+  return `diverges at ${validation.outcome.first?.action ?? 'a learned value'}`;
 }
 
 type Header = Run['header'] & { readonly model?: string };

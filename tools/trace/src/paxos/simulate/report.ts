@@ -124,7 +124,7 @@ function tallyText(plan: Plan, tally: Tally): string {
   return tableText([
     ['runs', `${thousands(runs)} with ${clusterText(plan.cluster)}; faults: ${faultNamesText(plan)}`],
     ['moves', thousands(moves)],
-    ['events', `${thousands(events)}, each run checked against ${plan.model ?? 'Paxos in TypeScript'}`],
+    ['events', `${thousands(events)}, each run checked against ${plan.model ?? 'the Paxos transcription'}`],
     ['learned', `a chosen value in ${counted(learned, 'run')}`],
     ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} started, highest ${thousands(highest)}`],
     ['faults', faultCountsText(faults)],
@@ -155,7 +155,7 @@ function clusterText({ acceptors, proposers, learners, quorums, learning }: Clus
   const nodes = rolesColocated
     ? `${acceptors.length} nodes`
     : `${acceptors.length} acceptors, ${proposers.length} proposers, ${learners.length} learners`;
-  const kind = quorums.type === 'explicit' ? `${quorums.quorums.length} quorums` : quorums.type;
+  const kind = quorums.type === 'explicit' ? `${quorums.quorums.length} explicit` : quorums.type;
   return `${nodes}; quorums: ${kind}; learning: ${learning.type}`;
 }
 

@@ -9,6 +9,15 @@ const runs = 200;
 
 const headers = ['optimisation', 'messages', 'optimised', 'delays', 'optimised', 'scenario'];
 
+/** The usual names of the optimisations, by the value of `optimisation` in the JSON. */
+const labels: Readonly<Record<string, string>> = {
+  'one proposer for all clients': 'distinguished proposer',
+  'acceptors that refuse': 'explicit rejections',
+  'phase 1 once for all slots': 'Multi-Paxos',
+  'votes sent to all learners': 'broadcast votes',
+  'smaller quorums for phase 2': 'Flexible Paxos',
+};
+
 const notes = `\
 Five nodes. One message delay is 10 ms; disk writes are instantaneous.
 Messages between nodes are counted until every node has learned the chosen value.
@@ -26,7 +35,7 @@ export function savingsCommand(flags: readonly string[], color: boolean): 0 {
   const measured = savings({ runs });
   const rows = measured.map(({ optimisation, situation, without, with: used }) => {
     const numbers = [without.messages, used.messages, without.delays, used.delays];
-    return [optimisation, ...numbers.map((number) => number.toFixed(1)), situation];
+    return [labels[optimisation] ?? optimisation, ...numbers.map((number) => number.toFixed(1)), situation];
   });
   const text = `${plainTable(headers, rows, colours(color))}\n\n${wrapToTerminal(notes)}`;
   return printResult(flags.includes('--json'), 0, { savings: measured }, text);

@@ -5,13 +5,13 @@ import {
   logScheduleText,
   logStories,
   logStorySchedule,
+  narrateLogStory,
   narrateSchedule,
+  narrateStory,
   type Story,
   scheduleText,
   stories,
   storySchedules,
-  tellLogStory,
-  tellStory,
 } from '@synod/simulator';
 import { InputError } from '@synod/tla';
 import { type Colours, colours, wrapToTerminal } from '../../terminal/display.js';
@@ -76,7 +76,7 @@ function renderScriptedStory(
       : logStoryScheduleText(logStory, branch);
   }
   const { bold } = colours(color);
-  const text = logStory === undefined ? tellStory(findStory(name, generated)) : tellLogStory(logStory);
+  const text = logStory === undefined ? narrateStory(findStory(name, generated)) : narrateLogStory(logStory);
   return text.replaceAll(/^(.+)(?=\n([=-])\2*$)/gmu, (title) => bold(title));
 }
 

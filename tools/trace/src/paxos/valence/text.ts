@@ -101,7 +101,7 @@ function withoutProcessLines(
   paint: Colours,
 ): readonly string[] {
   if (process === undefined)
-    return ['Cannot tell which process takes this step. Specify the processes with --process.'];
+    return ['Cannot determine which process takes this step. Specify the processes with --process.'];
   if (withoutProcess === undefined)
     return [paint.bold(`Without ${process}, the others wait forever: no decision is reachable.`)];
   return [

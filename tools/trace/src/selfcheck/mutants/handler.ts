@@ -5,6 +5,7 @@ import { type Colours, colours, terminalProgress } from '../../terminal/display.
 import { printResult, resultJson } from '../../terminal/json-frame.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import type { MutantsOptions } from './command.js';
+import { operatorLabel } from './operator-labels.js';
 import { protocolMutantsCommand } from './protocol.js';
 
 /**
@@ -26,7 +27,11 @@ export async function mutantsCommand(project: Project, options: MutantsOptions):
   const selectedSet = new Set(only === undefined ? all : only.flatMap((text) => matchMutants(all, text)));
   const selected = all.filter((mutant) => selectedSet.has(mutant));
   if (options.list === true) {
-    const rows = selected.map(({ id, damage, source }) => [id, damage, `${source.file}:${source.line}`]);
+    const rows = selected.map(({ id, damage, source }) => [
+      id,
+      operatorLabel(damage),
+      `${source.file}:${source.line}`,
+    ]);
     const text = plainList(rows, colours(options.color));
     return printResult(options.json, 0, { mutants: selected.map(mutantJson) }, text);
   }

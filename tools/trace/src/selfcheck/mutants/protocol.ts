@@ -87,7 +87,7 @@ const mismatchLabels: Readonly<Record<NonNullable<Trial['validation']>['kind'], 
 /** Formats one seeded bug: its description, the checks that detected it, and after how many runs. */
 function protocolMutantText(result: ProtocolResult, paint: Colours): string {
   const { id, scenario, mistake } = result.mistake;
-  const head = [`${paint.bold(id)}  ${scenario.name}`, `  ${mistake}`];
+  const head = [`${paint.bold(id)}  ${scenario.label ?? scenario.name}`, `  ${mistake}`];
   return [...head, ...outcomeText(result, paint)].join('\n');
 }
 
@@ -174,7 +174,10 @@ function protocolSummary({ results, deployed, seconds }: ProtocolReport, paint: 
     plainTable(['detected by', 'seeded bugs'], rows, paint),
     `client-visible failures alone, such as two chosen values, detected ${thousands(visibleToClients.length)} of ${thousands(caught.length)} within the runs shown`,
     `unmodified protocol: ${runsText(runs)} in ${counted(deployed.length, 'cluster')}, ${rejected.length === 0 ? 'all passed' : 'some failed'}`,
-    ...rejected.flatMap(({ scenario, trial }) => [`  ${paint.red(scenario.name)}:`, ...checksText(trial)]),
+    ...rejected.flatMap(({ scenario, trial }) => [
+      `  ${paint.red(scenario.label ?? scenario.name)}:`,
+      ...checksText(trial),
+    ]),
     `${counted(results.length, 'seeded bug')}, ${thousands(failures.length)} missed, the rest detected within ${runsText(maxRuns)}, in ${seconds.toFixed(0)} s`,
   ].join('\n');
 }

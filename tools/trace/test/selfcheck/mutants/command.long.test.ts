@@ -10,9 +10,9 @@ describe('synod mutants', { timeout: 120_000 }, () => {
     expect(stdout).toMatch(
       /^Paxos!Send:including\(s\.msgs,m\)→what was there {2}msgs' = msgs \\cup \{m\} {2}packages\/paxos\/src\/Send\.ts:\d+$/m,
     );
-    expect(stdout).toMatch(/^ {2}MCPaxosOne: step Phase1a\(0\) only in the code after 0 steps$/m);
+    expect(stdout).toMatch(/^ {2}MCPaxosOne: step Phase1a\(0\) only in the TypeScript after 0 steps$/m);
     expect(stdout).toMatch(/^MCPaxosOne, step {2,}2$/m);
-    expect(stdout).toMatch(/^2 mutants, 0 of them not caught, in \d+ s$/m);
+    expect(stdout).toMatch(/^2 mutants, 0 not killed, in \d+ s$/m);
     expect(status).toBe(0);
   });
 
@@ -33,7 +33,7 @@ describe('synod mutants', { timeout: 120_000 }, () => {
     expect(lines.length).toBeGreaterThan(500);
     expect(lines).toContainEqual(
       expect.stringMatching(
-        /^Paxos!Phase2b:m\.bal>=→> {2}a comparison changed {2}packages\/paxos\/src\/Phase2b\.ts:\d+$/,
+        /^Paxos!Phase2b:m\.bal>=→> {2}change comparison {2}packages\/paxos\/src\/Phase2b\.ts:\d+$/,
       ),
     );
     expect(status).toBe(0);
@@ -51,6 +51,6 @@ describe('synod mutants', { timeout: 120_000 }, () => {
   it('rejects a filter that matches no id', async () => {
     const { status, stdout, stderr } = await mutants('--only', 'Send', 'Phase3');
     expect([status, stdout]).toEqual([2, '']);
-    expect(stderr).toBe(`synod: no mutant's id contains "Phase3"; synod mutants --list lists them\n`);
+    expect(stderr).toBe(`synod: no mutant ID contains "Phase3"; run "synod mutants --list" for a list\n`);
   });
 });

@@ -66,13 +66,13 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
   it('reports which check detected each bug, with the false conjunct', async () => {
     const { status, stdout, stderr } = await command('--only', 'acceptor/promise-lower');
     expect(stderr).toBe('');
-    expect(stdout).toMatch(/^acceptor\/promise-lower {2}three nodes\n {2}Promises any ballot/);
+    expect(stdout).toMatch(/^acceptor\/promise-lower {2}three nodes\n {2}Promises every ballot/);
     expect(stdout).toMatch(
-      /^ {2}validation, run \d+: (?:action|parameters) not possible: event \d+, Phase1b\(n\d\): /m,
+      /^ {2}validation, run \d+: (?:action not enabled|parameter mismatch): event \d+, Phase1b\(n\d\): /m,
     );
     expect(stdout).toMatch(/^ {4}false: m\.bal > maxBal\[a\] \(.*Paxos\.tla:\d+\)$/m);
-    expect(stdout).toMatch(/^the protocol without mistakes: \d+ runs? in 1 cluster, all accepted$/m);
-    expect(stdout).toMatch(/^1 mistake, 0 of them not caught, the others within \d+ runs?, in \d+ s$/m);
+    expect(stdout).toMatch(/^unmodified protocol: \d+ runs? in 1 cluster, all passed$/m);
+    expect(stdout).toMatch(/^1 seeded bug, 0 missed, the rest detected within \d+ runs?, in \d+ s$/m);
     expect(status).toBe(0);
   });
 
@@ -95,7 +95,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
 
   it('exits with 1 if a bug is not detected within the given number of seeds', async () => {
     const { status, stdout } = await command('--only', 'proposer/most-frequent', '--seeds', '1');
-    expect(stdout).toMatch(/^ {2}survives 1 run$/m);
+    expect(stdout).toMatch(/^ {2}survived 1 run$/m);
     expect(status).toBe(1);
   });
 
@@ -106,9 +106,9 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
   });
 
   it.each([
-    [['--only', 'nothing of that name'], /^synod: no mistake's id contains "nothing of that name"/],
-    [['--seeds', '0'], /^synod: --seeds takes a number from 1 to 1,000,000, and this is "0"\n$/],
-    [['--seeds', 'many'], /^synod: --seeds takes a number/],
+    [['--only', 'no-such-bug'], /^synod: no seeded bug ID contains "no-such-bug"/],
+    [['--seeds', '0'], /^synod: --seeds: expected an integer from 1 to 1,000,000, got "0"\n$/],
+    [['--seeds', 'many'], /^synod: --seeds: expected an integer/],
   ])('rejects %j with a one-line error', async (args, message) => {
     const { status, stdout, stderr } = await command(...args);
     expect([status, stdout]).toEqual([2, '']);
@@ -117,7 +117,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
 
   it.each(['--seeds=3', '--markdown'])('is required for %s', async (option) => {
     const { status, stderr } = await synod(['mutants', option]);
-    expect(stderr).toMatch(/^synod: --\w+ is for mistakes in the protocol: give --protocol, too\n$/);
+    expect(stderr).toMatch(/^synod: --\w+ requires --protocol\n$/);
     expect(status).toBe(2);
   });
 

@@ -16,7 +16,7 @@ const all = await catalogue();
 
 function mutant(id: string): Mutant {
   const found = all.find((item) => item.id === id);
-  if (found === undefined) throw new Error(`there is no ${id}`);
+  if (found === undefined) throw new Error(`unknown mutant ${id}`);
   return found;
 }
 
@@ -116,8 +116,8 @@ describe('running mutants', { timeout: 120_000 }, () => {
   });
 
   it.each([
-    ['one that changes nothing survives', same.id, { type: 'survived' }],
-    ['one that changes nothing survives even with a witness', sameWithWitness.id, { type: 'survived' }],
+    ['a no-op mutant survives', same.id, { type: 'survived' }],
+    ['a no-op mutant survives even with a witness', sameWithWitness.id, { type: 'survived' }],
     [
       'a witness for one that a model shows is stale',
       strict,
@@ -149,7 +149,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
   });
 
   it('a mutant with a syntax error is an internal error, not a kill', async () => {
-    await expect(run([fake(guard, 'm.bal >')])).rejects.toThrow(/cannot be judged/);
+    await expect(run([fake(guard, 'm.bal >')])).rejects.toThrow(/cannot evaluate the mutant/);
   });
 
   it('a witness can be a unit test file instead of a call', async () => {
@@ -182,7 +182,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
       [atTop('missing import', "import './missing.js';"), /cannot load Consensus: Cannot find module/],
       [atTop('throws on import', "throw new Error('no');"), /cannot load Consensus: no/],
       [variant('I/O error', "process.chdir('/none')"), /the check could not run/],
-      [variant('missing export'), /no export Other/],
+      [variant('missing export'), /missing export Other/],
       [variant('broken witness'), /the witness Choose fails without the mutant/],
       [variant('missing test file'), /cannot load none\.test\.ts/],
     ] as const;

@@ -1,0 +1,10 @@
+// Exports of earlier releases, kept for compatibility.
+
+export {
+  /** @deprecated Use `narrateLogStory`. */
+  narrateLogStory as tellLogStory,
+} from './stories/log-story.js';
+export {
+  /** @deprecated Use `narrateStory`. */
+  narrateStory as tellStory,
+} from './stories/render.js';
