@@ -4,31 +4,31 @@ import { expectOneLine, synod } from './synod.js';
 describe('an invalid command line gives a one-line error', () => {
   it.each<[string, readonly string[], RegExp]>([
     [
-      'a model whose export is not kept',
+      'a model without a committed export',
       ['check', 'MCPaxosSmall'],
-      /too large to be kept: use "check MCPaxosSmall --tlc"/,
+      /too large to commit; use "check MCPaxosSmall --tlc"/,
     ],
-    ['a model', ['check', 'MCPaxosTiney'], /no model MCPaxosTiney; did you mean MCPaxosTiny\?/],
-    ['a command', ['chek'], /unknown command 'chek' \(Did you mean check\?\)/],
-    ['an option', ['check', '--jsn'], /unknown option '--jsn'/],
+    ['an unknown model', ['check', 'MCPaxosTiney'], /unknown model MCPaxosTiney; did you mean MCPaxosTiny\?/],
+    ['an unknown command', ['chek'], /unknown command 'chek' \(Did you mean check\?\)/],
+    ['an unknown option', ['check', '--jsn'], /unknown option '--jsn'/],
     [
-      'an option in front of its command',
+      'an option before its subcommand',
       ['locks', '--config', 'synod.json', 'list'],
-      /unknown option '--config': options stand behind a command, which is list, leader, break$/m,
+      /unknown option '--config'; options must follow a subcommand \(list, leader, break\)$/m,
     ],
-    ['an argument too few', ['show', 'MCPaxosTiny'], /missing required argument 'state'/],
+    ['a missing argument', ['show', 'MCPaxosTiny'], /missing required argument 'state'/],
     [
-      'a state that there is not',
+      'an unknown state',
       ['show', 'MCPaxosOne', '25'],
-      /no state 25; states are numbered from 0 to 24/,
+      /state 25 does not exist; states are numbered from 0 to 24/,
     ],
-    ['a variable that there is not', ['show', 'MCPaxosOne', 'maxBall = 1'], /maxBall is not a variable/],
-    ['a state that is not reached', ['show', 'MCPaxosOne', 'maxBal = (a1 :> 7)'], /no reachable state/],
-    ['a folder that is not a project', ['--project', '/', 'models'], /models\.json/],
+    ['an unknown variable', ['show', 'MCPaxosOne', 'maxBall = 1'], /unknown variable maxBall/],
+    ['an unreachable state', ['show', 'MCPaxosOne', 'maxBal = (a1 :> 7)'], /no reachable state/],
+    ['a directory that is not a project', ['--project', '/', 'models'], /models\.json/],
     [
       'a report that cannot be written',
       ['check', 'MCPaxosOne', '--junit', '/nowhere/report.xml'],
-      /report\.xml.*cannot be written/,
+      /report\.xml: Cannot write/,
     ],
   ])('%s', async (_, args, pattern) => {
     expectOneLine(await synod(args), pattern);

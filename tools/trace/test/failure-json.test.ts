@@ -4,11 +4,11 @@ import { expectOneLine, synod } from './synod.js';
 
 describe('a command that fails with --json', () => {
   it.each([
-    [['explore', 'nowhere/No.tla'], 'nowhere/No.tla: the module cannot be read: there is no such file'],
-    [['check', 'MCPaxosTini'], 'there is no model MCPaxosTini; did you mean MCPaxosTiny?'],
+    [['explore', 'nowhere/No.tla'], 'nowhere/No.tla: cannot read the module: no such file'],
+    [['check', 'MCPaxosTini'], 'unknown model MCPaxosTini; did you mean MCPaxosTiny?'],
     [
       ['validate', 'traces/executions/paxos.ndjson', '--model', 'MCPaxosTiny', '--graph', 'x.dot'],
-      'give either --model or --graph, not both',
+      'specify either --model or --graph, not both',
     ],
     [['explore', 'MCPaxosTiny', '--bogus'], "unknown option '--bogus'"],
   ])('%j also prints the error as JSON', async (args, error) => {
@@ -28,7 +28,7 @@ describe('a command that fails with --json', () => {
     ]);
     expect(status).toBe(2);
     expect(JSON.parse(stdout)).toMatchObject({ verdict: 'conforms' });
-    expect(stderr).toMatch(/^synod: nowhere\/report\.html: the report cannot be written/);
+    expect(stderr).toMatch(/^synod: nowhere\/report\.html: cannot write the report/);
   });
 
   it('reports a file system error as an error, not as a verdict', async () => {

@@ -22,7 +22,7 @@ it('running out of memory gives a one-line error with advice', async () => {
     writeFileSync(join(folder, 'Grow.cfg'), 'INIT Init NEXT Next');
     const env = { NODE_OPTIONS: '--max-old-space-size=40' };
     const { status, stdout, stderr } = spawnSynod(['explore', file, '--json'], { env });
-    expect(stderr).toMatch(/^synod: memory ran out at \d+ MB: .* NODE_OPTIONS=--max-old-space-size=\d+\n$/);
+    expect(stderr).toMatch(/^synod: out of memory at \d+ MB; .* NODE_OPTIONS=--max-old-space-size=\d+\n$/);
     expect({ status, error: JSON.parse(stdout) }).toMatchObject({ status: 2, error: { exitCode: 2 } });
   });
 });

@@ -11,7 +11,7 @@ describe('synod drive --roles', () => {
     const { status, stdout, stderr } = await drive('--model', 'MCPaxosTiny', '--roles', '--cover', 'states');
     expect(stderr).toBe('');
     expect(stdout).toMatch(/^Paxos \(MCPaxosTiny\): conforms\n/);
-    expect(stdout).toContain(' refusals    25,378 steps that are not allowed were asked for and refused\n');
+    expect(stdout).toContain(' rejected    25,378 disabled actions, as expected\n');
     expect(status).toBe(0);
   });
 
@@ -36,16 +36,16 @@ describe('synod drive --roles', () => {
   });
 
   it.each([
-    [['--model', 'MCPaxosTiny'], 'name the program to test after --, or give --roles'],
-    [['--model', 'MCPaxosTiny', '--roles', '--', 'true'], 'give either a program or --roles, not both'],
-    [['--roles'], '--roles needs a model of Paxos, such as --model MCPaxosTiny'],
-    [['--roles', '--graph', 'x'], '--roles needs a model of Paxos'],
+    [['--model', 'MCPaxosTiny'], 'specify the program to test after --, or use --roles'],
+    [['--model', 'MCPaxosTiny', '--roles', '--', 'true'], 'specify either a program or --roles, not both'],
+    [['--roles'], '--roles requires a Paxos model, such as --model MCPaxosTiny'],
+    [['--roles', '--graph', 'x'], '--roles requires a Paxos model'],
     [
       ['--model', 'MCVoting', '--roles'],
-      'the roles are those of Paxos and MultiPaxosLeader, and MCVoting is a model of Voting',
+      '--roles supports only Paxos and MultiPaxosLeader, but MCVoting is a model of Voting',
     ],
-    [['--model', 'MCPaxosTiny', '--roles', '--timeout', '1'], '--timeout is for a program'],
-    [['--model', 'MCPaxosTiny', '--restart', '--', 'true'], '--restart is for --roles'],
+    [['--model', 'MCPaxosTiny', '--roles', '--timeout', '1'], '--timeout cannot be used with --roles'],
+    [['--model', 'MCPaxosTiny', '--restart', '--', 'true'], '--restart requires --roles'],
   ])('rejects %j with a one-line error', async (options, message) => {
     const { status, stdout, stderr } = await drive(...options);
     expect([status, stdout]).toEqual([2, '']);

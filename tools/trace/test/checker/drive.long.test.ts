@@ -16,8 +16,8 @@ describe('synod drive', () => {
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout).toMatch(/^Paxos \(MCPaxosTiny\): conforms\n/);
-    expect(stdout).toContain('8 by chance: to have them again, give --random 8 --seed 3 --length 30');
-    expect(stdout).toMatch(/ 240 taken; \d+ of the 22,994 steps of the graph/);
+    expect(stdout).toContain('8 at random; reproduce with --random 8 --seed 3 --length 30');
+    expect(stdout).toMatch(/ 240 executed, covering \d+ of 22,994 transitions/);
     expect((await drive(randomOptions)).stdout).toBe(stdout);
   });
 
@@ -25,7 +25,7 @@ describe('synod drive', () => {
     const { status, stdout } = await drive([], '--broken', 'votes-below-promise');
     expect(status).toBe(1);
     expect(stdout).toMatch(
-      /^the implementation takes Phase2b\(a\d\), which the specification does not allow here\n/,
+      /^the implementation accepted Phase2b\(a\d\), which the specification does not allow here\n/,
     );
     expect(stdout).toContain('false: m.bal >= maxBal[a]  at specs/Paxos.tla:117');
     // A ballot starts, two acceptors promise, a value is proposed, a higher ballot is promised, and then comes the
@@ -41,11 +41,11 @@ describe('synod drive', () => {
     const { status, stdout, stderr } = await compiled();
     expect([status, stderr]).toEqual([0, '']);
     expect(stdout).toMatch(/^MCPaxosTiny \(specs\/MCPaxosTiny\.tla\): conforms\n/);
-    expect(stdout).toMatch(/ 240 taken; \d+ of the 22,994 steps of the graph/);
+    expect(stdout).toMatch(/ 240 executed, covering \d+ of 22,994 transitions/);
     const wrong = await compiled('--broken', 'votes-below-promise');
     expect(wrong.status).toBe(1);
     expect(wrong.stdout).toMatch(
-      /^the implementation takes Phase2b\(a\d\), which the specification does not allow here\n/,
+      /^the implementation accepted Phase2b\(a\d\), which the specification does not allow here\n/,
     );
     expect(wrong.stdout).toContain('(6 of 7 events match)');
   });
@@ -66,15 +66,18 @@ describe('synod drive', () => {
   });
 
   it.each([
-    [['--model', 'MCPaxosTiny', '--graph', 'x'], 'give either --model or --graph, not both'],
-    [['--model', 'MCPaxosTiny', '--seed', '1'], '--seed and --length are for behaviours by chance'],
-    [['--model', 'MCPaxosTiny', '--random', '1', '--cover', 'steps'], '--cover and --max-length are for'],
+    [['--model', 'MCPaxosTiny', '--graph', 'x'], 'specify either --model or --graph, not both'],
+    [['--model', 'MCPaxosTiny', '--seed', '1'], '--seed and --length require --random'],
+    [
+      ['--model', 'MCPaxosTiny', '--random', '1', '--cover', 'steps'],
+      '--cover and --max-length cannot be used with --random',
+    ],
     [
       ['--model', 'MCPaxosTiny', '--spec', 'x.tla'],
-      '--spec and --cfg are for a specification of your own: a bundled model has its module',
+      '--spec and --cfg cannot be used with --model: a bundled model has its own module',
     ],
-    [[], 'say which specification is meant: give --model NAME'],
-    [['--random', '0'], 'it must be a whole number from 1 up.'],
+    [[], 'no specification given: use --spec FILE.tla'],
+    [['--random', '0'], 'Expected a positive integer.'],
   ])('rejects %j with a one-line error', async (options, message) => {
     const { status, stdout, stderr } = await synod(['drive', ...options, ...python]);
     expect([status, stdout]).toEqual([2, '']);
@@ -88,6 +91,6 @@ describe('synod drive', () => {
     expect(await run('no-such-program')).toMatchObject({ status: 2, stdout: '' });
     const { status, stderr } = await run(process.execPath, '-p', '"hello"');
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^synod: .* answered hello, which is not JSON\. Expected is a program that .*\n$/);
+    expect(stderr).toMatch(/^synod: .* replied with hello, which is not JSON\. The adapter must .*\n$/);
   });
 });

@@ -70,7 +70,7 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
       'SPECIFICATION Behaviour\nCONSTANT Most = 2\nCHECK_DEADLOCK FALSE\n',
     );
     await exportSpecCommand([], options);
-    expect(printed[0]).toMatch(/Mail\.tla: what the parameters of Get can be depends on the state/);
+    expect(printed[0]).toMatch(/Mail\.tla: the parameter domains of Get depend on the state/);
     expect(await labels()).toEqual(['Get', 'Send(1)', 'Send(2)']);
     expect(readdirSync(out)).toEqual(['manifest.json', 'states.txt.gz', 'steps.dot.gz']);
   });
@@ -98,7 +98,7 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
       "VARIABLE x\nInit == x = 0\nUp(n) == x = 0 /\\ x' = n\nNext == (\\E n \\in 1..2 : Up(n)) \\/ (x > 0 /\\ x' = 0)";
     const { code, message } = await exportError(model('Inline', body, 'INIT Init\nNEXT Next\n'));
     expect(code).toBe('unnamed-steps');
-    expect(message).toMatch(/give each disjunct of Next a name of its own$/);
+    expect(message).toMatch(/define each disjunct of Next as a named action$/);
   });
 
   it("rejects a model that violates an invariant, with TLC's message", async () => {
@@ -116,8 +116,8 @@ describe('synod export --spec', () => {
 
   it.each([
     ['a missing --out', { spec }, [], /--out/],
-    ['a bundled model as well', { spec, out }, ['MCPaxosTiny'], /leave out the name of the model/],
-    ['two cfg files', { spec, out, cfg: 'a.cfg', config: 'b.cfg' }, [], /--cfg and --config are the same/],
+    ['a bundled model as well', { spec, out }, ['MCPaxosTiny'], /either --spec or a model name/],
+    ['two cfg files', { spec, out, cfg: 'a.cfg', config: 'b.cfg' }, [], /--config is an alias of --cfg/],
     ['an option for bundled models', { spec, out, check: true }, [], /--compare/],
     ['a file that is not a module', { spec: join(root, 'README.md'), out }, [], /\.tla/],
     ['a missing module', { spec: join(folder, 'None.tla'), out }, [], /None\.tla|cannot be read/],

@@ -19,6 +19,6 @@ it('a name selects a story or a model, and a mistyped name is rejected', () => {
   expect(contentOf(['duel'])).toEqual({ place: 'stories/duel' });
   expect(contentOf(['MCPaxosTiny'])).toEqual({ place: 'specification/MCPaxosTiny' });
   expect(() => contentOf(['MCPaxosTny'])).toThrow(
-    'there is no file, story or model MCPaxosTny (did you mean MCPaxosTiny?)',
+    'no file, story or model named MCPaxosTny (did you mean MCPaxosTiny?)',
   );
 });

@@ -62,12 +62,12 @@ describe('synod types', () => {
   });
 
   it.each([
-    [[], /say which specification is meant: .* --spec FILE\.tla/],
+    [[], /no specification given: use --spec FILE\.tla/],
     [['--model', 'MCPaxosTiny', '--graph', 'x'], /not both/],
-    [['--model', 'MCPaxosTiny', '--spec', 'x.tla'], /a bundled model has its module/],
+    [['--model', 'MCPaxosTiny', '--spec', 'x.tla'], /a bundled model has its own module/],
     [['--model', 'MCNothing'], /MCNothing/],
-    [['--graph', 'nowhere'], /nowhere: There is no such file/],
-    [['--model', 'MCConsensus', '--out', '/nowhere/x.ts'], /\/nowhere\/x\.ts: The file cannot be written/],
+    [['--graph', 'nowhere'], /nowhere: No such file/],
+    [['--model', 'MCConsensus', '--out', '/nowhere/x.ts'], /\/nowhere\/x\.ts: Cannot write the file/],
   ])('reports a one-line error for %j', async (args, message) => {
     const { status, stdout, stderr } = await synod(['types', ...args]);
     expect(stderr).toMatch(message);

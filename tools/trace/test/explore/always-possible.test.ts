@@ -18,14 +18,14 @@ describe('synod explore --always-possible', () => {
   it('reports that the goal is reachable from every state', async () => {
     const { status, stdout } = await explore(door, cfg, { alwaysPossible: 'Open' });
     expect(status).toBe(0);
-    expect(stdout).toContain('always possible: from each state, steps lead to Open');
+    expect(stdout).toContain('always possible: Open is reachable from every state');
   });
 
   it('shows the shortest path to a dead end, and respects --without', async () => {
     const options = { alwaysPossible: 'Open', without: ['Break'] };
     const { status, stdout } = await explore(door, cfg, options);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/no steps without Break lead to it[^]* 2\. Go[^]* 3\. Lock[^]*x' = 2/);
+    expect(stdout).toMatch(/no path without Break leads to it[^]* 2\. Go[^]* 3\. Lock[^]*x' = 2/);
     const { stdout: json } = await explore(door, cfg, { ...options, json: true });
     expect(JSON.parse(json)).toMatchObject({
       exitCode: 1,
@@ -40,10 +40,10 @@ describe('synod explore --always-possible', () => {
 
   it('treats a non-empty set as TRUE, and rejects values of other types', async () => {
     expect((await explore(door, cfg, { alwaysPossible: 'Keys', without: ['Break'] })).status).toBe(1);
-    await expect(explore(door, cfg, { alwaysPossible: 'Count' })).rejects.toThrow(/TRUE or FALSE, or a set/);
-    await expect(explore(door, cfg, { alwaysPossible: 'Opn' })).rejects.toThrow(/that is called Opn/);
+    await expect(explore(door, cfg, { alwaysPossible: 'Count' })).rejects.toThrow(/a Boolean or a set/);
+    await expect(explore(door, cfg, { alwaysPossible: 'Opn' })).rejects.toThrow(/named Opn/);
     await expect(explore(door, cfg, { alwaysPossible: 'Open', without: ['Brake'] })).rejects.toThrow(
-      /no action Brake: there are Go, Back, Lock, Break/,
+      /unknown action Brake; the actions are Go, Back, Lock, Break/,
     );
   });
 
@@ -51,18 +51,18 @@ describe('synod explore --always-possible', () => {
     const up = "Init == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x\nFar == x = 9\nNear == x < 4";
     const { status, stdout } = await explore(up, `${cfg} CONSTRAINT Near`, { alwaysPossible: 'Far' });
     expect(status).toBe(2);
-    expect(stdout).toContain('could not tell whether Far is: the constraints of the cfg file cut off steps');
+    expect(stdout).toContain('inconclusive for Far: the constraints in the cfg file exclude transitions');
   });
 
   it('searches for dead ends even if another check fails', async () => {
     const { status, stdout } = await explore(door, `${cfg} INVARIANT Open`, { alwaysPossible: 'Open' });
     expect(status).toBe(1);
-    expect(stdout).toContain('always possible: from each state');
+    expect(stdout).toContain('always possible: Open is reachable from every state');
   });
 
   it('is inconclusive after an incomplete search', async () => {
     const { status, stdout } = await explore(door, cfg, { alwaysPossible: 'Open', limit: 1 });
     expect(status).toBe(2);
-    expect(stdout).toContain('always possible: could not tell whether Open is: not all states were explored');
+    expect(stdout).toContain('always possible: inconclusive for Open: not all states were explored');
   });
 });

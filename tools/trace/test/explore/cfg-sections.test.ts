@@ -49,13 +49,9 @@ Fair == WF_x(Next)`;
     const cfg = 'INIT Init NEXT More VIEW One CHECK_DEADLOCK FALSE PROPERTY Low Ends';
     const { status, stdout, stderr } = await explore(`${count}\n${endless}`, cfg);
     expect(status).toBe(2);
-    expect(stdout.split('\n').at(-1)).toMatch(
-      /^not checked: property Ends: with VIEW states stand for others/,
-    );
+    expect(stdout.split('\n').at(-1)).toMatch(/^not checked: property Ends: VIEW merges states/);
     expect(stdout).toContain('  checked  properties Low\n');
-    expect(stderr).toBe(
-      'synod: M: all states explored, nothing wrong in what was checked; not checked: property Ends',
-    );
+    expect(stderr).toBe('synod: M: all states explored, no violation found; not checked: property Ends');
   });
 
   it('do not hide a safety violation', async () => {
@@ -124,9 +120,7 @@ describe('ALIAS', () => {
     expect(path[2]?.alias).toEqual({ x: '2' });
     const units = `${count}\n${low}\nA == [head |-> <<7>>[x + 1]]`;
     const { stdout } = await explore(units, `${model} INVARIANT Low ALIAS A`);
-    expect(stdout).toContain(
-      '  1. in the initial state\n    /\\ head = 7\n  2. Next\n    /\\ x = 1\n    ALIAS',
-    );
+    expect(stdout).toContain('  1. initial state\n    /\\ head = 7\n  2. Next\n    /\\ x = 1\n    ALIAS');
   });
 });
 

@@ -14,8 +14,8 @@ describe('synod explore', () => {
   it('finds and checks all states of a bundled model', async () => {
     const { status, stdout, stderr } = await synod(['explore', 'MCPaxosTiny']);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-    expect(masked(stdout)).toBe(`MCPaxosTiny: all states explored, nothing wrong
-  states   3,921, 23,563 generated, depth 17
+    expect(masked(stdout)).toBe(`MCPaxosTiny: all states explored, no violation found
+  states   3,921 distinct, 23,563 generated, depth 17
   checked  invariants TypeOK, Inv; properties ImplementsVoting, ImplementsConsensus; deadlock
   time …
   engine …
@@ -47,15 +47,15 @@ describe('synod explore', () => {
       (await lift('SPECIFICATION Spec INVARIANT NotHigh', '--check', 'refinement, invariants')).status,
     ).toBe(1);
     expect((await synod(['explore', 'MCConsensus', '--check', 'all'])).stderr).toMatch(
-      /it must be invariants, refinement/,
+      /Expected none, or a comma-separated list of invariants and refinement/,
     );
   });
 
   it('shows the shortest counterexample to an invariant, and the false conjunct', async () => {
     const { status, stdout, stderr } = await lift('SPECIFICATION Spec INVARIANT NotHigh');
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
-    expect(masked(stdout)).toBe(`the invariant NotHigh does not hold in the last of these states
-  1. in the initial state
+    expect(masked(stdout)).toBe(`invariant NotHigh is violated in the last state of this behaviour
+  1. initial state
     /\\ floor = 0
     /\\ open = FALSE
   2. Up
@@ -66,8 +66,8 @@ describe('synod explore', () => {
     /\\ open' = TRUE
   false: open => floor < 2  at ${liftFile}:22
 
-Lift: does not hold
-  states   7, 10 generated, depth 4
+Lift: violation found
+  states   7 distinct, 10 generated, depth 4
   checked  invariants NotHigh; deadlock
   time …
   engine …
@@ -98,7 +98,7 @@ Lift: does not hold
   it('shows a step that a property does not allow', async () => {
     const { status, stdout } = await lift('SPECIFICATION BadSpec PROPERTY Spec');
     expect(status).toBe(1);
-    expect(stdout).toContain('the property Spec does not allow the last of these steps');
+    expect(stdout).toContain('property Spec is violated by the last step of this behaviour');
     expect(stdout).toContain("  4. Fall\n    /\\ floor' = 0\n");
     expect(stdout).toContain('false: ');
   });
@@ -106,7 +106,9 @@ Lift: does not hold
   it('reports a deadlock unless the cfg file disables the check', async () => {
     const { status, stdout } = await lift('SPECIFICATION OnlyUp');
     expect(status).toBe(1);
-    expect(stdout).toContain('deadlock\n  1. in the initial state');
+    expect(stdout).toContain(
+      'deadlock: the last state of this behaviour has no successor\n  1. initial state',
+    );
     expect((await lift('SPECIFICATION OnlyUp CHECK_DEADLOCK FALSE')).status).toBe(0);
   });
 
@@ -129,13 +131,13 @@ Lift: does not hold
     const limited = await lift('SPECIFICATION Endless', '--tier', 'values', '--limit', '1000');
     expect(limited).toMatchObject({
       status: 2,
-      stderr: 'synod: Lift: could not tell: there are more states than --limit\n',
+      stderr: 'synod: Lift: inconclusive: the number of states exceeds --limit\n',
     });
-    expect(limited.stdout).toContain('states   1,001,');
+    expect(limited.stdout).toContain('states   1,001 distinct,');
     const late = await lift('SPECIFICATION Endless', '--tier', 'values', '--timeout', '0.2');
     expect(late).toMatchObject({
       status: 2,
-      stderr: 'synod: Lift: could not tell: not done after 0.2 seconds\n',
+      stderr: 'synod: Lift: inconclusive: timed out after 0.2 seconds\n',
     });
   });
 
@@ -143,11 +145,11 @@ Lift: does not hold
     const { status, stdout } = await synod(['explore', 'MCPaxosTiny', '--symmetry']);
     expect(status).toBe(0);
     expect(stdout).toContain('MCPaxosTiny with symmetric constants: all states explored');
-    expect(stdout).toContain('states   443, 2,697 generated, depth 17');
+    expect(stdout).toContain('states   443 distinct, 2,697 generated, depth 17');
     expect(await lift('CONSTANTS Floors = {} Top = 2 SPECIFICATION Spec', '--symmetry')).toMatchObject({
       status: 2,
       stderr:
-        'synod: Lift has no constant that is a small set of model values which could stand for each other; remove the symmetry option\n',
+        'synod: Lift has no constant that is a small set of interchangeable model values; remove the symmetry option\n',
     });
   });
 
@@ -158,16 +160,14 @@ Lift: does not hold
       return stderr;
     };
     expect(await says('MCPaxosTinny')).toBe(
-      'synod: there is no model MCPaxosTinny; did you mean MCPaxosTiny? A module is named by its file: FILE.tla\n',
+      'synod: unknown model MCPaxosTinny; did you mean MCPaxosTiny? To check your own module, specify its file: FILE.tla\n',
     );
     expect(await says('Elsewhere')).toBe(
-      'synod: there is no model Elsewhere; synod models lists them. A module is named by its file: FILE.tla\n',
+      'synod: unknown model Elsewhere; run "synod models" to list the bundled models. To check your own module, specify its file: FILE.tla\n',
     );
-    expect(await says('nowhere.tla')).toBe(
-      'synod: nowhere.tla: the module cannot be read: there is no such file\n',
-    );
+    expect(await says('nowhere.tla')).toBe('synod: nowhere.tla: cannot read the module: no such file\n');
     expect(await says('nowhere.tla', '--config', 'specs/MCVoting.cfg')).toBe(
-      'synod: nowhere.tla: the module cannot be read: there is no such file\n',
+      'synod: nowhere.tla: cannot read the module: no such file\n',
     );
     expect(await says('MCVoting', '--workers', '0')).toBe('synod: --workers must be at least 1.\n');
   });
@@ -182,7 +182,7 @@ Lift: does not hold
     closeSync(full);
     // Exit code 1 would mean a violation.
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^synod: standard output cannot be written: ENOSPC.*\n$/);
+    expect(stderr).toMatch(/^synod: cannot write to standard output: ENOSPC.*\n$/);
   });
 
   it('prints the partial result when it is interrupted', async () => {
@@ -199,7 +199,7 @@ Lift: does not hold
     expect(await ended).toBe(130);
     expect(JSON.parse(print.mock.lastCall?.[0] as string)).toMatchObject({
       outcome: 'cancelled',
-      says: 'MCPaxosLarge: could not tell: interrupted',
+      says: 'MCPaxosLarge: inconclusive: interrupted',
     });
     print.mockRestore();
   });

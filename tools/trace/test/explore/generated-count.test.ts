@@ -12,8 +12,10 @@ const cfg = 'INIT Init NEXT Next CHECK_DEADLOCK FALSE';
 it('reports the number of generated states as unknown if only TLC can count them', async () => {
   const { status, stdout } = await explore(units, `${cfg} POSTCONDITION Seven`);
   expect(status).toBe(0);
-  expect(stdout).toContain('  states   7, generated not known, depth 1\n');
-  expect(stdout).toMatch(/^ {2}unknown {2}generated states: TLC may take .* of `Words` \(.*, line 5\)$/mu);
+  expect(stdout).toContain('  states   7 distinct, generated count unknown, depth 1\n');
+  expect(stdout).toMatch(
+    /^ {2}unknown {2}generated states: TLC may enumerate duplicate elements of `Words` \(.*, line 5\)$/mu,
+  );
   const json = await explore(units, cfg, { json: true });
   expect(JSON.parse(json.stdout)).toMatchObject({
     exitCode: 0,
@@ -30,9 +32,9 @@ Two == \\E i \\in {1, 2} : i > 0
 Init == x = 0
 Next == x < 3 /\\ Known /\\ x' = x + 1`;
   const own = await explore(text, cfg);
-  expect(own.stdout).toContain('  states   4, 4 generated, depth 4\n');
+  expect(own.stdout).toContain('  states   4 distinct, 4 generated, depth 4\n');
   const replaced = await explore(text, `${cfg} CONSTANT Known <- Two`);
-  expect(replaced.stdout).toContain('  states   4, generated not known, depth 4\n');
+  expect(replaced.stdout).toContain('  states   4 distinct, generated count unknown, depth 4\n');
 });
 
 it('rejects a postcondition that needs this number before exploring', async () => {

@@ -47,7 +47,7 @@ describe('a specification that reads a log', () => {
     'passes if the whole log is matched: %s',
     async (cfg) => {
       const { status, stdout } = await explore(right, cfg);
-      expect(stdout).toContain('5, 5 generated, depth 5');
+      expect(stdout).toContain('5 distinct, 5 generated, depth 5');
       expect(status).toBe(0);
     },
   );
@@ -56,7 +56,7 @@ describe('a specification that reads a log', () => {
     'reports the first unmatched line and the false condition: %s',
     async (cfg) => {
       const { status, stdout } = await explore(wrong, cfg);
-      expect(stdout).toContain('the log is matched up to line 2 of 4: no step takes Log[3]');
+      expect(stdout).toContain('the trace matches up to line 2 of 4: no step matches Log[3]');
       expect(stdout).toContain('[event |-> "open"]');
       expect(stdout).toContain('false: ~open');
       expect(status).toBe(1);
@@ -65,8 +65,8 @@ describe('a specification that reads a log', () => {
 
   it('stops at TLCSet("exit", TRUE)', async () => {
     const { status, stdout } = await explore(right, 'CONSTRAINT Enough');
-    expect(stdout).toContain('ended by TLCSet("exit", TRUE)');
-    expect(stdout).toContain('4, 4 generated, depth 4');
+    expect(stdout).toContain('stopped by TLCSet("exit", TRUE)');
+    expect(stdout).toContain('4 distinct, 4 generated, depth 4');
     expect(status).toBe(0);
   });
 });

@@ -39,7 +39,7 @@ describe('synod explore --until', () => {
 
   it.each([
     ['Low', 'Never may be reachable without CONSTRAINT'],
-    ['High', 'CONSTRAINT excludes every initial state, so that nothing was checked'],
+    ['High', 'CONSTRAINT excludes every initial state, so nothing was checked'],
   ])('exits with 1 and warns under CONSTRAINT %s', async (constraint, warning) => {
     const { stdout } = await explore(units, `${cfg} CONSTRAINT ${constraint}`, {
       until: 'Never',
@@ -49,18 +49,16 @@ describe('synod explore --until', () => {
       exitCode: 1,
       verdict: 'done',
       outcome: 'unreachable',
-      says: 'M: Never is TRUE in no state: all were explored',
+      says: 'M: Never is FALSE in every reachable state',
       warnings: [warning],
     });
   });
 
   it('rejects an unknown definition, one with parameters, and --always-possible', async () => {
-    await expect(explore(units, cfg, { until: 'Nothing' })).rejects.toThrow(
-      'has none that is called Nothing',
-    );
+    await expect(explore(units, cfg, { until: 'Nothing' })).rejects.toThrow('has none named Nothing');
     await expect(explore(units, cfg, { until: 'Of' })).rejects.toThrow('without parameters');
     const two = { until: 'High', alwaysPossible: 'High' };
-    await expect(explore(units, cfg, two)).rejects.toThrow('one at a time');
+    await expect(explore(units, cfg, two)).rejects.toThrow('cannot be combined with --until');
   });
 });
 
@@ -69,7 +67,7 @@ describe('synod explore --simulate', () => {
     const options = { simulate: true, seed: 5, depth: 50 };
     const { status, stdout } = await explore(units, cfg, options);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/the invariant Low does not hold[^]*x' = 7\n[^]*walks {4}1, [^]*--seed 5/);
+    expect(stdout).toMatch(/invariant Low is violated[^]*x' = 7\n[^]*walks {4}1, [^]*--seed 5/);
     const again = await explore(units, cfg, { ...options, json: true });
     expect(JSON.parse(again.stdout)).toMatchObject({
       outcome: 'invariant',
@@ -86,7 +84,7 @@ describe('synod explore --simulate', () => {
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: 'done',
       outcome: 'walked',
-      says: 'M: met nothing wrong on random walks; the model was not checked',
+      says: 'M: no violation found on random walks; the search was not exhaustive',
       checked: { invariants: [], properties: [] },
       unchecked: [],
       walks: { walks: 1000, states: 4000, seed: 0 },
@@ -96,14 +94,14 @@ describe('synod explore --simulate', () => {
   it('is inconclusive if no walk reaches the --until state', async () => {
     const { status, stdout } = await explore(units, cfg, { simulate: true, until: 'Never', walks: 3 });
     expect(status).toBe(2);
-    expect(stdout).toContain('could not tell: Never is TRUE in no state of these random walks');
+    expect(stdout).toContain('inconclusive: no random walk reached a state where Never is TRUE');
   });
 
   it.each([
-    [{ seed: 1 }, '--seed is for random walks'],
-    [{ simulate: true, limit: 5 }, '--limit is for a search'],
-    [{ simulate: true, workers: 2 }, 'one thread'],
-    [{ simulate: true, alwaysPossible: 'Low' }, 'needs all states'],
+    [{ seed: 1 }, '--seed requires --simulate'],
+    [{ simulate: true, limit: 5 }, '--limit applies only to an exhaustive search'],
+    [{ simulate: true, workers: 2 }, 'is single-threaded'],
+    [{ simulate: true, alwaysPossible: 'Low' }, 'requires an exhaustive search'],
     [{ simulate: true, walks: 0 }, 'at least 1'],
   ])('rejects incompatible flags: %j', async (options, message) => {
     await expect(explore(units, cfg, options)).rejects.toThrow(message);

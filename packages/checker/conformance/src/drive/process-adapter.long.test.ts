@@ -50,7 +50,7 @@ describe('an implementation in a child process', () => {
     await adapter.reset({ sent: { '#set': [] }, last: {} });
     await adapter.close();
     await adapter.close();
-    await expect(async () => adapter.observe()).rejects.toThrow('was ended');
+    await expect(async () => adapter.observe()).rejects.toThrow('was terminated');
   });
 });
 
@@ -58,8 +58,8 @@ describe('a program that violates the protocol causes a one-line error', () => {
   it.each([
     ['text', / replied with ready, which is not JSON\. The adapter must reply/],
     ['array', / replied to \{"reset":.* with \[\]; expected an object\.$/],
-    ['empty', / answered \{\} to \{"reset":.*: expected is \{"ok":true\}\.$/],
-    ['no-ok', / answered \{"okay":true\} to \{"observe":true\}: expected is \{"state":\{…\}\}\.$/],
+    ['empty', / replied to \{"reset":.* with \{\}; expected \{"ok":true\}\.$/],
+    ['no-ok', / replied to \{"observe":true\} with \{"okay":true\}; expected \{"state":\{…\}\}\.$/],
     ['twice', / wrote a line while no request was pending: \{"ok":true\}$/],
     ['long', / replied with a line longer than 16000000 characters\.$/],
   ])('%s', async (bug, message) => {

@@ -123,7 +123,7 @@ describe('toJson and fromJson', () => {
     ['{"#map":[1]}', 'Each #map entry must be a pair (at $[0])'],
     ['{"#map":[[1,2],[1,3]]}', 'Duplicate key in #map (at $)'],
     ['{"#bigint":"1e3"}', '#bigint must be a string of digits (at $)'],
-    ['{"#contains":[]}', 'Unknown tag #contains (at $)'],
+    ['{"#contains":[]}', 'Unexpected tag #contains (at $)'],
     ['{"#set":[],"a":1}', 'An object with #set must have no other keys (at $)'],
   ];
   test.each(bad)('%s', async (json, message) => {

@@ -109,7 +109,7 @@ function readObject(json: object, path: string, depth: number, options: FromJson
   if (tag === '#tup') return readAll(content, path, depth, options);
   if (tag === '#set') return set(readAll(content, path, depth, options));
   if (tag === '#map') return readMap(content, path, depth, options);
-  return fail(`Unknown tag ${tag}`);
+  return fail(`Unexpected tag ${tag}`);
 }
 
 function readMap(json: readonly unknown[], path: string, depth: number, options: FromJsonOptions): TlaValue {

@@ -8,7 +8,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 <model>                   a TLA+ module (NAME.tla), or the name of a bundled model
 --cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla)
 --library <path>          additional directory or jar to search for modules; can be repeated
---check <what>            what to check: invariants, refinement (properties), both separated by a comma, or none
+--check <what>            comma-separated checks to run: invariants, refinement (properties); or none
 --tier <tier>             deprecated; has no effect (hidden)
 --workers <n>             number of threads (default: one, then one per processor after three seconds)
 --no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
@@ -47,6 +47,6 @@ type ParsedFlags = Omit<ExploreFlags, 'color'> & { readonly cfg?: string };
 function parseCheck(text: string): ExploreFlags['check'] {
   const names = text === 'none' ? [] : text.split(',').map((name) => name.trim());
   if (names.some((name) => name !== 'invariants' && name !== 'refinement'))
-    throw new InvalidArgumentError('Expected invariants, refinement, both separated by a comma, or none.');
+    throw new InvalidArgumentError('Expected none, or a comma-separated list of invariants and refinement.');
   return { invariants: names.includes('invariants'), refinement: names.includes('refinement') };
 }

@@ -99,7 +99,7 @@ export function restrictToBundled(model: Model, { name, module }: ModelEntry): M
     admit(trace) {
       const { spec = module, place } = trace.header;
       if (spec !== module && spec !== name) {
-        const message = `spec: this is a trace of ${spec}, but it is being checked against ${module}. Specify a model or state graph of ${spec}.`;
+        const message = `spec: the trace is for ${spec}, but is being validated against ${module}. Pass a model or a graph of ${spec}.`;
         throw new InputError('other-spec', message, place);
       }
       if (model.constants !== undefined) refuseOtherConstants(trace, model.constants, name);

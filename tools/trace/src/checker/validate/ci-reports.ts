@@ -71,7 +71,10 @@ function divergenceAnnotation(report: TraceReport, root: string): readonly strin
 function reasonAnnotation(report: TraceReport, root: string): readonly string[] {
   const reason = reasonLine(report);
   if (reason === undefined) return [];
-  return [workflowCommand('error', fileOf(report), `${specText(report)}: inconclusive`, reason, root)];
+  // The specification is unknown if the trace could not be read.
+  const spec = specText(report);
+  const title = spec === '' ? 'inconclusive' : `${spec}: inconclusive`;
+  return [workflowCommand('error', fileOf(report), title, reason, root)];
 }
 
 function fileOf({ files }: TraceReport): ReportPlace {

@@ -7,29 +7,29 @@ const { coverage } = createLampFixture();
 
 describe('bad input exits with 2 and a one-line error', () => {
   it.each<[string, readonly string[], string | RegExp]>([
-    ['no trace', [], 'name the traces: a suite without traces covers nothing'],
+    ['no trace', [], 'no traces given: specify trace files, or reports with --merge'],
     [
-      'a folder without traces',
+      'a directory without traces',
       ['empty'],
-      'empty: There is no trace in this folder: the names of traces end with .ndjson, .jsonl, .json, .log or .txt, and perhaps .gz.',
+      'empty: No traces found in this directory. Trace file names end in .ndjson, .jsonl, .json, .log or .txt, optionally followed by .gz.',
     ],
     [
       'a model and a graph',
       ['on.ndjson', '--graph', 'lamp.graph.ndjson', '--model', 'MCPaxosTiny'],
-      'give either --model or --graph, not both',
+      'specify either --model or --graph, not both',
     ],
     ['an unknown model', ['on.ndjson', '--model', 'MCPaxosTinny'], /MCPaxosTinny/],
     [
       'a model without an export',
       ['on.ndjson', '--model', 'MCPaxosSmall'],
-      'the export of MCPaxosSmall does not come with synod: let TLC write it with "synod export MCPaxosSmall --out DIR", then give --graph DIR/MCPaxosSmall instead of --model',
+      'the export of MCPaxosSmall is not bundled; create it with "synod export MCPaxosSmall --out DIR", then use --graph DIR/MCPaxosSmall instead of --model',
     ],
     ['a missing graph', ['on.ndjson', '--graph', 'gone.dot'], /^gone\.dot: /],
     ['a trace given as the graph', ['on.ndjson', '--graph', 'on.ndjson'], /^on\.ndjson/],
     [
       'a module for a bundled model',
       ['on.ndjson', '--model', 'MCConsensus', '--spec', 'A.tla'],
-      /of your own/,
+      /cannot be used with --model/,
     ],
     ['standard input twice', ['-', '-'], 'standard input (-) can be read only once'],
     ['a percentage above 100', ['on.ndjson', '--min-steps', '101'], /--min-steps.* 0 to 100/],
@@ -38,7 +38,7 @@ describe('bad input exits with 2 and a one-line error', () => {
     [
       'the same file for --out and --html',
       ['on.ndjson', '--out', 'x', '--html', 'x'],
-      '--out and --html name the same file',
+      '--out and --html must be different files',
     ],
     ['a missing mapping', ['on.ndjson', '--map', 'gone.json'], /^gone\.json: /],
   ])('%s', slow, async (_, args, message) => {
@@ -59,7 +59,7 @@ describe('bad input exits with 2 and a one-line error', () => {
   it('no countable trace: one line per trace', slow, async () => {
     const { status, stdout, stderr } = await coverage(['cut.ndjson']);
     expect(stderr).toBe(
-      'synod: cut.ndjson:2: this line is not JSON, or it was cut: a trace has one JSON object a line.\n',
+      'synod: cut.ndjson:2: this line is not JSON, or it is truncated; expected one JSON object per line.\n',
     );
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });

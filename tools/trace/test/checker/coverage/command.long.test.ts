@@ -14,26 +14,26 @@ describe('synod coverage', () => {
   it('reports what traces cover and how to reach the uncovered steps', slow, async () => {
     const { status, stdout, stderr } = await coverage(['on-off.ndjson', 'on.ndjson', 'dim.ndjson']);
     expect(stdout).toBe(`\
-lamp.graph.ndjson  total  taken     %  perhaps
-actions                5      3  60.0        0
-steps                  6      2  33.3        2
-states                 3      2  66.6        0
+lamp.graph.ndjson  total  covered     %  possibly
+actions                5        3  60.0         0
+transitions            6        2  33.3         2
+states                 3        2  66.6         0
 
-actions never taken: Break, Mend
+actions not covered: Break, Mend
 
-action  steps  taken      %  perhaps
-Break       1      0    0.0        0  never taken
-Mend        1      0    0.0        0  never taken
-Dim         2      0    0.0        2  taken, not known which step
-Off         1      1  100.0        0
-On          1      1  100.0        0
+action  transitions  covered      %  possibly
+Break             1        0    0.0         0  not covered
+Mend              1        0    0.0         0  not covered
+Dim               2        0    0.0         2  covered, transition unknown
+Off               1        1  100.0         0
+On                1        1  100.0         0
 
-for each action, the shortest way to a step not yet taken
+shortest path to an uncovered transition of each action
   On → Break
-  On → Dim(1)  (perhaps taken)
+  On → Dim(1)  (possibly covered)
   On → Break → Mend
 
-3 traces: 3 conform; 2 of those that conform add no new step
+3 traces: 3 conform; 2 conforming traces add no coverage
 `);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });
@@ -59,7 +59,7 @@ for each action, the shortest way to a step not yet taken
       { cwd: join(root, 'examples/logs') },
     );
     expect(mapped.status).toBe(0);
-    expect(mapped.stdout).toMatch(/^steps +\d+ +[1-9]/m);
+    expect(mapped.stdout).toMatch(/^transitions +\d+ +[1-9]/m);
   });
 
   it('reads standard input', slow, async () => {
@@ -75,9 +75,9 @@ describe('traces that are not counted', () => {
   it('a diverging trace is reported with its line, is not counted, and exits with 1', slow, async () => {
     const { status, stdout, stderr } = await coverage(['on.ndjson', 'wrong.ndjson']);
     expect(stderr).toBe(
-      'synod: wrong.ndjson:3: Lamp does not allow Mend here (1 of 2 events match), and counts nothing; to see why: synod validate wrong.ndjson --graph lamp.graph.ndjson\n',
+      'synod: wrong.ndjson:3: Lamp does not allow Mend here (1 of 2 events match); excluded from coverage. For details, run: synod validate wrong.ndjson --graph lamp.graph.ndjson\n',
     );
-    expect(stdout).toMatch(/^steps +6 +1 +16\.6 +0$/m);
+    expect(stdout).toMatch(/^transitions +6 +1 +16\.6 +0$/m);
     expect(stdout).toMatch(/^2 traces: 1 conforms, 1 diverges$/m);
     expect(status).toBe(1);
   });
@@ -95,12 +95,12 @@ describe('traces that are not counted', () => {
       const { status, stdout, stderr } = await coverage(['cut.ndjson', 'on.ndjson', 'gone.ndjson']);
       expect(stderr).toBe(
         [
-          'synod: cut.ndjson:2: this line is not JSON, or it was cut: a trace has one JSON object a line.',
-          'synod: gone.ndjson: There is no such file.',
+          'synod: cut.ndjson:2: this line is not JSON, or it is truncated; expected one JSON object per line.',
+          'synod: gone.ndjson: No such file.',
           '',
         ].join('\n'),
       );
-      expect(stdout).toMatch(/^3 traces: 1 conforms, 2 could not be judged$/m);
+      expect(stdout).toMatch(/^3 traces: 1 conforms, 2 inconclusive$/m);
       expect(status).toBe(2);
       expect((await coverage(['cut.ndjson', 'wrong.ndjson'])).status).toBe(1);
     },
@@ -110,7 +110,7 @@ describe('traces that are not counted', () => {
     write('other.ndjson', ['{"trace":1,"spec":"Paxos"}', '{"action":"On"}']);
     const { status, stderr } = await coverage(['on.ndjson', 'other.ndjson']);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^synod: other\.ndjson:1: spec: this trace is one of Paxos/);
+    expect(stderr).toMatch(/^synod: other\.ndjson:1: spec: the trace is for Paxos/);
   });
 
   it('a timeout exits with 2', slow, async () => {
@@ -142,7 +142,7 @@ describe('thresholds', () => {
     const message = new RegExp(`^synod: ${kind}: .*${percent.slice(0, 4)}.*\n$`);
     expect(stderr).toMatch(expected === 0 ? /^$/ : message);
     // The report is still written.
-    expect(stdout).toMatch(/^steps +6 +2 +33\.3/m);
+    expect(stdout).toMatch(/^transitions +6 +2 +33\.3/m);
     expect(JSON.parse(read('missed.json'))).toHaveProperty('steps.taken', 2);
   });
 
@@ -176,7 +176,7 @@ describe('output files', () => {
     expect(read('kept.json')).toBe('as it was');
     const { status, stderr } = await coverage(['on.ndjson', '--out', 'gone/r.json']);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^synod: gone\/r\.json: The file cannot be written: .*\n$/);
+    expect(stderr).toMatch(/^synod: gone\/r\.json: Cannot write the file: .*\n$/);
     expect(existsSync(join(folder, 'gone'))).toBe(false);
     expect(readdirSync(folder).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });

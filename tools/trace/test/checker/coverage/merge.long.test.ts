@@ -52,12 +52,12 @@ describe('a report that cannot be merged', () => {
     [
       'because it is for another graph',
       async () => ({ ...(await good()), graph: 'f'.repeat(64) }),
-      /another graph than lamp/,
+      /a different graph than lamp/,
     ],
     ['because it has another version', async () => ({ ...(await good()), coverage: 2 }), /version 2/],
     ['because it is not a report', () => ({ some: 'thing' }), /not a coverage report/],
     ['because it is not an object', () => [1], /not a coverage report/],
-    ['because it is a trace', () => '{"trace":1}\n{"action":"On"}\n', /traces stand before --merge/],
+    ['because it is a trace', () => '{"trace":1}\n{"action":"On"}\n', /List traces before --merge/],
     ['because it is empty', () => '', /not a JSON object/],
     [
       'because a set is too short',
@@ -88,7 +88,7 @@ describe('a report that cannot be merged', () => {
 
   it('because it is missing exits with 2', slow, async () => {
     const { status, stderr } = await coverage(['--merge', 'gone.json']);
-    expect(stderr).toMatch(/^synod: gone\.json: The report cannot be read: [^\n]*\n$/);
+    expect(stderr).toMatch(/^synod: gone\.json: Cannot read the report: [^\n]*\n$/);
     expect(status).toBe(2);
   });
 
@@ -112,7 +112,7 @@ describe('a report that cannot be merged', () => {
     };
     write('empty.json', JSON.stringify(empty));
     const { status, stdout, stderr } = await coverage(['--merge', 'empty.json']);
-    expect(stderr).toBe('synod: the reports have no traces: a suite without traces covers nothing\n');
+    expect(stderr).toBe('synod: the reports contain no traces, so there is no coverage to measure\n');
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
 });

@@ -52,5 +52,5 @@ export const mixed: CoverageReport = {
     actionsTaken: ['Ask', 'Vote'],
     actionsPerhaps: ['Crash'],
   },
-  warnings: ['it is not known whether the graph is whole'],
+  warnings: ['the graph may be incomplete'],
 };

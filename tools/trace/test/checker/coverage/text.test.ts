@@ -8,26 +8,26 @@ const text = (report = mixed, all = false): string => coverageText(report, all, 
 describe('the text report', () => {
   it('lists totals, uncovered actions, per-action counts, behaviours to missing steps, and traces', () => {
     expect(text()).toBe(`\
-commit.dot  total  taken     %  perhaps
-actions         4      2  50.0        1
-steps       1,200    289  24.0       12
-states          9      3  33.3        0
+commit.dot   total  covered     %  possibly
+actions          4        2  50.0         1
+transitions  1,200      289  24.0        12
+states           9        3  33.3         0
 
-actions never taken: Abort
-actions perhaps taken: Crash
+actions not covered: Abort
+actions possibly covered: Crash
 
-action  steps  taken     %  perhaps
-Abort     200      0   0.0        0  never taken
-Crash     100      0   0.0       12  perhaps taken
-Vote      300      0   0.0        0  taken, not known which step
-Ask       600    289  48.1        0
+action  transitions  covered     %  possibly
+Abort           200        0   0.0         0  not covered
+Crash           100        0   0.0        12  possibly covered
+Vote            300        0   0.0         0  covered, transition unknown
+Ask             600      289  48.1         0
 
-for each action, the shortest way to a step not yet taken
+shortest path to an uncovered transition of each action
   Ask(p2)
-  Ask(p1) → Crash(p1)  (perhaps taken)
+  Ask(p1) → Crash(p1)  (possibly covered)
   Ask(p1) → Vote(p1, no) → Abort
 
-5 traces: 3 conform, 1 diverges, 1 could not be judged; 2 of those that conform add no new step`);
+5 traces: 3 conform, 1 diverges, 1 inconclusive; 2 conforming traces add no coverage`);
   });
 
   it('omits empty sections at full coverage', () => {
@@ -42,13 +42,13 @@ for each action, the shortest way to a step not yet taken
       traces: [coveredTrace('a.ndjson', { fresh: 3 })],
     };
     expect(text(full)).toBe(`\
-commit.dot  total  taken      %  perhaps
-actions         3      3  100.0        0
-steps           3      3  100.0        0
-states          3      3  100.0        0
+commit.dot   total  covered      %  possibly
+actions          3        3  100.0         0
+transitions      3        3  100.0         0
+states           3        3  100.0         0
 
-action  steps  taken      %  perhaps
-Ask         3      3  100.0        0
+action  transitions  covered      %  possibly
+Ask               3        3  100.0         0
 
 1 trace: 1 conforms`);
   });
@@ -63,12 +63,12 @@ Ask         3      3  100.0        0
       perhaps: false,
     }));
     const behaviours = (all: boolean): string[] => {
-      const [, after = ''] = text({ ...mixed, missing }, all).split('not yet taken\n');
+      const [, after = ''] = text({ ...mixed, missing }, all).split('transition of each action\n');
       return after.slice(0, after.indexOf('\n\n')).split('\n');
     };
     const truncated = behaviours(false);
     expect(truncated.length).toBeLessThanOrEqual(11);
-    expect(truncated.at(-1)).toMatch(/^ {2}and \d more: --all shows them$/);
+    expect(truncated.at(-1)).toMatch(/^ {2}and \d more \(use --all to show them\)$/);
     const full = behaviours(true);
     expect(Math.max(...full.map((line) => line.length))).toBeLessThanOrEqual(100);
     for (const { behaviour } of missing) {

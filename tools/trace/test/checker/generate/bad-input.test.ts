@@ -25,34 +25,38 @@ describe('bad input exits with 2 and a one-line error', () => {
     [
       'no graph',
       ['--cover', 'steps'],
-      /^say which specification is meant: give --model NAME .* --graph FILE .* or --spec FILE/,
+      /^no specification given: use --spec FILE.* --graph FILE .* or --model NAME/,
     ],
-    ['a model and a graph', [...line, '--model', 'MCPaxosTiny'], 'give either --model or --graph, not both'],
+    [
+      'a model and a graph',
+      [...line, '--model', 'MCPaxosTiny'],
+      'specify either --model or --graph, not both',
+    ],
     ['an unknown model', ['--cover', 'steps', '--model', 'MCPaxosTinny'], /did you mean MCPaxosTiny\?$/],
     [
       'a model without an export',
       ['--cover', 'steps', '--model', 'MCPaxosSmall'],
-      'the export of MCPaxosSmall does not come with synod: let TLC write it with "synod export MCPaxosSmall --out DIR", then give --graph DIR/MCPaxosSmall instead of --model',
+      'the export of MCPaxosSmall is not bundled; create it with "synod export MCPaxosSmall --out DIR", then use --graph DIR/MCPaxosSmall instead of --model',
     ],
     [
       'a module for a bundled model',
       ['--cover', 'steps', '--model', 'MCPaxosTiny', '--spec', 'A.tla'],
-      /are for a specification of your own/,
+      /cannot be used with --model/,
     ],
     ['a missing graph', ['--graph', 'gone.dot', '--cover', 'steps'], /^gone\.dot: /],
     ['a trace given as the graph', ['--graph', 'trace.ndjson', '--cover', 'steps'], /^trace\.ndjson/],
     [
       'a graph without steps',
       ['--graph', 'still.dot', '--cover', 'states'],
-      'still.dot: nothing can be generated: the graph has no steps',
+      'still.dot: cannot generate behaviours: the graph has no transitions',
     ],
     [
       'a graph whose steps cannot be reached',
       ['--graph', 'stuck.dot', '--cover', 'steps'],
-      'stuck.dot: nothing can be generated: no step begins in an initial state of the graph',
+      'stuck.dot: cannot generate behaviours: no initial state of the graph has an outgoing transition',
     ],
-    ['a length of zero', [...line, '--max-length', '0'], /--max-length.* a whole number from 1 up/],
-    ['a fractional length', [...line, '--max-length', '1.5'], /--max-length.* a whole number from 1 up/],
+    ['a length of zero', [...line, '--max-length', '0'], /--max-length.* a positive integer/],
+    ['a fractional length', [...line, '--max-length', '1.5'], /--max-length.* a positive integer/],
     [
       'an invalid --observe',
       [...line, '--out', 'new', '--observe', 'some'],
@@ -61,22 +65,22 @@ describe('bad input exits with 2 and a one-line error', () => {
     [
       '--observe without --out',
       [...line, '--observe', 'all'],
-      '--observe says what traces have: name the folder for them with --out',
+      '--observe requires --out: it selects the variables in the written traces',
     ],
     [
       'a non-empty output directory',
       [...line, '--out', 'used'],
-      'used: the folder must be new or empty, and notes.txt is in it: name another one with --out, or remove it',
+      'used: the directory must be new or empty, but it contains notes.txt; remove it, or choose another with --out',
     ],
     [
       'a file as the output directory',
       [...line, '--out', 'line.dot'],
-      'line.dot: --out takes a folder, and this is a file',
+      'line.dot: --out must be a directory, but this is a file',
     ],
     [
       'an output directory below a file',
       [...line, '--out', 'line.dot/new'],
-      /^line\.dot\/new: The folder cannot be written: ENOTDIR/,
+      /^line\.dot\/new: Cannot write to the directory: ENOTDIR/,
     ],
   ])('%s', slow, async (_, args, message) => {
     const before = files('.');

@@ -121,7 +121,7 @@ describe('synod generate', () => {
     );
     expect(status).toBe(0);
     expect(stdout).toContain(
-      'no behaviour with 2 steps reaches these steps:\n  C from state 2 to 3, which needs 3\n',
+      'transitions not reachable within 2 steps:\n  C from state 2 to 3 (needs 3 steps)\n',
     );
     const json = await run(
       'generate',

@@ -30,7 +30,7 @@ describe('synod graph', () => {
     expect(run.status, run.stderr).toBe(0);
     expect(run.stdout.split('\n')).toHaveLength(1 + 6 + 13 + 1);
     expect(run.stderr).toMatch(
-      /^synod: warning: .*ConST-tlc173\.out: which states are initial is not in the file.*\n$/,
+      /^synod: warning: .*ConST-tlc173\.out: the file does not identify the initial states.*\n$/,
     );
   });
 
@@ -45,9 +45,7 @@ describe('synod graph', () => {
     expect(compressed.stdout.toString().split('\n')).toHaveLength(direct.split('\n').length);
     const truncated = spawnSync(process.execPath, [main, 'graph', '-'], { input: bytes.subarray(0, 900) });
     expect(truncated.status).toBe(2);
-    expect(truncated.stderr.toString()).toBe(
-      'synod: standard input: The gzip file ends too early: it was cut.\n',
-    );
+    expect(truncated.stderr.toString()).toBe('synod: standard input: The gzip file is truncated.\n');
   });
 
   it('replaces the output file through a symlink, and writes to a device', slow, async () => {
@@ -102,44 +100,44 @@ describe('synod graph reports a one-line error for', () => {
     [
       'a misspelled format',
       [paxosOne, '--to', 'jsn'],
-      /there is no format jsn, did you mean json\? \(ndjson, json, itf, dot\)/,
+      /unknown format jsn, did you mean json\? \(ndjson, json, itf, dot\)/,
     ],
-    ['an unknown format', [paxosOne, '--to', 'svg'], /there is no format svg \(ndjson/],
+    ['an unknown format', [paxosOne, '--to', 'svg'], /unknown format svg \(ndjson/],
     ['no file', [], /missing required argument 'file'/],
-    ['a missing file', ['nowhere.dot'], /nowhere\.dot: There is no such file/],
+    ['a missing file', ['nowhere.dot'], /nowhere\.dot: No such file/],
     [
       'an unknown kind of file',
       [join(root, 'LICENSE')],
-      /LICENSE: This is not a graph or an error trace in a known format/,
+      /LICENSE: This is not a state graph or an error trace in a known format/,
     ],
-    ['a graph as a trace', [paxosOne, '--to', 'itf'], /MCPaxosOne: A graph is not a trace.*--path/],
+    ['a graph as a trace', [paxosOne, '--to', 'itf'], /MCPaxosOne: An ITF file holds a single trace.*--path/],
     [
       'an unknown state',
       [paxosOne, '--to', 'itf', '--path', '25'],
-      /no state 25; states are numbered from 0 to 24/,
+      /state 25 does not exist; states are numbered from 0 to 24/,
     ],
     [
       'a path without steps',
       [fixture('Val-tlc174.dump'), '--to', 'itf', '--path', '1'],
-      /does not have the steps/,
+      /does not contain transitions/,
     ],
     [
       'a path without initial states',
       [fixture('ConST-tlc173.out'), '--to', 'itf', '--path', '1'],
-      /does not say which states are initial/,
+      /does not identify the initial states/,
     ],
-    ['--path without --to itf', [paxosOne, '--path', '3'], /--path goes with --to itf/],
-    ['--json without --stats', [paxosOne, '--json'], /--json is for the figures of --stats/],
+    ['--path without --to itf', [paxosOne, '--path', '3'], /--path requires --to itf/],
+    ['--json without --stats', [paxosOne, '--json'], /--json requires --stats/],
     [
       'a graph and statistics both on standard output',
       [paxosOne, '--stats', '--to', 'dot'],
-      /give the graph a file with --out/,
+      /use --out to write the graph to a file/,
     ],
-    ['a directory as the output file', [paxosOne, '--out', root], /The file cannot be written: EISDIR/],
+    ['a directory as the output file', [paxosOne, '--out', root], /Cannot write the file: EISDIR/],
     [
       'a missing output directory',
       [paxosOne, '--out', '/nowhere/graph'],
-      /\/nowhere\/graph: The file cannot be written: ENOENT/,
+      /\/nowhere\/graph: Cannot write the file: ENOENT/,
     ],
   ])('%s', slow, async (_, args, message) => {
     const run = await synod(['graph', ...args]);

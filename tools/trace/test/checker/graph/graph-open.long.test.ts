@@ -105,12 +105,12 @@ describe('an export directory', () => {
     const dot = gunzipSync(readFileSync(join(exportOf('MCPaxosOne'), 'steps.dot.gz'))).toString();
     file(manifest, 'manifest.json');
     const steps = file(gzipSync(dot.replace('a1 :> 0', 'a1 :> 7')), 'steps.dot.gz');
-    expect(await openError(steps)).toMatch(/steps\.dot\.gz: .*not what TLC wrote/);
-    expect(await openError(folder)).toMatch(/steps\.dot\.gz: .*not what TLC wrote/);
-    expect(await openError(steps, { log: 'x' })).toMatch(/--tlc-output is of no use here/);
+    expect(await openError(steps)).toMatch(/steps\.dot\.gz: .*modified after TLC wrote it/);
+    expect(await openError(folder)).toMatch(/steps\.dot\.gz: .*modified after TLC wrote it/);
+    expect(await openError(steps, { log: 'x' })).toMatch(/--tlc-output does not apply here/);
     rmSync(join(folder, 'manifest.json'));
     rmSync(steps);
-    expect(await openError(folder)).toMatch(/manifest\.json: there is no export here/);
+    expect(await openError(folder)).toMatch(/manifest\.json: no export found/);
   });
 });
 
@@ -135,9 +135,9 @@ describe("TLC's console output", () => {
   });
 
   it.each([
-    ['Dup', /no error trace in it, as TLC found no error/],
-    ['Assume', /no error trace in it \(Assumption line 14/],
-    ['Parse', /no error trace in it \(\*\*\*Parse Error\*\*\*\)/],
+    ['Dup', /without an error trace, because TLC found no error/],
+    ['Assume', /without an error trace \(Assumption line 14/],
+    ['Parse', /without an error trace \(\*\*\*Parse Error\*\*\*\)/],
   ])('for %s has no error trace', async (name, message) => {
     expect(await openError(join(outputs, `${name}.txt`))).toMatch(message);
   });
@@ -173,49 +173,49 @@ describe('the output of the TLC run', () => {
   });
 
   it.each([
-    ['a different state count', () => tlcOutput(sixStates.replace('6', '7')), /6 states, TLC counted 7/],
+    ['a different state count', () => tlcOutput(sixStates.replace('6', '7')), /6 states, but TLC counted 7/],
     [
       'a different transition count',
       () => tlcOutput(sixStates.replace('14', '15')),
-      /TLC counted 15.*If the model has constraints, name its cfg/,
+      /TLC counted 15.*If the model has constraints, pass its cfg/,
     ],
     [
       'an error',
       () => join(outputs, 'Inv.txt'),
-      /Inv\.txt: TLC ended with an error \(Invariant .* is violated\)/,
+      /Inv\.txt: TLC failed with an error \(Invariant .* is violated\)/,
     ],
     [
       'states left on the queue',
       () => tlcOutput(sixStates.replace('0 states', '3 states')),
       /TLC stopped with 3 states left/,
     ],
-    ['an unfinished run', () => tlcOutput(sixStates, { end: '' }), /TLC did not say that it finished/],
-    ['not TLC output', () => file('hello\n', 'hello'), /hello: This is not the output of a run of TLC/],
-    ['no file', () => join(folder, 'nowhere'), /nowhere: There is no such file/],
+    ['an unfinished run', () => tlcOutput(sixStates, { end: '' }), /TLC did not report that it finished/],
+    ['not TLC output', () => file('hello\n', 'hello'), /hello: This is not the output of a TLC run/],
+    ['no file', () => join(folder, 'nowhere'), /nowhere: No such file/],
   ])('does not confirm completeness: %s', async (_, createFile, message) => {
     expect(await openError(graph(), { log: createFile() })).toMatch(message);
   });
 
   it('is rejected for inputs that do not need it', async () => {
     expect(await openError(join(fixtures, 'BadL.json'), { log: tlcOutput(sixStates) })).toMatch(
-      /--tlc-output is of no use/,
+      /--tlc-output does not apply/,
     );
     expect(await openError(join(outputs, 'Inv.txt'), { log: tlcOutput(sixStates) })).toMatch(
-      /--tlc-output is of no use/,
+      /--tlc-output does not apply/,
     );
     const synodGraph = file(ndjson(await openGraph(graph())), 'own.ndjson');
-    expect(await openError(synodGraph, { log: tlcOutput(sixStates) })).toMatch(/--tlc-output is of no use/);
-    expect(await openError(synodGraph, { cfg: join(fixtures, 'ConL.cfg') })).toMatch(/--cfg is of no use/);
-    expect(await openError(synodGraph, { variables: ['x', 'o'] })).toMatch(/--variables is of no use/);
+    expect(await openError(synodGraph, { log: tlcOutput(sixStates) })).toMatch(/--tlc-output does not apply/);
+    expect(await openError(synodGraph, { cfg: join(fixtures, 'ConL.cfg') })).toMatch(/--cfg does not apply/);
+    expect(await openError(synodGraph, { variables: ['x', 'o'] })).toMatch(/--variables does not apply/);
   });
 });
 
 describe('the cfg file', () => {
   it.each([
-    ['ConS-tlc174.dot', 'ConS.cfg', /ConS\.cfg:\d+:\d+: With SYMMETRY Sym/],
-    ['ConV-tlchead.dot', 'ConV.cfg', /ConV\.cfg:\d+:\d+: With VIEW Vw/],
-    ['Val-tlc174.dump', 'ConV.cfg', /With VIEW Vw/],
-    ['ConST-tlc173.out', 'ConS.cfg', /With SYMMETRY Sym/],
+    ['ConS-tlc174.dot', 'ConS.cfg', /ConS\.cfg:\d+:\d+: SYMMETRY Sym merges/],
+    ['ConV-tlchead.dot', 'ConV.cfg', /ConV\.cfg:\d+:\d+: VIEW Vw merges/],
+    ['Val-tlc174.dump', 'ConV.cfg', /VIEW Vw merges/],
+    ['ConST-tlc173.out', 'ConS.cfg', /SYMMETRY Sym merges/],
   ])('reveals that %s is not exact', async (name, cfg, message) => {
     expect(await openError(join(fixtures, name), { cfg: join(fixtures, cfg) })).toMatch(message);
   });
@@ -236,13 +236,15 @@ describe('the cfg file', () => {
 
   it('reveals that an error trace shows an ALIAS instead of the variables', async () => {
     const cfg = file('INIT Init\nNEXT Next\nALIAS A1\n', 'A.cfg');
-    expect(await openError(join(fixtures, 'BadA.json'), { cfg })).toMatch(/A\.cfg:3:7: With ALIAS A1/);
-    expect(await openError(join(outputs, 'Inv.tool'), { cfg })).toMatch(/With ALIAS A1/);
+    expect(await openError(join(fixtures, 'BadA.json'), { cfg })).toMatch(/A\.cfg:3:7: ALIAS A1 replaces/);
+    expect(await openError(join(outputs, 'Inv.tool'), { cfg })).toMatch(/ALIAS A1 replaces/);
   });
 
   it('is rejected if it cannot be parsed', async () => {
     const cfg = file('INTI Init\n', 'B.cfg');
-    expect(await openError(join(fixtures, 'BadA.json'), { cfg })).toMatch(/B\.cfg:1:1: Expected a keyword/);
+    expect(await openError(join(fixtures, 'BadA.json'), { cfg })).toMatch(
+      /B\.cfg:1:1: Expected a cfg keyword/,
+    );
   });
 });
 
@@ -250,17 +252,13 @@ describe('an unreadable file', () => {
   it.each([
     ['an empty file', () => file(''), /file: The file is empty/],
     ['an empty gzip', () => file(gzipSync('')), /file: The file is empty/],
-    [
-      'a truncated gzip',
-      () => file(gzipSync(fixture('ConL-tlc174.dot')).subarray(0, 300)),
-      /ends too early: it was cut/,
-    ],
+    ['a truncated gzip', () => file(gzipSync(fixture('ConL-tlc174.dot')).subarray(0, 300)), /is truncated/],
     [
       'invalid UTF-8',
       () => file(Buffer.concat([Buffer.from('State 1:\nx = "'), Buffer.from([0xe9]), Buffer.from('"\n\n')])),
-      /not UTF-8/,
+      /Invalid UTF-8/,
     ],
-    ['a missing file', () => join(folder, 'nowhere'), /nowhere: There is no such file/],
+    ['a missing file', () => join(folder, 'nowhere'), /nowhere: No such file/],
   ])('%s', async (_, createFile, message) => {
     expect(await openError(createFile())).toMatch(message);
   });

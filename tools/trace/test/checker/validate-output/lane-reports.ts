@@ -77,13 +77,13 @@ export const twoCuts: TraceReport = {
         next: [
           disabledAction(
             a1[2] as EventReport,
-            'Phase1b is possible in this state, but not with these parameters',
+            'Phase1b is enabled in this state, but not with these parameters',
             83,
             'm.bal > maxBal[a]',
           ),
           disabledAction(
             p0[2] as EventReport,
-            'Phase2a is not possible in this state',
+            'Phase2a is not enabled in this state',
             96,
             '~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b',
           ),
@@ -98,7 +98,7 @@ export const twoCuts: TraceReport = {
         next: [
           disabledAction(
             a1[1] as EventReport,
-            'Phase2b is not possible in this state',
+            'Phase2b is not enabled in this state',
             117,
             'm.bal >= maxBal[a]',
           ),
@@ -153,7 +153,7 @@ export function longLanes(length = 1000): TraceReport {
           next: next.map((unmatched) =>
             disabledAction(
               unmatched,
-              'Increment is not possible in this state',
+              'Increment is not enabled in this state',
               12,
               'counter[p] < Limit',
               'Counters.tla',

@@ -52,9 +52,9 @@ describe('the JUnit report', () => {
     expect(lines[3]).toBe('    <testcase classname="synod.validate" name="good.ndjson" time="0.120">');
     expect(lines[4]).toContain('<system-err>good.ndjson: the parameters of Send');
     expect(lines[7]).toBe(
-      '      <failure message="trace.ndjson:6: Phase2b(a1) does not lead to the state that was logged here (4 of 6 events match)">trace.ndjson:6: Phase2b(a1) does not lead to the state that was logged here (4 of 6 events match)',
+      '      <failure message="trace.ndjson:6: Phase2b(a1) does not lead to the logged state (4 of 6 events match)">trace.ndjson:6: Phase2b(a1) does not lead to the logged state (4 of 6 events match)',
     );
-    expect(xml).toContain('      maxBal[a1]: the trace says 1, the specification has 0\n');
+    expect(xml).toContain('      maxBal[a1]: the trace has 1, the specification has 0\n');
     expect(xml).toContain(
       '<error message="the frontier has more than 1000 states after line 412: raise --max-frontier"/>',
     );
@@ -71,27 +71,27 @@ describe('the JUnit report', () => {
 describe('GitHub annotations', () => {
   it('show a divergence at its line, with the full explanation on one line', () => {
     expect(annotations([reports.action])).toEqual([
-      '::error file=trace.ndjson,line=2,title=Paxos%3A action not possible::trace.ndjson:2: Paxos does not allow Phase1b(a1) here (0 of 2 events match)%0A' +
-        '  action not possible: Phase1b is not possible in this state%0A' +
+      '::error file=trace.ndjson,line=2,title=Paxos%3A disabled action::trace.ndjson:2: Paxos does not allow Phase1b(a1) here (0 of 2 events match)%0A' +
+        '  disabled action: Phase1b is not enabled in this state%0A' +
         '  false: \\E m \\in msgs : m.type = "1a"  (msgs is empty)  at specs/Paxos.tla:81%0A' +
         '      a: a1%0A' +
-        '  is a line missing?%0A' +
-        '      if the log lacks a step Phase1a(0) before trace.ndjson:2, the whole trace conforms%0A' +
-        '      if Phase1a is an action that is never logged (hidden), the whole trace conforms',
+        '  missing event?%0A' +
+        '      if Phase1a(0) is inserted before trace.ndjson:2, the whole trace conforms%0A' +
+        '      if Phase1a is declared hidden (never logged), the whole trace conforms',
     ]);
   });
 
   it('show inconclusive results and warnings', () => {
     expect(annotations([reports.conforming, reports.inconclusive])).toEqual([
-      '::warning file=good.ndjson,title=Paxos%3A some values could not be compared::good.ndjson: the parameters of Send could not be compared: give --spec FILE.tla',
-      '::error file=long.ndjson,title=Paxos%3A could not tell::long.ndjson: the frontier has more than 1000 states after line 412: raise --max-frontier',
-      '::warning file=long.ndjson,title=Paxos%3A some values could not be compared::long.ndjson:801: the last line is cut off and was left out',
+      '::warning file=good.ndjson,title=Paxos%3A some values could not be compared::good.ndjson: the parameters of Send were not compared; pass --spec FILE.tla',
+      '::error file=long.ndjson,title=Paxos%3A inconclusive::long.ndjson: the frontier has more than 1000 states after line 412: raise --max-frontier',
+      '::warning file=long.ndjson,title=Paxos%3A some values could not be compared::long.ndjson:801: skipped the truncated last line',
     ]);
   });
 
   it('show an initial state mismatch at the first line', () => {
     expect(annotations([reports.init])[0]).toMatch(
-      /^::error file=trace\.ndjson,line=1,title=Paxos%3A initial state not possible::/,
+      /^::error file=trace\.ndjson,line=1,title=Paxos%3A initial state mismatch::/,
     );
   });
 

@@ -53,7 +53,7 @@ export const conforming: TraceReport = {
   verdict: 'conforms',
   events: 12,
   matched: 12,
-  warnings: ['the parameters of Send could not be compared: give --spec FILE.tla'],
+  warnings: ['the parameters of Send were not compared; pass --spec FILE.tla'],
 };
 
 export const conformingModel: TraceReport = {
@@ -95,7 +95,7 @@ export const observation: TraceReport = {
           {
             event: wrongVote,
             kind: 'observation',
-            message: 'Phase2b(a1) is possible in this state, but does not lead to the logged state',
+            message: 'Phase2b(a1) is enabled in this state, but does not lead to the logged state',
             conjuncts: [
               {
                 text: "maxBal' = [maxBal EXCEPT ![a] = m.bal]",
@@ -154,7 +154,7 @@ export const action: TraceReport = {
           {
             event: early,
             kind: 'action',
-            message: 'Phase1b is not possible in this state',
+            message: 'Phase1b is not enabled in this state',
             conjuncts: [
               {
                 text: '\\E m \\in msgs : m.type = "1a"',
@@ -211,7 +211,7 @@ export const parameters: TraceReport = {
           {
             event: otherValue,
             kind: 'parameters',
-            message: 'Phase2a is possible in any of the 14 states, but not with these parameters',
+            message: 'Phase2a is enabled in at least one of the 14 states, but not with these parameters',
             conjuncts: [],
             possible: ['Phase2a(0, v1)', 'Phase2a(0, v2)'],
           },
@@ -243,7 +243,7 @@ export const init: TraceReport = {
           {
             event: opening[0] as EventReport,
             kind: 'init',
-            message: 'no initial state has the values that "init" gives',
+            message: 'no initial state matches the values in "init"',
             conjuncts: [],
             possible: [],
             nearest: {
@@ -277,5 +277,5 @@ export const inconclusive: TraceReport = {
   reason: 'the frontier has more than 1000 states after line 412: raise --max-frontier',
   events: 800,
   matched: 411,
-  warnings: ['long.ndjson:801: the last line is cut off and was left out'],
+  warnings: ['long.ndjson:801: skipped the truncated last line'],
 };

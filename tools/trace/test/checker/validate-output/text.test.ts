@@ -40,7 +40,7 @@ describe('the terminal report', () => {
   it('describes a divergence that has no details', () => {
     const { divergence: _, ...bare } = reports.observation;
     expect(reportText([bare], plain).split('\n')[0]).toBe(
-      'trace.ndjson: Paxos does not allow this execution (4 of 6 events match)',
+      'trace.ndjson: the trace does not conform to Paxos (4 of 6 events match)',
     );
   });
 
@@ -54,7 +54,7 @@ describe('the terminal report', () => {
     const lines = text.split('\n').filter((line) => line.includes('longest prefix'));
     expect(lines).toHaveLength(2 + 5 + 1);
     expect(lines.slice(-2)).toEqual([
-      '  longest prefix 7 of 120: 6 events (a1 1, a2 2, p0 3), then not Phase2b(a1)',
+      '  longest prefix 7 of 120: 6 events (a1 1, a2 2, p0 3), cannot continue with Phase2b(a1)',
       '  and 113 more longest prefixes',
     ]);
   });
@@ -82,7 +82,7 @@ describe('the terminal report', () => {
       prefixes: [{ matched: 0, cut: [0], states: [], stateCount: 0, enabled: [], next }],
     };
     expect(reportText([{ ...reports.observation, divergence }], plain)).toMatch(
-      /^trace.ndjson:6: Paxos cannot be in the state that was logged here \(4 of 6 events match\)\n/,
+      /^trace.ndjson:6: Paxos cannot be in the logged state here \(4 of 6 events match\)\n/,
     );
   });
 });
@@ -161,11 +161,9 @@ describe('the lanes', () => {
 describe('standard error', () => {
   it('has every warning, naming its file once', () => {
     expect(warningLines(reports.conforming)).toEqual([
-      'good.ndjson: the parameters of Send could not be compared: give --spec FILE.tla',
+      'good.ndjson: the parameters of Send were not compared; pass --spec FILE.tla',
     ]);
-    expect(warningLines(reports.inconclusive)).toEqual([
-      'long.ndjson:801: the last line is cut off and was left out',
-    ]);
+    expect(warningLines(reports.inconclusive)).toEqual(['long.ndjson:801: skipped the truncated last line']);
     expect(warningLines(hostile)[0]).not.toContain('\n');
   });
 

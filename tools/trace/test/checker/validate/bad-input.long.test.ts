@@ -19,57 +19,57 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'a bad line',
     [total, step, '{"action":"Phase1b","params":{"a":"a1"}', step],
-    ':3: this line is not JSON, or it was cut: a trace has one JSON object a line.',
+    ':3: this line is not JSON, or it is truncated; expected one JSON object per line.',
   ],
   [
     'an unknown action',
     [total, step, '{"action":"Phase1B"}'],
-    ':3: action: MCPaxosTiny has no action Phase1B (did you mean Phase1b?); it has Phase1a, Phase2a, Phase1b, Phase2b.',
+    ':3: action: MCPaxosTiny has no action Phase1B (did you mean Phase1b?); its actions are Phase1a, Phase2a, Phase1b, Phase2b.',
   ],
   [
     'an unknown hidden action',
     [header('"hidden":["Phase1a","Timeout"]'), step],
-    ':1: hidden[1]: MCPaxosTiny has no action Timeout; it has Phase1a, Phase2a, Phase1b, Phase2b.',
+    ':1: hidden[1]: MCPaxosTiny has no action Timeout; its actions are Phase1a, Phase2a, Phase1b, Phase2b.',
   ],
   [
     'a variable that the specification does not have',
     [total, '{"action":"Phase1a","state":{"maxBall":{"a1":0}}}'],
-    ':2: state.maxBall: MCPaxosTiny has no variable maxBall (did you mean maxBal?); it has maxBal, maxVBal, maxVal, msgs.',
+    ':2: state.maxBall: MCPaxosTiny has no variable maxBall (did you mean maxBal?); its variables are maxBal, maxVBal, maxVal, msgs.',
   ],
   [
     'an unknown variable in init',
     [header('"init":{"msg":{"#set":[]}}'), step],
-    ':1: init.msg: MCPaxosTiny has no variable msg (did you mean msgs?); it has maxBal, maxVBal, maxVal, msgs.',
+    ':1: init.msg: MCPaxosTiny has no variable msg (did you mean msgs?); its variables are maxBal, maxVBal, maxVal, msgs.',
   ],
   [
     'an unknown parameter',
     [total, '{"action":"Phase1b","params":{"acc":"a1"}}'],
-    ':2: params.acc: Phase1b has no parameter acc (did you mean a?); it has a.',
+    ':2: params.acc: Phase1b has no parameter acc (did you mean a?); its parameters are a.',
   ],
   [
     'too many parameters',
     [total, '{"action":"Phase1b","params":["a1",0]}'],
-    ':2: params: Phase1b has 1 parameter, and 2 are given; give all of them, or some by name.',
+    ':2: params: Phase1b takes 1 parameter, got 2. List all of them, or pass some by name.',
   ],
   [
     'an unknown operator',
     [total, '{"state":{"maxBal":{}},"derived":{"choosen":{"#set":[]}}}'],
-    ':2: derived.choosen: MCPaxosTiny has no operator choosen without arguments (did you mean chosen?).',
+    ':2: derived.choosen: MCPaxosTiny has no parameterless operator choosen (did you mean chosen?).',
   ],
   [
     'an unknown constant',
     [header('"constants":{"Acceptors":["a1"]}'), step],
-    ':1: constants.Acceptors: Paxos has no constant Acceptors (did you mean Acceptor?); it has Value, Acceptor, Quorum, Ballot, None.',
+    ':1: constants.Acceptors: Paxos has no constant Acceptors (did you mean Acceptor?); its constants are Value, Acceptor, Quorum, Ballot, None.',
   ],
   [
     'constants of another model',
     [header('"constants":{"Value":["v1","v2","v3"]}'), step],
-    ':1: constants.Value: the trace has {v1, v2, v3}, and MCPaxosTiny has {v1, v2}: choose the model it was recorded for, or --engine model, which takes the constants of the trace.',
+    ':1: constants.Value: the trace has {v1, v2, v3}, but MCPaxosTiny has {v1, v2}. Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace.',
   ],
   [
     'a gap in seq',
     [total, eventWith('{"process":"p","seq":0}'), eventWith('{"process":"p","seq":2}')],
-    ':3: seq: process p goes from 0 (line 2) to 2; expected is 1, for a log is numbered from 0 without gaps or repeats.',
+    ':3: seq: process p jumps from 0 (line 2) to 2; expected 1. Events are numbered from 0, without gaps or duplicates.',
   ],
   [
     'a repeat in seq',
@@ -78,7 +78,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
       eventWith('{"process":"p","seq":0,"clock":{"p":1}}'),
       eventWith('{"process":"p","seq":0,"clock":{"p":2}}'),
     ],
-    ':3: seq: process p has 0 twice; expected is 1, for a log is numbered from 0 without gaps or repeats.',
+    ':3: seq: process p repeats 0; expected 1. Events are numbered from 0, without gaps or duplicates.',
   ],
   [
     'clocks that contradict each other',
@@ -87,7 +87,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
       eventWith('{"process":"p","seq":0,"clock":{"p":1,"q":1}}'),
       eventWith('{"process":"q","seq":0,"clock":{"p":1,"q":1}}'),
     ],
-    ':2: this event and event 0 of q each come before the other, by what clock and seq say: correct them.',
+    ':2: this event and event 0 of q each precede the other according to clock and seq. Correct these fields.',
   ],
   [
     'a clock that does not increase',
@@ -96,7 +96,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
       eventWith('{"process":"p","seq":0,"clock":{"p":1}}'),
       eventWith('{"process":"p","seq":1,"clock":{"p":1}}'),
     ],
-    ':3: clock: the own entry of process p is 1 at seq 1, and 1 at seq 0 (line 2): it must rise with every event.',
+    ":3: clock: process p's own entry is 1 at seq 1, after 1 at seq 0 (line 2); it must increase with every event.",
   ],
   [
     'an event without a clock',
@@ -111,19 +111,19 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'another format version',
     ['{"trace":2,"spec":"Paxos"}', step],
-    ':1: trace: this is format version 2; this program reads 1.',
+    ':1: trace: unsupported format version 2; expected 1.',
   ],
   [
     'a module that does not match the model',
     ['{"trace":1,"spec":"Voting","model":"MCPaxosTiny"}', step],
-    ':1: spec: this trace is one of Voting, but is checked against Paxos: name the model or the graph of Voting.',
+    ':1: spec: the trace is for Voting, but is being validated against Paxos. Pass a model or a graph of Voting.',
   ],
   [
     'an empty event',
     [total, step, '{"process":"p","meta":{"host":"h1"}}'],
-    ':3: there is nothing in this event: it needs at least one of "action", "state" and "derived", not empty.',
+    ':3: the event is empty: it needs a non-empty "action", "state" or "derived".',
   ],
-  ['no events', [total], ': the trace has no events: a check that compared nothing proves nothing.'],
+  ['no events', [total], ': the trace has no events, so there is nothing to validate.'],
   ['an empty file', '', ': The file is empty.'],
   [
     'a line of 100 MB',
@@ -132,7 +132,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
       Buffer.alloc(100_000_000, 'x'),
       Buffer.from('"}\n'),
     ]),
-    ':2: this line is longer than 16 MiB: a trace has one event a line.',
+    ':2: this line is longer than 16 MiB; expected one event per line.',
   ],
   [
     'invalid UTF-8',
@@ -141,32 +141,32 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
       Buffer.from([0xff, 0xfe]),
       Buffer.from('"}\n'),
     ]),
-    ':3: this line is not UTF-8: a trace is UTF-8 text, one JSON object a line, not compressed.',
+    ':3: this line is not valid UTF-8; expected uncompressed text with one JSON object per line.',
   ],
   [
     'a truncated gzip file',
     gzipSync(`${total}\n${`${step}\n`.repeat(1000)}`).subarray(0, 60),
-    ': The gzip file ends too early: it was cut. Copy or export it again.',
+    ': The gzip file is truncated. Copy or export it again.',
   ],
   [
     'a file that is not a trace',
     ['# A README'],
-    ': this is not an execution: expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.',
+    ': unrecognized format; expected a trace that starts with {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace written by TLC with -dumpTrace json.',
   ],
   [
     'no specification',
     ['{"trace":1,"spec":"Paxos"}', step],
-    ': say which specification this trace is for: give --model NAME for a bundled model ("synod models" lists them), --graph FILE for an export of TLC, or --spec FILE.tla for a specification of your own',
+    ': no specification given for this trace: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them)',
   ],
   [
     'an unknown model',
     ['{"trace":1,"spec":"Paxos","model":"MCPaxosTony"}', step],
-    ': there is no model MCPaxosTony; did you mean MCPaxosTiny?',
+    ': unknown model MCPaxosTony; did you mean MCPaxosTiny?',
   ],
   [
     'an ITF state that lacks a variable',
     ['{"vars":["chosen","x"],"states":[{"chosen":{"#set":[]}}]}'],
-    ':1: states[0] lacks x, which "vars" names.',
+    ':1: states[0] is missing x, which is listed in "vars".',
   ],
 ];
 
@@ -202,31 +202,31 @@ describe('input that cannot be validated at all', () => {
   const logs = join(root, 'examples/logs/ccf.ndjson');
 
   it.each<[string, () => readonly string[], string]>([
-    ['a missing file', () => ['gone.ndjson'], 'gone.ndjson: There is no such file.'],
+    ['a missing file', () => ['gone.ndjson'], 'gone.ndjson: No such file.'],
     [
-      'a folder without traces',
+      'a directory without traces',
       () => [join(root, 'packages/checker/spec/src')],
-      `${join(root, 'packages/checker/spec/src')}: There is no trace in this folder: the names of traces end with .ndjson, .jsonl, .json, .log or .txt, and perhaps .gz.`,
+      `${join(root, 'packages/checker/spec/src')}: No traces found in this directory. Trace file names end in .ndjson, .jsonl, .json, .log or .txt, optionally followed by .gz.`,
     ],
     [
       'a graph of another specification',
       () => [good, '--graph', join(root, 'traces/tlc/MCVoting')],
-      `${good}:1: spec: this trace is one of Paxos, but is checked against Voting: name the model or the graph of Paxos.`,
+      `${good}:1: spec: the trace is for Paxos, but is being validated against Voting. Pass a model or a graph of Paxos.`,
     ],
     [
       'a graph that does not match the module',
       () => [good, '--graph', join(root, 'traces/tlc/MCVoting'), '--spec', join(root, 'specs/Paxos.tla')],
-      `${join(root, 'traces/tlc/MCVoting')}: this is a graph of another specification: it has the variables votes, maxBal, and Paxos declares maxBal, maxVBal, maxVal, msgs.`,
+      `${join(root, 'traces/tlc/MCVoting')}: this graph is for a different specification: it has the variables votes, maxBal, but Paxos declares maxBal, maxVBal, maxVal, msgs.`,
     ],
     [
       'a graph without steps',
       () => [good, '--graph', join(root, 'traces/tlc/MCPaxosTiny/states.txt.gz')],
-      `${join(root, 'traces/tlc/MCPaxosTiny/states.txt.gz')}: traces cannot be checked against this: it has states, and no steps. Have TLC write a graph with -dump dot,actionlabels.`,
+      `${join(root, 'traces/tlc/MCPaxosTiny/states.txt.gz')}: cannot validate traces against this file: it has states, but no transitions. Run TLC with -dump dot,actionlabels to get a state graph.`,
     ],
     [
       'a mapping that is not JSON',
       () => [logs, '--map', write('bad.map.json', '{"map":1,'), '--model', 'MCPaxosTiny'],
-      'bad.map.json:1:10: This is not JSON, or it was cut.',
+      'bad.map.json:1:10: Invalid or truncated JSON.',
     ],
   ])('%s', slow, async (_, args, message) => {
     expect(await validate(args())).toEqual({ status: 2, stdout: '', stderr: `synod: ${message}\n` });
@@ -237,7 +237,7 @@ describe('input that cannot be validated at all', () => {
     const { status, stdout, stderr } = await validate([logs, '--map', map, '--model', 'MCPaxosTiny']);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toBe(
-      `synod: ${logs}: ${map}: no line of ${logs} is an event by this mapping: its first line has h_ts, thread_id, level, tag, file, msg; rule 1 (Stand) asks for "BecomeCandidate" at $.event.name, where it has nothing. Check the paths and values of "when".\n`,
+      `synod: ${logs}: ${map}: the mapping produces no events from ${logs}: its first line has h_ts, thread_id, level, tag, file, msg; rule 1 (Stand) expects "BecomeCandidate" at $.event.name, but found nothing. Check the paths and values in "when".\n`,
     );
   });
 });

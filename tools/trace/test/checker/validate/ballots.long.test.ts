@@ -45,13 +45,13 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
 
   it('give an inconclusive result if only the declared ballots prevent a match', () => {
     expect(lineFor(run.stderr, 'too-few.ndjson')).toBe(
-      'synod: too-few.ndjson: with the ballots 0..3 the trace cannot go on at too-few.ndjson:4, with 0..5 it can: give all ballots in constants.Ballot',
+      'synod: too-few.ndjson: the trace cannot continue at too-few.ndjson:4 with ballots 0..3, but it can with 0..5; list all ballots in constants.Ballot',
     );
   });
 
   it('need constants from the header or a model', () => {
     expect(lineFor(run.stderr, 'none.ndjson')).toBe(
-      'synod: none.ndjson:1: constants: nothing gives the values of Value, Acceptor, Quorum, None, which Paxos needs: give them in the header, or name a model with --model.',
+      'synod: none.ndjson:1: constants: missing values for Value, Acceptor, Quorum, None, which Paxos requires. Add them to the trace header, or specify a model with --model.',
     );
     expect(rows(run.stdout)).toContain(
       'own.ndjson Paxos Paxos in TypeScript 8 8 model, ballots 0..5 conforms',
@@ -60,14 +60,14 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
 
   it('are limited to what can be explored', () => {
     expect(lineFor(run.stderr, 'much.ndjson')).toMatch(
-      /^synod: much\.ndjson:1: ballots would be 0\.\.5000000, and no more than \d+ are explored: number the ballots of a trace from 0, or say how many there are with --ballots\.$/,
+      /^synod: much\.ndjson:1: the ballot range 0\.\.5000000 exceeds the limit of \d+ ballots\. .* with --ballots\.$/,
     );
     expect(run.status).toBe(2);
   });
 
   it('are bounded by --ballots: inconclusive if the bound prevents a match, otherwise a verdict', () => {
     expect(lineFor(bounded.stderr, 'plain.ndjson')).toBe(
-      'synod: plain.ndjson: with the ballots 0..4 the trace cannot go on at plain.ndjson:4, with 0..6 it can: say how far with --ballots 6',
+      'synod: plain.ndjson: the trace cannot continue at plain.ndjson:4 with ballots 0..4, but it can with 0..6; raise the bound with --ballots 6',
     );
     expect(lineFor(bounded.stdout, 'absurd.ndjson')).toMatch(/model, ballots 0\.\.4 .* diverges$/);
     expect(bounded.status).toBe(1);
@@ -85,7 +85,7 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
   it('are rejected without --engine model', slow, async () => {
     const { status, stderr } = await validate(['declared.ndjson']);
     expect(stderr).toBe(
-      'synod: declared.ndjson:1: constants.Ballot: the trace has {0, 1, 2, 3, 4, 5, 6}, and MCPaxosTiny has {0, 1}: choose the model it was recorded for, or --engine model, which takes the constants of the trace.\n',
+      'synod: declared.ndjson:1: constants.Ballot: the trace has {0, 1, 2, 3, 4, 5, 6}, but MCPaxosTiny has {0, 1}. Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace.\n',
     );
     expect(status).toBe(2);
   });

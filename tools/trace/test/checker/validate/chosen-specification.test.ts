@@ -12,13 +12,13 @@ describe('the specification for a trace', () => {
       'a module that the model only extends',
       headerFor('MultiPaxos', 'MCMultiPaxosLeader'),
       [],
-      /is one of MultiPaxos/,
+      /the trace is for MultiPaxos/,
     ],
     [
       'the module of another model',
       headerFor('Voting', 'MCPaxosTiny'),
       ['--follow', '--timeout', '60'],
-      /is one of Voting/,
+      /the trace is for Voting/,
     ],
     [
       'Next itself, if its subactions have names',

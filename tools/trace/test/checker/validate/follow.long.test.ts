@@ -86,10 +86,10 @@ describe('a growing trace', () => {
     const file = write('open.ndjson', `${chosen.join('\n')}\n{"action":"Ne`);
     const { status, stdout, stderr } = await interrupted([file]);
     expect(rows(stdout)).toEqual([
-      'open.ndjson Consensus MCConsensus, compiled 3 3 spec conforms, 1 line left out',
+      'open.ndjson Consensus MCConsensus, compiled 3 3 spec conforms, 1 line skipped',
     ]);
     expect(stderr).toBe(
-      'synod: warning: open.ndjson:5: the last line has no newline and is not JSON: it was cut while it was written, and is left out.\n',
+      'synod: warning: open.ndjson:5: skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.\n',
     );
     expect(status).toBe(0);
   });
@@ -105,7 +105,7 @@ describe('a growing trace', () => {
   it('is inconclusive if the timeout expires first', slow, async () => {
     const file = write('late.ndjson', chosen);
     const { status, stdout, stderr } = await follow([file, '--timeout', '1']).ended;
-    expect(stderr).toMatch(/^synod: late\.ndjson: time ran out after \d events?: give a longer --timeout\n$/);
+    expect(stderr).toMatch(/^synod: late\.ndjson: timed out after \d events?; increase --timeout\n$/);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
 
@@ -113,7 +113,7 @@ describe('a growing trace', () => {
     const map = write('map.json', '{"map":1,"spec":"Paxos","lines":[{"action":"$.step"}]}');
     const file = write('damaged.log', ['{"step":"Phase1a","took":NaN}', '{"step":"Phase1b"}']);
     const { status, stderr } = await follow([file, '--map', map, '--model', 'MCPaxosTiny']).ended;
-    expect(stderr).toContain('damaged.log:1 was left out');
+    expect(stderr).toContain('damaged.log:1 was skipped');
     expect(status).toBe(2);
   });
 
@@ -123,7 +123,7 @@ describe('a growing trace', () => {
     appendFileSync(join(folder, file), '{"action":"Nxt"}\n');
     const { status, stdout, stderr } = await ended;
     expect(stderr).toBe(
-      'synod: bad.ndjson:5: action: MCConsensus has no action Nxt (did you mean Next?); it has Next.\n',
+      'synod: bad.ndjson:5: action: MCConsensus has no action Nxt (did you mean Next?); its actions are Next.\n',
     );
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
@@ -142,9 +142,7 @@ describe('standard input that stays open', () => {
     const { child, ended } = follow(['-', '--timeout', '4']);
     child.stdin?.write(`${chosen.join('\n')}\n`);
     const { status, stderr } = await ended;
-    expect(stderr).toMatch(
-      /^synod: standard input: time ran out after \d events?: give a longer --timeout\n$/,
-    );
+    expect(stderr).toMatch(/^synod: standard input: timed out after \d events?; increase --timeout\n$/);
     expect(status).toBe(2);
   });
 });

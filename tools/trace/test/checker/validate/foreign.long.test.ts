@@ -66,7 +66,7 @@ const over = write('over.ndjson', [
   '{"action":"Fill","params":{"n":2}}',
 ]);
 const notCompared =
-  'parameters are not compared: the steps of the graph carry none (an export that names each step with its parameters does).';
+  "parameters are not compared, because the graph's transitions have none. Use an export that labels each transition with its parameters.";
 
 describe('a graph without parameters', () => {
   it('warns once that parameters cannot be compared, and validates the rest', slow, async () => {
@@ -105,15 +105,15 @@ describe('a graph with parameters', () => {
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
     expect(stdout.split('\n').slice(0, 3)).toEqual([
       'positions.ndjson:3: Tank does not allow Fill(2) here (1 of 2 events match)',
-      '  parameters not possible: Fill is possible in this state, but not with these parameters',
-      '  possible steps of Fill: Fill(1)',
+      '  parameter mismatch: Fill is enabled in this state, but not with these parameters',
+      '  enabled steps of Fill: Fill(1)',
     ]);
   });
 
   it('needs the module for their names', slow, async () => {
     const nameless = await validate([over, '--graph', graph, '--tlc-output', tlcOutput]);
     expect(nameless.stderr).toBe(
-      'synod: warning: over.ndjson: the parameters of Fill are not compared: their names are not known. Name the module with --spec, or give them by position.\n',
+      'synod: warning: over.ndjson: the parameters of Fill are not compared, because their names are unknown. Pass the module with --spec, or log them by position.\n',
     );
     expect(nameless.status).toBe(0);
     const { status, stdout } = await validate([
@@ -144,13 +144,13 @@ describe('a graph with parameters', () => {
     const { status, stdout, stderr } = await validate([over, full, ...named]);
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
     expect(stdout).toMatch(
-      /^over\.ndjson:3: .*\n  parameters not possible: .*\n  false: level \+ n <= Most {2}at Tank\.tla:6\n      n: 2\n/,
+      /^over\.ndjson:3: .*\n  parameter mismatch: .*\n  false: level \+ n <= Most {2}at Tank\.tla:6\n      n: 2\n/,
     );
     expect(stdout).toContain(`
-full.ndjson:4: Drain does not lead to the state that was logged here (2 of 3 events match)
-  logged state not possible: Drain is possible in this state, but does not lead to the logged state
-  closest possible step: Drain
-      Full: the trace says true, the specification has FALSE
+full.ndjson:4: Drain does not lead to the logged state (2 of 3 events match)
+  state mismatch: Drain is enabled in this state, but does not lead to the logged state
+  closest enabled step: Drain
+      Full: the trace has true, the specification has FALSE
 `);
   });
 
@@ -161,21 +161,21 @@ full.ndjson:4: Drain does not lead to the state that was logged here (2 of 3 eve
     ]);
     const { stderr } = await validate([trace, '--graph', graph]);
     expect(stderr.split('\n')).toEqual([
-      'synod: warning: more.ndjson: the graph may be incomplete: a step that it lacks would be reported as not allowed (name the output of the run with --tlc-output).',
-      'synod: warning: more.ndjson: derived operators are not compared: the graph does not carry them. To have them evaluated, name the module with --spec and its cfg file with --cfg.',
-      'synod: warning: more.ndjson: the constants of the trace are not compared: name the module with --spec and its cfg file with --cfg.',
+      'synod: warning: more.ndjson: the graph may be incomplete, so a valid step could be reported as not allowed (pass the output of the TLC run with --tlc-output).',
+      'synod: warning: more.ndjson: derived operators are not compared, because the graph does not contain them. To evaluate them, pass the module with --spec and its cfg file with --cfg.',
+      "synod: warning: more.ndjson: the trace's constants are not compared; pass the module with --spec and its cfg file with --cfg.",
       '',
     ]);
     const withoutCfg = await validate([trace, '--graph', graph, '--tlc-output', tlcOutput, '--spec', spec]);
     expect(withoutCfg.stderr.split('\n')).toEqual([
-      'synod: warning: more.ndjson: derived operators are not compared: the graph does not carry them. To have them evaluated, name the module with --spec and its cfg file with --cfg.',
-      'synod: warning: more.ndjson: the constants of the trace are not compared: name the cfg file of the module with --cfg.',
+      'synod: warning: more.ndjson: derived operators are not compared, because the graph does not contain them. To evaluate them, pass the module with --spec and its cfg file with --cfg.',
+      "synod: warning: more.ndjson: the trace's constants are not compared; pass the module's cfg file with --cfg.",
       '',
     ]);
     const named = await validate([trace, '--graph', graph, '--spec', spec, '--cfg', cfg]);
     expect({ status: named.status, stdout: named.stdout }).toEqual({ status: 2, stdout: '' });
     expect(named.stderr).toBe(
-      'synod: more.ndjson:1: constants.Most: the trace has 4, and tank.dot has 3: check it with the constants that it was recorded with (--cfg, or another --model).\n',
+      'synod: more.ndjson:1: constants.Most: the trace has 4, but tank.dot has 3. Validate the trace with the constants that it was recorded with (--cfg, or a different --model).\n',
     );
   });
 
@@ -193,7 +193,7 @@ full.ndjson:4: Drain does not lead to the state that was logged here (2 of 3 eve
       other,
     ]);
     expect(stderr).toBe(
-      'synod: warning: over.ndjson: MCTank.cfg replaces what Tank alone does not define, so that nothing of Tank is evaluated, such as a conjunct that is false: name the module that this cfg file is for with --spec.\n',
+      'synod: warning: over.ndjson: MCTank.cfg overrides definitions that are not in Tank, so Tank is not evaluated and false conjuncts are not reported. Use --spec to pass the module that this cfg file belongs to.\n',
     );
   });
 });

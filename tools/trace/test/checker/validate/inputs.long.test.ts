@@ -28,7 +28,7 @@ describe('standard input and gzip', () => {
     const bad = await validate(['-'], { input: '{"trace":1,"spec":"Paxos"}\n{"action":\n{}\n' });
     expect(bad.status).toBe(2);
     expect(bad.stderr).toBe(
-      'synod: standard input:2: this line is not JSON, or it was cut: a trace has one JSON object a line.\n',
+      'synod: standard input:2: this line is not JSON, or it is truncated; expected one JSON object per line.\n',
     );
   });
 
@@ -45,10 +45,10 @@ describe('a truncated last line', () => {
       write('cut.ndjson', `${conforming.toString()}{"action":"Ne`),
     ]);
     expect(rows(stdout)).toEqual([
-      'cut.ndjson Consensus MCConsensus, compiled 3 3 spec conforms, 1 line left out',
+      'cut.ndjson Consensus MCConsensus, compiled 3 3 spec conforms, 1 line skipped',
     ]);
     expect(stderr).toBe(
-      'synod: warning: cut.ndjson:5: the last line has no newline and is not JSON: it was cut while it was written, and is left out.\n',
+      'synod: warning: cut.ndjson:5: skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.\n',
     );
     expect(status).toBe(0);
   });
@@ -78,12 +78,12 @@ describe('a trace in the Informal Trace Format', () => {
     const { status, stdout } = await validate([write('damaged.itf.json', lines), '--model', 'MCPaxosTiny']);
     expect(status).toBe(1);
     expect(stdout.split('\n').slice(0, 6)).toEqual([
-      `damaged.itf.json:${index + 1}: Paxos cannot be in the state that was logged here (2 of 12 events match)`,
-      '  logged state not possible: neither this state nor any state that a step leads to has the logged values',
-      '  closest possible step: Phase1b(a1)',
+      `damaged.itf.json:${index + 1}: Paxos cannot be in the logged state here (2 of 12 events match)`,
+      '  state mismatch: the logged values do not match this state or any successor state',
+      '  closest enabled step: Phase1b(a1)',
       '      msgs',
-      '        only the trace has:         {"acc":"a1","bal":0,"mbal":0,"mval":"None","type":"1b"}',
-      '        only the specification has: [acc |-> a1, bal |-> 0, mbal |-> -1, mval |-> None, type |-> "1b"]',
+      '        only in the trace:         {"acc":"a1","bal":0,"mbal":0,"mval":"None","type":"1b"}',
+      '        only in the specification: [acc |-> a1, bal |-> 0, mbal |-> -1, mval |-> None, type |-> "1b"]',
     ]);
   });
 });
@@ -98,7 +98,7 @@ describe('a TLC error trace', () => {
     const { status, stdout } = await validate([good, bad, '--model', 'MCConsensus']);
     expect(status).toBe(1);
     expect(stdout.split('\n')[0]).toBe(
-      'bad.json, event 1: Next does not lead to the state that was logged here (0 of 1 event matches)',
+      'bad.json, event 1: Next does not lead to the logged state (0 of 1 event matches)',
     );
     expect(rows(stdout)).toEqual([
       'good.json MCConsensus, compiled 1 1 spec conforms',

@@ -18,7 +18,7 @@ describe('--max-frontier', () => {
     ]);
     expect(await validate([trace, '--max-frontier', '2'])).toEqual(
       failure(
-        'total.ndjson:3: more than 2 states are possible after this event: give a greater --max-frontier, or log more of what happens.',
+        'total.ndjson:3: more than 2 states match the trace after this event. Increase --max-frontier, or log more actions or state.',
       ),
     );
     expect((await validate([trace, '--max-frontier', '3'])).status).toBe(0);
@@ -28,7 +28,7 @@ describe('--max-frontier', () => {
     const trace = write('hidden.ndjson', [allHidden, impossible]);
     expect(await validate([trace, '--engine', 'model', '--ballots', '3', '--max-frontier', '500'])).toEqual(
       failure(
-        'hidden.ndjson:2: hidden steps lead to more than 500 states: give a greater --max-frontier, or log more of what happens.',
+        'hidden.ndjson:2: hidden steps lead to more than 500 states. Increase --max-frontier, or log more actions or state.',
       ),
     );
   });
@@ -47,7 +47,7 @@ describe('--max-frontier', () => {
     ]);
     const { status, stderr } = await validate([trace, '--max-frontier', '1']);
     expect(stderr).toMatch(
-      /^synod: partial\.ndjson:2: more than 1 pairs of a cut and a state are possible after 1 of 4 events: give a greater --max-frontier/,
+      /^synod: partial\.ndjson:2: the search frontier exceeds 1 .* after 1 of 4 events\. Increase --max-frontier/,
     );
     expect(status).toBe(2);
   });
@@ -57,7 +57,7 @@ describe('--timeout', () => {
   it('stops the search and reports the line', slow, async () => {
     const total = write('run.ndjson', linesOf('paxos.ndjson'));
     expect(await validate([total, '--timeout', '0.000001'])).toEqual(
-      failure('run.ndjson:2: time ran out when 0 events had been matched: give a longer --timeout.'),
+      failure('run.ndjson:2: timed out after matching 0 events. Increase --timeout.'),
     );
   });
 
@@ -74,7 +74,7 @@ describe('--timeout', () => {
       '3',
     ]);
     expect(stderr).toMatch(
-      /^synod: long\.ndjson:2: time ran out when \d+ (?:states had been looked at for one event|events had been matched): give a longer --timeout\.\n$/,
+      /^synod: long\.ndjson:2: timed out after .*\d+ (?:states|events?).*\. Increase --timeout\.\n$/,
     );
     expect(status).toBe(2);
   });
@@ -86,8 +86,8 @@ describe('--timeout', () => {
     ]);
     const { status, stderr } = await validate(['run.ndjson', bad, '--timeout', '0.000001']);
     expect(stderr.split('\n')).toEqual([
-      'synod: run.ndjson:2: time ran out when 0 events had been matched: give a longer --timeout.',
-      'synod: bad.ndjson:2: action: MCConsensus has no action Nxt (did you mean Next?); it has Next.',
+      'synod: run.ndjson:2: timed out after matching 0 events. Increase --timeout.',
+      'synod: bad.ndjson:2: action: MCConsensus has no action Nxt (did you mean Next?); its actions are Next.',
       '',
     ]);
     expect(status).toBe(2);

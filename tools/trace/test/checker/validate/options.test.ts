@@ -19,39 +19,45 @@ async function optionError(options: string): Promise<string> {
 
 describe('options', () => {
   it.each([
-    ['--model M --graph g', 'give either --model or --graph, not both'],
+    ['--model M --graph g', 'specify either --model or --graph, not both'],
     [
       '--graph g --engine model',
-      '--engine model is for the bundled specifications: give --model instead of --graph',
+      '--engine model supports only bundled specifications: use --model instead of --graph',
     ],
-    ['--model M --spec s.tla', '--spec is for a graph of your own: a bundled model has its module'],
-    ['--model M --cfg s.cfg', '--cfg says how --spec or --graph was checked: name that too'],
-    ['--model M --log l', '--tlc-output and --variables are for --graph'],
-    ['--model M --variables x,y', '--tlc-output and --variables are for --graph'],
-    ['--graph g --ballots 3', '--ballots is for --engine model: the others have the ballots of their model'],
+    ['--model M --spec s.tla', '--spec cannot be used with --model: a bundled model has its own module'],
+    ['--model M --cfg s.cfg', '--cfg requires --spec or --graph'],
+    ['--model M --log l', '--tlc-output and --variables require --graph'],
+    ['--model M --variables x,y', '--tlc-output and --variables require --graph'],
+    [
+      '--graph g --ballots 3',
+      "--ballots applies only to --engine model: other engines use their model's ballots",
+    ],
     [
       '--model M --engine graph --ballots 3',
-      '--ballots is for --engine model: the others have the ballots of their model',
+      "--ballots applies only to --engine model: other engines use their model's ballots",
     ],
     ['- - --model M', 'standard input (-) can be read only once'],
-    ['other.ndjson --follow', '--follow takes one trace'],
-    ['--together --follow', '--follow takes one trace'],
+    ['other.ndjson --follow', '--follow requires exactly one trace'],
+    ['--together --follow', '--follow requires exactly one trace'],
     [
       '--model M --follow --engine tlc',
-      '--follow needs the engine graph, model or spec: TLC judges whole traces',
+      '--follow requires --engine graph, model or spec: TLC validates only complete traces',
     ],
     [
       '--engine fast',
       "error: option '--engine <engine>' argument 'fast' is invalid. Allowed choices are graph, model, spec, tlc, window.",
     ],
-    ['--ballots -1', "error: option '--ballots <n>' argument '-1' is invalid. it must be a whole number."],
+    [
+      '--ballots -1',
+      "error: option '--ballots <n>' argument '-1' is invalid. Expected a non-negative integer.",
+    ],
     [
       '--max-frontier 1.5',
-      "error: option '--max-frontier <n>' argument '1.5' is invalid. it must be a whole number.",
+      "error: option '--max-frontier <n>' argument '1.5' is invalid. Expected a non-negative integer.",
     ],
     [
       '--timeout 0',
-      "error: option '--timeout <seconds>' argument '0' is invalid. it must be a number of seconds.",
+      "error: option '--timeout <seconds>' argument '0' is invalid. Expected a positive number of seconds.",
     ],
     ['--grph g', "error: unknown option '--grph'\n(Did you mean --graph?)"],
   ])('%s', async (options, message) => {
@@ -84,7 +90,7 @@ describe('options', () => {
     ]) {
       expect(help).toContain(`  ${option} `);
     }
-    expect(help.replaceAll(/\s+/g, ' ')).toContain('Exit code 0: all traces conform. 1: one diverges');
+    expect(help.replaceAll(/\s+/g, ' ')).toContain('Exit codes: 0 all traces conform, 1 a trace diverges');
     await expect(program(() => {}).parseAsync(['validate'], { from: 'user' })).rejects.toThrow(
       "missing required argument 'trace'",
     );

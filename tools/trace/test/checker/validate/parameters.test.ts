@@ -159,7 +159,7 @@ describe('a trace whose parameters range over infinite sets', () => {
     [
       'a value that is not in the set',
       { next: go, events: [{ action: 'Go', params: [3, -4] }] },
-      ['not possible in this state with these parameters', 'x, y \\in Nat', 'y: -4'],
+      ['not enabled in this state with these parameters', 'x, y \\in Nat', 'y: -4'],
     ],
     [
       'a value of another type',
@@ -204,12 +204,12 @@ describe('a trace whose parameters range over infinite sets', () => {
     [
       'the state that determines the parameter',
       { next: add, events: [{ action: 'Add', state: { sum: 4 } }] },
-      ['whatever its parameters are, Add does not lead from this state to the logged state', 'n: -1'],
+      ['Add does not lead from this state to the logged state with any parameters', 'n: -1'],
     ],
     [
       'the state after an enabled step',
       { next: go, events: [{ action: 'Go', params: [3, 4], state: { at: [3, 5] } }] },
-      ['does not lead to the logged state', 'the trace says [3,5], the specification has <<3, 4>>'],
+      ['does not lead to the logged state', 'the trace has [3,5], the specification has <<3, 4>>'],
     ],
   ])('diverges because of %s, and the report explains it', async (_, testCase, expected) => {
     const { status, stdout, stderr } = await validateCase(testCase);
@@ -221,22 +221,22 @@ describe('a trace whose parameters range over infinite sets', () => {
     [
       'nothing determines a parameter',
       { next: go, events: [{ action: 'Go', params: { x: 3 } }] },
-      'log.ndjson:2: y is one of Nat, which has no end: log it with the parameters, or the state that it leads to',
+      'log.ndjson:2: y ranges over Nat, which is infinite: record it as a parameter, or record the resulting state',
     ],
     [
       'the set may be infinite',
       { next: '\\E n \\in {i \\in Nat : i < 3} : Add(n)', events: [{ action: 'Add' }] },
-      'which may have no end: log it',
+      'which may be infinite: record it',
     ],
     [
       'a record may have more fields than the trace gives',
       { next: send, events: [{ action: 'Send', params: [{ type: 'tell', n: 3 }] }] },
-      'which has no end: log all of it, not a part',
+      'which is infinite: record its complete value',
     ],
     [
       'an integer exceeds 32 bits',
       { next: add, events: [{ action: 'Add', params: [1_700_000_000_000] }] },
-      'log.ndjson:2: 1700000000000 is beyond 32 bits',
+      'log.ndjson:2: 1700000000000 does not fit in 32 bits',
     ],
   ])('is inconclusive if %s', async (_, testCase, expected) => {
     const { status, stderr } = await validateCase(testCase);
@@ -262,8 +262,8 @@ it("a step can be named after any enclosing definition, with that definition's a
     ...testCase,
     events: [{ action: 'Fill', params: { n: 5 } }],
   });
-  expect(stdout).toContain('Fill is possible in this state, but not with these parameters');
+  expect(stdout).toContain('Fill is enabled in this state, but not with these parameters');
   expect(status).toBe(1);
   const unknown = await validateCase({ ...testCase, events: [{ action: 'Pour' }] });
-  expect(unknown.stderr).toContain('has no action Pour; it has Add, Fill, Spill, Twice');
+  expect(unknown.stderr).toContain('has no action Pour; its actions are Add, Fill, Spill, Twice');
 });

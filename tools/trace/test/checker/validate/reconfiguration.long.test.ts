@@ -82,6 +82,6 @@ it('is inconclusive if no trace records the stop', async () => {
     writeFileSync(file, `${[header, ...stripped].join('\n')}\n`);
   }
   expect((await verdicts()).at(-1)).toMatch(
-    /^Members: could not tell: .* no trace of configuration 1 has the stop/,
+    /^Members: could not tell: .* no trace of configuration 1 contains its stop/,
   );
 });

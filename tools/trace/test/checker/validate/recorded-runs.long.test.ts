@@ -48,7 +48,8 @@ describe('recorded runs without options', () => {
 
   it.each(single)('$files: $verdict', ({ files: [file = ''], verdict }) => {
     const row = rows(run.stdout).find((line) => line.startsWith(`${recorded(file)} `));
-    expect(row).toMatch(new RegExp(` spec ${verdict.replace(/ at line \d+$/, '')}$`));
+    const shown = verdict === 'could not tell' ? 'inconclusive' : verdict.replace(/ at line \d+$/, '');
+    expect(row).toMatch(new RegExp(` spec ${shown}$`));
     const line = / at line (\d+)$/.exec(verdict)?.[1];
     const headlines = run.stdout.split('\n').filter((text) => text.startsWith(`${recorded(file)}:`));
     expect(headlines.map((text) => /^\S+:(\d+):/.exec(text)?.[1])).toEqual(line === undefined ? [] : [line]);

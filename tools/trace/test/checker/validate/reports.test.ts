@@ -59,7 +59,7 @@ describe('machine-readable output of one run', () => {
       {
         files: ['bad.ndjson'],
         verdict: 'could not tell',
-        reason: 'bad.ndjson:2: this line is not JSON, or it was cut: a trace has one JSON object a line.',
+        reason: 'bad.ndjson:2: this line is not JSON, or it is truncated; expected one JSON object per line.',
       },
       { files: ['hostile.ndjson'], verdict: 'diverges' },
     ]);
@@ -101,7 +101,7 @@ describe('machine-readable output of one run', () => {
       '<failure message="lost.ndjson:7: Paxos does not allow Phase1b(a1) here (5 of 8 events match)">',
     );
     expect(xml).toMatch(/<testcase classname="synod\.validate" name="good\.ndjson" time="[\d.]+"\/>/);
-    expect(xml).toContain('is a line missing?');
+    expect(xml).toContain('missing event?');
     expect(xml).not.toContain('<img');
   });
 
@@ -120,9 +120,9 @@ describe('machine-readable output of one run', () => {
   it('annotates the lines in GitHub Actions', () => {
     const commands = run.stderr.split('\n').filter((line) => line.startsWith('::'));
     expect(commands.map((line) => line.split('::', 2)[1])).toEqual([
-      'error file=lost.ndjson,line=7,title=Paxos%3A parameters not possible',
-      expect.stringMatching(/^error file=bad\.ndjson,title=.*could not tell$/),
-      'error file=hostile.ndjson,line=2,title=Paxos%3A action not possible',
+      'error file=lost.ndjson,line=7,title=Paxos%3A parameter mismatch',
+      expect.stringMatching(/^error file=bad\.ndjson,title=inconclusive$/),
+      'error file=hostile.ndjson,line=2,title=Paxos%3A disabled action',
     ]);
     expect(run.stderr).not.toContain('\u001b');
   });
@@ -137,10 +137,10 @@ describe('terminal output', () => {
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
     expect(stdout).not.toContain('\u001b');
     expect(stdout).toContain(`
-  is a line missing?
-      if the log lacks a step Phase1a(1) before lost.ndjson:7, the whole trace conforms
-      if Phase1a is an action that is never logged (hidden), the whole trace conforms
-  a shortest sub-trace that diverges in the same way: 3 of 8 events
+  missing event?
+      if Phase1a(1) is inserted before lost.ndjson:7, the whole trace conforms
+      if Phase1a is declared hidden (never logged), the whole trace conforms
+  shortest sub-trace with the same divergence: 3 of 8 events
       + lost.ndjson:2  Phase1a(0)
       + lost.ndjson:3  Phase1b(a1)
       x lost.ndjson:7  Phase1b(a1)
@@ -154,7 +154,7 @@ describe('terminal output', () => {
       'no/such/folder/report.xml',
     ]);
     expect(stdout).toMatch(/conforms\n$/);
-    expect(stderr).toMatch(/^synod: no\/such\/folder\/report\.xml: the report cannot be written: .*\n$/);
+    expect(stderr).toMatch(/^synod: no\/such\/folder\/report\.xml: cannot write the report: .*\n$/);
     expect(status).toBe(2);
   });
 });

@@ -102,7 +102,7 @@ describe('synod validate --engine spec', slow, () => {
       file('trace.ndjson'),
     ]);
     expect(status).toBe(2);
-    expect(stderr).toBe('synod: --cfg and --config are the same: give one of them\n');
+    expect(stderr).toBe('synod: --config is an alias of --cfg: specify only one\n');
   });
 
   it.each<[string, { lines?: readonly object[]; text?: string }, readonly string[], RegExp]>([
@@ -110,9 +110,14 @@ describe('synod validate --engine spec', slow, () => {
       'other constants',
       { lines: [{ trace: 1, spec: 'Queue', constants: { Most: 3 } }, ...good.slice(1)] },
       [],
-      /constants\.Most: the trace has 3, and \S+ has 2/,
+      /constants\.Most: the trace has 3, but \S+ has 2/,
     ],
-    ['another module', { lines: [{ trace: 1, spec: 'Stack' }, ...good.slice(1)] }, [], /is one of Stack/],
+    [
+      'another module',
+      { lines: [{ trace: 1, spec: 'Stack' }, ...good.slice(1)] },
+      [],
+      /the trace is for Stack/,
+    ],
     [
       'an unknown action',
       { lines: [good[0] as object, { action: 'Joyn', params: { n: 1 } }] },
@@ -123,26 +128,21 @@ describe('synod validate --engine spec', slow, () => {
       'an unsupported construct',
       { text: module.replace('Serve ==\n', 'Serve ==\n  /\\ served = CHOOSE n : n > 0\n') },
       [],
-      /^synod: \S+Queue\.tla:11:\d+: .*CHOOSE without a set/,
+      /^synod: \S+Queue\.tla:11:\d+: .*unbounded CHOOSE/,
     ],
     [
       'an evaluation error',
       { text: module.replace('served + Head(queue)', 'served + Head(Tail(Tail(queue)))') },
       [],
-      /cannot be evaluated: .*/,
+      /cannot evaluate the steps of Queue: .*Head/,
     ],
-    [
-      'a missing module',
-      {},
-      ['--spec', 'nowhere/Queue.tla'],
-      /the module cannot be read: there is no such file/,
-    ],
+    ['a missing module', {}, ['--spec', 'nowhere/Queue.tla'], /cannot read the module: no such file/],
     ['a missing cfg', {}, ['--config', 'nowhere.cfg'], /nowhere\.cfg/],
     [
       'a module without a cfg file',
       {},
       ['--spec', 'examples/two-phase-commit/TwoPhase.tla'],
-      /TwoPhase\.cfg: there is no such file\. TwoPhase\.tla needs it: .* gives each constant a value/,
+      /TwoPhase\.cfg: no such file\. TwoPhase\.tla needs a cfg file .* assigns each constant a value/,
     ],
     ['an additional --graph', {}, ['--graph', 'x.dot'], /--engine spec compiles the module/],
   ])('rejects %s with a one-line error', async (_, files, more, pattern) => {
@@ -197,6 +197,6 @@ describe('without a graph, the module is compiled', slow, () => {
       file('Queue.cfg'),
     ]);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/--cfg is for --spec or --graph/);
+    expect(stderr).toMatch(/--cfg requires --spec or --graph/);
   });
 });

@@ -40,7 +40,7 @@ describe('several files as one execution', () => {
     const { stdout, stderr } = await validate([late, a2, p0, '--together']);
     expect(stdout).toBe('');
     expect(stderr).toBe(
-      'synod: late.ndjson:2: seq: process a1 begins with 2; expected is 0, for a log is numbered from 0 without gaps or repeats.\n',
+      'synod: late.ndjson:2: seq: process a1 starts at 2; expected 0. Events are numbered from 0, without gaps or duplicates.\n',
     );
   });
 
@@ -74,7 +74,7 @@ describe('time intervals', () => {
     const { status, stdout } = await validate([recordedPath('paxos-interval.ndjson'), total]);
     expect(status).toBe(1);
     expect(stdout.split('\n')[0]).toBe(
-      'total.ndjson:6: Phase2b(a1) does not lead to the state that was logged here (process a1, seq 1; 4 of 7 events match)',
+      'total.ndjson:6: Phase2b(a1) does not lead to the logged state (process a1, seq 1; 4 of 7 events match)',
     );
     expect(rows(stdout).map((line) => line.replace(/^.* MCPaxosTiny, compiled /, ''))).toEqual([
       '7 7 spec conforms',
@@ -91,22 +91,22 @@ describe('files that do not form one execution', () => {
     [
       'different constants',
       other.replace('"trace":1', '"trace":1,"constants":{"Value":["v1"]}'),
-      `a2.ndjson:1: constants.Value: it is {"v1"} here and not given in ${a1}; files that are one execution agree on it.`,
+      `a2.ndjson:1: constants.Value: {"v1"} here, but not set in ${a1}; all files of one run must agree.`,
     ],
     [
       'different modules',
       other.replace('"Paxos"', '"Voting"'),
-      `a2.ndjson:1: spec: it is Voting here and Paxos in ${a1}; files that are one execution agree on it.`,
+      `a2.ndjson:1: spec: Voting here, but Paxos in ${a1}; all files of one run must agree.`,
     ],
     [
       'different orders',
       total,
-      `a2.ndjson:1: order: it is "total" here and "clock" in ${a1}; files that are one execution agree on it.`,
+      `a2.ndjson:1: order: "total" here, but "clock" in ${a1}; all files of one run must agree.`,
     ],
     [
       'a duplicate seq',
       other.replaceAll('"a2"', '"a1"'),
-      `a2.ndjson:2: seq: process a1 has 0 twice (${a1}:2); expected is 4, for a log is numbered from 0 without gaps or repeats.`,
+      `a2.ndjson:2: seq: process a1 repeats 0 (${a1}:2); expected 4. Events are numbered from 0, without gaps or duplicates.`,
     ],
   ])('are rejected: %s', slow, async (_, content, message) => {
     const run = await validate([a1, write('a2.ndjson', content), '--together']);

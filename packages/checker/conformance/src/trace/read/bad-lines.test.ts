@@ -77,7 +77,7 @@ describe('a file that is not a trace is rejected', () => {
     [
       'a partial constant',
       header('"constants":{"N":{"#contains":[]}}'),
-      'log:1: constants.N: Unknown tag #contains.',
+      'log:1: constants.N: Unexpected tag #contains.',
     ],
     [
       'an invalid init',

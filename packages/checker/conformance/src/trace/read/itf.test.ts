@@ -195,7 +195,7 @@ describe('a trace in the Informal Trace Format', () => {
     [
       'a partial value',
       { states: [{ x: 0, y: { '#contains': [] } }] },
-      'log:1: states[0].y: Unknown tag #contains.',
+      'log:1: states[0].y: Unexpected tag #contains.',
     ],
     [
       'a value that Apalache could not write',

@@ -158,7 +158,7 @@ describe('a process whose events are in several files', () => {
       'has decreasing clocks',
       [event('a', 0, 5)],
       [event('a', 1, 4)],
-      'two:2: clock: the entry of process a for itself is 4 at seq 1, but 5 at seq 0 (one:2); it must increase with every event.',
+      "two:2: clock: process a's own entry is 4 at seq 1, after 5 at seq 0 (one:2); it must increase with every event.",
     ],
   ])('is rejected if it %s', async (_, one, two, message) => {
     expect(await rejectionOf(() => join(part('one', {}, ...one), part('two', {}, ...two)))).toBe(message);

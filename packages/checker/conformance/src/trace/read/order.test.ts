@@ -96,12 +96,12 @@ describe('in clock order', () => {
     [
       'an own entry that does not advance',
       [p(0, 4), p(1, 4)],
-      'log:3: clock: the entry of process p for itself is 4 at seq 1, but 4 at seq 0 (line 2); it must increase with every event.',
+      "log:3: clock: process p's own entry is 4 at seq 1, after 4 at seq 0 (line 2); it must increase with every event.",
     ],
     [
       'an own entry that decreases',
       [q(0), p(1, 3), p(0, 4)],
-      'log:3: clock: the entry of process p for itself is 3 at seq 1, but 4 at seq 0 (line 4); it must increase with every event.',
+      "log:3: clock: process p's own entry is 3 at seq 1, after 4 at seq 0 (line 4); it must increase with every event.",
     ],
     ['a seq that starts above 0', [p(1), p(2)], `log:2: seq: process p starts at 1; expected 0. ${numbered}`],
     [

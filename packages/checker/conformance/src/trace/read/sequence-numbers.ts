@@ -108,7 +108,7 @@ function checkOwnClock(
   { ownClock, place }: Position,
 ): void {
   if (ownClock === undefined || last?.ownClock === undefined || ownClock > last.ownClock) return;
-  const message = `clock: the entry of process ${printable(process)} for itself is ${ownClock} at seq ${next}, but ${last.ownClock} at seq ${next - 1}${formatPrevious(place, last.place)}; it must increase with every event.`;
+  const message = `clock: process ${printable(process)}'s own entry is ${ownClock} at seq ${next}, after ${last.ownClock} at seq ${next - 1}${formatPrevious(place, last.place)}; it must increase with every event.`;
   throw new InputError('trace-clock', message, place);
 }
 
