@@ -166,6 +166,12 @@ it('trusts the higher ballot if two members claim to be the leader', () => {
   expect(assessHealth([formerLeader, member('a2')]).leader).toBe('a2');
 });
 
+it('reports in watch mode that members are reachable after an outage', () => {
+  const outage = assessHealth([unreachable]);
+  const degraded = assessHealth([member('a1'), member('a2'), unreachable]);
+  expect(describeChanges(outage, degraded)).toContain('members are reachable again');
+});
+
 it('reports each change once in watch mode', () => {
   const healthy = assessHealth([member('a1'), member('a2'), member('a3')]);
   const degraded = assessHealth([member('a1'), member('a2'), unreachable]);

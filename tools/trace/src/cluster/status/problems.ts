@@ -35,7 +35,7 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
       problem.includes(address) ? problem : `${address}: ${problem}`,
     );
     const text = `no member is reachable: ${reasons.join('; ')}`;
-    const noResponse = { key: 'nobody', text, over: 'members are reachable again' };
+    const noResponse: Problem = { key: 'nobody', text, resolved: 'members are reachable again' };
     return { exitCode: 2, problems: [noResponse], members };
   }
   // A deposed leader may not know yet that it was replaced, so prefer the highest ballot.
@@ -87,7 +87,7 @@ function alarmProblem(alarm: AlarmType, flags: string): Problem {
   };
 }
 
-const troubleTexts: Readonly<Record<Trouble, readonly [begun: string, over: string]>> = {
+const troubleTexts: Readonly<Record<Trouble, readonly [text: string, resolved: string]>> = {
   'disk-slow': ['has a slow disk, which is delaying commands', 'no longer has a slow disk'],
   'far-behind': ['is far behind the leader', 'has caught up with the leader'],
 };
