@@ -21,5 +21,5 @@ test.each([
     })(),
   ],
 ])('rejects a %s by name, because MessagePack would lose it', (name, value) => {
-  expect(() => encodeData(value)).toThrow(`a ${name} cannot be sent`);
+  expect(() => encodeData(value)).toThrow(`type ${name} cannot be serialized`);
 });

@@ -1,5 +1,6 @@
 import { Decoder, Encoder, ExtensionCodec } from '@msgpack/msgpack';
 import { ServiceError } from './errors.js';
+import { rejectionText } from './rejection-text.js';
 
 /**
  * Commands, queries and results must be plain data: null, booleans, numbers, strings, `Uint8Array`, `Date`, and arrays
@@ -12,13 +13,28 @@ extensionCodec.register({ type: 0, encode: assertPlainData, decode: () => undefi
 const encoder = new Encoder({ extensionCodec, ignoreUndefined: true });
 const decoder = new Decoder({ extensionCodec });
 
+/** A value is not plain data. */
+export class EncodingError extends ServiceError {
+  /** The wording for a replicated result, which must not change. */
+  readonly #storedMessage: string;
+
+  constructor(storedMessage: string) {
+    super('bad-data', rejectionText(storedMessage));
+    this.#storedMessage = storedMessage;
+  }
+
+  get storedMessage(): string {
+    return this.#storedMessage;
+  }
+}
+
 /** @throws ServiceError `bad-data` if the value is not plain data */
 export function encodeData(value: unknown): Uint8Array {
   try {
     return encoder.encode(value);
   } catch (error) {
     if (error instanceof ServiceError) throw error;
-    throw new ServiceError('bad-data', `this cannot be sent: ${(error as Error).message}.`);
+    throw new EncodingError(`this cannot be sent: ${(error as Error).message}.`);
   }
 }
 
@@ -40,8 +56,7 @@ function assertPlainData(value: unknown): null {
     if (prototype === null || Object.getPrototypeOf(prototype) === null) return null;
   }
   const name = typeof value === 'object' ? value?.constructor.name : typeof value;
-  throw new ServiceError(
-    'bad-data',
+  throw new EncodingError(
     `a ${name} cannot be sent: give plain data, which is null, booleans, numbers, texts, Uint8Array, Date, lists, and objects of these.`,
   );
 }

@@ -1,5 +1,6 @@
 import { decodeData } from './data.js';
 import { CommandRejectedError, ServiceError } from './errors.js';
+import { rejectionText } from './rejection-text.js';
 
 /** The outcome of a log entry, for the client that sent it. */
 export type Outcome =
@@ -36,6 +37,6 @@ export function toRejection(error: unknown): Result {
 export function decodeResult(bytes: Uint8Array): unknown {
   // Decode from a Buffer so that byte fields are Buffers too, which users can convert to strings.
   const result = decodeData(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)) as Result;
-  if ('refused' in result) throw new ServiceError(result.refused.code, result.refused.message);
+  if ('refused' in result) throw new ServiceError(result.refused.code, rejectionText(result.refused.message));
   return result.answer;
 }

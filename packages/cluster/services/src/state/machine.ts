@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { RuntimeError } from '@synod/runtime';
 import { optionalMethods } from '../deprecated.js';
-import { decodeData, encodeData } from '../protocol/data.js';
+import { decodeData, EncodingError, encodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { maxResultBytes } from '../protocol/messages.js';
@@ -228,7 +228,8 @@ function createSubscribers(
 
 /**
  * Executes a command. Members compare checksums of their results, so every message that can end up in one must keep its
- * exact wording across versions. Otherwise a rolling upgrade would be reported as a divergence.
+ * exact wording across versions. Otherwise a rolling upgrade would be reported as a divergence. `rejectionText`
+ * rewords them for clients.
  *
  * @returns its encoded `Result`
  */
@@ -258,7 +259,8 @@ function executeCommand(
     throw new Error(`it has ${encoded.length} bytes, and may have ${maxResultBytes}.`);
   } catch (error) {
     observer.onError?.(index, error);
-    const message = `the command ran, but nobody can have its answer: ${(error as Error).message}`;
+    const reason = error instanceof EncodingError ? error.storedMessage : (error as Error).message;
+    const message = `the command ran, but nobody can have its answer: ${reason}`;
     return encodeData({ refused: { code: 'bad-answer', message } } satisfies Result);
   }
 }

@@ -1,5 +1,6 @@
 import { RuntimeError } from '@synod/runtime';
 import { CommandRejectedError, ServiceError } from '../../protocol/errors.js';
+import { rejectionText } from '../../protocol/rejection-text.js';
 
 /** The gRPC status codes in use, each with the HTTP status that the gateway maps it to. */
 const codes = {
@@ -100,5 +101,5 @@ export function asEtcdError(error: unknown): EtcdError {
   if (timeoutCodes.has(code)) return etcdError('timed-out');
   if (code === 'too-large' && message.startsWith('a request')) return etcdError('request-too-large');
   const kind = code === 'too-large' ? 'exhausted' : code.startsWith('bad-') ? 'invalid' : 'precondition';
-  return new EtcdError(kind, `synod: ${message}`);
+  return new EtcdError(kind, `synod: ${rejectionText(message)}`);
 }
