@@ -15,7 +15,12 @@ import {
 } from './storage/recovery.js';
 
 export { type Members, type MembersOptions, trialMembers } from './cluster.js';
-export type { CheckedTrace, TrialHost } from './host.js';
+export type {
+  CheckedTrace,
+  /** @deprecated Use `CheckedTrace`. */
+  CheckedTrace as JudgedTrace,
+  TrialHost,
+} from './host.js';
 export type { TrialOptions, TrialResult } from './report.js';
 export { type StorageTrial, storageText } from './storage/recovery.js';
 export { type LifeTrialOptions, tryLife } from './suites/lifecycle.js';
@@ -24,7 +29,7 @@ export { type ServiceTrialOptions, tryServices } from './suites/services.js';
 export { tryValues, type ValueTrialOptions } from './suites/single-decree.js';
 export { type SoakTrialOptions, trySoak } from './suites/soak.js';
 
-/** Runs `synod ledger --trial`: injects a crash, an I/O error and corruption at every position of a node's storage. */
+/** Runs `synod ledger --crash-test`: injects a crash, an I/O error and corruption at every position of a node's storage. */
 export async function tryStorage(options: Omit<StorageOptions, 'records'>): Promise<readonly StorageTrial[]> {
   return [
     await testCrashes(ledger, { ...options, records: 1000 }),

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { LogError } from '@synod/log';
 import { randomNumbers } from '@synod/spec';
-import { thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla';
 import { type Outcomes, withCheckedCluster } from '../checks/members.js';
 import type { Members } from '../cluster.js';
 import { killAndPauseUntil } from '../faults/nemesis.js';
@@ -55,12 +55,12 @@ export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
       : 'see below';
   const conform = traces.failure === undefined ? 'conform' : 'do not conform';
   return formatReport({
-    title: `${thousands(executed.size)} commands, seed ${seed}`,
+    title: `${counted(executed.size, 'command')}, seed ${seed}`,
     lines: [
       ['members', `${faultCount('kill')} killed and restarted, ${faultCount('pause')} paused`],
       [
         'clients',
-        `${thousands(refused.size)} commands rejected, ${thousands(unknown)} with unknown outcome; ${rate} executed per second`,
+        `${counted(refused.size, 'command')} rejected, ${thousands(unknown)} with unknown outcome; ${rate} executed per second`,
       ],
       ['log', `${thousands(length)} commands, ${equal}`],
       [

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { randomNumbers } from '@synod/spec';
-import { thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla';
 import { withCheckedCluster } from '../checks/members.js';
 import type { Members } from '../cluster.js';
 import { injectRandomFaults } from '../faults/nemesis.js';
@@ -58,7 +58,7 @@ export async function tryServices(options: ServiceTrialOptions): Promise<TrialRe
     thousands(unknown),
   ]);
   return formatReport({
-    title: `${thousands(rounds)} rounds, seed ${seed}`,
+    title: `${counted(rounds, 'round')}, seed ${seed}`,
     lines: [
       ['faults', Array.from(findings.faults, ([name, count]) => `${name} ${thousands(count)}`).join(', ')],
       ['max latency', `${(findings.maxWriteLatencyMs / 1000).toFixed(2)} s for a write`],
@@ -66,7 +66,8 @@ export async function tryServices(options: ServiceTrialOptions): Promise<TrialRe
       ['time', `${((performance.now() - startedAt) / 1000).toFixed(0)} s`],
     ],
     table: host.table(['service', 'operations', 'outcome unknown'], rows),
-    stopped: rounds < requestedRounds ? `${rounds} of ${requestedRounds} rounds completed` : undefined,
+    stopped:
+      rounds < requestedRounds ? `${rounds} of ${counted(requestedRounds, 'round')} completed` : undefined,
     isIncomplete: rounds === 0,
     folder,
     ...findings,

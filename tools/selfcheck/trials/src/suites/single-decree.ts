@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { traceHeader } from '@synod/roles';
 import { type Client, connect, RuntimeError, readConfiguration } from '@synod/runtime';
 import { randomNumbers } from '@synod/spec';
-import { thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla';
 import { checkHistories, createHistory, type History } from '../checks/history.js';
 import { type CrashingNodes, startCrashingNodes } from '../faults/crashing-nodes.js';
 import type { ValueNodes } from '../host.js';
@@ -65,15 +65,15 @@ export async function tryValues(options: ValueTrialOptions): Promise<TrialResult
   const killCount = Object.values(kills).reduce((sum, times) => sum + times, 0);
   const answers = findings.services.get('values')?.operations ?? 0;
   return formatReport({
-    title: `${roundCount} rounds, seed ${seed}`,
+    title: `${counted(run.instances.length, 'round')}, seed ${seed}`,
     lines: [
       [
         'kill -9',
-        `${thousands(killCount)}: ${kills.ledger} between WAL and trace, ${kills.trace} between trace and send, ${kills.send} between messages, ${kills.any} at random times; ${thousands(restarts)} restarts`,
+        `${thousands(killCount)}: ${kills.ledger} between WAL and trace, ${kills.trace} between trace and send, ${kills.send} between messages, ${kills.any} at random times; ${counted(restarts, 'restart')}`,
       ],
       [
         'traces',
-        `${thousands(conforming)} of ${roundCount} instances conform to Paxos.tla: ${thousands(findings.events)} events, ballots up to ${ballot}`,
+        `${thousands(conforming)} of ${counted(run.instances.length, 'instance')} ${conforming === 1 ? 'conforms' : 'conform'} to Paxos.tla: ${thousands(findings.events)} events, ballots up to ${ballot}`,
       ],
       [
         'responses',
@@ -86,7 +86,7 @@ export async function tryValues(options: ValueTrialOptions): Promise<TrialResult
       ['time', `${((performance.now() - started) / 1000).toFixed(0)} s`],
     ],
     stopped:
-      run.instances.length < rounds ? `${roundCount} of ${thousands(rounds)} rounds completed` : undefined,
+      run.instances.length < rounds ? `${roundCount} of ${counted(rounds, 'round')} completed` : undefined,
     folder,
     ...findings,
   });

@@ -70,18 +70,18 @@ export function trialHost(progress: Progress): TrialHost {
       const target = await typeScriptTarget(await openProject(undefined), 'Paxos', undefined, undefined);
       return async (file) => {
         const trace = await readTrace({ chunks: [readFileSync(file, 'utf8')], file });
-        return toJudgedTrace(reportTrace(trace, target, [file], { engine: 'model' }));
+        return toCheckedTrace(reportTrace(trace, target, [file], { engine: 'model' }));
       };
     },
     async judgeLog(files) {
       const context = { expired: () => false, progress };
-      return toJudgedTrace(await validateLog(() => openProject(undefined), files, {}, context));
+      return toCheckedTrace(await validateLog(() => openProject(undefined), files, {}, context));
     },
     table: (heads, rows) => plainTable(heads, rows, colours(false)),
   };
 }
 
-function toJudgedTrace(report: TraceReport): CheckedTrace {
+function toCheckedTrace(report: TraceReport): CheckedTrace {
   const { events, ballots, seconds, verdict, reason } = report;
   const failure = verdict === 'conforms' ? undefined : (headline(report) ?? reason ?? verdict);
   return { events, ballots, seconds, failure };
