@@ -17,10 +17,11 @@ it('after a restore, the commands that members and "synod status" suggest work v
   const startupOutput = await run(`synod serve ${config} --id a3`, 'a3');
   await run(`synod serve ${config} --id a2`, 'a2');
 
-  const advice = /^a2 waits to be added to the store: "(synod member add a2 [^"]*)"\.$/m;
+  const advice = /^a2 is waiting to be added: run "(synod member add a2 [^"]*)"\.$/m;
   await expect.poll(() => run(`synod status ${config}`), { timeout: 60_000 }).toMatch(advice);
   const [, statusAdvice = ''] = advice.exec(await run(`synod status ${config}`)) ?? [];
-  expect(await run(statusAdvice)).toBe('The members are a1, a2 now.\n');
-  const [, memberAdvice = ''] = /^a3 waits to be added to the cluster: (.*)$/m.exec(startupOutput) ?? [];
-  expect(await run(memberAdvice)).toBe('The members are a1, a2, a3 now.\n');
+  expect(await run(statusAdvice)).toBe('The members are now a1, a2.\n');
+  const [, memberAdvice = ''] =
+    /^a3 is waiting to be added to the cluster\. Run: (.*)$/m.exec(startupOutput) ?? [];
+  expect(await run(memberAdvice)).toBe('The members are now a1, a2, a3.\n');
 });

@@ -63,7 +63,7 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   expect(after).not.toEqual(before);
   expect(await synod(['ledger', file])).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/a backup of shop.*\n.*\nwhole: /),
+    stdout: expect.stringMatching(/backup of shop.*\n.*\nintact: /),
   });
 
   // Stop the old cluster. The new one reuses its addresses.
@@ -107,11 +107,11 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   expect((await joining).status().identity).toBe(first.status().identity);
 
   await first.stop();
-  const corrupt = join(folder, 'damaged.backup');
+  const corrupt = join(folder, 'corrupt.backup');
   writeFileSync(corrupt, readFileSync(file).with(10_000, 1));
   expect(await synod(['ledger', corrupt])).toMatchObject({
     status: 1,
-    stdout: expect.stringMatching(/damaged: .* is damaged at byte \d+: .*It cannot be restored/),
+    stdout: expect.stringMatching(/corrupt: .* is corrupt at byte \d+: .*cannot be restored/),
   });
   expect(await synod(['ledger', join(folder, 'new/a1'), '--verify'])).toMatchObject({ status: 0 });
 }, 60_000);

@@ -77,7 +77,7 @@ export async function cappedMember(options: CappedOptions = {}): Promise<CappedM
     rmSync(folder, { recursive: true });
   });
   const survives = <T>(work: Promise<T>): Promise<T> =>
-    Promise.race([work, exited.then(() => Promise.reject(new Error(`the member ended: ${reason}`)))]);
+    Promise.race([work, exited.then(() => Promise.reject(new Error(`the member exited: ${reason}`)))]);
   const metricsText = async (): Promise<string> =>
     (await fetch(`http://${localAddress(metrics)}/metrics`)).text();
   // This metric appears when the member serves clients.

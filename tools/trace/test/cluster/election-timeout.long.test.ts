@@ -50,6 +50,6 @@ it('keeps a paused leader if the election timeout is long', async () => {
 it('exits if --dev is given an election timeout that is out of range', async () => {
   expect(await run('serve', '--dev', '--election-timeout', '5')).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining('electionTimeoutMs must be a whole number from 250'),
+    stderr: expect.stringContaining('electionTimeoutMs must be an integer from 250'),
   });
 });

@@ -32,15 +32,15 @@ describe('synod ledger on the ledger of a node', () => {
     await writeLedger();
     const { status, stdout, stderr } = await synod(['ledger', folder]);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-    expect(stdout).toBe(`${file}: a1 of the cluster synod, 4 records, 510 bytes
+    expect(stdout).toBe(`${file}: node a1 of cluster synod, 4 records, 510 bytes
 
 instance law
-  1  begins ballot 3
-  2  promises to take part in no ballot below 3
-  4  votes for "K" in ballot 3
+  1  started ballot 3
+  2  promised ballot 3
+  4  voted for "K" in ballot 3
 
 instance "a \\"bill\\""
-  3  votes for "\\u001b[2J${'y'.repeat(56)}…" (104 characters) in ballot 4
+  3  voted for "\\u001b[2J${'y'.repeat(56)}…" (104 characters) in ballot 4
 `);
   });
 
@@ -62,7 +62,7 @@ instance "a \\"bill\\""
   test('prints the configuration that the ledger was written under', async () => {
     const configuration = 'f39e0cd0348f3021';
     await (await openLedger(folder, { cluster: 'synod', node: 'a1', configuration })).close();
-    const owner = `a1 of the cluster synod (configuration ${configuration}), 0 records, 149 bytes`;
+    const owner = `node a1 of cluster synod (configuration ${configuration}), 0 records, 149 bytes`;
     expect((await synod(['ledger', folder])).stdout).toBe(`${file}: ${owner}\n`);
   });
 
@@ -71,11 +71,11 @@ instance "a \\"bill\\""
     truncateSync(file, 509);
     const { status, stdout } = await synod(['ledger', folder]);
     expect(status).toBe(0);
-    expect(stdout).toContain('\nbyte 509 lacks the line feed of the last record, which counts\n');
+    expect(stdout).toContain('lacks its trailing newline at byte 509, but is valid');
     truncateSync(file, 459);
     const shorter = await synod(['ledger', folder]);
-    expect(shorter.stdout).toMatch(/\nfrom byte 436 on, 23 bytes of a record that a crash has torn: /);
-    expect(shorter.stdout).not.toContain('4  votes');
+    expect(shorter.stdout).toMatch(/\ntorn write at byte 436 \(23 bytes\): /);
+    expect(shorter.stdout).not.toContain('4  voted');
   });
 
   test('exits with 2 and the byte offset if the ledger is corrupt', async () => {
@@ -85,21 +85,21 @@ instance "a \\"bill\\""
     writeFileSync(file, bytes);
     const { status, stdout, stderr } = await synod(['ledger', folder]);
     expect(status).toBe(2);
-    expect(stdout).toContain('damaged from byte 180 on: a record has a wrong checksum');
+    expect(stdout).toContain('corrupt at byte 180: record checksum mismatch');
     expect(stderr).toBe(
-      `synod: ${file} is damaged at byte 180: a record has a wrong checksum. Its node will not start with it.\n`,
+      `synod: ${file} is corrupt at byte 180: record checksum mismatch. The node will refuse to start.\n`,
     );
   });
 
   test('with --verify, exits with 0 if it is intact, and with 1 and the byte offset if it is corrupt', async () => {
     await writeLedger();
     const intact = await synod(['ledger', folder, '--verify']);
-    expect(intact).toMatchObject({ status: 0, stdout: expect.stringMatching(/4 records, .*\nwhole: /) });
+    expect(intact).toMatchObject({ status: 0, stdout: expect.stringMatching(/4 records, .*\nintact: /) });
     writeFileSync(file, readFileSync(file).with(199, 0));
     const { status, stdout } = await synod(['ledger', folder, '--verify', '--json']);
     expect([status, JSON.parse(stdout)]).toMatchObject([
       1,
-      { verdict: 'damaged', damage: [expect.stringContaining('is damaged at byte 180: a record has')] },
+      { verdict: 'damaged', damage: [expect.stringContaining('is corrupt at byte 180: record checksum')] },
     ]);
   });
 
@@ -108,18 +108,18 @@ instance "a \\"bill\\""
     const { status, stdout, stderr } = await synod(['ledger', folder]);
     expect([status, stdout]).toEqual([2, `${file}, 0 records, 0 bytes\n`]);
     expect(stderr).toBe(
-      `synod: ${file} is damaged at byte 0: it ends before the name of its node. Its node will not start with it.\n`,
+      `synod: ${file} is corrupt at byte 0: the header is incomplete. The node will refuse to start.\n`,
     );
   });
 
   test.each([
-    [['ledger'], /give the folder of a node's data, or --trial/],
-    [['ledger', 'somewhere', '--trial'], /or --trial, and not both/],
-    [['ledger', 'somewhere'], /somewhere has no ledger/],
-    [['ledger', 'somewhere', '--every-value'], /is for --trial/],
-    [['ledger', 'somewhere', '--verify'], /somewhere has no ledger/],
-    [['ledger', '--trial', '--verify'], /--verify is for a folder or a backup/],
-    [['ledger', 'package.json'], /package.json is no backup/],
+    [['ledger'], /either a data directory or --crash-test/],
+    [['ledger', 'somewhere', '--crash-test'], /or --crash-test, but not both/],
+    [['ledger', 'somewhere'], /somewhere does not contain a write-ahead log/],
+    [['ledger', 'somewhere', '--every-value'], /requires --crash-test/],
+    [['ledger', 'somewhere', '--verify'], /somewhere does not contain a write-ahead log/],
+    [['ledger', '--crash-test', '--verify'], /--verify .* cannot be used with --crash-test/],
+    [['ledger', 'package.json'], /package.json is not a backup/],
   ])('rejects %j with a one-line error', async (args, message) => {
     const { status, stderr } = await synod(args);
     expect(status).toBe(2);
@@ -148,15 +148,15 @@ describe('synod ledger on the log of a member', () => {
       0,
       [
         '',
-        'a snapshot of 16 slots with 40 commands: 70,000 bytes',
+        'snapshot of 16 slots with 40 commands: 70,000 bytes',
         '',
-        '  1  votes for 3.17 (2 commands, 10 bytes) for slot 17 in ballot 4',
-        '  2  promises to take part in no ballot below 7',
+        '  1  voted for 3.17 (2 commands, 10 bytes) for slot 17 in ballot 4',
+        '  2  promised ballot 7',
         '',
       ],
     ]);
     expect(stdout).toMatch(
-      /: a1 of the log shop \(configuration 1, [0-9a-f]{16}\), 2 records, [\d,]+ bytes in 2 files/,
+      /: member a1 of cluster shop \(configuration 1, [0-9a-f]{16}\), 2 records, [\d,]+ bytes in 2 files/,
     );
     const json = JSON.parse((await synod(['ledger', folder, '--json'])).stdout);
     expect(json.records[0].batch.commands).toEqual(['b2xpdmVz', 'AAAAAA==']);
@@ -165,7 +165,7 @@ describe('synod ledger on the log of a member', () => {
     expect(await synod(['ledger', folder])).toMatchObject({
       status: 2,
       stderr: expect.stringMatching(
-        /^synod: .*snapshot\.\d+ is damaged at byte \d+: a record has a wrong checksum/,
+        /^synod: .*snapshot\.\d+ is corrupt at byte \d+: record checksum mismatch/,
       ),
     });
   });

@@ -28,7 +28,7 @@ it('a node can listen on an address other than its advertised one', async () => 
   const server = start(['node', '--config', config, '--id', 'a1', '--data', data, '--listen', listen]);
   try {
     expect(await server.firstLine).toBe(
-      `a1 of parliament is ready at 127.0.0.1:${advertisedPort}, and listens at ${listen}`,
+      `a1 of parliament is ready at 127.0.0.1:${advertisedPort}, listening on ${listen}`,
     );
     const client = await connect({ host: '127.0.0.1', port: advertisedPort });
     expect(await client.propose('law', 'K')).toEqual({ type: 'chosen', val: 'K' });

@@ -17,17 +17,17 @@ describe('synod cluster', () => {
   it('runs one instance, prints its steps, and exits', async () => {
     const { status, stdout, stderr } = await run('cluster', '--propose', 'A,B');
     expect([status, stderr]).toEqual([0, '']);
-    expect(stdout).toContain('a client proposes "A" at a1\n');
-    expect(stdout).toMatch(/^a\d promises ballot \d+ to a\d$/m);
-    expect(stdout).toMatch(/^a\d asks for votes for "[AB]" in ballot \d+$/m);
-    expect(stdout).toMatch(/\nall 3 nodes say that "[AB]" is chosen\n$/);
+    expect(stdout).toContain('a client proposes "A" to a1\n');
+    expect(stdout).toMatch(/^a\d promised ballot \d+ to a\d$/m);
+    expect(stdout).toMatch(/^a\d proposed "[AB]" in ballot \d+$/m);
+    expect(stdout).toMatch(/\nall 3 nodes report that "[AB]" is chosen\n$/);
   });
 
   it('kills nodes at various crash points, and validates their traces against Paxos.tla', async () => {
     const data = join(mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-')), 'data');
     const { status, stdout } = await run('cluster', '--rounds', '3', '--seed', '5', '--data', data);
-    expect(stdout).toMatch(/^3 rounds, seed 5: as it must be\n/);
-    expect(stdout).toMatch(/kill -9 {3}[1-9]/);
+    expect(stdout).toMatch(/^3 rounds, seed 5: passed\n/);
+    expect(stdout).toMatch(/kill -9 +[1-9]/);
     expect(stdout).toContain('3 of 3 instances conform to Paxos.tla');
     expect(status).toBe(0);
     const [merged = ''] = readdirSync(join(data, 'merged'));
@@ -38,9 +38,14 @@ describe('synod cluster', () => {
     rmSync(join(data, '..'), { recursive: true });
   });
 
+  it('reports a single round in the singular', async () => {
+    const { stdout } = await run('cluster', '--rounds', '1', '--seed', '5');
+    expect(stdout).toMatch(/^1 round, seed 5: passed\n[^]* 1 of 1 instance conforms to /);
+  });
+
   it('stops its nodes on SIGINT and removes its files', async () => {
     const { child, firstLine, exited } = start(['cluster', '--nodes', '1']);
-    expect(await firstLine).toBe('a1: up. From another terminal:');
+    expect(await firstLine).toBe('Started a1. From another terminal:');
     child.kill('SIGINT');
     const { stdout } = await exited;
     const [, config = ''] = /--config (\S+)/.exec(stdout) ?? [];
@@ -56,7 +61,7 @@ describe('synod cluster', () => {
     child.kill('SIGINT');
     const { stdout } = await exited;
     expect(stdout).toMatch(
-      /^(\d+) rounds, seed 5: as it must be\n[^]*\nstopped: \1 of 500 rounds were made, and nothing in them is wrong\.\n$/,
+      /^(\d+) rounds?, seed 5: passed\n[^]*\ninterrupted: \1 of 500 rounds completed, with no failures\.\n$/,
     );
     rmSync(data, { recursive: true });
   });
@@ -68,22 +73,22 @@ describe('synod cluster', () => {
     const { status, stderr } = await synod(['cluster', '--propose', 'A', '--data', data]);
     expect([status, stderr]).toEqual([
       2,
-      `synod: ${config} is there already, and synod cluster did not write it: give another folder with --data.\n`,
+      `synod: ${config} already exists and was not written by synod cluster. Specify another directory with --data.\n`,
     ]);
     expect((await synod(['cluster', '--rounds', '1', '--data', data])).stderr).toBe(
-      `synod: a test needs a folder that is new or empty, and cluster.json is in ${data}: give another one with --data.\n`,
+      `synod: the test needs a new or empty directory, but ${data} contains cluster.json. Choose another with --data.\n`,
     );
     expect(readFileSync(config, 'utf8')).toBe('{"cluster":"parliament"}');
     rmSync(data, { recursive: true });
   });
 
   it.each([
-    [['--propose', 'A', '--rounds', '1'], 'give either --propose or --rounds'],
-    [['--seed', '1'], '--seed is for --rounds'],
+    [['--propose', 'A', '--rounds', '1'], 'specify either --propose or --rounds'],
+    [['--seed', '1'], '--seed requires --rounds'],
     [['--rounds', '0'], '--rounds must be at least 1'],
-    [['--propose', 'A,,B'], 'a value of --propose is empty'],
-    [['--nodes', '10'], 'it must be a whole number from 1 to 9.'],
-    [['--data', '/dev/null/x', '--propose', 'A'], 'a cluster cannot keep its files in /dev/null/x'],
+    [['--propose', 'A,,B'], '--propose contains an empty value'],
+    [['--nodes', '10'], 'an integer from 1 to 9'],
+    [['--data', '/dev/null/x', '--propose', 'A'], 'cannot use /dev/null/x as the data directory'],
   ])('rejects %j with a one-line error', async (options, message) => {
     const { status, stdout, stderr } = await synod(['cluster', ...options]);
     expect([status, stdout]).toEqual([2, '']);

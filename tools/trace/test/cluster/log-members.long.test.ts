@@ -84,7 +84,7 @@ describe('a replicated log of real processes', () => {
     void propose(members, full, 'x'.repeat(2000));
     await until(() => members.failures.length > 0);
     expect(members.failures[0]).toMatch(
-      new RegExp(`^${full} ended: .*segment\\.\\d+ could not be written \\(EFBIG\\)`),
+      new RegExp(`^${full} exited: .*segment\\.\\d+ could not be written \\(EFBIG\\)`),
     );
   });
 });
@@ -92,7 +92,7 @@ describe('a replicated log of real processes', () => {
 it('synod cluster --log kills members, and validates their traces against ReplicatedLog.tla', async () => {
   const { status, stdout, stderr } = await run('cluster', '--log', '--commands', '500', '--seed', '3');
   expect(stderr).toBe('');
-  expect(stdout).toMatch(/^[5-7]\d\d commands, seed 3: as it must be\n/);
+  expect(stdout).toMatch(/^[5-7]\d\d commands, seed 3: passed\n/);
   expect(stdout).toMatch(/events conform to ReplicatedLog\.tla/);
   expect(status).toBe(0);
 });

@@ -42,7 +42,7 @@ describe('nodes in separate processes', () => {
     const first = await propose('A', '--instance', 'law');
     expect(first).toMatchObject({ status: 0, stdout: 'law: "A" is chosen\n', stderr: '' });
     const second = await propose('B', '--instance', 'law', '--node', 'a3');
-    expect(second).toMatchObject({ status: 0, stdout: 'law: "A" is chosen, and not "B"\n' });
+    expect(second).toMatchObject({ status: 0, stdout: 'law: "A" is chosen, not "B"\n' });
     const third = await propose('B', '--instance', 'bill', '--node', 'a2', '--json');
     expect(JSON.parse(third.stdout)).toEqual({
       format: 1,
@@ -81,7 +81,7 @@ describe('nodes in separate processes', () => {
     expect(await query('--instance', 'law')).toMatchObject({ status: 0 });
     const unreachable = await query('--node', 'a3');
     expect(unreachable).toMatchObject({ status: 2, stdout: '' });
-    expect(unreachable.stderr).toMatch(/^synod: no node could be asked: a3: .*\n$/);
+    expect(unreachable.stderr).toMatch(/^synod: the request failed on every node: a3: .*\n$/);
     await nodes.start('a3');
     expect(await query('--instance', 'decree', '--node', 'a3')).toMatchObject({
       status: 0,
@@ -101,7 +101,7 @@ describe('invalid setups and requests', () => {
     [
       'the storage of another node',
       async () => nodes.args('a1', { data: await createDataDir('a2') }),
-      /^synod: .* is the ledger of a2, not of a1: /,
+      /^synod: .* belongs to a2, not to a1\. /,
     ],
     [
       'the storage of another cluster',
@@ -109,12 +109,12 @@ describe('invalid setups and requests', () => {
         const config = nodes.writeConfig('other.json', { cluster: 'senate' });
         return nodes.args('a2', { data: await createDataDir('a2'), config });
       },
-      /^synod: .* is of the cluster parliament, not of senate: /,
+      /^synod: .* belongs to cluster "parliament", .*"senate"/,
     ],
     [
-      'the storage of another configuration: its ballots may be those of others',
+      'the storage of another configuration, whose ballots may belong to other nodes',
       async () => nodes.args('a2', { data: await createDataDir('a2', '0123456789abcdef') }),
-      /^synod: .* was written under another configuration of the cluster parliament \(0123456789abcdef, not [0-9a-f]{16}\): /,
+      /^synod: .* was written with a different configuration of cluster "parliament": expected [0-9a-f]{16}, got 0123456789abcdef\. /,
     ],
     [
       'quorums that do not intersect',
@@ -122,37 +122,37 @@ describe('invalid setups and requests', () => {
         const quorums = { type: 'explicit', quorums: [['a1'], ['a2', 'a3']] };
         return nodes.args('a1', { config: nodes.writeConfig('apart.json', { quorums }) });
       },
-      /^synod: .*apart\.json.* the quorums \{a1\} and \{a2, a3\} do not intersect/,
+      /^synod: .*apart\.json.* quorums \{a1\} and \{a2, a3\} do not intersect/,
     ],
     [
-      'a file where a folder should be',
+      'a data directory below a file',
       () => {
         writeFileSync(join(nodes.folder, 'file'), '');
         return nodes.args('a1', { data: join(nodes.folder, 'file', 'data') });
       },
       /^synod: .*file/,
     ],
-    ['a folder without a name', () => nodes.args('a1', { data: '' }), /^synod: --data is empty: /],
-    ['a node that is not there', () => nodes.args('a9'), /has no node a9: it has a1, a2, a3\.$/m],
+    ['an empty --data', () => nodes.args('a1', { data: '' }), /^synod: --data is empty: /],
+    ['an unknown node', () => nodes.args('a9'), /node a9 is not in .*, which lists a1, a2, a3\.$/m],
     [
-      'a configuration that is not there',
+      'a missing configuration file',
       () => nodes.args('a1', { config: '/nowhere.json' }),
-      /^synod: the configuration \/nowhere\.json cannot be read/,
+      /^synod: cannot read configuration file \/nowhere\.json/,
     ],
     [
-      'a value that stands for none',
+      'the reserved value None',
       () => ['propose', 'None', '--config', nodes.config],
       /"None" cannot be proposed/,
     ],
     [
       'a value that is too long',
       () => ['propose', 'x'.repeat(70_000), '--config', nodes.config],
-      /the value has 70000 bytes, and may have 65536/,
+      /the value is 70000 bytes, which exceeds the limit of 65536/,
     ],
     [
       'an instance that is a path',
       () => ['query', '--instance', '../x', '--config', nodes.config],
-      /"\.\.\/x" cannot be the name of an instance/,
+      /invalid instance name "\.\.\/x"/,
     ],
   ])('rejects %s with a one-line error', async (_, args, message) => {
     const { status, stdout, stderr } = await synod(await args());
@@ -172,7 +172,7 @@ describe('invalid setups and requests', () => {
     const { status, stderr } = await run(...second);
     const lines = stderr.trimEnd().split('\n');
     expect(lines.pop()).toMatch(
-      /^synod: another process runs as a2: a[13] at 127\.0\.0\.1:\d+ is connected to it/,
+      /^synod: another process is running as a2: a[13] at 127\.0\.0\.1:\d+ has a live connection to it/,
     );
     // Each log line names its node and the peer concerned.
     for (const line of lines)

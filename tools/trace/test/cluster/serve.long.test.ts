@@ -103,11 +103,11 @@ describe('a store of three servers', async () => {
     const before = await certificateSerial(address);
     cluster.ca.run(`issue ${leader} serverAuth,clientAuth DNS:${leader},IP:127.0.0.1`);
     expect(await certificateSerial(address)).not.toBe(before);
-    await store.put('greeting', 'with new papers');
+    await store.put('greeting', 'renewed');
     const second = await connectStore(addresses, options);
-    expect(String((await second.get('greeting'))?.value)).toBe('with new papers');
+    expect(String((await second.get('greeting'))?.value)).toBe('renewed');
     await Promise.all([store.close(), second.close()]);
-    await expect(connectStore([cluster.addresses[leader] ?? ''])).rejects.toThrow('talks TLS only');
+    await expect(connectStore([cluster.addresses[leader] ?? ''])).rejects.toThrow('requires TLS');
   });
 
   it('exits with 0 on SIGTERM', async () => {
@@ -126,14 +126,14 @@ describe('a store of three servers', async () => {
     expect(await node.firstLine).toMatch(/^a1 of parliament is ready/);
     expect(await run('propose', 'K', '--config', config)).toMatchObject({ status: 0, stderr: '' });
     writeFileSync(config, JSON.stringify({ cluster: 'parliament', nodes }));
-    expect((await run('query', '--config', config)).stderr).toMatch(/a1 talks TLS only: call it with cert/);
+    expect((await run('query', '--config', config)).stderr).toMatch(/a1 requires TLS/);
   });
 
   it('reports a missing option in one line', async () => {
     expect(await run('serve')).toEqual({
       status: 2,
       stdout: '',
-      stderr: 'synod: give --config FILE to run a member, or --dev to run three on this machine.\n',
+      stderr: 'synod: specify --config FILE to run a member, or --dev to run a local three-member cluster.\n',
     });
   });
 });

@@ -47,7 +47,7 @@ it('synod kv puts, gets, conditionally updates and deletes keys', async () => {
   expect(await synod('kv', 'put', 'pears', '3')).toEqual([0, '']);
   expect(await synod('kv', 'put', 'bytes', 'AP8=', '--base64')).toEqual([0, '']);
   expect(await synod('kv', 'get', 'pears')).toEqual([0, '3']);
-  expect(await synod('kv', 'get', 'plums')).toEqual([1, 'synod: there is no key plums']);
+  expect(await synod('kv', 'get', 'plums')).toEqual([1, 'synod: key not found: plums']);
   expect(await synod('kv', 'range')).toEqual([0, 'bytes\tAP8=\npears\t3']);
   const file = join(dir, 'order.json');
   const compare = [{ key: 'pears', target: 'value', result: '=', value: '3' }];
@@ -55,25 +55,25 @@ it('synod kv puts, gets, conditionally updates and deletes keys', async () => {
     file,
     `\uFEFF${JSON.stringify({ compare, success: [{ type: 'put', key: 'pears', value: '2' }] })}`,
   );
-  expect(await synod('kv', 'txn', file)).toEqual([0, 'the conditions hold']);
+  expect(await synod('kv', 'txn', file)).toEqual([0, 'all conditions are true']);
   expect(await synod('kv', 'txn', file)).toEqual([1, 'a condition is false']);
   expect(await synod('kv', 'watch', 'pears', '--revision', '1', '--once')).toEqual([0, '2\tput\tpears\t3']);
   // A restored store has revisions this large.
   await expect(synod('kv', 'get', 'pears', '--revision', '1000000004')).rejects.toThrow(
-    'there is no 1000000004 yet',
+    'revision 1000000004 is a future revision',
   );
   const inner = { type: 'txn', success: [{ type: 'range', keys: 'pears' }] };
   writeFileSync(file, JSON.stringify({ success: [inner] }));
-  expect(await synod('kv', 'txn', file)).toEqual([0, 'the conditions hold\npears\t2']);
-  await expect(synod('kv', 'txn', join(dir, 'none.json'))).rejects.toThrow('There is no such file.');
+  expect(await synod('kv', 'txn', file)).toEqual([0, 'all conditions are true\npears\t2']);
+  await expect(synod('kv', 'txn', join(dir, 'none.json'))).rejects.toThrow('No such file.');
   const [, json] = await synod('kv', 'range', '--json', 'b');
   expect(JSON.parse(json)).toMatchObject({
     format: 1,
     exitCode: 0,
     kvs: [{ key: 'bytes', value: { base64: 'AP8=' } }],
   });
-  expect(await synod('kv', 'delete', 'pears')).toEqual([0, '1 key is deleted']);
-  expect(await synod('kv', 'delete', 'pears')).toEqual([1, '0 keys are deleted']);
+  expect(await synod('kv', 'delete', 'pears')).toEqual([0, 'deleted 1 key']);
+  expect(await synod('kv', 'delete', 'pears')).toEqual([1, 'deleted 0 keys']);
 });
 
 it('a watch prints previous values in one column', async () => {
@@ -115,11 +115,11 @@ it('synod kv quota prints the size of the store and sets its limits', async () =
   expect(JSON.parse(json)).toMatchObject({ quota: 0, historyQuota: 1_000_000 });
   await expect(synod('kv', 'put', 'plums', '1')).rejects.toThrow('the store is full');
   await synod('kv', 'quota', '1073741824');
-  await expect(synod('kv', 'quota', '1GB')).rejects.toThrow('"1GB" is no number of bytes');
+  await expect(synod('kv', 'quota', '1GB')).rejects.toThrow('invalid number of bytes "1GB"');
 });
 
 it('synod var supports compare-and-set, and decides a value only once', async () => {
-  expect(await synod('var', 'get', 'color')).toEqual([1, 'synod: it has no value yet']);
+  expect(await synod('var', 'get', 'color')).toEqual([1, 'synod: the variable is not set']);
   expect(await synod('var', 'set', 'color', 'blue', '--absent')).toEqual([0, '']);
   expect(await synod('var', 'compare-and-set', 'color', 'red', 'green')).toEqual([1, expect.any(String)]);
   expect(await synod('var', 'compare-and-set', 'color', 'blue', 'green')).toEqual([0, '']);
@@ -156,7 +156,7 @@ it('synod lock runs a command with the fencing token, and returns its exit code'
   const other = await connectStore([address]);
   const held = await other.lock('job');
   await expect(synod('lock', 'job', '--wait', '0.1', '--', process.execPath, run)).rejects.toThrow(
-    'somebody else holds the lock job',
+    'lock job is already held',
   );
   // The waiter that timed out has left the queue.
   expect((await other.range({ prefix: 'lock/' })).kvs.map(({ createRevision }) => createRevision)).toEqual([
@@ -164,7 +164,7 @@ it('synod lock runs a command with the fencing token, and returns its exit code'
   ]);
   // Other clients can see the holder and break the lock.
   const [code, table] = await synod('locks', 'list');
-  expect([code, table]).toEqual([0, expect.stringMatching(/^job +\d+ +holds it +\S+Z +process \d+ on /m)]);
+  expect([code, table]).toEqual([0, expect.stringMatching(/^job +\d+ +holding +\S+Z +process \d+ on /m)]);
   expect(await synod('locks', 'break', 'job', String(held.token + 1))).toEqual([1, expect.any(String)]);
   expect(await synod('locks', 'break', 'job', String(held.token))).toEqual([0, expect.any(String)]);
   await vi.waitFor(() => expect(held.lost.aborted).toBe(true), 60_000);
