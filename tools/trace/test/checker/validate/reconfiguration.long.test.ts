@@ -70,7 +70,7 @@ it("detects members that do not start at the previous configuration's stop", asy
   const [file = ''] = files;
   const text = readFileSync(file, 'utf8');
   writeFileSync(file, text.replace(/"before":\d+/, '"before":99'));
-  expect((await verdicts()).at(-1)).toMatch(/^Members: diverges: .*SameStart.* has begun with 99$/);
+  expect((await verdicts()).at(-1)).toMatch(/^Members: diverges: .*SameStart.* started from index 99$/);
   writeFileSync(file, text);
 });
 
