@@ -110,7 +110,7 @@ describe('an invalid specification or model gives a one-line error', () => {
           '{a1}\n    Quorum = {{a1}}',
           '{a1, a2}\n    Quorum = {{a1}, {a2}}',
         ),
-      /MCPaxosOne\.cfg.*QuorumAssumption.*no member in common/,
+      /MCPaxosOne\.cfg.*QuorumAssumption.*disjoint/,
     ],
     [
       'a list of models that is not JSON',
