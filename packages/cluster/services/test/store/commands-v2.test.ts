@@ -45,7 +45,7 @@ it('does not confuse lease ids with session ids', async () => {
   });
   await expect(client.revoke(String(id))).rejects.toMatchObject({ code: 'lease-not-found' });
   for (const wrong of ['0', '07', '1e3', '9223372036854775808', 'keep'])
-    await expect(client.grant(1000, { id: wrong })).rejects.toThrow('must be the id of a lease');
+    await expect(client.grant(1000, { id: wrong })).rejects.toThrow('must be a lease ID');
   await expect(client.put('a', '1', { leaseId: 'keep' })).rejects.toMatchObject({ code: 'bad-request' });
   await expect(client.put('a', '1', { lease: id, keepLease: true })).rejects.toThrow('one of lease');
   await expect(client.put('a', '1', { keepValue: true })).rejects.toThrow('an empty value');
@@ -67,7 +67,7 @@ it('runs nested transactions, whose comparisons see the state before the outermo
   });
   let deep: object = inner;
   for (let level = 0; level < 32; level += 1) deep = { type: 'txn', success: [deep] };
-  await expect(client.txn({ success: [deep as never] })).rejects.toThrow('may be 32 deep');
+  await expect(client.txn({ success: [deep as never] })).rejects.toThrow('32 levels of nesting');
 });
 
 it('rejects nested transactions that would scan too many keys', async () => {
