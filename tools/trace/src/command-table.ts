@@ -43,6 +43,7 @@ export const summaries = {
     var: 'read and set a shared variable',
     backup: 'back up a store to a file',
     restore: 'create a new cluster from a backup',
+    'import-etcd': 'create a new cluster from a running etcd',
   },
   'Developing synod:': {
     specrefs: 'check that source comments quote the specifications correctly',
@@ -95,6 +96,7 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
   var: async () => (await import('./cluster/var/command.js')).addVar,
   backup: async () => (await import('./cluster/backup/command.js')).addBackup,
   restore: async () => (await import('./cluster/restore/command.js')).addRestore,
+  'import-etcd': async () => (await import('./cluster/import-etcd/command.js')).addImportEtcd,
   specrefs: async () => (await import('./selfcheck/specrefs/command.js')).addSpecrefs,
   mutants: async () => (await import('./selfcheck/mutants/command.js')).addMutants,
   certificate: async () => (await import('./selfcheck/certificate/command.js')).addCertificate,

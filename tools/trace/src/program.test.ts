@@ -115,7 +115,9 @@ describe('a TLC cfg file', () => {
   it('can be given as --cfg or --config in every command that takes one', () => {
     const commandsWith = (option: string): readonly string[] =>
       visible.filter(({ options }) => options.some(({ long }) => long === option)).map((cmd) => cmd.name());
-    const clusterCommands = new Set('backup lock member node propose query restore serve status'.split(' '));
+    const clusterCommands = new Set(
+      'backup import-etcd lock member node propose query restore serve status'.split(' '),
+    );
     expect(commandsWith('--cfg')).toEqual(
       commandsWith('--config').filter((name) => !clusterCommands.has(name)),
     );

@@ -11,6 +11,8 @@ export { connectService, type ServiceClient } from './client/connect.js';
 export type { ServiceClientOptions } from './client/options.js';
 export { type ClientSession, openSession, type SessionOptions } from './client/session.js';
 export * from './configuration.js';
+export type { CopySummary } from './etcd/import/copy-store.js';
+export { type EtcdImport, type EtcdImportOptions, importEtcd } from './import-etcd.js';
 export {
   CommandRejectedError,
   /** @deprecated Use `CommandRejectedError`. */

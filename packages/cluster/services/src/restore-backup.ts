@@ -1,8 +1,6 @@
-import { readdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import { type Backup, type Configuration, folderOf, foundLog, openBackup, skippedNumbers } from '@synod/log';
-import { nodeDisk, RuntimeError } from '@synod/runtime';
-import { attempt, namesOf, refuseUnknown } from '@synod/runtime/internal';
+import { type Backup, foundLog, openBackup, skippedNumbers } from '@synod/log';
+import { namesOf, refuseUnknown } from '@synod/runtime/internal';
+import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
 import { encodeEntry } from './protocol/entry.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { createStateMachine, restoreMachine } from './state/machine.js';
@@ -79,41 +77,4 @@ export async function restoreBackup(
 async function* readChunks(backup: Backup): AsyncGenerator<Uint8Array, void, undefined> {
   for (let offset = 0; offset < backup.size; offset += chunkBytes)
     yield await backup.read(offset, chunkBytes);
-}
-
-/** @throws RuntimeError if the directory contains a node's data */
-async function checkEmpty(data: string): Promise<void> {
-  const files = await readdir(data).catch(() => []);
-  const existing = files.find((name) => /^(?:ledger|(?:segment|snapshot|configuration)\.\d+)$/.test(name));
-  if (existing === undefined) return;
-  const message =
-    `${data} already contains member data (${existing}). ` +
-    'Use an empty directory, or move the existing data away first.';
-  throw new RuntimeError('not-empty', message);
-}
-
-/**
- * Bootstraps a log in a temporary directory and renames it when complete, so that a crash cannot leave a member without
- * its state.
- */
-async function bootstrapAtomically(
-  data: string,
-  bootstrap: (dir: string) => Promise<Configuration>,
-): Promise<Configuration> {
-  await attempt(data, 'created', () => nodeDisk.makeFolder(data));
-  const release = await attempt(data, 'locked', () => nodeDisk.lock(data));
-  const tempDir = join(data, 'restoring');
-  try {
-    await checkEmpty(data);
-    await rm(tempDir, { recursive: true, force: true });
-    const configuration = await bootstrap(tempDir);
-    const { number } = configuration;
-    const dir = folderOf(data, number);
-    await attempt(dir, 'renamed into place', () => nodeDisk.rename(folderOf(tempDir, number), dir));
-    await attempt(data, 'synced', () => nodeDisk.syncFolder(data));
-    return configuration;
-  } finally {
-    await rm(tempDir, { recursive: true, force: true });
-    await release();
-  }
 }

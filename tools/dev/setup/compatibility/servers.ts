@@ -123,6 +123,8 @@ async function observeStore(observer: Observer): Promise<void> {
   record.routes['serve: http'] = await memberRoutes(at.http);
   record.routes['serve: etcd'] = await etcdRoutes(at.etcd);
   record.metrics['serve'] = await scrapeMetrics(at.http);
+  const imported = writeConfiguration(observer, 'imported', { a1: at.a1 });
+  await run(observer, 'import-etcd --id a1', at.etcd, '--config', imported);
 
   await observeMembership(observer, at.a1, client);
   await a1.stop();

@@ -10,7 +10,7 @@ import { type Framing, startCall } from './request-reader.js';
 import type { MessageName } from './schema.js';
 
 /** Each message is preceded by a compression flag (one byte) and its length (four bytes). */
-const prefixBytes = 5;
+export const prefixBytes = 5;
 
 const grpcContentType = /^application\/grpc(?:$|[+;])/;
 

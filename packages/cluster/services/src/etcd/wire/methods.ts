@@ -2,7 +2,7 @@ import type { Call, Listener } from './call.js';
 import type { Incoming, MessageName, Outgoing } from './schema.js';
 
 /** The unary methods: the service, the path on the JSON gateway, and the request and response types. */
-const unary = {
+export const unary = {
   Range: ['etcdserverpb.KV', 'kv/range', 'RangeRequest', 'RangeResponse'],
   Put: ['etcdserverpb.KV', 'kv/put', 'PutRequest', 'PutResponse'],
   DeleteRange: ['etcdserverpb.KV', 'kv/deleterange', 'DeleteRequest', 'DeleteResponse'],
@@ -31,7 +31,7 @@ const unary = {
   MoveLeader: ['etcdserverpb.Maintenance', 'maintenance/transfer-leadership', 'MoveLeaderRequest', 'Done'],
   Downgrade: ['etcdserverpb.Maintenance', 'maintenance/downgrade', 'Empty', 'Done'],
   AuthStatus: ['etcdserverpb.Auth', 'auth/status', 'Empty', 'AuthStatusResponse'],
-  Authenticate: ['etcdserverpb.Auth', 'auth/authenticate', 'Empty', 'Done'],
+  Authenticate: ['etcdserverpb.Auth', 'auth/authenticate', 'AuthenticateRequest', 'AuthenticateResponse'],
   Check: ['grpc.health.v1.Health', '', 'HealthRequest', 'HealthResponse'],
 } as const;
 
@@ -44,7 +44,7 @@ const streams = {
   WatchHealth: ['grpc.health.v1.Health', '', 'HealthRequest', 'HealthResponse', 'Watch'],
 } as const;
 
-type Unary = typeof unary;
+export type Unary = typeof unary;
 type Streams = typeof streams;
 
 /** The handlers of all methods. If one throws, its call ends with that error. */

@@ -172,6 +172,8 @@ export const messages = {
     dbSizeQuota: [12, 'int64'],
     downgradeInfo: [13, 'Empty'],
   },
+  AuthenticateRequest: { name: [1, 'string'], password: [2, 'string'] },
+  AuthenticateResponse: { header: [1, 'Header'], token: [2, 'string'] },
   AuthStatusResponse: { header: [1, 'Header'], enabled: [2, 'bool'], authRevision: [3, 'uint64'] },
   HealthRequest: { service: [1, 'string'] },
   HealthResponse: { status: [1, 'Serving'] },

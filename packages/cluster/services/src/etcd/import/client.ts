@@ -1,0 +1,133 @@
+import { readFileSync } from 'node:fs';
+import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
+import { unescape as percentDecode } from 'node:querystring';
+import type { SecureContextOptions } from 'node:tls';
+import { addressText, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { ServiceError } from '../../protocol/errors.js';
+import { frameMessage, prefixBytes } from '../wire/grpc.js';
+import { type Unary, unary } from '../wire/methods.js';
+import { decodeMessage } from '../wire/protobuf.js';
+import type { Incoming, Outgoing } from '../wire/schema.js';
+
+export interface EtcdClientOptions {
+  readonly tls?: Partial<TlsFiles> | undefined;
+  readonly timeoutMs: number;
+  readonly maxResponseBytes?: number;
+}
+
+/** A minimal gRPC client for etcd's unary methods, on one connection. */
+export class EtcdClient {
+  readonly url: string;
+  /** The token from `Authenticate`, which is sent with each call. */
+  token: string | undefined;
+  readonly #session: ClientHttp2Session;
+  readonly #timeoutMs: number;
+  readonly #maxResponseBytes: number;
+  #connectionError: Error | undefined;
+
+  /** @throws RuntimeError if the endpoint or the certificates cannot be used */
+  constructor(endpoint: string, { tls = {}, timeoutMs, maxResponseBytes = 134_217_728 }: EtcdClientOptions) {
+    this.url = parseEndpoint(endpoint, Object.values(tls).some(Boolean));
+    this.#timeoutMs = timeoutMs;
+    this.#maxResponseBytes = maxResponseBytes;
+    try {
+      this.#session = connect(this.url, readCertificates(tls));
+    } catch (cause) {
+      const message = `cannot use the certificates for ${this.url}: ${(cause as Error).message}`;
+      throw new RuntimeError('bad-option', message, { cause });
+    }
+    this.#session.on('error', (error: Error) => (this.#connectionError ??= error));
+  }
+
+  /**
+   * @throws ServiceError `compacted`, `too-large` if the response exceeds the limit, `etcd-rejected` for any other gRPC
+   * status, or `etcd-unreachable` if there is none
+   */
+  async call<Name extends keyof Unary>(
+    name: Name,
+    request: Outgoing<Unary[Name][2]>,
+  ): Promise<Incoming<Unary[Name][3]>> {
+    const [service, , requestType, responseType] = unary[name];
+    const signal = AbortSignal.timeout(this.#timeoutMs);
+    const headers = {
+      ':method': 'POST',
+      ':path': `/${service}/${name}`,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+      ...(this.token !== undefined && { token: this.token }),
+    };
+    try {
+      const stream = this.#session.request(headers, { signal });
+      const message = await this.#readResponse(stream.end(frameMessage(requestType, request)));
+      return decodeMessage(responseType, message) as Incoming<Unary[Name][3]>;
+    } catch (error) {
+      if (error instanceof ServiceError) throw error;
+      const reason = signal.aborted
+        ? `no response within ${this.#timeoutMs / 1000} s`
+        : describe(this.#connectionError ?? (error as Error));
+      const advice = 'Check that this is a client URL of a running etcd, and that the TLS options match.';
+      throw new ServiceError('etcd-unreachable', `cannot read from ${this.url}: ${reason}. ${advice}`);
+    }
+  }
+
+  async #readResponse(stream: ClientHttp2Stream): Promise<Buffer> {
+    const metadata: Record<string, string | undefined> = {};
+    for (const event of ['response', 'trailers']) stream.on(event, (more) => Object.assign(metadata, more));
+    const chunks: Buffer[] = [];
+    let length = 0;
+    for await (const chunk of stream as AsyncIterable<Buffer>) {
+      length += chunk.length;
+      if (length > this.#maxResponseBytes)
+        throw new ServiceError(
+          'too-large',
+          `a response of ${this.url} exceeds ${this.#maxResponseBytes} bytes.`,
+        );
+      chunks.push(chunk);
+    }
+    const { 'grpc-status': status, 'grpc-message': text = '' } = metadata;
+    if (status === undefined) throw new Error('the response ended without a gRPC status');
+    if (status !== '0') {
+      const reason = percentDecode(text).replace(/\.$/, '');
+      const code = reason.endsWith('has been compacted') ? 'compacted' : 'etcd-rejected';
+      throw new ServiceError(code, `${this.url} rejected a request: ${reason}.`);
+    }
+    const body = Buffer.concat(chunks);
+    if (length < prefixBytes || body.readUIntBE(0, prefixBytes) !== length - prefixBytes)
+      throw new Error('the response is not one uncompressed gRPC message');
+    return body.subarray(prefixBytes);
+  }
+
+  close(): void {
+    this.#session.destroy();
+  }
+}
+
+/** As in etcdctl, an endpoint without a scheme uses TLS if there are certificates. */
+function parseEndpoint(endpoint: string, hasCertificates: boolean): string {
+  const [, scheme = hasCertificates ? 'https' : 'http', rest = ''] =
+    /^(?:(https?):\/\/)?([^/,@]+)\/?$/.exec(endpoint) ?? [];
+  const address = parseAddress(rest);
+  if (address === undefined) {
+    const message = 'Invalid etcd endpoint: expected one client URL, such as http://127.0.0.1:2379.';
+    throw new RuntimeError('bad-address', message);
+  }
+  if (scheme === 'http' && hasCertificates)
+    throw new RuntimeError(
+      'bad-option',
+      `${endpoint} does not use TLS. Use https://, or omit the certificates.`,
+    );
+  return `${scheme}://${addressText(address)}`;
+}
+
+function readCertificates({ ca, cert, key }: Partial<TlsFiles>): SecureContextOptions {
+  if ((cert === undefined) !== (key === undefined))
+    throw new Error('a client certificate and its key must be given together.');
+  const read = (file: string | undefined): Buffer | undefined =>
+    file === undefined ? undefined : readFileSync(file);
+  return { ca: read(ca), cert: read(cert), key: read(key) };
+}
+
+/** OpenSSL's messages include source locations, and a failed connection to several addresses has no message. */
+function describe({ reason, message, code }: Error & { reason?: string; code?: string }): string {
+  return reason ?? (message || String(code));
+}

@@ -1,0 +1,103 @@
+import { skippedNumbers } from '@synod/log';
+import { ServiceError } from '../../protocol/errors.js';
+import { createStateMachine, type SessionStateMachine } from '../../state/machine.js';
+import { SessionTable } from '../../state/sessions.js';
+import { toBinaryString } from '../../store/keys.js';
+import { addGrant, compact, loadItem, type State } from '../../store/state.js';
+import { stateQuery, storeV2 } from '../../store/state-machine.js';
+import { readKeys, readLeases, readRevision, type Source } from './read-source.js';
+
+/** What was copied from etcd. */
+export interface CopySummary {
+  /** The revision of etcd at which the keys were read. */
+  readonly sourceRevision: number;
+  /** The number of revisions that etcd added during the copy. The new store lacks their changes. */
+  readonly missedRevisions: number;
+  /** The revision of the new store. All earlier ones are compacted. */
+  readonly revision: number;
+  readonly keys: number;
+  /** The size of the store, as it counts against the quota. */
+  readonly bytes: number;
+  /** The size of the largest key together with its value. */
+  readonly largestKeyValueBytes: number;
+  readonly leases: number;
+  /** How many of the leases had already ended in etcd. They and their keys expire when the new cluster starts. */
+  readonly endedLeases: number;
+}
+
+/** Stored revisions have 48 bits. This leaves half of them for the new cluster. */
+const maxRevision = 2 ** 47;
+
+/** The shortest TTL that etcd grants, in seconds. */
+const endedLeaseTtl = 2;
+
+/** Builds the replicated state of a store from the keys and leases of etcd. @throws ServiceError */
+export async function copyStore(
+  source: Source,
+  quotaBytes: number,
+): Promise<{ readonly machine: SessionStateMachine; readonly summary: CopySummary }> {
+  const sourceRevision = await readRevision(source);
+  if (sourceRevision > maxRevision)
+    throw new ServiceError('too-large', `${source.url} is at a revision above the limit of ${maxRevision}.`);
+  const machine = createStateMachine(storeV2());
+  // The log treats index 0 as the initial state, and would not restore a snapshot of it.
+  machine.index = 1;
+  const state = machine.query(stateQuery) as State;
+  const grant = createLeaseGranter(machine, state);
+  // Leases are read after the revision, so a lease that a key refers to is either listed or has ended since.
+  const ttls = await readLeases(source);
+  for (const [id, ttl] of ttls) grant(id, ttl);
+  let largestKeyValueBytes = 0;
+  for await (const page of readKeys(source, sourceRevision)) {
+    for (const { key, value, create_revision: create, mod_revision: mod, version, lease: id } of page) {
+      const lease =
+        id === '0'
+          ? { lease: 0 }
+          : { lease: state.grants.get(id)?.session ?? grant(id, endedLeaseTtl), leaseId: id };
+      loadItem(state, {
+        key: toBinaryString(key),
+        value: toBinaryString(value),
+        create,
+        mod,
+        version,
+        ...lease,
+      });
+      largestKeyValueBytes = Math.max(largestKeyValueBytes, key.length + value.length);
+    }
+    if (state.bytes > quotaBytes) {
+      const message = `the keys of ${source.url} exceed the quota of ${quotaBytes} bytes. Raise "quotaBytes" in the configuration.`;
+      throw new ServiceError('no-space', message);
+    }
+  }
+  const latestRevision = await readRevision(source);
+  // etcd may keep running, and its clients must never see one of its revisions again with another meaning. Compacting
+  // the gap makes their watches fail, so that they list again instead of missing changes.
+  state.revision = latestRevision + skippedNumbers;
+  compact(state, state.revision);
+  state.quota = quotaBytes;
+  const summary = {
+    sourceRevision,
+    missedRevisions: latestRevision - sourceRevision,
+    revision: state.revision,
+    keys: state.live.size,
+    bytes: state.bytes,
+    largestKeyValueBytes,
+    leases: state.grants.size,
+    endedLeases: state.grants.size - ttls.size,
+  };
+  return { machine, summary };
+}
+
+/** Returns a function that grants a lease as the command would, at the next log index, and returns its session. */
+function createLeaseGranter(machine: SessionStateMachine, state: State): (id: string, ttl: number) => number {
+  const sessions = new SessionTable(machine, () => {});
+  // Only an upgraded cluster has detached leases.
+  machine.isUpgraded = true;
+  return (id, ttl) => {
+    sessions.index = (machine.index ?? 0) + 1;
+    machine.index = sessions.index;
+    sessions.open(1000 * ttl);
+    addGrant(state, id, { session: sessions.index, ttl: 1000 * ttl });
+    return sessions.index;
+  };
+}

@@ -1,0 +1,80 @@
+import { hasCode, ServiceError } from '../../protocol/errors.js';
+import type { Incoming } from '../wire/schema.js';
+import type { EtcdClient } from './client.js';
+
+/** The etcd cluster that is being imported. */
+export type Source = Pick<EtcdClient, 'url' | 'call'>;
+
+/** As a key it is the smallest one, and as the end of a range it means no upper bound. */
+const zeroByte = Uint8Array.of(0);
+
+/** A linearizable read of the revision, which therefore includes every acknowledged write. */
+export async function readRevision(source: Source): Promise<number> {
+  const { header } = await source.call('Range', { key: zeroByte, count_only: true });
+  if (header !== undefined && header.revision >= 1) return header.revision;
+  throw new ServiceError('etcd-inconsistent', `${source.url} did not report its revision.`);
+}
+
+const concurrentLeaseReads = 64;
+
+/** Reads the granted TTL of each lease, in seconds. Leases have no revisions, so these are the current ones. */
+export async function readLeases(source: Source): Promise<ReadonlyMap<string, number>> {
+  const { leases } = await source.call('LeaseLeases', {});
+  const ttls = new Map<string, number>();
+  for (let start = 0; start < leases.length; start += concurrentLeaseReads) {
+    const batch = leases.slice(start, start + concurrentLeaseReads);
+    const responses = await Promise.all(batch.map(({ ID }) => source.call('LeaseTimeToLive', { ID })));
+    // A lease that has ended since it was listed has no granted TTL.
+    for (const { ID, grantedTTL } of responses) if (grantedTTL > 0) ttls.set(ID, grantedTTL);
+  }
+  return ttls;
+}
+
+/** etcd limits a page only by its number of keys, and scans all remaining keys to count them. So pages should be large. */
+const pageSize = { firstKeys: 16, maxKeys: 10_000, targetBytes: 8_388_608 };
+
+/** Reads all keys at a revision, in pages. @throws ServiceError */
+export async function* readKeys(
+  source: Source,
+  revision: number,
+): AsyncGenerator<readonly Incoming<'KeyValue'>[], void, undefined> {
+  let key: Uint8Array = zeroByte;
+  let limit = pageSize.firstKeys;
+  let [expected, received] = [-1, 0];
+  for (;;) {
+    const { kvs, more, count } = await readPage(source, key, revision, limit);
+    if (expected < 0) expected = count;
+    received += kvs.length;
+    const last = kvs.at(-1);
+    if (more ? last === undefined || received >= expected : received !== expected) {
+      const message = `${source.url} counted ${expected} keys at revision ${revision}, but its pages do not add up to that.`;
+      throw new ServiceError('etcd-inconsistent', message);
+    }
+    yield kvs;
+    if (!more || last === undefined) return;
+    key = Buffer.concat([last.key, zeroByte]);
+    const bytes = kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
+    limit = Math.min(
+      pageSize.maxKeys,
+      4 * kvs.length,
+      Math.ceil((pageSize.targetBytes * kvs.length) / bytes),
+    );
+  }
+}
+
+async function readPage(
+  source: Source,
+  key: Uint8Array,
+  revision: number,
+  limit: number,
+): Promise<Incoming<'RangeResponse'>> {
+  try {
+    return await source.call('Range', { key, range_end: zeroByte, revision, limit });
+  } catch (error) {
+    if (hasCode(error, 'too-large') && limit > 1)
+      return readPage(source, key, revision, Math.ceil(limit / 16));
+    if (!hasCode(error, 'compacted')) throw error;
+    const message = `${source.url} compacted revision ${revision} during the import. Stop its clients, and try again.`;
+    throw new ServiceError('compacted', message);
+  }
+}

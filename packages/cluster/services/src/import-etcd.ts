@@ -1,0 +1,67 @@
+import { foundLog } from '@synod/log';
+import type { TlsFiles } from '@synod/runtime';
+import { checkOptions, type Kinds } from '@synod/runtime/internal';
+import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
+import type { CopySummary } from './etcd/import/copy-store.js';
+import type { RestoreOptions } from './restore-backup.js';
+import { splitSettings } from './store/server/configured-settings.js';
+import { defaultSettings } from './store/settings.js';
+
+/** The first member of the new cluster, and how to connect to etcd. */
+export interface EtcdImportOptions extends RestoreOptions {
+  /** The quota of the new store (default 1 GiB). The import fails if the keys exceed it. */
+  readonly quotaBytes?: number | undefined;
+  /** The PEM files for the connection to etcd. Without `ca`, the default certificate authorities are trusted. */
+  readonly tls?: Partial<TlsFiles> | undefined;
+  /** An etcd user that may read all keys, if authentication is enabled. */
+  readonly user?: { readonly name: string; readonly password: string } | undefined;
+  /** The timeout of each request to etcd, in milliseconds (default 30000). */
+  readonly timeout?: number | undefined;
+}
+
+const optionKinds: Kinds<EtcdImportOptions> = {
+  id: 'text',
+  data: 'text',
+  address: 'text',
+  cluster: 'text',
+  quotaBytes: 'any',
+  tls: 'object',
+  user: 'object',
+  timeout: 'time',
+};
+
+/** The result of `importEtcd`. */
+export interface EtcdImport extends CopySummary {
+  /** The identity of the new cluster. */
+  readonly identity: string;
+}
+
+/**
+ * Bootstraps a new store from a running etcd, by writing the data directory of its only member. Run that member with
+ * `serveStore`, and then add the others. Keys are read at one revision, and keep their revisions, versions and leases.
+ * Nothing is written to etcd.
+ *
+ * @param endpoint a client URL of etcd, such as `http://127.0.0.1:2379`
+ * @throws RuntimeError or ServiceError if etcd cannot be read, its keys exceed the quota, or the directory has data
+ */
+export async function importEtcd(endpoint: string, options: EtcdImportOptions): Promise<EtcdImport> {
+  checkOptions(options, optionKinds, 'importEtcd');
+  const { id, data, address, cluster = 'log', tls, user, timeout = 30_000 } = options;
+  const [{ quotaBytes = defaultSettings.quotaBytes }] = splitSettings({ quotaBytes: options.quotaBytes });
+  await checkEmpty(data);
+  const { EtcdClient } = await import('./etcd/import/client.js');
+  const { copyStore } = await import('./etcd/import/copy-store.js');
+  const client = new EtcdClient(endpoint, { tls, timeoutMs: Math.ceil(timeout) });
+  const copy = async (): ReturnType<typeof copyStore> => {
+    if (user !== undefined) client.token = (await client.call('Authenticate', user)).token;
+    return copyStore(client, quotaBytes);
+  };
+  const { machine, summary } = await copy().finally(() => client.close());
+  const { identity } = await bootstrapAtomically(data, (folder) =>
+    foundLog(
+      { folder, node: id, cluster, address },
+      { index: machine.index ?? 0, state: machine.snapshot() },
+    ),
+  );
+  return { ...summary, identity };
+}

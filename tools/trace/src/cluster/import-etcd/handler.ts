@@ -1,0 +1,85 @@
+import type { EtcdImport, EtcdImportOptions } from '@synod/services';
+import { counted, InputError, thousands } from '@synod/tla';
+import { printResult } from '../../terminal/json-frame.js';
+import { startInstructions } from '../member/force.js';
+import { readMemberConfig, withUserErrors } from '../user-errors.js';
+
+export interface ImportEtcdOptions {
+  readonly config: string;
+  readonly id?: string;
+  readonly tlsCa?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly user?: string;
+  readonly timeout?: number;
+  readonly json?: boolean;
+}
+
+/**
+ * Runs `synod import-etcd`.
+ *
+ * @returns the exit code
+ * @throws InputError if nothing was imported
+ */
+export function importEtcdCommand(endpoint: string, options: ImportEtcdOptions): Promise<0> {
+  return withUserErrors<0>(async () => {
+    const { config, json } = options;
+    const { importEtcd } = await import('@synod/services');
+    const { id, members, data, cluster, quotaBytes, maxRequestBytes } = await readMemberConfig(
+      config,
+      options.id,
+    );
+    const member = { id, data, address: members[id] ?? '', cluster, quotaBytes };
+    const imported = await importEtcd(endpoint, { ...member, ...connectionOptions(options) });
+    const { keys, leases, sourceRevision, revision } = imported;
+    const warnings = warningsFor(imported, options, maxRequestBytes);
+    for (const warning of warnings) console.error(`synod: warning: ${warning}`);
+    const text = [
+      `Imported ${counted(keys, 'key')} and ${counted(leases, 'lease')} at revision ${thousands(sourceRevision)} into ${data}.`,
+      `The new cluster starts at revision ${thousands(revision)}. Start its first member:`,
+      ...startInstructions(config, id, members),
+    ].join('\n');
+    return printResult(json, 0, { endpoint, id, data, cluster, ...imported, warnings }, text);
+  });
+}
+
+function connectionOptions(options: ImportEtcdOptions): Pick<EtcdImportOptions, 'tls' | 'user' | 'timeout'> {
+  const { tlsCa: ca, tlsCert: cert, tlsKey: key, user: name, timeout } = options;
+  return {
+    tls: {
+      ...(ca !== undefined && { ca }),
+      ...(cert !== undefined && { cert }),
+      ...(key !== undefined && { key }),
+    },
+    user: name === undefined ? undefined : { name, password: readPassword() },
+    timeout: timeout === undefined ? undefined : 1000 * timeout,
+  };
+}
+
+/** The password is not an option, because other users can see a process's arguments. */
+function readPassword(): string {
+  const password = process.env['ETCDCTL_PASSWORD'];
+  if (password !== undefined) return password;
+  throw new InputError(
+    'options',
+    '--user requires the password in the environment variable ETCDCTL_PASSWORD.',
+  );
+}
+
+function warningsFor(
+  { missedRevisions, endedLeases, largestKeyValueBytes }: EtcdImport,
+  { user }: ImportEtcdOptions,
+  maxRequestBytes = 1_572_864,
+): readonly string[] {
+  return [
+    missedRevisions > 0 &&
+      `etcd advanced by ${counted(missedRevisions, 'revision')} during the import, and the new cluster lacks those changes. ` +
+        'To include them, stop the clients of etcd and import again into an empty directory.',
+    endedLeases > 0 &&
+      `${counted(endedLeases, 'lease')} ended during the import. The attached keys expire when the new cluster starts.`,
+    largestKeyValueBytes > maxRequestBytes &&
+      `the largest key and value take ${thousands(largestKeyValueBytes)} bytes. Raise "maxRequestBytes", or clients cannot write them again.`,
+    user !== undefined &&
+      'users and roles are not imported. Restrict access to the new cluster with client certificates.',
+  ].filter((warning) => warning !== false);
+}
