@@ -10,6 +10,7 @@ import { type ConnectedClients, trackClients } from './server/connected-clients.
 import { createEventReporter, type EventReporter, warnIfJoining } from './server/event-reporter.js';
 import { monitorHealth } from './server/health-monitor.js';
 import type { HealthServer } from './server/health-server.js';
+import type { AdditionalMetrics } from './server/metrics.js';
 import { type ReplicateOptions, type ServiceEvents, toLogOptions } from './server/options.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service } from './server/service.js';
@@ -79,6 +80,7 @@ export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
   given: ReplicateOptions,
   extend: (service: Service, stopped: Promise<void>) => Service = (same) => same,
+  metrics?: AdditionalMetrics,
 ): Promise<OpenMember<Command, Result, Query, Reply>> {
   const logOptions = toLogOptions(given);
   const options = withCurrentOptionNames(given);
@@ -86,7 +88,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const reporter = createEventReporter(options, events);
   const state = createStateMachine(await prepareApplication(create, options, reporter), reporter);
   let service: Service | undefined;
-  const healthServer = await maybeStartHealthServer(options);
+  const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
   const log = await openLog({
@@ -98,6 +100,7 @@ export async function openMember<Command, Result, Query, Reply>(
     onLeader(leader) {
       monitor.onLeaderChange();
       reporter.onLeaderChange(leader);
+      metrics?.onLeaderChange(leader);
       if (leader !== undefined) clients.notifyLeaderChange();
     },
     onRequest: (request, respond, disconnected, flow) => {
@@ -211,13 +214,13 @@ async function prepareApplication(
 }
 
 /** Loads and starts the health server, if `http` is set. */
-async function maybeStartHealthServer({
-  http,
-  ...options
-}: ReplicateOptions): Promise<HealthServer | undefined> {
+async function maybeStartHealthServer(
+  { http, ...options }: ReplicateOptions,
+  additional: AdditionalMetrics | undefined,
+): Promise<HealthServer | undefined> {
   if (http === undefined) return undefined;
   const { startHealthServer } = await import('./server/health-server.js');
-  return startHealthServer({ ...options, http });
+  return startHealthServer({ ...options, http, additional });
 }
 
 function createReader(

@@ -89,8 +89,11 @@ async function startStore(
   } as ReplicateOptions;
   // Take a snapshot that earlier versions reject, so that they cannot replay the following commands differently.
   const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));
-  const opened = await openMember(create as typeof store, options, (service, stopped) =>
-    reportAlarms(maintainStore(service, settings, log, stopped), log, stopped),
+  const opened = await openMember(
+    create as typeof store,
+    options,
+    (service, stopped) => reportAlarms(maintainStore(service, settings, log, stopped), log, stopped),
+    server?.metrics,
   ).catch(async (error: unknown) => {
     await server?.close();
     throw error;

@@ -45,6 +45,11 @@ function historyCounts(member: EtcdMember): boolean {
   return fixedLimit !== undefined || settings.autoCompaction === false;
 }
 
+/** The size of the store without the history that it would compact to make space for a write. */
+export function bytesAgainstQuota(member: EtcdMember): number {
+  return historyCounts(member) ? usedBytes(member) : member.size().bytes;
+}
+
 /**
  * Rejects a write of this size if it exceeds the quota, and raises the NOSPACE alarm.
  *

@@ -1,11 +1,20 @@
-import { addressText, type NodeLog, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
+import {
+  type Address,
+  addressText,
+  type NodeLog,
+  parseAddress,
+  RuntimeError,
+  type TlsFiles,
+} from '@synod/runtime';
 import { logSparingly } from '@synod/runtime/internal';
+import type { AdditionalMetrics } from '../server/metrics.js';
 import { defaultSettings } from '../store/settings.js';
 import { skipWhileRunning } from '../util/async.js';
 import { Dispatcher } from './dispatcher.js';
 import { serveEndpoint } from './health-endpoints.js';
 import { Learner } from './learner.js';
 import { EtcdMember, type MemberParts } from './member.js';
+import { createEtcdMetrics } from './metrics.js';
 import { RangeBudget } from './ranges/range-budget.js';
 import { publishUrl, reconcileMetadata } from './reconfiguration.js';
 import { portLimits } from './wire/limits.js';
@@ -32,6 +41,7 @@ export interface EtcdOptions {
  */
 export interface EtcdServer {
   readonly url: string;
+  readonly metrics: AdditionalMetrics;
   /** Call it when the member is waiting to be added. It may be a learner. */
   serveAsLearner(): void;
   /** Starts serving requests from this member. */
@@ -47,29 +57,29 @@ const ticksPerReconcile = 4;
 /** @throws RuntimeError if the address or the certificates cannot be used */
 export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
   const { id, cluster, members, etcd, etcdProgress = 3, tls, log } = options;
-  // `parseAddress` rejects port 0, which is valid for listening.
-  const address = parseAddress(etcd.replace(/:0$/, ':1'));
-  if (address === undefined) {
-    const message = `Invalid address "${etcd}" for the etcd API: expected HOST:PORT, such as 127.0.0.1:2379.`;
-    throw new RuntimeError('bad-address', message);
-  }
+  const address = parseListenAddress(etcd);
   if (!(etcdProgress >= 0.01 && etcdProgress <= 86_400)) {
     const message = `etcdProgress must be from 0.01 to 86400 seconds, got ${etcdProgress}.`;
     throw new RuntimeError('bad-option', message);
   }
   const dispatcher = new Dispatcher();
   const budget = new RangeBudget(() => dispatcher.member?.state(), options.maxRangeMemoryBytes);
+  const metrics = createEtcdMetrics(() => dispatcher.member);
   const port = await openPort({
     id,
-    address: etcd.endsWith(':0') ? { ...address, port: 0 } : address,
+    address,
     tls,
     log,
     limits: portLimits(
       () => requestLimit(dispatcher.member, options),
       () => dispatcher.member?.state().settings.maxTxnOps ?? defaultSettings.maxTxnOps,
     ),
-    begin: (method, call) => dispatcher.begin(method, call),
-    endpoints: (path, query) => serveEndpoint(dispatcher.member, path, query),
+    begin(method, call) {
+      metrics.observe(method, call);
+      return dispatcher.begin(method, call);
+    },
+    endpoints: async (path, query) =>
+      path === '/metrics' ? [200, await metrics.text()] : serveEndpoint(dispatcher, path, query),
   });
   const isWildcard = address.host === '0.0.0.0' || address.host === '::';
   const host = (isWildcard ? parseAddress(members[id] ?? '')?.host : undefined) ?? address.host;
@@ -86,6 +96,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
   };
   return {
     url,
+    metrics,
     serveAsLearner() {
       if (dispatcher.member !== undefined || dispatcher.learner !== undefined) return;
       const learner = new Learner({ id, members, url, peerOptions, maxRangeBytes: budget.maxBytes });
@@ -104,6 +115,15 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     },
     close: () => (closing ??= close()),
   };
+}
+
+/** @throws RuntimeError `bad-address` */
+function parseListenAddress(text: string): Address {
+  // `parseAddress` rejects port 0, which is valid for listening.
+  const address = parseAddress(text.replace(/:0$/, ':1'));
+  if (address !== undefined) return text.endsWith(':0') ? { ...address, port: 0 } : address;
+  const message = `Invalid address "${text}" for the etcd API: expected HOST:PORT, such as 127.0.0.1:2379.`;
+  throw new RuntimeError('bad-address', message);
 }
 
 /** The port admits whatever the store may accept. The store itself enforces the exact limit. */

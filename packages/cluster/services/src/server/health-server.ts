@@ -6,13 +6,20 @@ import { connectionLimiter } from '@synod/runtime/internal';
 import { unavailableReason } from '../protocol/status.js';
 import { withTimeout } from '../util/async.js';
 import { deriveTimeouts } from './election-timing.js';
-import { createMetrics, type MetricsOptions, type ServiceMetrics } from './metrics.js';
+import {
+  type AdditionalMetrics,
+  createMetrics,
+  type MetricsOptions,
+  type ServiceMetrics,
+  withAdditional,
+} from './metrics.js';
 import type { Service } from './service.js';
 
 export interface HealthServerOptions extends MetricsOptions {
   /** `HOST:PORT` */
   readonly http: string;
   readonly log?: NodeLog | undefined;
+  readonly additional?: AdditionalMetrics | undefined;
 }
 
 /** The HTTP server for `/health`, `/ready` and `/metrics`. */
@@ -30,7 +37,7 @@ export async function startHealthServer({
   log = () => {},
   ...options
 }: HealthServerOptions): Promise<HealthServer> {
-  const metrics = createMetrics(options);
+  const metrics = withAdditional(createMetrics(options), options.additional);
   let service: Service | undefined;
   const server = createLimitedHttpServer(log, ({ url = '', method = '' }, response) => {
     const path = url.replace(/\?.*$/s, '');

@@ -20,6 +20,13 @@ export interface ServiceMetrics {
   readonly contentType: string;
 }
 
+/** The metrics of a server for another protocol, which the member updates and serves along with its own. */
+export interface AdditionalMetrics {
+  onSync(seconds: number): void;
+  onLeaderChange(leader: string | undefined): void;
+  text(): Promise<string>;
+}
+
 export interface MetricsOptions {
   readonly id: string;
   readonly tls?: TlsFiles | undefined;
@@ -97,6 +104,22 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
       return registry.metrics();
     },
     contentType: registry.contentType,
+  };
+}
+
+export function withAdditional(
+  metrics: ServiceMetrics,
+  additional: AdditionalMetrics | undefined,
+): ServiceMetrics {
+  if (additional === undefined) return metrics;
+  const synced = (seconds: number): void => {
+    metrics.log.synced(seconds);
+    additional.onSync(seconds);
+  };
+  return {
+    ...metrics,
+    log: { ...metrics.log, synced },
+    text: async () => `${await metrics.text()}${await additional.text()}`,
   };
 }
 

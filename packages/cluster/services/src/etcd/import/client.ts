@@ -122,9 +122,11 @@ function parseEndpoint(endpoint: string, hasCertificates: boolean): string {
 function readCertificates({ ca, cert, key }: Partial<TlsFiles>): SecureContextOptions {
   if ((cert === undefined) !== (key === undefined))
     throw new Error('a client certificate and its key must be given together.');
-  const read = (file: string | undefined): Buffer | undefined =>
-    file === undefined ? undefined : readFileSync(file);
-  return { ca: read(ca), cert: read(cert), key: read(key) };
+  return { ca: readIfGiven(ca), cert: readIfGiven(cert), key: readIfGiven(key) };
+}
+
+function readIfGiven(file: string | undefined): Buffer | undefined {
+  return file === undefined ? undefined : readFileSync(file);
 }
 
 /** OpenSSL's messages include source locations, and a failed connection to several addresses has no message. */

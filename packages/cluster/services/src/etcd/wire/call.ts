@@ -37,6 +37,8 @@ export class Call<Response extends object = object> {
   readonly needsLeader: boolean;
   /** Nothing more can be sent: the call has ended, or its client has disconnected. */
   hasEnded = false;
+  /** The gRPC status with which it has ended. It stays CANCELLED if the client ends it. */
+  statusCode = 1;
   /** While `stream` waits for the client to read: the time at which it began to wait. */
   stalledSince: number | undefined;
   /** Called when requests are no longer paused. */
@@ -227,6 +229,7 @@ export class Call<Response extends object = object> {
   end(error?: EtcdError): void {
     if (this.hasEnded) return;
     this.#ending = { error };
+    this.statusCode = error?.code ?? 0;
     if (this.#unwritten.length === 0) this.#responder.finish(error);
     this.#markEnded();
   }
@@ -238,6 +241,7 @@ export class Call<Response extends object = object> {
   /** Ends the call immediately, and drops the messages that are not written yet. */
   abort(error: EtcdError): void {
     if (this.hasEnded) return;
+    this.statusCode = error.code;
     this.#responder.finish(error);
     this.closed();
   }
@@ -299,7 +303,9 @@ export class Call<Response extends object = object> {
         step = first.next();
       } catch (error) {
         // For example, a response that does not fit in memory.
-        this.#responder.finish(asEtcdError(error));
+        const failure = asEtcdError(error);
+        this.statusCode = failure.code;
+        this.#responder.finish(failure);
         return this.closed();
       }
       if (step.done === true) this.#unwritten.shift();

@@ -45,7 +45,7 @@ const handshakeTimeoutMs = 10_000;
 const rejectionLingerMs = 1000;
 
 /** Probes are served even at the connection limit, so that an orchestrator does not restart a busy member. */
-const probePath = /^\/(?:health|livez|readyz)(?:$|\?)/;
+const probePath = /^\/(?:health|livez|readyz)(?:$|[/?])/;
 
 /**
  * Listens for gRPC, which is HTTP/2, and for JSON over either version of HTTP.
