@@ -1,7 +1,8 @@
 /* oxlint-disable typescript/no-deprecated */
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import { optionalMethods, withCurrentOptionNames } from './deprecated.js';
+import { withCurrentOptionNames } from './deprecated.js';
 import * as services from './index.js';
+import { optionalMethods } from './state/application.js';
 import { createStateMachine } from './state/machine.js';
 
 const base: services.StateMachine = { apply() {}, query() {}, snapshot: () => [], restore() {} };

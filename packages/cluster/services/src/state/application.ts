@@ -94,3 +94,18 @@ export function createApplication(create: () => StateMachine): StateMachine {
     `The state machine factory must return { apply, query, snapshot, restore }, got ${shown(application)}.`,
   );
 }
+
+/**
+ * The methods that have two names, bound to their instance. The deprecated name wins: an existing state machine may use
+ * the new one for something else, or wrap the store and override only the old one.
+ */
+export function optionalMethods(
+  machine: StateMachine,
+): Pick<StateMachine, 'subscribe' | 'allowedWhenDiskFull'> {
+  /* oxlint-disable typescript/no-deprecated */
+  const subscribe = machine.follow?.bind(machine) ?? machine.subscribe?.bind(machine);
+  const allowedWhenDiskFull =
+    machine.needsNoRoom?.bind(machine) ?? machine.allowedWhenDiskFull?.bind(machine);
+  /* oxlint-enable typescript/no-deprecated */
+  return { ...(subscribe && { subscribe }), ...(allowedWhenDiskFull && { allowedWhenDiskFull }) };
+}

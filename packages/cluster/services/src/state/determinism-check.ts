@@ -1,7 +1,7 @@
-import { optionalMethods } from '../deprecated.js';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { type Result, toRejection } from '../protocol/results.js';
 import type { CommandContext, StateMachine, Unowned } from './application.js';
+import { optionalMethods } from './application.js';
 import { copyState } from './snapshot-round-trip.js';
 
 export interface DeterminismCheckOptions {

@@ -1,12 +1,12 @@
 import { crc32 } from 'node:zlib';
 import { RuntimeError } from '@synod/runtime';
-import { optionalMethods } from '../deprecated.js';
 import { decodeData, EncodingError, encodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { maxResultBytes } from '../protocol/messages.js';
 import { type Outcome, type Result, toRejection } from '../protocol/results.js';
 import type { CommandContext, QuestionContext, StateMachine } from './application.js';
+import { optionalMethods } from './application.js';
 import { type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
 
