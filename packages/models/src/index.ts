@@ -14,6 +14,8 @@ export {
   openLiveModel,
 } from './live.js';
 export { configurationNumber } from './log-runs/configuration.js';
+export { segmentName } from './log-runs/segments/format.js';
+export { validateSegments } from './log-runs/segments/validate.js';
 export { validateLog, validateLogs } from './log-runs/validate.js';
 export { constantTexts, type Model, openModel } from './model.js';
 export { folderOf, type ModelEntry, openProject, type Project } from './project.js';

@@ -8,12 +8,20 @@ export { Log, LogByOne } from './Log/index.js';
 export { MultiPaxos } from './MultiPaxos/index.js';
 export { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 export { ReplicatedLog } from './ReplicatedLog/index.js';
+export { type CheckpointWindow, newCheckpointWindow } from './window/checkpoints.js';
 export {
   type LogEnd,
   type LogStart,
   type SeamProblem,
   seamProblem,
 } from './window/configuration-boundary.js';
-export type { FalseGuard, LogConstants, LogEvent, Problem, WindowLimits } from './window/event.js';
+export type {
+  AcceptorCheckpoint,
+  FalseGuard,
+  LogConstants,
+  LogEvent,
+  Problem,
+  WindowLimits,
+} from './window/event.js';
 export { formals } from './window/event.js';
 export { newWindow, type Window } from './window/validator.js';

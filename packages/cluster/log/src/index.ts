@@ -13,7 +13,7 @@ export type { Configuration, MemberChange, MemberPlace } from './configuration/c
 export { LogError, type LogErrorCode } from './errors.js';
 export { type MemoryLogDisk, memoryLogDisk } from './memory-store.js';
 export { openLog, type ReplicatedLog } from './open-log.js';
-export type { LogOptions } from './options.js';
+export type { LogOptions, RotatingTraceOptions } from './options.js';
 export { type Chunks, type PacedOptions, paced } from './snapshots/chunks.js';
 export type { LogMetrics, LogStanding, LogStatus } from './status.js';
 export * from './storage/backup.js';

@@ -15,6 +15,14 @@ import type { MemoryLogDisk } from './memory-store.js';
 import type { Chunks } from './snapshots/chunks.js';
 import type { LogMetrics } from './status.js';
 
+/** A trace for production. It can be enabled at any time, has a size limit, and never stops the member. */
+export interface RotatingTraceOptions {
+  /** The directory for the trace's segments. Members may share it. */
+  readonly directory: string;
+  /** The size limit of this member's segments (default 256 MiB, at least 64 KiB). The oldest ones are deleted. */
+  readonly maxBytes?: number | undefined;
+}
+
 /** Options for opening a log. Only `id` and `members` are required. */
 export interface LogOptions {
   readonly id: string;
@@ -69,8 +77,13 @@ export interface LogOptions {
    * all need a certificate.
    */
   readonly tls?: TlsFiles;
-  /** The directory for this member's trace, `DIR/ID.ndjson` (default: no trace). */
+  /**
+   * The directory for this member's complete trace, `DIR/ID.ndjson` (default: no trace). It is meant for tests: the file
+   * grows without limit, and a failed write stops the member.
+   */
   readonly trace?: string;
+  /** Records a trace in production, in place of `trace` (default: no trace). */
+  readonly rotatingTrace?: RotatingTraceOptions;
   /** The transport to the other members (default: TCP). */
   readonly transport?: Transport;
   /** The tick interval in milliseconds (default 50). All of `timing` is in ticks. */
@@ -85,7 +98,7 @@ export interface LogOptions {
 }
 
 const optionNames = namesOf<LogOptions>()(
-  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log onLeader metrics',
+  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log onLeader metrics',
 );
 
 const timingNames = namesOf<TimingOptions>()(
@@ -101,10 +114,27 @@ export function checkLogOptions(options: LogOptions): void {
   refuseUnknown(options, optionNames, 'openLog');
   refuseUnknown(options.timing, timingNames, '"timing"');
   refuseUnknown(options.limits, defaultReplicaLimits, '"limits"');
+  checkRotatingTrace(options);
   const { maxCommandBytes = defaultMaxCommandBytes } = options;
   if (!(maxCommandBytes >= defaultMaxCommandBytes && maxCommandBytes <= maxCommandBytesCeiling)) {
     const range = `from ${defaultMaxCommandBytes} to ${maxCommandBytesCeiling}`;
     throw new RuntimeError('bad-option', `maxCommandBytes must be ${range}, got ${maxCommandBytes}.`);
+  }
+}
+
+const minTraceBytes = 65_536;
+
+function checkRotatingTrace({ trace, rotatingTrace }: LogOptions): void {
+  if (rotatingTrace === undefined) return;
+  refuseUnknown(rotatingTrace, namesOf<RotatingTraceOptions>()('directory maxBytes'), '"rotatingTrace"');
+  const { directory, maxBytes = minTraceBytes } = rotatingTrace;
+  if (trace !== undefined)
+    throw new RuntimeError('bad-option', 'Set either "trace" or "rotatingTrace", not both.');
+  if (typeof directory !== 'string' || directory === '')
+    throw new RuntimeError('bad-option', 'The trace directory must be a path that is not empty.');
+  if (!(Number.isSafeInteger(maxBytes) && maxBytes >= minTraceBytes)) {
+    const message = `The size limit of the trace must be at least ${minTraceBytes} bytes, got ${maxBytes}.`;
+    throw new RuntimeError('bad-option', message);
   }
 }
 

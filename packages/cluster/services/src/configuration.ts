@@ -42,6 +42,10 @@ export interface ServerConfiguration extends StoreSettings, ElectionSettings {
    * The memory that large responses on the etcd port share (default 256 MiB). It does not limit the size of a response.
    */
   readonly maxRangeMemoryBytes?: number | undefined;
+  /** The directory in which each member records its trace, for `synod validate` (default: no trace). */
+  readonly trace?: string | undefined;
+  /** The size limit of each member's trace files (default 256 MiB). The oldest ones are deleted. */
+  readonly traceMaxBytes?: number | undefined;
 }
 
 export interface MemberConfiguration extends ServerConfiguration {
@@ -80,6 +84,8 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   maxConnections: z.number().optional(),
   maxWatches: z.number().optional(),
   maxRangeMemoryBytes: z.number().optional(),
+  trace: z.string().min(1, 'must not be empty').optional(),
+  traceMaxBytes: z.number().optional(),
   quotaBytes: z.number().optional(),
   historyBytes: z.number().optional(),
   historyRetentionSeconds: z.number().optional(),
@@ -98,7 +104,7 @@ const httpPortOffset = 100;
  */
 export function readServerConfiguration(file: string): ServerConfiguration {
   const configuration = parseJson(readJsonText(file), schema, file);
-  const { members, data, tls } = configuration;
+  const { members, data, tls, trace } = configuration;
   const ids = Object.keys(members);
   if (ids.length === 0) refuseConfiguration(file, 'at least one member is required.');
   const duplicate = ids.find((id, i) => ids.findIndex((other) => members[other] === members[id]) !== i);
@@ -107,6 +113,7 @@ export function readServerConfiguration(file: string): ServerConfiguration {
   return {
     ...configuration,
     data: resolve(dirname(file), data),
+    ...(trace !== undefined && { trace: resolve(dirname(file), trace) }),
     ...(tls && { tls: pathsFrom(file, tls) }),
   };
 }
@@ -121,7 +128,7 @@ export function memberConfiguration(
   configuration: ServerConfiguration,
   id: string = detectLocalId(configuration),
 ): MemberConfiguration {
-  const { members, data, tls, http } = configuration;
+  const { members, data, tls, http, trace } = configuration;
   const memberAddress = parseAddress(members[id] ?? '');
   if (memberAddress === undefined) {
     const message = `${id} is not in the configuration. The members are ${Object.keys(members).join(', ')}.`;
@@ -135,6 +142,7 @@ export function memberConfiguration(
     ...configuration,
     id,
     data: data.replaceAll('{id}', id),
+    ...(trace !== undefined && { trace: trace.replaceAll('{id}', id) }),
     ...(tls && { tls: filesFor(id, tls) }),
     http: http ?? addressText({ host: '127.0.0.1', port }),
   };

@@ -24,7 +24,7 @@ export interface ServedStore extends StoreMember {
 type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
 
 const optionNames = namesOf<ServeOptions>()(
-  'id cluster members data http tls listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches maxRangeMemoryBytes quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
+  'id cluster members data http tls listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches maxRangeMemoryBytes trace traceMaxBytes quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
 );
 
 /**
@@ -34,10 +34,11 @@ const optionNames = namesOf<ServeOptions>()(
  */
 export async function serveStore(configuration: ServeOptions, log: NodeLog): Promise<ServedStore> {
   refuseUnknown(configuration, optionNames, 'serveStore');
-  const { maxConnections, ...others } = configuration;
+  const { maxConnections, trace, traceMaxBytes, ...others } = configuration;
+  const tracing = trace === undefined ? {} : { rotatingTrace: { directory: trace, maxBytes: traceMaxBytes } };
   const restoreLimit = limitConnections(maxConnections, log);
   try {
-    const served = await startStore(others, log);
+    const served = await startStore({ ...others, ...tracing }, log);
     served.stopped.then(restoreLimit, restoreLimit);
     return served;
   } catch (error) {
@@ -47,7 +48,8 @@ export async function serveStore(configuration: ServeOptions, log: NodeLog): Pro
 }
 
 async function startStore(
-  configuration: Omit<ServeOptions, 'maxConnections'>,
+  configuration: Omit<ServeOptions, 'maxConnections' | 'trace' | 'traceMaxBytes'> &
+    Pick<ReplicateOptions, 'rotatingTrace'>,
   log: NodeLog,
 ): Promise<ServedStore> {
   let member: StoreMember | undefined;

@@ -51,7 +51,7 @@ export function divergenceReport(
 }
 
 /** A violated invariant is reported like a false guard. */
-function guardsOf(problem: Problem): readonly { readonly guard: string; readonly because: string }[] {
+export function guardsOf(problem: Problem): readonly { readonly guard: string; readonly because: string }[] {
   if (problem.type === 'refused') return problem.guards;
   return problem.type === 'violated' ? [{ guard: problem.invariant, because: problem.because }] : [];
 }

@@ -48,6 +48,20 @@ export interface LogConstants {
   readonly quorums: readonly (readonly string[])[];
   /** The name of the no-op command. Default: `noop`. */
   readonly noop?: string;
+  /** The acceptor that leads a ballot. Without it, any acceptor may. */
+  readonly leaderOf?: (ballot: number) => string | undefined;
+}
+
+/** An acceptor's state at a point of its trace. */
+export interface AcceptorCheckpoint {
+  readonly maxBal: number;
+  readonly base: number;
+  /** `Len(done[a])` */
+  readonly done: number;
+  /** Its last vote for each slot above `done`. */
+  readonly votes: readonly Proposal[];
+  /** If it has been a leader since it started: its last proposal. */
+  readonly proposed?: { readonly bal: number; readonly slot: number } | undefined;
 }
 
 /** Limits on the number of slots in the window. */

@@ -8,6 +8,14 @@ import {
   type SlotProposal,
   type WindowState,
 } from './state.js';
+import {
+  assume,
+  mayBeChosen,
+  mayHaveProposed,
+  mayHaveSnapshot,
+  mayHaveStarted,
+  possibleQuorums,
+} from './unseen.js';
 
 /**
  * Evaluates the guards of an event's action, as ReplicatedLog.tla defines them.
@@ -54,14 +62,14 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       const { a, b } = event.params;
       const { maxBal } = acceptorOf(state, a);
       if (!(b > maxBal)) fail('b > maxBal[a]', `maxBal[${a}] is ${maxBal}`);
-      else if (!state.ballots.has(b))
+      else if (!state.ballots.has(b) && !assume(state, mayHaveStarted(state, b)))
         fail('[type |-> "1a", bal |-> b] \\in msgs', `ballot ${b} has not begun`);
       return undefined;
     }
     case 'Phase2a': {
       const { b, s, v } = event.params;
-      if (isProposed(state, b, s)) {
-        const before = findProposal(state, b, s)?.val;
+      const before = findProposal(state, b, s)?.val;
+      if (isProposed(state, b, s) || (before ?? v) !== v) {
         fail(
           '~ Named(b, s)',
           `ballot ${b} already has a proposal for slot ${s}${before === undefined ? '' : `: ${before}`}`,
@@ -73,10 +81,10 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       const { a, b, s, v } = event.params;
       const { base, maxBal } = acceptorOf(state, a);
       const proposal = findProposal(state, b, s);
-      if (s >= state.first && proposal?.val !== v) {
+      if (s >= state.first && !isSent(state, event.params, proposal)) {
         fail(
           '[type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs',
-          `ballot ${b} has ${proposal === undefined ? 'no command' : `the command ${proposal.val}`} for slot ${s}`,
+          `ballot ${b} has ${proposal === undefined || proposal.val === v ? 'no command' : `the command ${proposal.val}`} for slot ${s}`,
         );
       }
       if (!(b >= maxBal)) fail('b >= maxBal[a]', `maxBal[${a}] is ${maxBal}`);
@@ -88,7 +96,7 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       const { done } = acceptorOf(state, a);
       const chosen = state.slots.get(s)?.chosen;
       if (s !== done + 1) fail('s = Len(done[a]) + 1', `Len(done[${a}]) is ${done}`);
-      if (s >= state.first && chosen !== v)
+      if (s >= state.first && chosen !== v && !assume(state, mayBeChosen(state, s, v)))
         fail('v \\in Chosen(s)', `${chosen ?? 'nothing'} is chosen for slot ${s}`);
       return s < state.first ? outsideWindow(state, s) : undefined;
     }
@@ -103,7 +111,7 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       const { a, s } = event.params;
       const { done } = acceptorOf(state, a);
       if (!(s > done)) fail('s > Len(done[a])', `Len(done[${a}]) is ${done}`);
-      else if (!state.snapshots.has(s))
+      else if (!state.snapshots.has(s) && !assume(state, mayHaveSnapshot(state, a, s)))
         fail('Len(m.log) = s', `no member has taken a snapshot of ${s} slots`);
       return undefined;
     }
@@ -111,6 +119,12 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       fail('Next', `the specification has no action ${(event as { readonly action: string }).action}`);
       return undefined;
   }
+}
+
+/** Whether the 2a message is in `msgs`. */
+function isSent(state: WindowState, { b, s, v }: Proposal, known: SlotProposal | undefined): boolean {
+  if (known !== undefined && known.val !== v) return false;
+  return (known !== undefined && known.isInferred !== true) || assume(state, mayHaveProposed(state, b, s));
 }
 
 /** Looks up an acceptor that `checkDomains` has already validated. */
@@ -130,15 +144,18 @@ function checkQuorumGuard(
   fail: (guard: string, because: string) => void,
 ): Problem | undefined {
   const { b, s } = proposal;
-  const quorums = state.ballots.get(b)?.quorums ?? [];
+  const quorums = possibleQuorums(state, b);
   let isInconclusive = false;
+  let isUnseen = false;
   const reasons = new Set<string>();
   for (const quorum of quorums) {
     const reason = allows(state, quorum, proposal);
     if (reason === undefined) return undefined;
     if (reason === 'dropped') isInconclusive = true;
+    else if (reason === 'unseen') isUnseen = true;
     else reasons.add(reason);
   }
+  if (assume(state, isUnseen)) return undefined;
   if (isInconclusive) return outsideWindow(state, s);
   const because = quorums.length === 0 ? `no quorum has promised ballot ${b}` : [...reasons].join('; ');
   fail('\\E Q \\in Quorum : Answered(b, Q) /\\ Allows(b, Q, s, v)', because);
@@ -146,15 +163,17 @@ function checkQuorumGuard(
 }
 
 /**
- * `Allows(b, Q, s, v)`. Returns undefined if it holds, `dropped` if it cannot be evaluated, and otherwise the reason.
+ * `Allows(b, Q, s, v)`. Returns undefined if it holds, `dropped` or `unseen` if it cannot be evaluated, and otherwise the
+ * reason.
  */
 function allows(
   state: WindowState,
-  { members, base, lastVotedSlot }: PromiseSummary,
+  { members, base, lastVotedSlot, unknownThrough = 0 }: PromiseSummary,
   { b, s, v }: Proposal,
 ): string | undefined {
   const { noop } = state;
   if (s <= base) return `a member of a quorum that promised has compacted the slots up to ${base}`;
+  if (s <= unknownThrough) return 'unseen';
   if (s <= lastVotedSlot) {
     if (s < state.first) return 'dropped';
     const last = lastVote(state, members, b, s);
@@ -170,6 +189,7 @@ function allows(
   if (v === noop) return `slot ${s} is not a gap, so ${noop} may not be proposed`;
   const settled = settledPrefix(state, b, s - 1);
   if (settled >= s - 1) return undefined;
+  if (state.unseen.slot === Infinity) return 'unseen';
   return `slot ${settled + 1} is neither proposed in ballot ${b} nor chosen`;
 }
 
@@ -191,10 +211,11 @@ function lastVote(
 /** The end of the prefix of slots that are all proposed in `b` or chosen. Stops searching at `limit`. */
 function settledPrefix(state: WindowState, b: number, limit: number): number {
   const ballot = state.ballots.get(b);
-  if (ballot === undefined) return state.chosen;
-  let slot = Math.max(ballot.settled, state.chosen);
+  // The slots that precede a checkpoint are trusted.
+  const trusted = Number.isFinite(state.unseen.slot) ? state.unseen.slot : 0;
+  let slot = Math.max(ballot?.settled ?? 0, state.chosen, trusted);
   while (slot < limit && (state.slots.get(slot + 1)?.chosen !== undefined || isProposed(state, b, slot + 1)))
     slot += 1;
-  ballot.settled = slot;
+  if (ballot !== undefined) ballot.settled = slot;
   return slot;
 }

@@ -9,6 +9,8 @@ export interface SlotProposal {
   readonly bal: number;
   readonly val: string;
   voters: AcceptorSet;
+  /** Set if only votes show that it was proposed. */
+  isInferred?: boolean;
 }
 
 export interface Slot {
@@ -26,7 +28,23 @@ export interface Acceptor {
   base: number;
   /** The highest slot in which it has ever voted. */
   lastVotedSlot: number;
+  unseen: Unseen;
 }
+
+/** Bounds on the steps of an acceptor that are in no trace, because they precede a checkpoint or fall into a gap. */
+export interface Unseen {
+  /** It may have started, promised, proposed or voted in the ballots up to this one. */
+  readonly ballot: number;
+  /** It may have proposed or voted in the slots up to this one. Its last vote is known for those above `done`. */
+  readonly slot: number;
+  readonly done: number;
+  /** It may have taken snapshots up to this slot. */
+  readonly base: number;
+  /** The ballot in which it is known to have proposed nothing above `slot`, if any. */
+  readonly led?: number | undefined;
+}
+
+export const nothingUnseen: Unseen = { ballot: -1, slot: 0, done: 0, base: 0 };
 
 /**
  * The promises of a set of acceptors. When they promised, they had compacted up to `base` and voted up to
@@ -36,6 +54,8 @@ export interface PromiseSummary {
   readonly members: AcceptorSet;
   readonly base: number;
   readonly lastVotedSlot: number;
+  /** What they reported for the slots up to this one is in no trace. */
+  readonly unknownThrough?: number;
 }
 
 /**
@@ -66,6 +86,11 @@ export interface WindowState {
   chosen: number;
   /** The lengths of the snapshots. Each is a prefix of the chosen log. */
   readonly snapshots: Set<number>;
+  readonly leaderOf: LogConstants['leaderOf'];
+  /** The highest `ballot` and `slot` of the acceptors' unseen steps. */
+  unseen: Pick<Unseen, 'ballot' | 'slot'>;
+  /** Set by a guard that unseen steps could make true, and that the recorded ones do not. */
+  isAssuming: boolean;
 }
 
 /**
@@ -74,13 +99,16 @@ export interface WindowState {
  * @throws InputError if the constants violate an assumption of the module
  */
 export function initialState(
-  { acceptors, quorums, noop = 'noop' }: LogConstants,
+  { acceptors, quorums, noop = 'noop', leaderOf }: LogConstants,
   limits: WindowLimits,
 ): WindowState {
   if (acceptors.length === 0 || acceptors.length > 30)
     throw new InputError('constants', `expected 1 to 30 acceptors, got ${acceptors.length}.`);
   const byName = new Map(
-    acceptors.map((name, i) => [name, { name, bit: 1 << i, maxBal: -1, done: 0, base: 0, lastVotedSlot: 0 }]),
+    acceptors.map((name, i) => [
+      name,
+      { name, bit: 1 << i, maxBal: -1, done: 0, base: 0, lastVotedSlot: 0, unseen: nothingUnseen },
+    ]),
   );
   const sets = quorums.map((quorum) => {
     const unknown = quorum.find((name) => !byName.has(name));
@@ -102,6 +130,9 @@ export function initialState(
     first: 1,
     chosen: 0,
     snapshots: new Set(),
+    leaderOf,
+    unseen: nothingUnseen,
+    isAssuming: false,
   };
 }
 
@@ -111,7 +142,10 @@ export function findProposal({ slots }: WindowState, b: number, s: number): Slot
 
 /** `Named(b, s)`: whether `b` has a proposal for `s`. Also works for dropped slots. */
 export function isProposed(state: WindowState, b: number, s: number): boolean {
-  if (s >= state.first) return findProposal(state, b, s) !== undefined;
+  if (s >= state.first) {
+    const proposal = findProposal(state, b, s);
+    return proposal !== undefined && proposal.isInferred !== true;
+  }
   const dropped = state.ballots.get(b)?.dropped ?? [];
   return dropped.some((from, i) => i % 2 === 0 && s >= from && s <= (dropped[i + 1] ?? 0));
 }
@@ -131,24 +165,32 @@ export function addDropped({ dropped }: Ballot, s: number): void {
  */
 export function prune(state: WindowState): void {
   const { acceptors, ballots, snapshots, limits } = state;
-  let [base, done, maxBal] = [Infinity, Infinity, Infinity];
+  let [base, maxBal] = [Infinity, Infinity];
   for (const acceptor of acceptors.values()) {
     base = Math.min(base, acceptor.base);
-    done = Math.min(done, acceptor.done);
     maxBal = Math.min(maxBal, acceptor.maxBal);
   }
-  while (state.first <= base - limits.spare) dropFirst(state);
-  for (const length of snapshots) if (length <= done) snapshots.delete(length);
+  while (state.first <= base - limits.spare) dropFirst(state, base - limits.spare);
+  // Not `done`: a restart can take an acceptor back to its snapshot.
+  for (const length of snapshots) if (length <= base) snapshots.delete(length);
   // These ballots have no quorum of promises, and can no longer get one.
-  for (const [b, { quorums }] of ballots) if (b <= maxBal && quorums.length === 0) ballots.delete(b);
+  for (const [b, { quorums }] of ballots)
+    if (b <= maxBal && b > state.unseen.ballot && quorums.length === 0) ballots.delete(b);
 }
 
-/** Drops the oldest slot, which must be chosen. */
-export function dropFirst(state: WindowState): void {
+/** Drops the oldest slot. It and all slots up to `limit` must be chosen. */
+export function dropFirst(state: WindowState, limit: number): void {
   const { ballots, slots } = state;
-  for (const { bal } of slots.get(state.first)?.proposals ?? []) {
+  if (!slots.has(state.first)) {
+    // A trace that starts from checkpoints may lack billions of slots.
+    let next = limit + 1;
+    for (const slot of slots.keys()) next = Math.min(next, slot);
+    state.first = next;
+    return;
+  }
+  for (const { bal, isInferred } of slots.get(state.first)?.proposals ?? []) {
     const ballot = ballots.get(bal);
-    if (ballot !== undefined) addDropped(ballot, state.first);
+    if (ballot !== undefined && isInferred !== true) addDropped(ballot, state.first);
   }
   slots.delete(state.first);
   state.first += 1;

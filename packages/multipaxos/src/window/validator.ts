@@ -2,6 +2,7 @@ import type { LogConstants, LogEvent, Problem, Proposal, SlotVote, WindowLimits 
 import { acceptorOf, checkGuards } from './guards.js';
 import {
   addDropped,
+  type Ballot,
   dropFirst,
   findProposal,
   initialState,
@@ -26,7 +27,7 @@ export interface Window {
   readonly size: number;
 }
 
-const defaultLimits: WindowLimits = { spare: 10_000, most: 1_000_000 };
+export const defaultLimits: WindowLimits = { spare: 10_000, most: 1_000_000 };
 
 /**
  * Creates a validator in the initial state.
@@ -36,43 +37,50 @@ const defaultLimits: WindowLimits = { spare: 10_000, most: 1_000_000 };
 export function newWindow(constants: LogConstants, limits: Partial<WindowLimits> = {}): Window {
   const state = initialState(constants, { ...defaultLimits, ...limits });
   return {
-    take(event) {
-      const problem = checkGuards(state, event) ?? checkInvariants(state, event);
-      if (problem === undefined) apply(state, event);
-      return problem;
-    },
+    take: (event) => takeEvent(state, event),
     get size() {
       return state.slots.size;
     },
   };
 }
 
+export function takeEvent(state: WindowState, event: LogEvent): Problem | undefined {
+  const problem = checkGuards(state, event) ?? checkInvariants(state, event);
+  if (problem === undefined) apply(state, event);
+  return problem;
+}
+
 export function apply(state: WindowState, event: LogEvent): void {
   switch (event.action) {
-    case 'Phase1a': {
-      const { b } = event.params;
-      if (!state.ballots.has(b)) state.ballots.set(b, { promises: [], quorums: [], settled: 0, dropped: [] });
+    case 'Phase1a':
+      getOrCreateBallot(state, event.params.b);
       return;
-    }
     case 'Phase1b':
       promise(state, event.params.a, event.params.b);
       return;
     case 'Phase2a': {
       const { b, s, v } = event.params;
-      const ballot = state.ballots.get(b);
-      if (s >= state.first) getOrCreateSlot(state, s).proposals.push({ bal: b, val: v, voters: 0 });
-      else if (ballot !== undefined) addDropped(ballot, s);
-      if (state.slots.size > state.limits.most && state.first <= state.chosen) dropFirst(state);
+      const ballot = getOrCreateBallot(state, b);
+      const inferred = findProposal(state, b, s);
+      if (inferred !== undefined) inferred.isInferred = false;
+      else if (s >= state.first) getOrCreateSlot(state, s).proposals.push({ bal: b, val: v, voters: 0 });
+      else addDropped(ballot, s);
+      limitSize(state);
       return;
     }
-    case 'Phase2b': {
-      const { a, b, s } = event.params;
-      vote(state, a, b, s);
+    case 'Phase2b':
+      acceptorOf(state, event.params.a).maxBal = event.params.b;
+      addVote(state, event.params);
+      return;
+    case 'Execute': {
+      const { a, s, v } = event.params;
+      acceptorOf(state, a).done = s;
+      // This is news only if some of the votes are unseen.
+      if (s >= state.first) getOrCreateSlot(state, s).chosen = v;
+      markChosen(state, s);
+      limitSize(state);
       return;
     }
-    case 'Execute':
-      acceptorOf(state, event.params.a).done = event.params.s;
-      return;
     case 'Snapshot':
     case 'Install': {
       const { a, s } = event.params;
@@ -88,8 +96,7 @@ export function apply(state: WindowState, event: LogEvent): void {
 function promise(state: WindowState, a: string, b: number): void {
   const { bit, base, lastVotedSlot } = acceptorOf(state, a);
   acceptorOf(state, a).maxBal = b;
-  const ballot = state.ballots.get(b);
-  if (ballot === undefined) return;
+  const ballot = getOrCreateBallot(state, b);
   ballot.promises.push({ members: bit, base, lastVotedSlot });
   const promised = ballot.promises.reduce((set, { members }) => set | members, 0);
   for (const quorum of state.quorums) {
@@ -103,18 +110,35 @@ function promise(state: WindowState, a: string, b: number): void {
   }
 }
 
-function vote(state: WindowState, a: string, b: number, s: number): void {
+export function addVote(state: WindowState, { a, b, s, v }: SlotVote): void {
   const acceptor = acceptorOf(state, a);
-  acceptor.maxBal = b;
   acceptor.lastVotedSlot = Math.max(acceptor.lastVotedSlot, s);
-  const proposal = findProposal(state, b, s);
-  if (proposal === undefined) return;
-  proposal.voters |= acceptor.bit;
+  if (s < state.first) return;
   const slot = getOrCreateSlot(state, s);
+  const known = findProposal(state, b, s);
+  const proposal = known ?? { bal: b, val: v, voters: 0, isInferred: true };
+  if (known === undefined) slot.proposals.push(proposal);
+  proposal.voters |= acceptor.bit;
   if (slot.chosen !== undefined) return;
   if (!state.quorums.some((quorum) => (proposal.voters & quorum) === quorum)) return;
   slot.chosen = proposal.val;
+  markChosen(state, 0);
+}
+
+/** Notes that all slots up to `through` are chosen, and extends that prefix as far as possible. */
+export function markChosen(state: WindowState, through: number): void {
+  state.chosen = Math.max(state.chosen, through);
   while (state.slots.get(state.chosen + 1)?.chosen !== undefined) state.chosen += 1;
+}
+
+function limitSize(state: WindowState): void {
+  if (state.slots.size > state.limits.most && state.first <= state.chosen) dropFirst(state, state.chosen);
+}
+
+function getOrCreateBallot({ ballots }: WindowState, b: number): Ballot {
+  const ballot = ballots.get(b) ?? { promises: [], quorums: [], settled: 0, dropped: [] };
+  ballots.set(b, ballot);
+  return ballot;
 }
 
 function getOrCreateSlot({ slots }: WindowState, s: number): Slot {
@@ -136,12 +160,17 @@ function getOrCreateSlot({ slots }: WindowState, s: number): Slot {
  */
 export function checkInvariants(state: WindowState, event: LogEvent): Problem | undefined {
   if (event.action === 'Phase2a') return checkNamedSafe(state, event.params);
-  if (event.action === 'Phase2b') return checkAgreement(state, event.params);
+  if (event.action === 'Phase2b') {
+    const { b, s } = event.params;
+    // Without a recorded proposal, the vote is the first evidence of it.
+    const unsafe = findProposal(state, b, s) === undefined ? checkNamedSafe(state, event.params) : undefined;
+    return unsafe ?? checkAgreement(state, event.params);
+  }
   return undefined;
 }
 
 /** Checks that a vote does not choose a second command for a slot. */
-function checkAgreement(state: WindowState, { a, b, s, v }: SlotVote): Problem | undefined {
+export function checkAgreement(state: WindowState, { a, b, s, v }: SlotVote): Problem | undefined {
   const chosen = state.slots.get(s)?.chosen;
   if (chosen === undefined || chosen === v) return undefined;
   const voters = (findProposal(state, b, s)?.voters ?? 0) | acceptorOf(state, a).bit;
@@ -161,8 +190,8 @@ function checkNamedSafe(
   for (const { bal, val, voters } of slots.get(s)?.proposals ?? []) {
     if (bal >= b || val === v) continue;
     let cannotVote = 0;
-    for (const { bit, maxBal } of acceptors.values())
-      if (maxBal > bal && (voters & bit) === 0) cannotVote |= bit;
+    for (const { bit, maxBal, unseen } of acceptors.values())
+      if (Math.max(maxBal, unseen.ballot) > bal && (voters & bit) === 0) cannotVote |= bit;
     if (quorums.some((quorum) => (cannotVote & quorum) === quorum)) continue;
     const because = `ballot ${b} proposes ${v} for slot ${s}, but ballot ${bal} has chosen or can still choose ${val}`;
     return { type: 'violated', invariant: 'NamedSafe', because };

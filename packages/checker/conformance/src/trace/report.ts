@@ -26,7 +26,29 @@ export interface TraceReport {
   readonly divergence?: DivergenceReport;
   /** Invariants that are violated along the trace, or that could not be decided. */
   readonly invariants?: readonly InvariantReport[];
+  /** For the rotating traces of a store: what the files cover. */
+  readonly covered?: CoveredRange;
   readonly seconds: number;
+}
+
+/** The part of one configuration's run that the members' trace files cover. */
+export interface CoveredRange {
+  readonly configuration: number;
+  readonly members: readonly string[];
+  /** The slots for which every step of every member was checked. Absent if there are none. */
+  readonly slots?: { readonly from: number; readonly to: number };
+  /** The members whose traces start from a checkpoint, with its ballot and last executed slot. */
+  readonly trusted: readonly {
+    readonly member: string;
+    readonly file: string;
+    readonly time: string;
+    readonly ballot: number;
+    readonly slot: number;
+  }[];
+  /** The number of events that were checked only in part, because they depend on steps that are in no file. */
+  readonly assumedEvents: number;
+  /** A message for each gap and each missing member. */
+  readonly gaps: readonly string[];
 }
 
 /** A problem with the invariants along a trace. */

@@ -1,5 +1,4 @@
 import { randomInt } from 'node:crypto';
-import { noRecorder, type Recorder } from '@synod/recorder';
 import { defaultReplicaLimits, type LogStep, openReplica, type ReplicaStatus } from '@synod/replica';
 import { quorumSystem } from '@synod/roles';
 import type { LogSource } from '../apply/queue.js';
@@ -7,19 +6,20 @@ import { skippedBefore } from '../configuration/configuration.js';
 import { SnapshotManager } from '../snapshots/manager.js';
 import { folderOf } from '../storage/member-disk.js';
 import type { LogStore } from '../store.js';
+import { type MemberTrace, RotatingTrace } from '../trace/rotating-trace.js';
 import { createDiskSpaceMonitor, type DiskSpaceMonitor } from './disk-space.js';
 import { type ExternalEffect, Host } from './host.js';
 import { createInputFilter, type InputFilter } from './input-filter.js';
 import type { MemberOptions } from './options.js';
 import { createPeers, type Peers } from './peers.js';
 import { createPendingRequests, type PendingRequests } from './requests.js';
-import { type OpenedTrace, openTrace } from './trace.js';
+import { noTrace, type OpenedTrace, openTrace } from './trace.js';
 import { createVersionTracker, type VersionTracker } from './versions.js';
 
 const defaults = { snapshotEveryBytes: 16_777_216, reserveBytes: 268_435_456 };
 
 export interface Components {
-  readonly recorder: Recorder;
+  readonly recorder: MemberTrace;
   readonly replica: { readonly status: ReplicaStatus };
   readonly host: Host;
   readonly peers: Peers;
@@ -59,13 +59,16 @@ function recoverReplica({
   configuration,
   options,
   store,
+  log,
 }: MemberOptions): Pick<Components, 'recorder'> & ReturnType<typeof openReplica> {
-  const { id, trace, limits, timing } = options;
+  const { id, trace, rotatingTrace, limits, timing } = options;
   const { recovered, beginning } = store;
   const before = commandsBefore(store);
+  const base = recovered.snapshot?.slot ?? 0;
+  // A rotating trace starts from a checkpoint at the snapshot, and records the slots after it again.
   const { recorder, ...traced }: OpenedTrace =
     trace === undefined
-      ? { recorder: noRecorder }
+      ? { recorder: noTrace, traced: base, tracedBase: base }
       : openTrace(folderOf(trace, configuration), { id, cluster, configuration, before, recovered });
   const incarnation = randomInt(2 ** 48 - 1);
   const opened = openReplica(
@@ -79,7 +82,16 @@ function recoverReplica({
     },
     { ...recovered, ...traced, before },
   );
-  return { recorder, ...opened };
+  if (rotatingTrace === undefined) return { recorder, ...opened };
+  const { replica } = opened;
+  const state = {
+    disk: store.origin.identity,
+    base,
+    executed: replica.status.slot,
+    records: replica.checkpoint(),
+  };
+  const context = { id, cluster, configuration, before, log, ...state };
+  return { recorder: new RotatingTrace(rotatingTrace, context), ...opened };
 }
 
 function monitorDiskSpace(
@@ -118,7 +130,12 @@ export function createComponents(
   const { recorder, replica, start } = recoverReplica(context);
   const peers = createPeers(context, recorder);
   const clients = createPendingRequests();
-  const host = new Host({ id, replica, store, recorder, perform, fail, beforeSync: () => handshake.note() });
+  const beforeSync = (): void => {
+    // The WAL must not get ahead of a rotating trace by more than the promises and votes of one sync.
+    if (options.rotatingTrace !== undefined) recorder.flush();
+    handshake.note();
+  };
+  const host = new Host({ id, replica, store, recorder, perform, fail, beforeSync });
   const snapshots = new SnapshotManager({
     store,
     host,

@@ -2,6 +2,7 @@ import { memorySink, recorder } from '@synod/recorder';
 import type { LogEffect, LogInput, LogStep } from '@synod/replica';
 import { expect, test } from 'vitest';
 import { Host } from './host.js';
+import { toMemberTrace } from './trace.js';
 
 const act = (b: number): LogEffect => ({ type: 'action', action: 'Phase1a', params: { b } });
 const send = (bal: number): LogEffect => ({ type: 'send', to: 'a2', message: { type: '2b', bal, slot: 1 } });
@@ -32,7 +33,7 @@ function setup(steps: readonly LogStep[]): {
         await new Promise<void>((resolve) => writes.push(resolve));
       },
     },
-    recorder: recorder({ process: 'a1', header: { trace: 1, spec: 'ReplicatedLog' }, sink }),
+    recorder: toMemberTrace(recorder({ process: 'a1', header: { trace: 1, spec: 'ReplicatedLog' }, sink })),
     perform: (effect) =>
       happened.push(effect.type === 'send' ? `send ${(effect.message as { bal: number }).bal}` : ''),
     beforeSync: () => {},

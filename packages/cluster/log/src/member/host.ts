@@ -1,6 +1,6 @@
-import type { Recorder } from '@synod/recorder';
 import type { LogEffect, LogInput, LogStep, Replica } from '@synod/replica';
 import type { LogStore } from '../store.js';
+import type { MemberTrace } from '../trace/rotating-trace.js';
 
 /** An effect that leaves the member. The host handles the others itself. */
 export type ExternalEffect = Exclude<LogEffect, { readonly type: 'action' | 'remind' }>;
@@ -12,7 +12,7 @@ export interface HostOptions {
   readonly id: string;
   readonly replica: Replica;
   readonly store: Pick<LogStore, 'append' | 'sync' | 'checkpoint'>;
-  readonly recorder: Recorder;
+  readonly recorder: Pick<MemberTrace, 'observe'>;
   /** Runs an effect. Its action has been recorded, but the trace must be flushed before anything is sent. */
   readonly perform: (effect: ExternalEffect) => void;
   readonly beforeSync: () => void;
@@ -157,10 +157,9 @@ export class Host {
         let next = 0;
         for (const effect of effects) {
           next += 1;
-          if (effect.type !== 'action') continue;
-          const { action, params } = effect;
-          const meta = action === 'Execute' ? stopMetadata(effects[next]) : undefined;
-          this.#options.recorder.record({ action, params, meta });
+          const following = effects[next];
+          if (effect.type !== 'call')
+            this.#options.recorder.observe(effect, following?.type === 'call' ? undefined : following);
         }
         for (const effect of effects) this.#perform(effect);
         this.#processInputs();
@@ -216,11 +215,4 @@ export class Host {
       for (const effect of released.effects) this.#ready.push(effect);
     }
   }
-}
-
-/** Trace metadata for the execution of a stop command: where the log ends, and the next configuration. */
-function stopMetadata(effect: Task | undefined): unknown {
-  if (effect?.type !== 'end') return undefined;
-  const { index, next } = effect;
-  return { ends: { index, next: JSON.parse(new TextDecoder().decode(next)) as unknown } };
 }

@@ -67,6 +67,7 @@ export function startMember(context: MemberOptions): Member {
   // After the process was suspended, one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
     filter.tick();
+    if (context.options.rotatingTrace !== undefined) recorder.flush();
     transfers.tick();
     versions.tick(components.diskSpace.isFull);
     now += 1;
@@ -115,7 +116,7 @@ export function startMember(context: MemberOptions): Member {
       host.stop();
       clients.abandonAll();
       await components.snapshots.stop();
-      if (failure === undefined) recorder.close();
+      if (failure === undefined || context.options.rotatingTrace !== undefined) recorder.close();
     },
   };
 }

@@ -1,7 +1,8 @@
-import type { Recorder, VectorClock } from '@synod/recorder';
+import type { VectorClock } from '@synod/recorder';
 import { CodecError, type LogMessage } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import { logSparingly } from '@synod/runtime/internal';
+import type { MemberTrace } from '../trace/rotating-trace.js';
 import type { MemberOptions } from './options.js';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './wire.js';
 
@@ -15,7 +16,7 @@ export interface Peers {
 
 export function createPeers(
   { cluster, channel, store, handshake, log }: MemberOptions,
-  recorder: Recorder,
+  recorder: MemberTrace,
 ): Peers {
   const members = cluster.acceptors;
   const logRateLimited = logSparingly(log);
@@ -29,9 +30,9 @@ export function createPeers(
       if (!members.includes(from) || !handshake.listensTo(from)) return undefined;
       try {
         const envelope = decodePeerMessage(bytes, members);
-        recorder.receive(envelope?.clock);
         // A member omits the clock only if it records no trace.
-        if (envelope?.message.type === 'log' && envelope.clock === undefined) recorder.markGap?.();
+        if (envelope?.clock !== undefined || envelope?.message.type === 'log')
+          recorder.receive(from, envelope.clock);
         if (envelope !== undefined) handshake.progress(from, envelope.position);
         return envelope?.message;
       } catch (error) {

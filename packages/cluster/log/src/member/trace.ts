@@ -1,8 +1,9 @@
 import { join } from 'node:path';
-import { openRecorder, type RecordedHeader, type Recorder } from '@synod/recorder';
+import { noRecorder, openRecorder, type RecordedHeader, type Recorder } from '@synod/recorder';
 import {
   followLogTrail,
   type LogAction,
+  type LogEffect,
   type LogRecord,
   newLogTrail,
   swallowedActions,
@@ -10,6 +11,7 @@ import {
 import { type Cluster, traceHeader } from '@synod/roles';
 import { makeFolder, RuntimeError } from '@synod/runtime';
 import type { LogStore } from '../store.js';
+import type { MemberTrace } from '../trace/rotating-trace.js';
 
 interface TraceOptions {
   readonly id: string;
@@ -32,7 +34,7 @@ function logTraceHeader(cluster: Cluster, { configuration, before }: TraceOption
 
 /** A member's open trace, and what it records of earlier incarnations. */
 export interface OpenedTrace {
-  readonly recorder: Recorder;
+  readonly recorder: MemberTrace;
   /** The last executed slot and the last compacted slot in the trace. */
   readonly traced?: number;
   readonly tracedBase?: number;
@@ -58,7 +60,7 @@ export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
   for (const { action, params } of swallowedActions(summary, recovered.records, id, cluster))
     recorder.record({ action, params });
   recorder.flush();
-  return { recorder, traced: summary.executed, tracedBase: summary.base };
+  return { recorder: toMemberTrace(recorder), traced: summary.executed, tracedBase: summary.base };
 }
 
 /**
@@ -89,4 +91,27 @@ function checkNoDataLoss(id: string, traced: number, records: readonly LogRecord
       `but the highest ballot on its disk is ${highest}, so it could break its promises. ` +
       'Restore its data directory, or keep it out of the cluster.',
   );
+}
+
+export const noTrace: MemberTrace = { ...toMemberTrace(noRecorder), observe() {} };
+
+export function toMemberTrace(recorder: Recorder): MemberTrace {
+  return {
+    observe(effect, next) {
+      if (effect.type !== 'action') return;
+      const { action, params } = effect;
+      recorder.record({ action, params, meta: action === 'Execute' ? stopMetadata(next) : undefined });
+    },
+    receive: (_, clock) => (clock === undefined ? recorder.markGap?.() : recorder.receive(clock)),
+    stamp: () => recorder.stamp(),
+    flush: () => recorder.flush(),
+    close: () => recorder.close(),
+  };
+}
+
+/** Trace metadata for the execution of a stop command: where the log ends, and the next configuration. */
+function stopMetadata(effect: LogEffect | undefined): unknown {
+  if (effect?.type !== 'end') return undefined;
+  const { index, next } = effect;
+  return { ends: { index, next: JSON.parse(new TextDecoder().decode(next)) as unknown } };
 }

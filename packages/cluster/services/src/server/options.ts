@@ -41,7 +41,7 @@ export interface ReplicateOptions
 
 /** The options that are passed to the log, and those that only `replicate` has. */
 const logOptionNames = namesOf<Pick<ReplicateOptions, keyof ReplicateOptions & keyof LogOptions>>()(
-  'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log',
+  'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log',
 );
 const serviceOptionNames = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
   'program timeout http gauges check compareEvery sessionRetentionMs maxWatches figures remember',

@@ -48,7 +48,7 @@ Validate recorded traces against a specification: every event must be a step tha
 <trace...>           trace files (one JSON event per line, or an ITF or TLC JSON error trace), directories of them, or - for standard input
 --engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the replicated log's rules applied to the slots in use (window); chosen automatically by default
 --map <file>         mapping file that converts log lines in another format to events
---together           treat the files as the traces of a single run, such as one per process
+--together           treat the files as the traces of a single run, such as one per process, or the trace directory of a store
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
 --strict             exit with 2 if anything was skipped or could not be compared
 --invariants         exit with 1 if a trace violates an invariant of the cfg file, and with 2 if that is inconclusive (default: warn)
@@ -62,7 +62,8 @@ Validate recorded traces against a specification: every event must be a step tha
 --junit <file>       write a JUnit XML report to this file
 --html <file>        write an HTML report that shows where traces diverge
 synod validate synod/trace.ndjson --spec synod/Tickets.tla
-synod validate synod/trace.ndjson --spec synod/Tickets.tla --strict --invariants --html report.html`,
+synod validate synod/trace.ndjson --spec synod/Tickets.tla --strict --invariants --html report.html
+synod validate --together traces --follow`,
   async ({ project, color }, files: string[], options: Omit<ValidateOptions, 'color'>) =>
     (await import('./handler.js')).validateCommand(project, files, { ...options, color }),
   { engine: (option) => option.choices(engines) },

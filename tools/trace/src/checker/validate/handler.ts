@@ -1,7 +1,7 @@
 import type { TraceReport } from '@synod/conformance';
 import { headOf, type Judgement, refusal, reportTrace } from '@synod/conformance/internal';
 import { eventCount } from '@synod/conformance/judge';
-import type { Project } from '@synod/models/internal';
+import { type Project, segmentName } from '@synod/models/internal';
 import type { JudgedLog } from '@synod/page';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
@@ -11,6 +11,7 @@ import { createTargetChooser, type EngineChoice } from './choose-target.js';
 import type { Engine, ValidateOptions } from './command.js';
 import { type ReadResult, readExecutions, searchOptions, separateReplicatedLogRuns } from './executions.js';
 import { printReports } from './print-reports.js';
+import { followsDirectories, validateRotatingTraces } from './segments.js';
 import type { TlcCase, ValidationContext } from './tlc-engine.js';
 import { areSmall, separateNonTraces, skippedByName, traceFiles } from './trace-files.js';
 
@@ -28,8 +29,18 @@ export async function validateCommand(
   const cfg = cfgOf({ ...rest, ...(config === undefined ? {} : { config }) });
   const options: ValidateOptions = cfg === undefined ? rest : { ...rest, cfg };
   const { map, graph, spec, log, junit, html } = options;
+  if (followsDirectories(paths, options))
+    return printReports(
+      await validateRotatingTraces(openProject, paths, options),
+      options,
+      colours(options.color),
+    );
   const inputs = traceFiles(paths, [map, graph, spec, cfg, log, junit, html]);
-  const { files, uncertain } = inputs;
+  const { uncertain } = inputs;
+  const files = inputs.files.filter((file) => segmentName(file) === undefined);
+  const hasSegments = files.length < inputs.files.length;
+  if (hasSegments && options.follow === true)
+    rejectOptions('to follow the traces of "synod serve", pass their directory with --together');
   assertValidOptions(files, options);
   if (options.follow === true) {
     const { followCommand } = await import('./follow.js');
@@ -41,7 +52,7 @@ export async function validateCommand(
   const search = searchOptions(options);
   try {
     const separated = await separateReplicatedLogRuns(files, options, uncertain);
-    const runs: TraceReport[] = [];
+    const runs = hasSegments ? [...(await validateRotatingTraces(openProject, paths, options))] : [];
     if (separated.runs.length > 0) {
       const { validateLogs } = await import('@synod/models/internal');
       runs.push(

@@ -8,6 +8,7 @@ import type { Colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
+import { coveredRangeText } from './covered-range.js';
 import type { SkippedFile } from './executions.js';
 import { skippedFilesText, skippedLinesText } from './trace-files.js';
 
@@ -37,7 +38,12 @@ export async function printReports(
   // The code for each report format is imported only if that format is requested.
   if (options.json === true) console.log(reportsJson(reports, skipped, strict));
   // If every trace is inconclusive, the messages above are the whole report.
-  else if (reports.some(({ verdict, reason }) => verdict !== 'could not tell' || reason === undefined))
+  else if (
+    reports.some(
+      ({ verdict, reason, covered }) =>
+        verdict !== 'could not tell' || reason === undefined || covered !== undefined,
+    )
+  )
     console.log(
       [reportText(reports, colours), ...(skippedText === undefined ? [] : [skippedText])].join('\n\n'),
     );
@@ -97,7 +103,8 @@ async function writeReportFile(file: string, text: string): Promise<void> {
 export function reportText(reports: readonly TraceReport[], colours: Colours): string {
   const divergences = reports.flatMap((report) => divergenceText(report, colours) ?? []);
   const printable = reports.map((report) => visible(report));
-  return [...divergences, reportTable(printable, colours)].join('\n\n');
+  const ranges = printable.flatMap(({ covered }) => (covered === undefined ? [] : coveredRangeText(covered)));
+  return [...divergences, ...ranges, reportTable(printable, colours)].join('\n\n');
 }
 
 /** Returns an execution's warnings for standard error, whatever the verdict: the parts that could not be compared. */

@@ -17,12 +17,15 @@ Run one member of a replicated key-value store with locks and variables, until i
 --max-request-bytes <bytes>    maximum size of a request (default: 1572864)
 --max-txn-ops <n>      maximum number of operations in a transaction (default: 128)
 --auto-compaction-retention <time>  how long to keep history, such as 30m; 0 leaves compaction to clients (default: at least 10m)
+--trace <dir>          record a trace in this directory, to check with "synod validate --together"
+--trace-max-bytes <bytes>  size limit of each member's trace; the oldest files are deleted (default: 268435456)
 --dev                  run a local three-member cluster for development
 --data <dir>           with --dev: data directory (default: a temporary directory, removed on exit)
 --log-level <level>    log level (default: info; --dev prints only leader changes)
 --log-format <format>  human-readable text, or JSON lines (default: text on a terminal, otherwise json)
 synod serve --dev
 synod serve --dev --etcd 127.0.0.1:2379
+synod serve --dev --trace traces
 synod serve --config synod.json --id a1`;
 
 export function addServe(serve: Command, run: CommandRunner): void {
@@ -32,6 +35,7 @@ export function addServe(serve: Command, run: CommandRunner): void {
     'heartbeat-interval': (option) => option.argParser(parseMilliseconds),
     'election-timeout': (option) => option.argParser(parseMilliseconds),
     'quota-backend-bytes': (option) => option.argParser(parseBytes),
+    'trace-max-bytes': (option) => option.argParser(parseBytes),
     'max-request-bytes': (option) => option.argParser(parseBytes),
     'auto-compaction-retention': (option) => option.argParser(parseRetention),
   }).action((options: ServeCommandOptions) =>
@@ -53,7 +57,13 @@ export interface EtcdOptions {
   readonly etcdProgress?: number;
 }
 
-export interface ServeCommandOptions extends EtcdOptions, SettingsFlags {
+/** These flags override the configuration file. */
+export interface TraceOptions {
+  readonly trace?: string;
+  readonly traceMaxBytes?: number;
+}
+
+export interface ServeCommandOptions extends EtcdOptions, TraceOptions, SettingsFlags {
   readonly config?: string;
   readonly id?: string;
   readonly logLevel?: LogLevel;
@@ -64,7 +74,7 @@ export interface ServeCommandOptions extends EtcdOptions, SettingsFlags {
 }
 
 /** The options of one member process. */
-export interface ServerOptions extends EtcdOptions, StoreSettings, ElectionSettings {
+export interface ServerOptions extends EtcdOptions, TraceOptions, StoreSettings, ElectionSettings {
   readonly config: string;
   readonly id?: string;
   readonly logLevel: LogLevel;

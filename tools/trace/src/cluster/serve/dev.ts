@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve as absolute, join } from 'node:path';
 import type { logText, NodeLogLine } from '@synod/runtime';
@@ -10,9 +10,10 @@ import { writeClusterConfig } from '../local/nodes.js';
 import { listen } from '../local/ports.js';
 import { type Child, startProcess, stopChildren } from '../local/processes.js';
 import { withUserErrors } from '../user-errors.js';
-import type { ServeCommandOptions, ServerOptions } from './command.js';
+import type { ServeCommandOptions, ServerOptions, TraceOptions } from './command.js';
 
 type DevOptions = Pick<ServeCommandOptions, 'data' | 'logLevel' | 'program' | 'etcd' | 'etcdProgress'> &
+  TraceOptions &
   Pick<ServerOptions, 'logFormat'> & { readonly settings: StoreSettings & ElectionSettings };
 
 /** A parsed JSON line of a member's server log. */
@@ -23,17 +24,27 @@ type JsonLogLine = Readonly<Record<string, string | number>>;
  * restarted, so that users can experiment with failures.
  */
 export function runDev(options: DevOptions): Promise<0> {
-  const { data } = options;
+  const { data, trace, traceMaxBytes } = options;
   return withUserErrors(() =>
     untilInterrupted(async (signal) => {
       const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-dev-'));
       try {
-        return await run(await createDevCluster(folder), options, signal);
+        const cluster = await createDevCluster(folder, { trace, traceMaxBytes });
+        if (data === undefined && trace !== undefined) rejectEarlierTraces(trace);
+        return await run(cluster, options, signal);
       } finally {
         if (data === undefined) rmSync(folder, { recursive: true, force: true });
       }
     }),
   );
+}
+
+/** A cluster with temporary data is new, so the traces of the previous one cannot be validated with its own. */
+function rejectEarlierTraces(directory: string): void {
+  if (!existsSync(directory) || !statSync(directory).isDirectory()) return;
+  if (!readdirSync(directory).some((name) => /\.c\d+\.\d{6,}\.ndjson$/.test(name))) return;
+  const message = `${directory} contains the traces of an earlier cluster, and --dev without --data starts a new one. Delete them, or use another directory.`;
+  throw new InputError('options', message);
 }
 
 async function run(
@@ -201,7 +212,10 @@ const maxAttempts = 9;
  *
  * @throws InputError if the directory is unusable, or no ports are free
  */
-async function createDevCluster(folder: string): Promise<DevCluster> {
+async function createDevCluster(
+  folder: string,
+  tracing: Readonly<Record<keyof TraceOptions, unknown>>,
+): Promise<DevCluster> {
   // The path is absolute because the user may restart a member from another directory.
   const config = absolute(folder, 'synod.json');
   const first = await findFreePorts();
@@ -210,6 +224,8 @@ async function createDevCluster(folder: string): Promise<DevCluster> {
     cluster: clusterName,
     members,
     data: '{id}',
+    // In the file, so that a member that is restarted by hand continues its trace.
+    ...tracing,
   });
   return { config, members, isDefault: first === firstPort };
 }

@@ -1,16 +1,20 @@
+import { resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import type { ServeCommandOptions } from './command.js';
 import { settingsFrom } from './settings.js';
 
 /** Runs `synod serve`: one member of a key-value store, or three with `--dev`. @returns the exit code */
 export async function serveCommand(options: ServeCommandOptions): Promise<0> {
-  const { dev, config, id, data, logLevel, program, etcd, etcdProgress } = options;
+  const { dev, config, id, data, logLevel, program, etcd, etcdProgress, trace, traceMaxBytes } = options;
+  if (trace === '') throw new InputError('options', '--trace is empty: specify a directory.');
   const logFormat = options.logFormat ?? (process.stderr.isTTY ? 'text' : 'json');
   const common = {
     logFormat,
     ...(program !== undefined && { program }),
     ...(etcd !== undefined && { etcd }),
     ...(etcdProgress !== undefined && { etcdProgress }),
+    ...(trace !== undefined && { trace: resolve(trace) }),
+    ...(traceMaxBytes !== undefined && { traceMaxBytes }),
   };
   const settings = settingsFrom(options);
   if (dev === true) {

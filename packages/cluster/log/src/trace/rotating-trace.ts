@@ -1,0 +1,184 @@
+import { crc32 } from 'node:zlib';
+import type { Recorder, VectorClock } from '@synod/recorder';
+import type { Batch, LogAction, LogEffect, LogRecord } from '@synod/replica';
+import type { Cluster, NodeId } from '@synod/roles';
+import type { NodeLog } from '@synod/runtime';
+import type { RotatingTraceOptions } from '../options.js';
+import { type SegmentFiles, segmentFiles } from './segment-files.js';
+import { type SegmentCause, SegmentWriter } from './segment-writer.js';
+import { TraceSummary } from './summary.js';
+
+/** What a member needs from its trace, whether that is a single file or rotates. */
+export interface MemberTrace extends Pick<Recorder, 'stamp' | 'flush' | 'close'> {
+  /** Called for each effect, in order, before it runs. `next` is the effect that follows it. */
+  observe(effect: LogEffect, next: LogEffect | undefined): void;
+  /** Called for each message of a peer, with the sender's clock if it records a trace. */
+  receive(from: NodeId, clock: VectorClock | undefined): void;
+}
+
+export interface RotatingTraceContext {
+  readonly id: NodeId;
+  readonly cluster: Cluster;
+  readonly configuration: number;
+  /** The number of commands before this log, if it continues one that this member has executed. */
+  readonly before: number | undefined;
+  /** The identity of the member's data directory. */
+  readonly disk: string;
+  /** The recovered state: the snapshot's slot, the last executed slot, and the promise and votes. */
+  readonly base: number;
+  readonly executed: number;
+  readonly records: readonly LogRecord[];
+  readonly log: NodeLog;
+}
+
+const defaultMaxBytes = 268_435_456;
+
+/** A member that catches up records many slots without sending anything. */
+const maxPendingLength = 8192;
+
+/**
+ * Records a member's trace in production, as segments that each start with a checkpoint (docs/production-traces.md).
+ * The first checkpoint describes what the replica has recovered, not what earlier segments say, so that the validator
+ * can compare the two.
+ */
+export class RotatingTrace implements MemberTrace {
+  readonly #context: RotatingTraceContext;
+  readonly #members: readonly NodeId[];
+  readonly #self: number;
+  /** The vector clock, in the order of the members. */
+  readonly #clock: number[];
+  readonly #summary: TraceSummary;
+  readonly #writer: SegmentWriter;
+  /** The peers that were reported as untraced, and have not sent a clock since. */
+  readonly #untraced = new Set<NodeId>();
+
+  constructor(
+    { directory, maxBytes = defaultMaxBytes }: RotatingTraceOptions,
+    context: RotatingTraceContext,
+  ) {
+    const { id, cluster, configuration, base, records, log } = context;
+    const files = segmentFiles(directory, id, configuration, maxBytes);
+    // The records hold the whole recovered log, so they must not be retained.
+    this.#context = { ...context, records: [] };
+    this.#members = cluster.acceptors;
+    this.#self = this.#members.indexOf(id);
+    this.#clock = this.#members.map((member) => (member === id ? initialCount(files) : 0));
+    this.#summary = new TraceSummary(base, records);
+    this.#writer = new SegmentWriter(files, (cause) => this.#header(cause), log);
+    this.#writer.start();
+  }
+
+  observe(effect: LogEffect, next: LogEffect | undefined): void {
+    if (effect.type === 'end') this.#recordEnd(effect);
+    if (effect.type !== 'action') return;
+    this.#summary.apply(effect);
+    if (effect.action !== 'Execute') return this.#record(effect.action, fieldsOf(effect));
+    const applied = next?.type === 'execute' ? `,"digest":${digestOf(next.batch)}` : '';
+    this.#record('Execute', fieldsOf(effect) + applied);
+    if (this.#writer.pendingLength > maxPendingLength) this.#writer.flush();
+  }
+
+  receive(from: NodeId, clock: VectorClock | undefined): void {
+    if (clock === undefined) {
+      if (!this.#untraced.has(from)) this.#record('Untraced', `"member":${JSON.stringify(from)}`);
+      this.#untraced.add(from);
+      return;
+    }
+    this.#untraced.delete(from);
+    for (const [index, member] of this.#members.entries())
+      if (index !== this.#self) this.#clock[index] = Math.max(this.#clock[index] ?? 0, clock[member] ?? 0);
+  }
+
+  stamp(): VectorClock {
+    const clock: Record<string, number> = {};
+    for (const [index, member] of this.#members.entries()) clock[member] = this.#clock[index] ?? 0;
+    return clock;
+  }
+
+  flush(): void {
+    this.#writer.flush();
+  }
+
+  close(): void {
+    this.#writer.close();
+  }
+
+  /** @returns the member's clock entry, which identifies the event */
+  #tick(): number {
+    const count = (this.#clock[this.#self] ?? 0) + 1;
+    this.#clock[this.#self] = count;
+    return count;
+  }
+
+  /** Lines are built by hand, because `JSON.stringify` would be most of the cost of recording. */
+  #record(action: string, fields: string): void {
+    this.#tick();
+    this.#writer.add(`{"clock":[${this.#clock.join(',')}],"action":"${action}",${fields}}\n`);
+  }
+
+  #recordEnd({ index, next }: LogEffect & { readonly type: 'end' }): void {
+    const { number, members } = JSON.parse(new TextDecoder().decode(next)) as {
+      readonly number: number;
+      readonly members: object;
+    };
+    this.#record('Stop', JSON.stringify({ index, number, members: Object.keys(members) }).slice(1, -1));
+  }
+
+  #header(cause: SegmentCause): string {
+    const { id, cluster, configuration, before, disk, executed } = this.#context;
+    const header = {
+      segment: 1,
+      clock: this.#clock,
+      cluster: cluster.name,
+      configuration,
+      before,
+      members: this.#members,
+      member: id,
+      disk,
+      time: new Date().toISOString(),
+      ...cause,
+      recovered: Math.max(executed, 0),
+      untraced: [...this.#untraced],
+      checkpoint: this.#summary.checkpoint(),
+    };
+    return `${JSON.stringify(header)}\n`;
+  }
+}
+
+/**
+ * The member's own clock entry at startup. It must exceed every value that a peer has seen, even if the segments with
+ * those events were lost, so it is derived from the time: 100 per millisecond since 2025. Messages have 48 bits for it.
+ */
+function initialCount(files: SegmentFiles): number {
+  const fromTime = Math.min(Math.max(1, (Date.now() - Date.UTC(2025, 0)) * 100), 2 ** 47);
+  try {
+    return Math.max(fromTime, Math.min(files.lastCount() + 1, 2 ** 47 + 2 ** 46));
+  } catch {
+    // The writer reports the unusable directory.
+    return fromTime;
+  }
+}
+
+/** The parameters of an action, except for the acceptor, which is always this member. */
+function fieldsOf({ action, params }: LogAction): string {
+  switch (action) {
+    case 'Phase1a':
+    case 'Phase1b':
+      return `"b":${params.b}`;
+    case 'Phase2a':
+    case 'Phase2b':
+      return `"b":${params.b},"s":${params.s},"v":"${params.v}"`;
+    case 'Execute':
+      return `"s":${params.s},"v":"${params.v}"`;
+    case 'Snapshot':
+    case 'Install':
+      return `"s":${params.s}`;
+  }
+}
+
+function digestOf({ commands }: Batch): number {
+  let digest = commands.length;
+  // `crc32` can return 0 for an empty buffer, whatever the initial value.
+  for (const command of commands) if (command.length > 0) digest = crc32(command, digest);
+  return digest;
+}

@@ -1,0 +1,76 @@
+import { batchName, type LogAction, type LogRecord } from '@synod/replica';
+
+/** Votes in consecutive slots, in one ballot, for batches first proposed in ballot `origin` (-1 for no-ops). */
+type VoteRun = [from: number, to: number, bal: number, origin: number];
+
+/** A member's part of the state of ReplicatedLog.tla, as the first line of a trace segment records it. */
+export interface Checkpoint {
+  readonly maxBal: number;
+  readonly base: number;
+  /** The last executed slot. */
+  readonly done: number;
+  /** The last vote for each slot above `done`. */
+  readonly votes: readonly VoteRun[];
+  /** The member's last proposal since it started. */
+  readonly proposed?: { readonly bal: number; readonly slot: number } | undefined;
+}
+
+/**
+ * The state that the recorded actions imply. It lags behind the replica's own state, which includes promises and votes
+ * that are not durable yet.
+ */
+export class TraceSummary {
+  #maxBal = -1;
+  #base: number;
+  #done: number;
+  #proposed: Checkpoint['proposed'];
+  readonly #votes = new Map<number, { readonly b: number; readonly v: string }>();
+
+  /** @param records the state that the replica has recovered, on top of its snapshot of `base` slots */
+  constructor(base: number, records: readonly LogRecord[]) {
+    this.#base = base;
+    this.#done = base;
+    for (const record of records) {
+      if (record.type === 'learned') continue;
+      this.#maxBal = Math.max(this.#maxBal, record.bal);
+      if (record.type === 'vote') this.#votes.set(record.slot, { b: record.bal, v: batchName(record.batch) });
+    }
+  }
+
+  apply({ action, params }: LogAction): void {
+    switch (action) {
+      case 'Phase1a':
+        return;
+      case 'Phase1b':
+        this.#maxBal = params.b;
+        return;
+      case 'Phase2a':
+        this.#proposed = { bal: params.b, slot: params.s };
+        return;
+      case 'Phase2b':
+        this.#maxBal = params.b;
+        if (params.s > this.#done) this.#votes.set(params.s, params);
+        return;
+      case 'Execute':
+        this.#done = params.s;
+        this.#votes.delete(params.s);
+        return;
+      case 'Snapshot':
+      case 'Install':
+        this.#base = params.s;
+        this.#done = Math.max(this.#done, params.s);
+        for (const slot of this.#votes.keys()) if (slot <= params.s) this.#votes.delete(slot);
+    }
+  }
+
+  checkpoint(): Checkpoint {
+    const votes: VoteRun[] = [];
+    for (const [slot, { b, v }] of [...this.#votes].toSorted(([one], [other]) => one - other)) {
+      const origin = v === 'noop' ? -1 : Number.parseInt(v, 10);
+      const last = votes.at(-1);
+      if (last?.[1] === slot - 1 && last[2] === b && last[3] === origin) last[1] = slot;
+      else votes.push([slot, slot, b, origin]);
+    }
+    return { maxBal: this.#maxBal, base: this.#base, done: this.#done, votes, proposed: this.#proposed };
+  }
+}

@@ -1,0 +1,156 @@
+import { basename } from 'node:path';
+import type { AcceptorCheckpoint } from '@synod/multipaxos';
+
+/** What the name of a segment file says: `ID.cCONFIGURATION.NUMBER.ndjson`. */
+export interface SegmentName {
+  readonly file: string;
+  readonly member: string;
+  readonly configuration: number;
+  readonly number: number;
+}
+
+/** Undefined if the file is not named like a segment of a rotating trace. */
+export function segmentName(file: string): SegmentName | undefined {
+  const [, member, configuration, number] = /^(.+)\.c(\d+)\.(\d{6,})\.ndjson$/.exec(basename(file)) ?? [];
+  if (member === undefined) return undefined;
+  return { file, member, configuration: Number(configuration), number: Number(number) };
+}
+
+/** A vector clock, in the order of the header's `members`. */
+type Clock = readonly number[];
+
+type VoteRun = readonly [from: number, to: number, bal: number, origin: number];
+
+/** The first line of a segment. See docs/production-traces.md. */
+export interface SegmentHeader {
+  readonly segment: 1;
+  readonly clock: Clock;
+  readonly cluster: string;
+  readonly configuration: number;
+  readonly before?: number;
+  readonly members: readonly string[];
+  readonly member: string;
+  readonly disk: string;
+  readonly time: string;
+  readonly cause: 'start' | 'rotation' | 'gap';
+  readonly error?: string;
+  /** The last slot that the member executed from its own disk when it started. */
+  readonly recovered: number;
+  readonly untraced: readonly string[];
+  readonly checkpoint: Omit<AcceptorCheckpoint, 'votes'> & { readonly votes: readonly VoteRun[] };
+}
+
+/** Any later line. */
+export type SegmentEvent = { readonly clock: Clock } & (
+  | { readonly action: 'Phase1a' | 'Phase1b'; readonly b: number }
+  | { readonly action: 'Phase2a' | 'Phase2b'; readonly b: number; readonly s: number; readonly v: string }
+  | { readonly action: 'Execute'; readonly s: number; readonly v: string; readonly digest?: number }
+  | { readonly action: 'Snapshot' | 'Install'; readonly s: number }
+  | {
+      readonly action: 'Stop';
+      readonly index: number;
+      readonly number: number;
+      readonly members: readonly string[];
+    }
+  | { readonly action: 'Untraced'; readonly member: string }
+);
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isTexts = (value: unknown): value is string[] => Array.isArray(value) && value.every(isText);
+const isClock = (value: unknown, size: number): boolean =>
+  Array.isArray(value) && value.length === size && value.every(isCount);
+
+const isProposal = ({ b, s, v }: Fields): boolean => isCount(b) && isCount(s) && isText(v);
+
+const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map(
+  Object.entries({
+    Phase1a: ({ b }) => isCount(b),
+    Phase1b: ({ b }) => isCount(b),
+    Phase2a: isProposal,
+    Phase2b: isProposal,
+    Execute: ({ s, v, digest = 0 }) => isCount(s) && isText(v) && isCount(digest),
+    Snapshot: ({ s }) => isCount(s),
+    Install: ({ s }) => isCount(s),
+    Stop: ({ index, number, members }) => isCount(index) && isCount(number) && isTexts(members),
+    Untraced: ({ member }) => isText(member),
+  } satisfies Record<SegmentEvent['action'], (fields: Fields) => boolean>),
+);
+
+function parseObject(text: string): Fields | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    return isObject(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** @returns undefined if the line is not a valid event */
+export function parseEvent(text: string, members: number): SegmentEvent | undefined {
+  const fields = parseObject(text);
+  if (fields === undefined || !isClock(fields['clock'], members)) return undefined;
+  return eventChecks.get(fields['action'])?.(fields) === true ? (fields as SegmentEvent) : undefined;
+}
+
+/** The validator enumerates all majorities, and expands the votes of a checkpoint. */
+const [maxMembers, maxVotes] = [15, 10_000_000];
+
+/** @returns undefined if the line is not a valid header of this segment */
+export function parseHeader(text: string, name: SegmentName): SegmentHeader | undefined {
+  const fields = parseObject(text.trimStart()) ?? {};
+  const { segment, clock, members, member, configuration, cluster, disk, time, cause, untraced } = fields;
+  const { before = 0, recovered, checkpoint } = fields;
+  const isValid =
+    segment === 1 &&
+    member === name.member &&
+    configuration === name.configuration &&
+    isTexts(members) &&
+    members.includes(name.member) &&
+    members.length <= maxMembers &&
+    isClock(clock, members.length) &&
+    [cluster, disk, time].every((value) => typeof value === 'string') &&
+    (cause === 'start' || cause === 'rotation' || cause === 'gap') &&
+    [before, recovered].every(isCount) &&
+    isTexts(untraced) &&
+    isCheckpoint(checkpoint);
+  return isValid ? (fields as unknown as SegmentHeader) : undefined;
+}
+
+function isCheckpoint(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  const { maxBal, base, done, votes, proposed = { bal: 0, slot: 0 } } = value;
+  const isBallot = (bal: unknown): boolean => bal === -1 || isCount(bal);
+  const isRun = (run: unknown): run is VoteRun =>
+    Array.isArray(run) &&
+    run.length === 4 &&
+    run.slice(0, 3).every(isCount) &&
+    isBallot(run[3]) &&
+    run[0] <= run[1];
+  return (
+    isBallot(maxBal) &&
+    isCount(base) &&
+    isCount(done) &&
+    base <= done &&
+    isObject(proposed) &&
+    [proposed['bal'], proposed['slot']].every(isCount) &&
+    Array.isArray(votes) &&
+    votes.every(isRun) &&
+    votes.reduce((sum, [from, to]) => sum + to - from + 1, 0) <= maxVotes
+  );
+}
+
+/** A header's checkpoint, with one vote for each slot. */
+export function checkpointOf({ checkpoint }: SegmentHeader): AcceptorCheckpoint {
+  const votes = checkpoint.votes.flatMap(([from, to, b, origin]) =>
+    Array.from({ length: to - from + 1 }, (_, i) => ({
+      b,
+      s: from + i,
+      v: origin < 0 ? 'noop' : `${origin}.${from + i}`,
+    })),
+  );
+  return { ...checkpoint, votes };
+}

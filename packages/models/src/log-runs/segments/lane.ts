@@ -1,0 +1,71 @@
+import type { LogEvent, Problem } from '@synod/multipaxos';
+import type { SegmentHeader } from './format.js';
+import { type Entry, type Place, SegmentReader } from './reader.js';
+
+/** A violated condition, and the module that states it. */
+export interface Violation {
+  readonly module: 'ReplicatedLog' | 'Reads';
+  readonly problem: Problem;
+}
+
+/** The clock entries that a member skipped when it restarted. No peer may have seen one of them. */
+export interface Restart extends Place {
+  readonly after: number;
+  readonly header: SegmentHeader;
+  isGap: boolean;
+}
+
+/** One member's position in the validation of a configuration. */
+export class Lane {
+  readonly member: string;
+  /** Its position in vector clocks. */
+  readonly index: number;
+  readonly reader: SegmentReader = new SegmentReader();
+  /** The next entry, if it has been read. */
+  head: Entry | undefined;
+  /** The last entries that were taken, for the report. */
+  readonly recent: Entry[] = [];
+  taken = 0;
+  /** The member's own clock entry in the last entry taken. */
+  count = 0;
+  /** The first header, and the latest one. */
+  first: (Place & { readonly header: SegmentHeader }) | undefined;
+  header: SegmentHeader | undefined;
+  /** The latest checkpoint that follows missing events. */
+  trusted: SegmentHeader | undefined;
+  readonly restarts: Restart[] = [];
+  /** If the head is a restart: the remaining steps from the recorded state to the recovered one, in reverse. */
+  steps: LogEvent[] | undefined;
+  /** Why the head was rejected when it was last tried. */
+  violation: Violation | undefined;
+  /** When the head was first found blocked while nothing else could be done. */
+  blockedSince: number | undefined;
+  /** Set after a damaged line, until the next header. */
+  isBroken = false;
+  /** Set while the files are those of another data directory, which must not have taken any step. */
+  isOtherDisk = false;
+  /** Why the validator stopped waiting for this member's events, while it does not wait. */
+  absence: string | undefined;
+  /** A peer received a message without a clock from this member, after this clock entry. */
+  untraced: (Place & { readonly after: number }) | undefined;
+
+  constructor(member: string, index: number) {
+    this.member = member;
+    this.index = index;
+  }
+
+  peek(): Entry | undefined {
+    this.head ??= this.reader.next();
+    return this.head;
+  }
+
+  advance(): void {
+    if (this.recent.push(this.head as Entry) > 64) this.recent.splice(0, 56);
+    this.taken += 1;
+    this.head = this.steps = this.violation = this.blockedSince = undefined;
+  }
+}
+
+export function placeText({ file, line }: Place): string {
+  return `${file}:${line}`;
+}

@@ -1,0 +1,115 @@
+import type { CoveredRange, DivergenceReport, EventReport, TraceReport } from '@synod/conformance';
+import { guardsOf, lineOf, type ModuleText } from '../report.js';
+import type { Lane, Violation } from './lane.js';
+import type { Entry } from './reader.js';
+import type { ConfigurationRun } from './run.js';
+
+/** The number of each member's last events in the report of a divergence. */
+const contextEvents = 4;
+
+/**
+ * The report for one configuration.
+ *
+ * @param missing why the traces of some members are incomplete
+ * @param module the module that the run violates, if it diverges
+ */
+export function runReport(
+  run: ConfigurationRun,
+  missing: readonly string[],
+  module: ModuleText | undefined,
+): Omit<TraceReport, 'seconds'> {
+  const { diverged, events, lanes } = run;
+  const omitted = run.gapCount - run.gaps.length;
+  const gaps = [...run.gaps, ...(omitted > 0 ? [`There are ${omitted} more gaps.`] : []), ...missing];
+  const spec = diverged?.violation?.module ?? 'ReplicatedLog';
+  const report = {
+    files: lanes.flatMap(({ reader }) => reader.files),
+    spec,
+    against: spec,
+    engine: 'window',
+    order: 'clock',
+    events: events + (diverged === undefined ? 0 : 1),
+    matched: events,
+    warnings: [],
+  } as const;
+  if (diverged !== undefined && module !== undefined)
+    return {
+      ...report,
+      warnings: gaps,
+      verdict: 'diverges',
+      divergence: divergenceOf(run, diverged, module),
+    };
+  const covered = coveredRange(run, gaps);
+  if (gaps.length === 0) return { ...report, covered, verdict: 'conforms' };
+  const more = gaps.length === 1 ? '' : ` There are ${gaps.length - 1} more problems of this kind.`;
+  return { ...report, covered, verdict: 'could not tell', reason: `${gaps[0]}${more}` };
+}
+
+function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRange {
+  const { window, lanes, lastSlot: to, header } = run;
+  const from = Math.max(window.trustedThrough, run.lastAssumedSlot) + 1;
+  const trusted = lanes.flatMap(({ member, first }) => {
+    if (first === undefined) return [];
+    const { checkpoint, time } = first.header;
+    const { maxBal: ballot, done: slot } = checkpoint;
+    return ballot < 0 && slot === 0 ? [] : [{ member, file: first.file, time, ballot, slot }];
+  });
+  return {
+    configuration: header.configuration,
+    members: header.members,
+    ...(from <= to && { slots: { from, to } }),
+    trusted,
+    assumedEvents: window.assumed + run.unchecked,
+    gaps,
+  };
+}
+
+function divergenceOf(
+  { lanes, events }: ConfigurationRun,
+  diverged: Lane,
+  module: ModuleText,
+): DivergenceReport {
+  const head = diverged.head as Entry;
+  const first = eventReport(diverged, head, events);
+  const { problem } = diverged.violation as Violation;
+  // The only guard that a checkpoint can violate is that of a promise.
+  const action = head.type === 'event' ? head.event.action : 'Phase1b';
+  const conjuncts = guardsOf(problem).map(({ guard, because }) => ({
+    text: guard,
+    note: because,
+    file: module.file,
+    line: lineOf(module.text, action, guard),
+  }));
+  const message =
+    head.type === 'event'
+      ? `${action} is not enabled with these parameters`
+      : `no step leads to the state of ${diverged.member}`;
+  const next = [{ event: first, kind: 'parameters', message, conjuncts, possible: [] } as const];
+  let index = events;
+  return {
+    first,
+    prefixes: [{ matched: events, cut: lanes.map(({ taken }) => taken), states: [], stateCount: 1, next }],
+    prefixCount: 1,
+    lanes: lanes.map((lane) => {
+      const recent = lane.recent.slice(-contextEvents).map((entry) => eventReport(lane, entry, (index += 1)));
+      const earlier = lane.taken - recent.length;
+      return {
+        process: lane.member,
+        events: lane === diverged ? [...recent, first] : recent,
+        ...(earlier > 0 && { earlier }),
+      };
+    }),
+  };
+}
+
+function eventReport({ member }: Lane, entry: Entry, index: number): EventReport {
+  const { file, line } = entry;
+  const common = { index, process: member, file, line };
+  if (entry.type !== 'event') {
+    const action = entry.type === 'header' && entry.header.cause === 'start' ? 'Restart' : 'Checkpoint';
+    return { ...common, action, text: `${action}(${member})` };
+  }
+  const { clock: _, action, ...params } = entry.event;
+  const values = Object.entries(params).map(([name, value]) => `${name} = ${String(value)}`);
+  return { ...common, action, params, text: `${action}(${[member, ...values].join(', ')})` };
+}

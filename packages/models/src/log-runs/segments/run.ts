@@ -1,0 +1,289 @@
+import {
+  type CheckpointWindow,
+  type LogEnd,
+  type LogEvent,
+  type LogStart,
+  newCheckpointWindow,
+  type WindowLimits,
+} from '@synod/multipaxos';
+import { InputError } from '@synod/tla';
+import { Continuity, rejectOtherDisk } from './continuity.js';
+import type { SegmentEvent, SegmentHeader, SegmentName } from './format.js';
+import { Lane, placeText, type Violation } from './lane.js';
+import type { Entry } from './reader.js';
+
+type EventEntry = Entry & { readonly type: 'event' };
+
+/** A lane takes this many entries before the next one has its turn. */
+const turnEntries = 256;
+
+/** Further gaps are only counted. */
+const maxGaps = 20;
+
+/**
+ * Validates the segments of one configuration. It merges the members' events in an order that their clocks allow;
+ * `Merge` explains why one order suffices. Only one entry of each member is in memory.
+ */
+export class ConfigurationRun {
+  readonly header: SegmentHeader;
+  readonly lanes: readonly Lane[];
+  readonly window: CheckpointWindow;
+  readonly gaps: string[] = [];
+  readonly starts: LogStart[] = [];
+  readonly ends: LogEnd[] = [];
+  gapCount = 0;
+  events = 0;
+  /** The last executed slot, and the last one with an event that was not checked completely. */
+  lastSlot = 0;
+  lastAssumedSlot = 0;
+  /** The number of events whose slots had left the window. */
+  unchecked = 0;
+  /** The member whose next entry violates the specification. */
+  diverged: Lane | undefined;
+  readonly #continuity: Continuity;
+  readonly #onGap: (message: string) => void;
+
+  /** @param header any header of the configuration */
+  constructor(header: SegmentHeader, onGap: (message: string) => void, limits?: Partial<WindowLimits>) {
+    const { members } = header;
+    this.header = header;
+    this.lanes = members.map((member, index) => new Lane(member, index));
+    const leaderOf = (ballot: number): string | undefined => members[ballot % members.length];
+    const quorums = subsets(members, Math.floor(members.length / 2) + 1);
+    this.window = newCheckpointWindow({ acceptors: members, quorums, leaderOf }, limits);
+    this.#onGap = (message) => {
+      this.gapCount += 1;
+      if (this.gaps.length < maxGaps) this.gaps.push(message);
+      onGap(message);
+    };
+    this.#continuity = new Continuity(this.window, this.#onGap);
+  }
+
+  /** @param segments the configuration's files that exist now, in order */
+  update(segments: readonly SegmentName[], isLast: boolean): void {
+    const stranger = segments.find(({ member }) => !this.header.members.includes(member));
+    if (stranger !== undefined) this.#rejectOtherCluster(stranger);
+    for (const { member, reader } of this.lanes)
+      reader.update(
+        segments.filter((name) => name.member === member),
+        isLast,
+      );
+  }
+
+  /** Gives each member a turn. @returns whether any entry was taken */
+  step(): boolean {
+    let hasProgressed = false;
+    // Events are judged by what the checkpoints leave open, so the first checkpoints precede all events.
+    for (const lane of this.lanes)
+      if (lane.header === undefined && this.#takeNext(lane)) hasProgressed = true;
+    if (hasProgressed) return true;
+    for (const lane of this.lanes)
+      for (let turn = 0; turn < turnEntries && this.#takeNext(lane); turn += 1) hasProgressed = true;
+    return hasProgressed;
+  }
+
+  /** Whether everything up to the noted end of the files has been taken. */
+  get isAtInitialEnd(): boolean {
+    return this.lanes.every((lane) => lane.peek() === undefined || lane.reader.isPastInitialEnd);
+  }
+
+  /**
+   * Call it when no entry can be taken. It accepts one gap that may be the cause. If there is none, the run diverges.
+   *
+   * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
+   */
+  resolveStall(isExpected: (member: string) => boolean): void {
+    if (this.#stopWaiting() || this.#giveUpRestart() || this.#skipUncheckable()) return;
+    const suspect = this.lanes.find(
+      (lane) =>
+        lane.absence === undefined && lane.head === undefined && missingText(lane, isExpected) !== undefined,
+    );
+    if (suspect !== undefined)
+      return this.#continuity.markAbsent(suspect, missingText(suspect, isExpected) as string);
+    this.diverged = this.lanes.find(({ violation }) => violation !== undefined);
+    if (this.diverged !== undefined) return;
+    const head = this.lanes.find((lane) => lane.head !== undefined)?.head;
+    throw new InputError('trace-order', 'the clocks of the members form a causal cycle here.', head);
+  }
+
+  close(): void {
+    for (const { reader } of this.lanes) reader.close();
+  }
+
+  #stopWaiting(): boolean {
+    for (const { head, index } of this.lanes) {
+      if (head?.type !== 'event') continue;
+      const awaited = this.lanes.find(
+        (lane) => lane.head === undefined && isAwaited(lane, index, head.event),
+      );
+      if (awaited === undefined) continue;
+      const message = `${placeText(head)}: this event depends on events of ${awaited.member} that are in no file.`;
+      this.#continuity.markAbsent(awaited, message);
+      return true;
+    }
+    return false;
+  }
+
+  #giveUpRestart(): boolean {
+    const lane = this.lanes.find(({ steps }) => steps !== undefined);
+    if (lane?.head?.type !== 'header') return false;
+    const problem = this.#continuity.takeAfterGap(
+      lane,
+      lane.head,
+      'its disk is further ahead than a crash explains',
+    );
+    if (problem === undefined) lane.advance();
+    else lane.violation = { module: 'ReplicatedLog', problem };
+    return true;
+  }
+
+  #skipUncheckable(): boolean {
+    const lane = this.lanes.find(({ violation }) => violation?.problem.type === 'unjudged');
+    if (lane?.head?.type !== 'event' || lane.violation?.problem.type !== 'unjudged') return false;
+    this.#onGap(`${placeText(lane.head)}: this event cannot be checked: ${lane.violation.problem.because}.`);
+    this.#force(lane, lane.head.event);
+    this.#accept(lane, lane.head);
+    return true;
+  }
+
+  #force({ member }: Lane, event: SegmentEvent): void {
+    this.window.force(toLogEvent(member, event) as LogEvent);
+    this.unchecked += 1;
+    if ('s' in event) this.lastAssumedSlot = Math.max(this.lastAssumedSlot, event.s);
+  }
+
+  #takeNext(lane: Lane): boolean {
+    const entry = lane.peek();
+    if (entry === undefined) return false;
+    if (entry.type === 'header') return this.#takeHeader(lane, entry);
+    if (entry.type === 'event') {
+      if (lane.isOtherDisk) rejectOtherDisk(lane, entry);
+      if (entry.event.clock[lane.index] === lane.count + 1) return this.#takeEvent(lane, entry);
+    }
+    const problem =
+      entry.type === 'event' ? 'events are missing or repeated before this line' : 'this line is damaged';
+    this.#onGap(`${placeText(entry)}: ${problem}, so the rest of the file was skipped.`);
+    lane.reader.close();
+    lane.isBroken = true;
+    lane.head = undefined;
+    return true;
+  }
+
+  #takeHeader(lane: Lane, entry: Entry & { readonly type: 'header' }): boolean {
+    const { cluster, members, configuration: number, before, untraced, clock } = entry.header;
+    if (cluster !== this.header.cluster || members.join() !== this.header.members.join())
+      this.#rejectOtherCluster(entry);
+    // Only the steps of a restart can become enabled later.
+    if (lane.violation !== undefined && lane.steps === undefined) return false;
+    const isFirst = lane.header === undefined;
+    const problem = this.#continuity.take(lane, entry);
+    if (problem !== undefined) {
+      lane.violation = { module: 'ReplicatedLog', problem };
+      return false;
+    }
+    if (isFirst) {
+      this.starts.push({ number, members, ...(before !== undefined && { before }) });
+      for (const member of untraced) this.#noteUntraced(lane, member, clock, entry);
+    }
+    lane.advance();
+    return true;
+  }
+
+  #takeEvent(lane: Lane, entry: EventEntry): boolean {
+    const { event } = entry;
+    for (const other of this.lanes) {
+      if (isAwaited(other, lane.index, event)) return false;
+      if (other !== lane && other.restarts.length > 0)
+        this.#continuity.checkSeen(other, event.clock[other.index] as number, entry);
+    }
+    if (lane.absence !== undefined) this.#continuity.markPresent(lane);
+    const violation = this.#check(lane, entry);
+    if (violation === undefined) return this.#accept(lane, entry);
+    const isUncheckable = violation.problem.type === 'unjudged';
+    if (isUncheckable && lane.violation === undefined && this.unchecked > 0) {
+      // The first one was reported as a gap.
+      this.#force(lane, event);
+      return this.#accept(lane, entry);
+    }
+    // An event stays rejected if its slot leaves the window while it waits.
+    if (!isUncheckable || lane.violation === undefined) lane.violation = violation;
+    return false;
+  }
+
+  #check(lane: Lane, entry: EventEntry): Violation | undefined {
+    const { event } = entry;
+    if (event.action === 'Untraced') this.#noteUntraced(lane, event.member, event.clock, entry);
+    if (event.action === 'Stop' && this.ends.length < 100) this.ends.push(event);
+    const step = toLogEvent(lane.member, event);
+    if (step === undefined) return undefined;
+    const { assumed } = this.window;
+    const problem = this.window.take(step);
+    if (problem !== undefined) return { module: 'ReplicatedLog', problem };
+    if (this.window.assumed > assumed && 's' in event)
+      this.lastAssumedSlot = Math.max(this.lastAssumedSlot, event.s);
+    return undefined;
+  }
+
+  #accept(lane: Lane, { event }: EventEntry): true {
+    if (event.action === 'Execute') this.lastSlot = Math.max(this.lastSlot, event.s);
+    this.events += 1;
+    lane.count += 1;
+    lane.advance();
+    return true;
+  }
+
+  #noteUntraced(observer: Lane, member: string, clock: readonly number[], entry: Entry): void {
+    const lane = this.lanes.find((other) => other.member === member);
+    if (lane === undefined) return;
+    // Clock entries start from the time of day, so the observer's own entry stands in if it has not seen the member's.
+    const seen = clock[lane.index] as number;
+    this.#continuity.noteUntraced(lane, seen > 0 ? seen : (clock[observer.index] as number), entry);
+  }
+
+  #rejectOtherCluster({ file }: { readonly file: string }): never {
+    const { cluster, configuration, members } = this.header;
+    const message = `this file does not belong to configuration ${configuration} of cluster "${cluster}" (${members.join(', ')}): use a separate trace directory for each cluster.`;
+    throw new InputError('together', message, { file });
+  }
+}
+
+/** Whether an event of the member at `index` happens after an event of `lane` that has not been taken. */
+function isAwaited(lane: Lane, index: number, { clock }: SegmentEvent): boolean {
+  return lane.index !== index && (clock[lane.index] as number) > lane.count && lane.absence === undefined;
+}
+
+/** Why a member's trace is incomplete at its end, if it is. */
+export function missingText(lane: Lane, isExpected: (member: string) => boolean): string | undefined {
+  const { member, untraced, header, absence } = lane;
+  if (untraced !== undefined)
+    return `${placeText(untraced)}: ${member} is running without recording a trace.`;
+  if (header === undefined && !isExpected(member)) return `the trace of ${member} is missing.`;
+  return absence;
+}
+
+/** Undefined if the event is not an action of ReplicatedLog.tla. */
+function toLogEvent(a: string, event: SegmentEvent): LogEvent | undefined {
+  const { action } = event;
+  switch (action) {
+    case 'Phase1a':
+      return { action, params: { b: event.b } };
+    case 'Phase1b':
+      return { action, params: { a, b: event.b } };
+    case 'Phase2a':
+      return { action, params: { b: event.b, s: event.s, v: event.v } };
+    case 'Phase2b':
+      return { action, params: { a, b: event.b, s: event.s, v: event.v } };
+    case 'Execute':
+      return { action, params: { a, s: event.s, v: event.v } };
+    case 'Snapshot':
+    case 'Install':
+      return { action, params: { a, s: event.s } };
+    default:
+      return undefined;
+  }
+}
+
+function subsets(items: readonly string[], size: number): readonly (readonly string[])[] {
+  if (size === 0) return [[]];
+  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
+}

@@ -1,0 +1,274 @@
+import { join, relative } from 'node:path';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import type { TraceReport } from '@synod/conformance';
+import type { WindowLimits } from '@synod/multipaxos';
+import { counted, formatError, InputError } from '@synod/tla';
+import { readModuleText } from '@synod/tla/node';
+import type { Project } from '../../project.js';
+import { type ConfigurationBoundaries, reconfigurationReports } from '../reconfiguration.js';
+import { type SegmentHeader, type SegmentName, segmentName } from './format.js';
+import { SegmentReader } from './reader.js';
+import { runReport } from './report.js';
+import { ConfigurationRun, missingText } from './run.js';
+
+export interface SegmentOptions {
+  /** Lists the files that exist now. Those that are not segments are ignored. */
+  readonly list: () => readonly string[];
+  /** Keeps reading until this signal is aborted or the run diverges. Without it, the files are read as they are now. */
+  readonly follow?: AbortSignal;
+  readonly expired?: () => boolean;
+  readonly progress?: (message: string) => void;
+  /** Called as soon as a gap is found. */
+  readonly onGap?: (message: string) => void;
+  /** With `follow`: how long a blocked event waits for the files of other members, which may be copied with a delay. */
+  readonly graceMs?: number;
+  readonly limits?: Partial<WindowLimits>;
+}
+
+const [pollMs, defaultGraceMs] = [100, 5000];
+
+/** The files are listed again, and signals are handled, after this time. */
+const sliceMs = 200;
+
+/**
+ * Validates the rotating traces of a cluster's members, which may still be running.
+ *
+ * @returns a report for each configuration, and for each membership change
+ */
+export async function validateSegments(
+  openProject: () => Promise<Project>,
+  options: SegmentOptions,
+): Promise<readonly TraceReport[]> {
+  const started = performance.now();
+  const cluster = new ClusterValidation(options);
+  let failure: string | undefined;
+  try {
+    if (options.follow !== undefined) await follow(cluster, options, options.follow);
+    await drain(cluster, options);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    failure = formatError(error);
+  } finally {
+    cluster.close();
+  }
+  const seconds = (performance.now() - started) / 1000;
+  const reports = await cluster.reports(openProject, failure);
+  return reports.map((report) => ({ ...report, seconds }));
+}
+
+async function follow(cluster: ClusterValidation, options: SegmentOptions, stop: AbortSignal): Promise<void> {
+  const { graceMs = defaultGraceMs, progress } = options;
+  while (!stop.aborted && !cluster.hasDiverged) {
+    cluster.update();
+    let isIdle = true;
+    for (const run of cluster.runs.values()) {
+      if (work(run, () => false)) isIdle = false;
+      if (isStalled(run, graceMs)) cluster.resolveStall(run);
+    }
+    cluster.retire();
+    progress?.(`${counted(cluster.events, 'event')} checked; waiting for more`);
+    await (isIdle ? sleep(pollMs) : nextTurn());
+  }
+}
+
+/** Whether the entries of a run have been blocked for the grace period, though all other files are read to their end. */
+function isStalled(run: ConfigurationRun, graceMs: number): boolean {
+  if (run.step()) return false;
+  const now = performance.now();
+  const blocked = run.lanes.filter(({ head }) => head !== undefined);
+  for (const lane of blocked) lane.blockedSince ??= now;
+  // An entry that was read a moment ago may depend on a file that has not been listed yet.
+  return blocked.length > 0 && blocked.every(({ blockedSince = now }) => now - blockedSince >= graceMs);
+}
+
+/** Validates what the files contain now, and as much of what is appended meanwhile as that depends on. */
+async function drain(cluster: ClusterValidation, { expired, progress }: SegmentOptions): Promise<void> {
+  if (cluster.hasDiverged) return;
+  cluster.update(true);
+  // A configuration that starts from now on is left out.
+  const runs = [...cluster.runs.values()];
+  for (const run of runs) {
+    while (!run.isAtInitialEnd && run.diverged === undefined) {
+      cluster.update();
+      // A member writes its events before others can depend on them, so one more listing finds them.
+      if (!work(run, () => run.isAtInitialEnd)) cluster.resolveStall(run);
+      progress?.(`${counted(cluster.events, 'event')} checked`);
+      if (expired?.() === true)
+        throw new InputError(
+          'limit',
+          `timed out after ${counted(cluster.events, 'event')}: increase --timeout.`,
+        );
+      await nextTurn();
+    }
+    cluster.retire(run);
+  }
+}
+
+/** Takes entries for one time slice. @returns whether there were any */
+function work(run: ConfigurationRun, isDone: () => boolean): boolean {
+  const deadline = performance.now() + sliceMs;
+  if (!run.step()) return false;
+  while (!isDone() && performance.now() < deadline && run.step());
+  return true;
+}
+
+type Report = Omit<TraceReport, 'seconds'>;
+
+/** The runs of all configurations. */
+class ClusterValidation {
+  readonly runs = new Map<number, ConfigurationRun>();
+  readonly #options: SegmentOptions;
+  /** What remains of the runs that are over. */
+  readonly #retired = new Map<
+    number,
+    { readonly report: Report; readonly boundaries: ConfigurationBoundaries }
+  >();
+  /** The first configuration in which each member has a file. */
+  readonly #firstTraced = new Map<string, number>();
+  /** The configurations that have files but no valid header yet, with one of the files. */
+  readonly #unreadable = new Map<number, string>();
+
+  constructor(options: SegmentOptions) {
+    this.#options = options;
+  }
+
+  get hasDiverged(): boolean {
+    return [...this.runs.values()].some(({ diverged }) => diverged !== undefined);
+  }
+
+  get events(): number {
+    const all = [...this.runs.values(), ...Array.from(this.#retired.values(), ({ report }) => report)];
+    return all.reduce((sum, { events }) => sum + events, 0);
+  }
+
+  /** Lists the files. @param isLast whether what is appended from now on need not be read */
+  update(isLast = false): void {
+    const names = listSegments(this.#options.list());
+    for (const { member, configuration } of names)
+      this.#firstTraced.set(member, Math.min(configuration, this.#firstTraced.get(member) ?? Infinity));
+    for (const number of new Set(names.map(({ configuration }) => configuration))) {
+      if (this.#retired.has(number)) continue;
+      const segments = names.filter(({ configuration }) => configuration === number);
+      const run = this.runs.get(number) ?? this.#startRun(number, segments);
+      run?.update(segments, isLast);
+    }
+  }
+
+  resolveStall(run: ConfigurationRun): void {
+    run.resolveStall((member) => (this.#firstTraced.get(member) ?? Infinity) < run.header.configuration);
+  }
+
+  /** Frees the memory of a run that is complete: the given one, or idle ones that two later configurations follow. */
+  retire(complete?: ConfigurationRun): void {
+    const latest = Math.max(...this.runs.keys());
+    for (const [number, run] of this.runs) {
+      const isOver = number + 2 <= latest && run.lanes.every((lane) => lane.peek() === undefined);
+      if (run.diverged !== undefined || (complete === undefined ? !isOver : run !== complete)) continue;
+      run.close();
+      const report = runReport(run, this.#missing(run), undefined);
+      this.#retired.set(number, {
+        report,
+        boundaries: { files: report.files, starts: run.starts, ends: run.ends },
+      });
+      this.runs.delete(number);
+    }
+  }
+
+  close(): void {
+    for (const run of this.runs.values()) run.close();
+  }
+
+  async reports(
+    openProject: () => Promise<Project>,
+    failure: string | undefined,
+  ): Promise<readonly Report[]> {
+    const retired = [...this.#retired].toSorted(([a], [b]) => a - b).map(([, run]) => run);
+    const reports = retired.map(({ report }) => report);
+    for (const run of this.runs.values()) {
+      const module = run.diverged?.violation?.module;
+      if (module === undefined) continue;
+      const path = join((await openProject()).specs, `${module}.tla`);
+      const text = (await readModuleText(path)) ?? '';
+      reports.push(runReport(run, [], { file: relative(process.cwd(), path), text }));
+    }
+    const damaged = [...this.#unreadable.values()].map(
+      (file) => `${file}:1: this is not the header of a trace segment.`,
+    );
+    const [problem] = failure === undefined ? damaged : [failure];
+    if (problem !== undefined) return [...reports, inconclusive(this.#options.list(), problem)];
+    if (this.hasDiverged) return reports;
+    if (reports.length === 0) return [inconclusive([], 'no member has written a trace.')];
+    const all = [...reports, ...reconfigurationReports(retired.map(({ boundaries }) => boundaries))];
+    if (reports.some(({ covered }) => covered?.slots !== undefined)) return all;
+    const reason =
+      'the traces of all members have no slot in common yet: write to the store, and validate again.';
+    return all.map((report) =>
+      report.verdict === 'conforms' ? { ...report, verdict: 'could not tell', reason } : report,
+    );
+  }
+
+  #startRun(number: number, segments: readonly SegmentName[]): ConfigurationRun | undefined {
+    const header = firstHeader(segments);
+    if (header === undefined) {
+      this.#unreadable.set(number, segments[0]?.file ?? '');
+      return undefined;
+    }
+    this.#unreadable.delete(number);
+    const run = new ConfigurationRun(header, this.#options.onGap ?? (() => {}), this.#options.limits);
+    this.runs.set(number, run);
+    return run;
+  }
+
+  #missing({ lanes, header: { configuration } }: ConfigurationRun): readonly string[] {
+    const isTraced = (member: string): boolean => this.#firstTraced.has(member);
+    // A member whose trace starts in a later configuration has no gap. This one only precedes the covered range.
+    const startsLater = (member: string): boolean => (this.#firstTraced.get(member) ?? 0) > configuration;
+    return lanes.flatMap((lane) => (startsLater(lane.member) ? [] : (missingText(lane, isTraced) ?? [])));
+  }
+}
+
+/** @throws InputError if two directories have the same segment */
+function listSegments(files: readonly string[]): readonly SegmentName[] {
+  const names = files.flatMap((file) => segmentName(file) ?? []);
+  const seen = new Map<string, string>();
+  for (const { file, member, configuration, number } of names) {
+    const key = `${member} ${configuration} ${number}`;
+    if (seen.has(key))
+      throw new InputError(
+        'together',
+        `${seen.get(key)} has the same name: pass the traces of one cluster, once.`,
+        { file },
+      );
+    seen.set(key, file);
+  }
+  return names.toSorted((a, b) => a.configuration - b.configuration || a.number - b.number);
+}
+
+function firstHeader(segments: readonly SegmentName[]): SegmentHeader | undefined {
+  for (const segment of segments) {
+    const reader = new SegmentReader();
+    reader.update([segment]);
+    try {
+      const entry = reader.next();
+      if (entry?.type === 'header') return entry.header;
+    } finally {
+      reader.close();
+    }
+  }
+  return undefined;
+}
+
+function inconclusive(files: readonly string[], reason: string): Report {
+  return {
+    files: files.filter((file) => segmentName(file) !== undefined),
+    spec: 'ReplicatedLog',
+    against: 'ReplicatedLog',
+    engine: 'window',
+    order: 'clock',
+    verdict: 'could not tell',
+    reason,
+    events: 0,
+    matched: 0,
+    warnings: [],
+  };
+}

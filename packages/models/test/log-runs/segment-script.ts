@@ -1,0 +1,111 @@
+import { appendFileSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TraceReport } from '@synod/conformance';
+import { onTestFinished } from 'vitest';
+import { type SegmentOptions, validateSegments } from '../../src/log-runs/segments/validate.js';
+import { openProject } from '../../src/project.js';
+
+const members = ['a1', 'a2', 'a3'];
+
+/** Writes the segments of three members by hand. `a1` leads ballots 0, 3, …, and `a2` leads 1, 4, …. */
+export class Script {
+  readonly directory: string = mkdtempSync(join(tmpdir(), 'synod-segments-'));
+  readonly #clocks = new Map(
+    members.map((member, i) => [member, members.map((_, j) => (i === j ? 1000 : 0))]),
+  );
+  readonly #numbers = new Map<string, number>();
+
+  constructor() {
+    onTestFinished(() => rmSync(this.directory, { recursive: true }));
+  }
+
+  /** Starts a segment. */
+  header(member: string, cause: string, state: object = {}, fields: object = {}): this {
+    if (cause === 'start' && this.#numbers.has(member)) this.skip(member, 1000);
+    this.#numbers.set(member, (this.#numbers.get(member) ?? 0) + 1);
+    const checkpoint = { maxBal: -1, base: 0, done: 0, votes: [], ...state };
+    const identity = { cluster: 'c', configuration: 1, members, member, disk: member, time: 'noon' };
+    const header = { segment: 1, clock: this.#clock(member), ...identity, cause, recovered: 0, untraced: [] };
+    return this.line(member, JSON.stringify({ ...header, checkpoint, ...fields }));
+  }
+
+  event(member: string, action: string, fields: object): this {
+    this.skip(member, 1);
+    return this.line(member, JSON.stringify({ clock: this.#clock(member), action, ...fields }));
+  }
+
+  line(member: string, text: string): this {
+    const number = String(this.#numbers.get(member)).padStart(6, '0');
+    appendFileSync(join(this.directory, `${member}.c1.${number}.ndjson`), `${text}\n`);
+    return this;
+  }
+
+  /** Takes steps that are not recorded. */
+  skip(member: string, events: number): this {
+    this.#clock(member)[members.indexOf(member)] = this.count(member) + events;
+    return this;
+  }
+
+  count(member: string): number {
+    return this.#clock(member)[members.indexOf(member)] as number;
+  }
+
+  send(from: string, to: string): this {
+    const sent = this.#clock(from);
+    this.#clocks.set(
+      to,
+      this.#clock(to).map((count, i) => Math.max(count, sent[i] as number)),
+    );
+    return this;
+  }
+
+  elect(leader: string, follower: string, b: number): this {
+    this.event(leader, 'Phase1a', { b }).event(leader, 'Phase1b', { b }).send(leader, follower);
+    return this.event(follower, 'Phase1b', { b }).send(follower, leader);
+  }
+
+  /** The leader proposes a batch, and both members vote for it. */
+  choose(leader: string, follower: string, b: number, s: number, v = `${b}.${s}`): this {
+    this.event(leader, 'Phase2a', { b, s, v }).send(leader, follower).event(leader, 'Phase2b', { b, s, v });
+    return this.event(follower, 'Phase2b', { b, s, v }).send(follower, leader);
+  }
+
+  commit(leader: string, follower: string, b: number, s: number): this {
+    return this.choose(leader, follower, b, s).event(leader, 'Execute', { s, v: `${b}.${s}`, index: s });
+  }
+
+  async validate(options: Partial<SegmentOptions> = {}): Promise<TraceReport> {
+    const list = (): string[] => readdirSync(this.directory).map((name) => join(this.directory, name));
+    const project = (): ReturnType<typeof openProject> =>
+      openProject(join(import.meta.dirname, '../../../..'));
+    return (await validateSegments(project, { list, ...options }))[0] as TraceReport;
+  }
+
+  /** The verdict, or the member, the line and the condition of the divergence. */
+  async outcome(): Promise<string> {
+    const { verdict, divergence } = await this.validate();
+    const { event, conjuncts = [] } = divergence?.prefixes[0]?.next[0] ?? {};
+    return event === undefined ? verdict : `${event.process}:${event.line} ${conjuncts[0]?.text}`;
+  }
+
+  #clock(member: string): number[] {
+    return this.#clocks.get(member) as number[];
+  }
+}
+
+/** A new cluster in which `a1` leads ballot 0 and has executed slot 1, with the vote of `a2`. */
+export function fromStart(): Script {
+  const script = new Script();
+  for (const member of members) script.header(member, 'start');
+  return script.elect('a1', 'a2', 0).commit('a1', 'a2', 0, 1);
+}
+
+/** A cluster whose traces start after slot 100, while `a1` leads ballot 3. */
+export function fromCheckpoints(a3: object = {}): Script {
+  const state = { maxBal: 3, base: 50, done: 100 };
+  return new Script()
+    .header('a1', 'rotation', { ...state, proposed: { bal: 3, slot: 100 } })
+    .header('a2', 'rotation', state)
+    .header('a3', 'rotation', { ...state, ...a3 });
+}

@@ -1,0 +1,156 @@
+import { describe, expect, test } from 'vitest';
+import { fromCheckpoints, fromStart, type Script } from './segment-script.js';
+
+const allows = '\\E Q \\in Quorum : Answered(b, Q) /\\ Allows(b, Q, s, v)';
+const proposed = '[type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs';
+
+describe('after trusted checkpoints', () => {
+  test('the report has the covered range and the checkpoints', async () => {
+    const script = fromCheckpoints().commit('a1', 'a2', 3, 101).commit('a1', 'a3', 3, 102);
+    const { verdict, covered } = await script.validate();
+    expect(verdict).toBe('conforms');
+    expect(covered).toMatchObject({ slots: { from: 101, to: 102 }, assumedEvents: 0, gaps: [] });
+    expect(covered?.trusted).toHaveLength(3);
+  });
+
+  test('checkpoints alone do not conform', async () => {
+    expect(await fromCheckpoints().outcome()).toBe('could not tell');
+  });
+
+  test.each<[string, (script: Script) => Script, string]>([
+    [
+      'a vote below the checkpoint’s promise',
+      (s) => s.event('a2', 'Phase2b', { b: 1, s: 101, v: '1.101' }),
+      'a2:2 b >= maxBal[a]',
+    ],
+    [
+      'a vote that the traced leader never requested',
+      (s) => s.event('a2', 'Phase2b', { b: 3, s: 101, v: '3.101' }),
+      `a2:2 ${proposed}`,
+    ],
+    [
+      'an execution without votes',
+      (s) => s.event('a2', 'Execute', { s: 101, v: '3.101' }),
+      'a2:2 v \\in Chosen(s)',
+    ],
+    ['a skipped slot', (s) => s.event('a1', 'Phase2a', { b: 3, s: 102, v: '3.102' }), `a1:2 ${allows}`],
+    [
+      'a new ballot without promises',
+      (s) => s.event('a2', 'Phase2a', { b: 4, s: 101, v: '4.101' }),
+      `a2:2 ${allows}`,
+    ],
+    [
+      'a new leader that ignores a vote',
+      (s) => s.choose('a1', 'a2', 3, 101).elect('a2', 'a3', 4).choose('a2', 'a3', 4, 101),
+      `a2:5 ${allows}`,
+    ],
+    ['a snapshot that nobody has', (s) => s.event('a3', 'Install', { s: 120 }), 'a3:2 Len(m.log) = s'],
+  ])('%s diverges', async (_, run, outcome) => {
+    expect(await run(fromCheckpoints()).outcome()).toBe(outcome);
+  });
+
+  test('a new leader must adopt a vote that only a checkpoint shows', async () => {
+    const elected = (): Script => fromCheckpoints({ votes: [[101, 101, 0, 0]] }).elect('a2', 'a3', 4);
+    const adopted = elected()
+      .choose('a2', 'a3', 4, 101, '0.101')
+      .event('a2', 'Execute', { s: 101, v: '0.101' });
+    expect(await adopted.commit('a2', 'a3', 4, 102).outcome()).toBe('conforms');
+    expect(await elected().choose('a2', 'a3', 4, 101).outcome()).toBe(`a2:4 ${allows}`);
+  });
+
+  test('one member’s late checkpoint does not excuse the others', async () => {
+    const late = (): Script => fromCheckpoints({ base: 200, done: 200 });
+    const alone = (): Script =>
+      late()
+        .event('a1', 'Phase2a', { b: 3, s: 101, v: '3.101' })
+        .event('a1', 'Phase2b', { b: 3, s: 101, v: '3.101' });
+    const execute = { s: 101, v: '3.101' };
+    // a3 may have cast the second vote, but it cannot have been a quorum.
+    expect((await alone().event('a1', 'Execute', execute).validate()).covered).toMatchObject({
+      assumedEvents: 1,
+    });
+    expect(await late().event('a1', 'Execute', execute).outcome()).toBe('a1:2 v \\in Chosen(s)');
+    const other = alone().event('a1', 'Execute', execute).event('a2', 'Execute', { s: 101, v: 'noop' });
+    expect(await other.outcome()).toBe('a2:2 v \\in Chosen(s)');
+  });
+});
+
+describe('a later checkpoint', () => {
+  const voted = { maxBal: 0, votes: [[1, 1, 0, 0]] };
+
+  test.each<[string, string, object, string]>([
+    ['keeps everything', 'start', voted, 'conforms'],
+    ['keeps everything', 'rotation', voted, 'conforms'],
+    ['has lost a promise', 'start', { votes: [] }, 'a2:1 b > maxBal[a]'],
+    ['has lost a vote', 'start', { maxBal: 0 }, 'a2:1 VotesKept'],
+    ['has lost a vote', 'gap', { maxBal: 0 }, 'a2:1 VotesKept'],
+    ['has changed a vote', 'start', { maxBal: 0, votes: [[1, 1, 0, -1]] }, 'a2:1 VotesKept'],
+    ['has a promise from nowhere', 'rotation', { ...voted, maxBal: 3 }, 'a2:1 Next'],
+    ['has a vote that was never requested', 'start', { maxBal: 0, votes: [[1, 2, 0, 0]] }, 'could not tell'],
+    ['keeps everything', 'gap', voted, 'could not tell'],
+  ])('that %s, at a %s', async (_, cause, state, outcome) => {
+    expect(await fromStart().header('a2', cause, state).outcome()).toBe(outcome);
+  });
+
+  test('may have a vote that a crash left unrecorded, which then counts', async () => {
+    const vote = { b: 0, s: 2, v: '0.2' };
+    const script = fromStart().event('a1', 'Phase2a', vote).event('a1', 'Phase2b', vote);
+    script.header('a2', 'start', { maxBal: 0, votes: [[1, 2, 0, 0]] }).send('a2', 'a1');
+    const { verdict, covered } = await script.event('a1', 'Execute', { s: 2, v: '0.2' }).validate();
+    expect({ verdict, covered }).toMatchObject({
+      verdict: 'conforms',
+      covered: { slots: { from: 1, to: 2 } },
+    });
+  });
+
+  test('follows a gap if a peer has seen events that the file lacks', async () => {
+    const script = fromStart().skip('a2', 1).send('a2', 'a1').header('a2', 'start', voted);
+    expect((await script.commit('a1', 'a3', 0, 2).validate()).reason).toContain('events of a2 are missing');
+  });
+
+  test('ends a gap, so that later violations are found', async () => {
+    const script = fromStart().skip('a2', 5).header('a2', 'gap', voted, { error: 'ENOSPC' });
+    expect((await script.validate()).reason).toContain('could not write its trace (ENOSPC)');
+    expect(await script.event('a1', 'Execute', { s: 2, v: '0.2' }).outcome()).toBe('a1:7 v \\in Chosen(s)');
+  });
+});
+
+test.each<[string, (script: Script) => Script, string]>([
+  [
+    'a truncated trace',
+    (s) => s.skip('a2', 1).send('a2', 'a1').commit('a1', 'a3', 0, 2),
+    'events of a2 that are in no file',
+  ],
+  ['a damaged line', (s) => s.line('a2', '{"clock":[1,2'), 'a2.c1.000001.ndjson:4: this line is damaged'],
+  [
+    'a deleted line',
+    (s) => s.skip('a1', 1).commit('a1', 'a3', 0, 2),
+    'a1.c1.000001.ndjson:7: events are missing',
+  ],
+  [
+    'another cluster',
+    (s) => s.header('a2', 'start', {}, { disk: 'new' }).event('a2', 'Phase1a', { b: 1 }),
+    'another data directory',
+  ],
+])('%s is inconclusive', async (_, run, reason) => {
+  expect(await run(fromStart()).validate()).toMatchObject({
+    verdict: 'could not tell',
+    reason: expect.stringContaining(reason),
+  });
+});
+
+test('--follow reads new files, and stops at a divergence', async () => {
+  const script = fromStart();
+  let polls = 0;
+  const progress = (): void => {
+    polls += 1;
+    if (polls === 1) script.header('a3', 'rotation').commit('a1', 'a3', 0, 2);
+    if (polls === 2) script.event('a3', 'Execute', { s: 2, v: '0.2' });
+  };
+  const report = await script.validate({ follow: new AbortController().signal, graceMs: 1, progress });
+  expect(report).toMatchObject({
+    verdict: 'diverges',
+    matched: 11,
+    divergence: { first: { process: 'a3', line: 3 } },
+  });
+});

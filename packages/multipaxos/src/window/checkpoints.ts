@@ -1,0 +1,206 @@
+import type { AcceptorCheckpoint, LogConstants, LogEvent, Problem, Proposal, WindowLimits } from './event.js';
+import { acceptorOf } from './guards.js';
+import {
+  type Acceptor,
+  findProposal,
+  initialState,
+  isProposed,
+  type Unseen,
+  type WindowState,
+} from './state.js';
+import {
+  addVote,
+  apply,
+  checkAgreement,
+  defaultLimits,
+  markChosen,
+  takeEvent,
+  type Window,
+} from './validator.js';
+
+/**
+ * A validator for traces that start from checkpoints or have gaps. A checkpoint bounds the steps that are missing. An
+ * event is rejected unless steps within these bounds could have enabled it, and above `trustedThrough` no vote is
+ * missing.
+ */
+export interface CheckpointWindow extends Window {
+  /** Checks that an acceptor has lost nothing that its recorded steps promised to keep. */
+  checkKept(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
+  /** The steps that lead from an acceptor's recorded state to a checkpoint, such as votes that a crash left unrecorded. */
+  stepsTo(a: string, checkpoint: AcceptorCheckpoint): readonly LogEvent[];
+  /** The acceptor's recorded state, without its votes. */
+  stateOf(a: string): Pick<AcceptorCheckpoint, 'maxBal' | 'base' | 'done'>;
+  /** Takes an acceptor back to its snapshot after a restart. It executes the later slots again. */
+  rewind(a: string): void;
+  /** Accepts that steps of an acceptor are missing before a checkpoint. Returns a conflict of its votes with known ones. */
+  trust(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
+  /** Replaces an acceptor's state with a trusted checkpoint. */
+  restore(a: string, checkpoint: AcceptorCheckpoint): void;
+  /** While an acceptor is absent, it may have taken any step. */
+  setAbsent(a: string, isAbsent: boolean): void;
+  /** Applies an event that cannot be checked. */
+  force(event: LogEvent): void;
+  /** The number of accepted events that only missing steps could have enabled. */
+  readonly assumed: number;
+  /** The last slot in which a step may be missing; Infinity while an acceptor is absent. */
+  readonly trustedThrough: number;
+  /** The first slot that is still in the window. */
+  readonly first: number;
+}
+
+const anything: Unseen = { ballot: Infinity, slot: Infinity, done: Infinity, base: Infinity };
+
+/** @throws InputError if the constants violate an assumption of the module */
+export function newCheckpointWindow(
+  constants: LogConstants,
+  limits: Partial<WindowLimits> = {},
+): CheckpointWindow {
+  const state = initialState(constants, { ...defaultLimits, ...limits });
+  /** The bounds that absent acceptors had before. */
+  const absent = new Map<string, Unseen>();
+  let assumed = 0;
+  return {
+    take(event) {
+      state.isAssuming = false;
+      const problem = takeEvent(state, event);
+      if (problem === undefined && (state.isAssuming as boolean)) assumed += 1;
+      return problem;
+    },
+    checkKept: (a, checkpoint) => checkKept(state, acceptorOf(state, a), checkpoint),
+    stepsTo: (a, checkpoint) => stepsTo(state, acceptorOf(state, a), checkpoint),
+    stateOf: (a) => acceptorOf(state, a),
+    rewind(a) {
+      const acceptor = acceptorOf(state, a);
+      acceptor.done = acceptor.base;
+    },
+    trust(a, checkpoint) {
+      const before = absent.get(a);
+      if (before === undefined) setUnseen(state, a, widen(acceptorOf(state, a).unseen, checkpoint));
+      else absent.set(a, widen(before, checkpoint));
+      return addVotes(state, a, checkpoint.votes);
+    },
+    restore(a, { maxBal, base, done }) {
+      Object.assign(acceptorOf(state, a), { maxBal, base, done });
+      markChosen(state, done);
+    },
+    setAbsent(a, isAbsent) {
+      const before = absent.get(a) ?? acceptorOf(state, a).unseen;
+      if (isAbsent) absent.set(a, before);
+      else absent.delete(a);
+      setUnseen(state, a, isAbsent ? anything : before);
+    },
+    force: (event) => apply(state, event),
+    get assumed() {
+      return assumed;
+    },
+    get trustedThrough() {
+      return state.unseen.slot;
+    },
+    get first() {
+      return state.first;
+    },
+    get size() {
+      return state.slots.size;
+    },
+  };
+}
+
+function setUnseen(state: WindowState, a: string, unseen: Unseen): void {
+  acceptorOf(state, a).unseen = unseen;
+  const all = Array.from(state.acceptors.values(), (acceptor) => acceptor.unseen);
+  state.unseen = {
+    ballot: Math.max(...all.map(({ ballot }) => ballot)),
+    slot: Math.max(...all.map(({ slot }) => slot)),
+  };
+}
+
+function widen(unseen: Unseen, { maxBal, base, done, votes, proposed }: AcceptorCheckpoint): Unseen {
+  const lastSlot = votes.reduce((last, { s }) => Math.max(last, s), Math.max(done, proposed?.slot ?? 0));
+  return {
+    ballot: Math.max(unseen.ballot, maxBal),
+    slot: Math.max(unseen.slot, lastSlot),
+    done: Math.max(unseen.done, done),
+    base: Math.max(unseen.base, base),
+    led: proposed?.bal,
+  };
+}
+
+function addVotes(state: WindowState, a: string, votes: readonly Proposal[]): Problem | undefined {
+  for (const { b, s, v } of votes) {
+    const known = findProposal(state, b, s)?.val ?? v;
+    if (known !== v)
+      return violated('OneCommandPerBallot', `ballot ${b} has both ${known} and ${v} for slot ${s}`);
+    const problem = checkAgreement(state, { a, b, s, v });
+    if (problem !== undefined) return problem;
+    addVote(state, { a, b, s, v });
+  }
+  return undefined;
+}
+
+/** An acceptor's recorded vote with the highest ballot in a slot. */
+function lastVoteOf({ slots }: WindowState, { bit }: Acceptor, s: number): Proposal | undefined {
+  let last: Proposal | undefined;
+  for (const { bal, val, voters } of slots.get(s)?.proposals ?? [])
+    if ((voters & bit) !== 0 && bal > (last?.b ?? -1)) last = { b: bal, s, v: val };
+  return last;
+}
+
+function checkKept(
+  state: WindowState,
+  acceptor: Acceptor,
+  checkpoint: AcceptorCheckpoint,
+): Problem | undefined {
+  const { name, maxBal, base } = acceptor;
+  if (checkpoint.maxBal < maxBal) {
+    const because = `${name} has lost a promise: maxBal[${name}] was ${maxBal}, and is now ${checkpoint.maxBal}`;
+    return { type: 'refused', guards: [{ guard: 'b > maxBal[a]', because }] };
+  }
+  if (checkpoint.base < base)
+    return violated(
+      'VotesKept',
+      `${name} has lost a snapshot: base[${name}] was ${base}, and is now ${checkpoint.base}`,
+    );
+  const kept = new Map(checkpoint.votes.map((vote) => [vote.s, vote]));
+  for (const s of state.slots.keys()) {
+    const cast = s > checkpoint.done ? lastVoteOf(state, acceptor, s) : undefined;
+    if (cast === undefined) continue;
+    const { b = -1, v } = kept.get(s) ?? {};
+    if (b < cast.b || (b === cast.b && v !== cast.v))
+      return violated(
+        'VotesKept',
+        `${name} has lost its vote for ${cast.v} in slot ${s} and ballot ${cast.b}`,
+      );
+  }
+  return undefined;
+}
+
+function stepsTo(
+  state: WindowState,
+  acceptor: Acceptor,
+  checkpoint: AcceptorCheckpoint,
+): readonly LogEvent[] {
+  const { name: a } = acceptor;
+  const { maxBal, base } = checkpoint;
+  const isOwn = (b: number): boolean => state.leaderOf?.(b) === a;
+  const steps: LogEvent[] = [];
+  if (base > acceptor.base)
+    steps.push({ action: base > acceptor.done ? 'Install' : 'Snapshot', params: { a, s: base } });
+  const votes = checkpoint.votes
+    .filter(
+      ({ b, s }) =>
+        s >= state.first && s > acceptor.unseen.done && b > (lastVoteOf(state, acceptor, s)?.b ?? -1),
+    )
+    .toSorted((one, other) => one.b - other.b || one.s - other.s);
+  for (const vote of votes) {
+    if (isOwn(vote.b) && !isProposed(state, vote.b, vote.s) && vote.s > acceptor.unseen.slot)
+      steps.push({ action: 'Phase2a', params: vote });
+    steps.push({ action: 'Phase2b', params: { a, ...vote } });
+  }
+  if (maxBal <= Math.max(acceptor.maxBal, votes.at(-1)?.b ?? -1)) return steps;
+  if (isOwn(maxBal)) steps.push({ action: 'Phase1a', params: { b: maxBal } });
+  return [...steps, { action: 'Phase1b', params: { a, b: maxBal } }];
+}
+
+function violated(invariant: string, because: string): Problem {
+  return { type: 'violated', invariant, because };
+}

@@ -1,0 +1,70 @@
+import type { Acceptor, AcceptorSet, PromiseSummary, WindowState } from './state.js';
+
+// A trace that starts from checkpoints lacks some steps. These functions decide whether those steps could have made a
+// guard true. If they could not, the guard is false, and the event is rejected as in a complete trace.
+
+/** Notes that the current event relies on unseen steps, if `isPossible`. */
+export function assume(state: WindowState, isPossible: boolean): boolean {
+  if (isPossible) state.isAssuming = true;
+  return isPossible;
+}
+
+function leadersOf({ acceptors, leaderOf }: WindowState, b: number): readonly Acceptor[] {
+  return [...acceptors.values()].filter(({ name }) => leaderOf === undefined || leaderOf(b) === name);
+}
+
+export function mayHaveStarted(state: WindowState, b: number): boolean {
+  return leadersOf(state, b).some(({ unseen }) => b <= unseen.ballot);
+}
+
+/** A leader that crashed may have sent a proposal that is not on its disk, so `slot` bounds only a ballot that it still led. */
+export function mayHaveProposed(state: WindowState, b: number, s: number): boolean {
+  return leadersOf(state, b).some(
+    ({ unseen }) => b <= unseen.ballot && (s <= unseen.slot || b !== unseen.led),
+  );
+}
+
+export function mayHaveSnapshot({ acceptors }: WindowState, a: string, s: number): boolean {
+  return [...acceptors.values()].some(({ name, unseen }) => name !== a && s <= unseen.base);
+}
+
+/** Whether the recorded votes for `v`, and unseen votes, could form a quorum in one ballot. */
+export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: number, v: string): boolean {
+  const slot = slots.get(s);
+  if (slot?.chosen !== undefined) return false;
+  const isPossible = (bal: number, voters: AcceptorSet): boolean => {
+    let possible = voters;
+    for (const { bit, unseen } of acceptors.values())
+      if (s <= unseen.slot && bal <= unseen.ballot) possible |= bit;
+    return quorums.some((quorum) => (possible & quorum) === quorum);
+  };
+  return isPossible(0, 0) || (slot?.proposals ?? []).some((p) => p.val === v && isPossible(p.bal, p.voters));
+}
+
+/**
+ * The quorums that have promised a ballot, or may have. An acceptor whose checkpoint has this ballot or a higher one
+ * counts as having promised it. For the slots above its unseen ones, that is as good as a promise without votes: it had
+ * not voted in them, and can no longer do so in a lower ballot.
+ */
+export function possibleQuorums(state: WindowState, b: number): readonly PromiseSummary[] {
+  const ballot = state.ballots.get(b);
+  if (state.unseen.ballot < 0 && state.unseen.slot === 0) return ballot?.quorums ?? [];
+  const found: PromiseSummary[] = [];
+  for (const members of state.quorums) {
+    const summary = { members, base: 0, lastVotedSlot: 0, unknownThrough: 0 };
+    let isAnswered = true;
+    for (const { bit, unseen } of state.acceptors.values()) {
+      if ((members & bit) === 0) continue;
+      const promise = ballot?.promises.find((one) => one.members === bit);
+      isAnswered &&= promise !== undefined || b <= unseen.ballot;
+      summary.base = Math.max(summary.base, promise?.base ?? 0);
+      summary.lastVotedSlot = Math.max(summary.lastVotedSlot, promise?.lastVotedSlot ?? 0);
+      summary.unknownThrough = Math.max(
+        summary.unknownThrough,
+        b <= unseen.ballot ? unseen.slot : unseen.done,
+      );
+    }
+    if (isAnswered) found.push(summary);
+  }
+  return found;
+}

@@ -1,0 +1,20 @@
+import type { CoveredRange } from '@synod/conformance';
+import { counted, thousands } from '@synod/tla';
+
+/** Formats what the traces of one configuration cover, and what they take on trust. */
+export function coveredRangeText(covered: CoveredRange): string {
+  const { configuration, members, slots, trusted, assumedEvents, gaps } = covered;
+  const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;
+  const checkpoints = trusted.map(
+    ({ member, file, time, ballot, slot }) =>
+      `the state of ${member} at ${time}, after slot ${thousands(slot)} in ballot ${ballot} (${file})`,
+  );
+  const assumed = `${counted(assumedEvents, 'event')}, where they depend on steps that are in no file`;
+  const rows = [
+    ['covered', range],
+    ...[...checkpoints, ...(assumedEvents > 0 ? [assumed] : [])].map((text) => ['trusted', text]),
+    ...gaps.map((text) => ['gap', text]),
+  ];
+  const lines = rows.map(([label = '', text]) => `  ${label.padEnd(7)}  ${text}`);
+  return [`configuration ${configuration} (${members.join(', ')})`, ...lines].join('\n');
+}

@@ -1,0 +1,92 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import type { TraceReport } from '@synod/conformance';
+import { type LogOptions, memoryLogDisk, memoryNetwork, openLog, type ReplicatedLog } from '@synod/log';
+import { openProject, validateSegments } from '@synod/models/internal';
+import { onTestFinished } from 'vitest';
+
+export const ids = ['a1', 'a2', 'a3'];
+
+/** Three members of a log in one process, which record rotating traces in one directory. */
+export interface TracedMembers {
+  readonly directory: string;
+  start(id: string, isTraced?: boolean): Promise<void>;
+  stop(id: string): Promise<void>;
+  /** Executes commands one by one, each followed by a read, until all running members have applied them. */
+  write(count: number): Promise<void>;
+  files(): readonly string[];
+}
+
+export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {}): TracedMembers {
+  const directory = mkdtempSync(join(tmpdir(), 'synod-traces-'));
+  const network = memoryNetwork(ids);
+  const disks = new Map(ids.map((id) => [id, memoryLogDisk()]));
+  const logs = new Map<string, ReplicatedLog>();
+  onTestFinished(async () => {
+    await Promise.allSettled(Array.from(logs.values(), (log) => log.stop()));
+    rmSync(directory, { recursive: true, force: true });
+  });
+  return {
+    directory,
+    async start(id, isTraced = true) {
+      const state = { digest: 0 };
+      const log = await openLog({
+        id,
+        members: ids,
+        transport: network.transport(id),
+        data: disks.get(id) ?? memoryLogDisk(),
+        tick: 10,
+        snapshotEvery: 6000,
+        limits: { kept: 5 },
+        snapshot: () => [String(state.digest)],
+        ...(isTraced && { rotatingTrace: { directory, maxBytes } }),
+        ...common,
+      });
+      logs.set(id, log);
+      void apply(log, state);
+    },
+    async stop(id) {
+      await logs.get(id)?.stop();
+      logs.delete(id);
+    },
+    async write(count) {
+      const running = [...logs.values()];
+      for (let i = 0; i < count; i += 1) {
+        const log = running[i % running.length] as ReplicatedLog;
+        await retry(() => log.propose(`secret ${i}`));
+        await retry(() => log.barrier());
+      }
+      for (const log of running) await retry(async () => log.applied(await log.barrier()));
+    },
+    files: () =>
+      readdirSync(directory)
+        .toSorted()
+        .map((name) => join(directory, name)),
+  };
+}
+
+async function apply(log: ReplicatedLog, state: { digest: number }): Promise<void> {
+  for await (const entry of log.entries()) {
+    if (entry.type === 'command') state.digest = crc32(entry.command, state.digest);
+    else for await (const chunk of entry.chunks) state.digest = Number(Buffer.from(chunk).toString());
+  }
+}
+
+async function retry(request: () => Promise<unknown>): Promise<unknown> {
+  for (;;) {
+    try {
+      return await request();
+    } catch (error) {
+      if (!(error instanceof Error && error.name === 'LogError')) throw error;
+    }
+  }
+}
+
+export async function validate(files: readonly string[]): Promise<TraceReport> {
+  const [report] = await validateSegments(() => openProject(join(import.meta.dirname, '../../../../..')), {
+    list: () => files,
+  });
+  return report as TraceReport;
+}
