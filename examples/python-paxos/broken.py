@@ -49,9 +49,9 @@ ACCEPTORS = {
 PROPOSERS = {"ignores-votes": IgnoresVotes, "takes-any-majority": TakesAnyMajority}
 
 
-def acceptor_class(mistake: str) -> type[Acceptor]:
-    return ACCEPTORS.get(mistake, Acceptor)
+def acceptor_class(bug: str) -> type[Acceptor]:
+    return ACCEPTORS.get(bug, Acceptor)
 
 
-def proposer_class(mistake: str) -> type[Proposer]:
-    return PROPOSERS.get(mistake, Proposer)
+def proposer_class(bug: str) -> type[Proposer]:
+    return PROPOSERS.get(bug, Proposer)

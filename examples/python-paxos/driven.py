@@ -28,18 +28,18 @@ BALLOTS = HEADER["constants"]["Ballot"]
 
 
 class World:
-    def __init__(self, mistake: str, restart: bool) -> None:
-        self.mistake, self.restart = mistake, restart
+    def __init__(self, bug: str, restart: bool) -> None:
+        self.bug, self.restart = bug, restart
         self.begin()
 
     def begin(self) -> None:
         self.msgs: list[dict] = []
         self.storage = {name: Memory() for name in NAMES}
         self.acceptors = {name: self.started(name) for name in NAMES}
-        self.proposers = {bal: proposer_class(self.mistake)(bal, "", NoTrace()) for bal in BALLOTS}
+        self.proposers = {bal: proposer_class(self.bug)(bal, "", NoTrace()) for bal in BALLOTS}
 
     def started(self, name: str) -> Acceptor:
-        return acceptor_class(self.mistake)(name, NoTrace(), self.storage[name])
+        return acceptor_class(self.bug)(name, NoTrace(), self.storage[name])
 
     def step(self, action: str, params: dict, expected: Optional[dict]) -> bool:
         """Attempts the step, and returns whether an acceptor or proposer took it."""
@@ -108,7 +108,7 @@ def subsets(messages: list[dict]) -> Iterator[tuple[dict, ...]]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="MISTAKE")
+    parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="BUG")
     parser.add_argument("--restart", action="store_true", help="restart an acceptor before each step")
     given = parser.parse_args()
     world = World(given.broken, given.restart)

@@ -1,7 +1,7 @@
 """Runs one acceptor or proposer as a process.
 
-usage: process.py acceptor NAME FOLDER [MISTAKE]
-       process.py proposer BALLOT VALUE FOLDER [MISTAKE]
+usage: process.py acceptor NAME DIR [BUG]
+       process.py proposer BALLOT VALUE DIR [BUG]
 
 An acceptor prints the port that it listens on. A proposer runs one phase for each line on its standard input:
 {"do": "prepare", "acceptors": {"a1": 4001, "a2": 4002}} requests promises from the acceptors at these ports, and
@@ -21,14 +21,14 @@ from tracelog import Trace
 from wire import ask, serve
 
 
-def run_acceptor(name: str, folder: str, mistake: str = "") -> None:
-    trace = Trace(Path(folder), name)
-    acceptor = acceptor_class(mistake)(name, trace, File(Path(folder) / f"{name}.json"))
+def run_acceptor(name: str, directory: str, bug: str = "") -> None:
+    trace = Trace(Path(directory), name)
+    acceptor = acceptor_class(bug)(name, trace, File(Path(directory) / f"{name}.json"))
     serve(name, acceptor.answer, trace)
 
 
-def run_proposer(bal: str, value: str, folder: str, mistake: str = "") -> None:
-    proposer = proposer_class(mistake)(int(bal), value, Trace(Path(folder), f"p{bal}"))
+def run_proposer(bal: str, value: str, directory: str, bug: str = "") -> None:
+    proposer = proposer_class(bug)(int(bal), value, Trace(Path(directory), f"p{bal}"))
     for line in sys.stdin:
         command = json.loads(line)
         phase = prepare if command["do"] == "prepare" else propose

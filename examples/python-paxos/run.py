@@ -69,8 +69,8 @@ class Child:
 
 
 class Cluster:
-    def __init__(self, folder: Path, mistake: str) -> None:
-        self.folder, self.mistake = str(folder), mistake
+    def __init__(self, directory: Path, bug: str) -> None:
+        self.directory, self.bug = str(directory), bug
         self.ports: dict[str, int] = {}
         self.acceptors: dict[str, Child] = {}
         self.proposers: dict[int, Child] = {}
@@ -79,10 +79,10 @@ class Cluster:
         for name in NAMES:
             self.start_acceptor(name)
         for bal, value in VALUES.items():
-            self.proposers[bal] = Child("proposer", str(bal), value, self.folder, self.mistake)
+            self.proposers[bal] = Child("proposer", str(bal), value, self.directory, self.bug)
 
     def start_acceptor(self, name: str) -> None:
-        self.acceptors[name] = Child("acceptor", name, self.folder, self.mistake)
+        self.acceptors[name] = Child("acceptor", name, self.directory, self.bug)
         self.ports[name] = self.acceptors[name].hear()["port"]
 
     def begin(self, phase: str, bal: int, acceptors: list[str]) -> None:
@@ -125,9 +125,9 @@ def race(cluster: Cluster, seed: int) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scenario", choices=[*SCENARIOS, "race"])
-    parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="MISTAKE")
+    parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="BUG")
     parser.add_argument("--seed", type=int, default=1, help="random seed for the race scenario")
-    parser.add_argument("--out", type=Path, default=Path("traces"), metavar="FOLDER")
+    parser.add_argument("--out", type=Path, default=Path("traces"), metavar="DIR")
     given = parser.parse_args()
     given.out.mkdir(parents=True, exist_ok=True)
     for name in [*NAMES, *(f"p{bal}" for bal in VALUES)]:

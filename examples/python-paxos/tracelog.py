@@ -21,9 +21,9 @@ HEADER = {
 class Trace:
     """The trace of one process. After a restart, the existing file is resumed."""
 
-    def __init__(self, folder: Path, process: str) -> None:
+    def __init__(self, directory: Path, process: str) -> None:
         self.process = process
-        self.path = folder / f"{process}.ndjson"
+        self.path = directory / f"{process}.ndjson"
         events = self._whole_lines()[1:]
         self.length = len(events)
         self.clock: dict[str, int] = events[-1]["clock"] if events else {}

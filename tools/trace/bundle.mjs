@@ -1,5 +1,5 @@
-// Puts the command line into few files, dist/bundle/: to load some hundred modules one by one takes longer than a short command
-// does its work. What others have written is not bundled, but imported from where it is installed.
+// Bundles the CLI into a few files in dist/bundle/, because loading hundreds of modules takes longer than running a short command.
+// Third-party dependencies stay external.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { basename, join, relative, resolve } from 'node:path';
@@ -11,7 +11,7 @@ const workspace = resolve(import.meta.dirname, '../..');
 const bundle = join(import.meta.dirname, 'dist/bundle');
 const { dependencies } = JSON.parse(readFileSync(join(import.meta.dirname, 'package.json'), 'utf8'));
 
-/** The program, and what it often starts as a thread or a process of its own. */
+/** The entry points: the CLI, and the worker threads and child processes that it often starts. */
 const entries = {
   main: 'tools/trace/dist/main.js',
   run: 'tools/trace/dist/run.js',
@@ -46,7 +46,7 @@ writeFileSync(join(bundle, 'synod.cjs'), launcher.replace('./dist/bundle/', './'
 const written = new Set(['synod.cjs', ...outputFiles.map(({ path }) => basename(path))]);
 for (const name of readdirSync(bundle)) if (!written.has(name)) rmSync(join(bundle, name));
 
-/** How esbuild finds and reads files. */
+/** The esbuild hooks that resolve and load modules. */
 function setup({ onResolve, onLoad, resolve: find }) {
   const imports = withoutEntryPoint({ onResolve, onLoad, find });
   onResolve({ filter: /^[^./#]/ }, ({ path, importer, kind }) => {

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `synod`. Every Node can read this file, so that an old one says which is needed instead of failing at a later one.
+// The `synod` launcher. Every version of Node can parse this file, so an old one reports the required version instead of a syntax error.
 'use strict';
 
 var version = process.versions.node.split('.').map(Number);
@@ -8,10 +8,10 @@ if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
   void import('./dist/bundle/main.js').then(function () {
     return (ended = true);
   });
-  // Node sees an `await` that nothing ends in the file that it was started with, and not here: that must not look like success.
+  // Node detects an unsettled top-level `await` only in the entry module. In an imported module, it would exit with code 0.
   process.once('beforeExit', function () {
     if (ended) return;
-    console.error('synod: the command ended without an answer, which is a defect of this program');
+    console.error('synod: internal error: the command exited without a result');
     process.exitCode = 2;
   });
 } else {

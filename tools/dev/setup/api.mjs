@@ -1,4 +1,4 @@
-// `pnpm api` writes a report of each entry point's declarations to its package's `api/` folder, so that a change to the
+// `pnpm api` writes a report of each entry point's declarations to its package's `api/` directory, so that a change to the
 // API shows in a review. It also updates the fields of the root package.json that follow from the packages.
 // With --check it writes nothing, and exits with 1 if a report is out of date.
 import {
@@ -86,7 +86,7 @@ function compilerState(config) {
   return parsed;
 }
 
-/** Writes the report of an entry point to a folder, and returns the problems in its declarations. */
+/** Writes the report of an entry point to a directory, and returns the problems in its declarations. */
 function writeReport({ folder, declarations, report }, outputFolder) {
   mkdirSync(outputFolder, { recursive: true });
   const problems = [];

@@ -49,7 +49,7 @@ export async function assemble(root) {
 }
 
 /**
- * Replaces a folder without exposing a partial one. If another process does the same concurrently, its copy may win.
+ * Replaces a directory without exposing a partial one. If another process does the same concurrently, its copy may win.
  */
 function replace(folder, staged) {
   const old = `${staged}-old`;
@@ -95,7 +95,7 @@ function innerManifest({ version, type, sideEffects, imports, dependencies = {} 
 
 /** Rewrites a compiled file or its source map for its place in `synod`. */
 function relocate(text, { file, folder, manifests, mapped }) {
-  /** The relative path from the file to the folder that contains all packages. */
+  /** The relative path from the file to the directory that contains all packages. */
   const up = '../'.repeat(file.split('/').length + 1);
   if (file.endsWith('.map')) return text.replace(/"(?:\.\.\/)+src\//g, `"${up}../${folder}/src/`);
   const moved = rewriteImports(text, up, manifests);

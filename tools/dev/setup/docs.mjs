@@ -1,4 +1,4 @@
-// `pnpm run docs [FOLDER]` writes the API reference of the recommended entry points, by default to api-docs/.
+// `pnpm run docs [DIR]` writes the API reference of the recommended entry points, by default to api-docs/.
 import { join, resolve } from 'node:path';
 import { Application, Converter, TypeScript } from 'typedoc';
 import { entryPoints, recommendedEntryPoints } from './packages.mjs';

@@ -18,7 +18,7 @@ if (!existsSync(join(folder, 'built'))) {
   rmSync(folder, { recursive: true, force: true });
   git('clone', '--quiet', '--shared', root, folder);
   git('-C', folder, 'checkout', '--quiet', commit);
-  // `./synod` installs and builds first. Its output goes to stderr, because stdout is for the folder.
+  // `./synod` installs and builds first. Its output goes to stderr, because stdout is for the directory.
   const { status } = spawnSync(join(folder, 'synod'), ['--help'], { stdio: ['ignore', 2, 2] });
   if (status !== 0) process.exit(2);
   execFileSync('touch', [join(folder, 'built')]);

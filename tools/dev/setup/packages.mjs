@@ -17,7 +17,7 @@ export const recommendedEntryPoints = [
   'synod/paxos',
 ];
 
-/** The folders of all workspace packages, at any depth, relative to the root. */
+/** The directories of all workspace packages, at any depth, relative to the root. */
 export function packageFolders(root) {
   const find = (folder) =>
     existsSync(join(root, folder, 'package.json'))
@@ -30,14 +30,14 @@ export function packageFolders(root) {
   return folders;
 }
 
-/** The folder of the package `@synod/NAME`, relative to the root. */
+/** The directory of the package `@synod/NAME`, relative to the root. */
 export function packageFolder(root, name) {
   const folder = packageFolders(root).find((candidate) => basename(candidate) === name);
   if (folder === undefined) throw new Error(`found no package named ${name} in ${root}`);
   return folder;
 }
 
-/** The packages that are not private, with their folders relative to the root. */
+/** The packages that are not private, with their directories relative to the root. */
 export function publishedPackages(root) {
   return packageFolders(root)
     .map((folder) => ({

@@ -21,7 +21,7 @@ export default async function setup() {
   if (existsSync(home) || make(home, tlc)) process.env.JAVA_HOME = home;
 }
 
-/** Creates the folder atomically, because another run may be creating it too. Returns whether it exists. */
+/** Creates the directory atomically, because another run may be creating it too. Returns whether it exists. */
 function make(home, { java, jar }) {
   mkdirSync(join(home, '..'), { recursive: true });
   const staged = mkdtempSync(`${home}-`);

@@ -15,7 +15,7 @@ export function isInstalled(root, scope) {
   // `npm install` in the clone removes the links to the tools, but not pnpm's records.
   if (!existsSync(join(root, 'node_modules', scope === 'cli' ? 'typescript' : 'turbo'))) return false;
   const lockfile = read(join(root, 'pnpm-lock.yaml'));
-  // pnpm keeps a copy of the lockfile that lists what it has installed, whoever ran it.
+  // pnpm keeps a copy of the lockfile that lists what it has installed, however it was invoked.
   if (read(join(root, 'node_modules/.pnpm/lock.yaml')) === lockfile) return true;
   return scope === 'cli' && read(stampFile(root, 'installed')) === installFingerprint(root);
 }

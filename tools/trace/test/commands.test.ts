@@ -26,12 +26,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['simulate', ['--seeds', '1..20', '--workers', '1'], 0, /^runs +20 with 3 nodes;/m],
   ['page', ['duel', '--out', join(folder, 'duel.html')], 0, /duel\.html$/m],
   ['story', ['duel'], 0, /ballot/],
-  [
-    'study',
-    ['OneLeader', 'Majority'],
-    0,
-    /^the first votes of a majority decide +yes +yes +yes +no, 3 +no, 3$/m,
-  ],
+  ['study', ['OneLeader', 'Majority'], 0, /^majority voting +yes +yes +yes +no, 3 +no, 3$/m],
   ['valence', ['Majority'], 0, /^The next step of n\d determines the outcome:$/m],
   ['models', [], 0, /^MCPaxosTiny +Paxos /m],
   ['mutants', ['--only', 'Consensus!Inv:s.chosen.size<=→<'], 0, /^1 mutants?, 0 not killed/m],

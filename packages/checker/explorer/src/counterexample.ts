@@ -71,7 +71,7 @@ function explain(job: Job, findings: Findings, path: readonly PathState[]): Trac
   };
 }
 
-/** The trace of an infinite behavior, including the action that closes its loop. */
+/** The trace of an infinite behaviour, including the action that closes its loop. */
 export function lassoTrace(job: Job, lasso: LivenessViolation): Trace {
   const { path, loopStart } = lasso;
   const closingState = loopStart === undefined ? [] : path.slice(loopStart, loopStart + 1);

@@ -18,7 +18,7 @@ export interface HoldsResult extends ResultDetails {
 export interface ViolatedResult extends ResultDetails {
   readonly verdict: 'violated';
   readonly violation: Violation;
-  /** The behavior that shows the violation. A finite one is a shortest path, except in a simulation. */
+  /** The behaviour that shows the violation. A finite one is a shortest path, except in a simulation. */
   readonly counterexample: Trace;
   readonly witness?: undefined;
   readonly reason?: undefined;
@@ -70,7 +70,7 @@ export type Violation =
   | { readonly kind: 'invariant'; readonly name: string }
   /** The safety part of a `PROPERTY`, such as a refinement, rejects the initial state, the last state (`always`) or the last step. */
   | { readonly kind: 'property'; readonly name: string; readonly part: 'initial' | 'always' | 'step' }
-  /** A fair, infinite behavior violates a `PROPERTY`. The counterexample has a `loop`. */
+  /** A fair, infinite behaviour violates a `PROPERTY`. The counterexample has a `loop`. */
   | { readonly kind: 'liveness'; readonly name: string }
   /** The last state has no successor. */
   | { readonly kind: 'deadlock'; readonly name?: undefined }
@@ -166,12 +166,12 @@ export interface AlwaysPossibleResult {
   readonly counterexample?: Trace;
 }
 
-/** An infinite behavior that would violate a property, and the fairness conditions that exclude it. */
+/** An infinite behaviour that would violate a property, and the fairness conditions that exclude it. */
 export interface UnfairLoop {
   /** The name of the property. */
   readonly name: string;
   readonly trace: Trace;
-  /** The fairness conditions that this behavior violates, as TLA+ text. */
+  /** The fairness conditions that this behaviour violates, as TLA+ text. */
   readonly excludedBy: readonly string[];
   /** Other fairness conditions without which the property would not hold. */
   readonly alsoNeeded: readonly string[];

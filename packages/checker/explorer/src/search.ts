@@ -62,7 +62,7 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
   return graph === undefined ? search : { ...search, graph };
 }
 
-/** With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behavior, so liveness needs a second search without them. */
+/** With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behaviour, so liveness needs a second search without them. */
 async function unreducedGraph(
   { engine }: CompiledModel,
   limits: EngineExploreOptions,

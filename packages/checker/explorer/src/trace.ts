@@ -6,11 +6,11 @@ import type { TlaValue } from '@synod/tla';
  */
 export type State = { readonly [variable: string]: TlaValue };
 
-/** A behavior of the model: a counterexample, a witness, or the path to an evaluation error. */
+/** A behaviour of the model: a counterexample, a witness, or the path to an evaluation error. */
 export interface Trace {
   /** The states in order, starting with an initial state. Empty if no state is involved, as with a false `ASSUME`. */
   readonly steps: readonly TraceStep[];
-  /** Present if the behavior is infinite (a lasso), as in a liveness violation. */
+  /** Present if the behaviour is infinite (a lasso), as in a liveness violation. */
   readonly loop?: Loop | undefined;
   /** Up to four subformulas that are false at the end of the trace and cause the violation. */
   readonly falseConditions: readonly FalseCondition[];
@@ -35,15 +35,15 @@ export interface Alias {
   readonly error?: string | undefined;
 }
 
-/** How an infinite behavior continues after the last step of its trace. */
+/** How an infinite behaviour continues after the last step of its trace. */
 export interface Loop {
   /** The index into `steps` of the state that follows the last one. The steps from there on repeat forever. */
   readonly start: number;
-  /** True if the behavior stays in its last state forever. `start` is then the last index. */
+  /** True if the behaviour stays in its last state forever. `start` is then the last index. */
   readonly stuttering: boolean;
   /** The action that leads from the last state back to `start`. */
   readonly action: string | undefined;
-  /** Why this behavior violates the property, one sentence each. The sentences number states from 1. */
+  /** Why this behaviour violates the property, one sentence each. The sentences number states from 1. */
   readonly reasons: readonly string[];
 }
 

@@ -13,7 +13,7 @@ import type { State, UnmatchedLine } from './trace.js';
 /** The point at which a specification that reads a log gets stuck. */
 export interface LogMismatch {
   readonly unmatched: UnmatchedLine;
-  /** A behavior that matches the log up to that line. */
+  /** A behaviour that matches the log up to that line. */
   readonly path: readonly PathState[];
   /** The conditions that are false in its last state, for the step that best fits the event. */
   readonly conjuncts: readonly Conjunct[];

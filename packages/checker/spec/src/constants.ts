@@ -35,8 +35,8 @@ export function readConstants(
 ): Constants {
   for (const name of Object.keys(assignment)) {
     if (shapes[name] === undefined) {
-      const known = Object.keys(shapes).join(', ');
-      const message = `${name} is not a constant of ${module}; its constants are ${known}`;
+      const known = Object.keys(shapes);
+      const message = `${name} is not a constant of ${module}; ${known.length === 1 ? 'its only constant is' : 'its constants are'} ${known.join(', ')}`;
       throw new InputError('unknown-constant', message);
     }
   }

@@ -39,7 +39,7 @@ function of(whose: string, change: (lines: string[]) => ReturnType<Change>): Cha
   return (lines, process) => (process === whose ? change(lines) : lines);
 }
 
-/** Removes the temporary directory from a text. */
+/** Removes the temporary directory from a message. */
 function plain(text: string | undefined): string | undefined {
   return text?.replaceAll(`${folder}/`, '');
 }

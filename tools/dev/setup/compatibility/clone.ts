@@ -70,7 +70,7 @@ export async function runCommand(
   }
 }
 
-/** A temporary folder, and a way to register cleanup actions, which run in reverse order before it is removed. */
+/** A temporary directory, and a way to register cleanup actions, which run in reverse order before it is removed. */
 export interface Scratch {
   readonly folder: string;
   readonly defer: (cleanup: () => unknown) => void;

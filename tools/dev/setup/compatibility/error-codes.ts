@@ -102,7 +102,7 @@ function descendants(node: ts.Node, found: ts.Node[] = []): readonly ts.Node[] {
   return found;
 }
 
-/** A `code` property is an error code if a message or a type stands beside it. Elsewhere it may be program text. */
+/** A `code` property is an error code if the same object has a message or a type. Elsewhere it may be program text. */
 function codeProperty(node: ts.Node): readonly Origin[] {
   if (!ts.isObjectLiteralExpression(node)) return [];
   const code = node.properties.find((member) => nameOf(member) === 'code');

@@ -1,6 +1,6 @@
 // Records a release from a built clone of it; see docs/compatibility.md.
 //
-//   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [FOLDER]
+//   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [DIR]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { thisClone } from './clone.js';

@@ -60,7 +60,7 @@ const dependenciesOf = (folder: string): string[] =>
 interface Import {
   readonly file: string;
   readonly specifier: string;
-  /** The imported source file for a relative import, otherwise the folder of the package followed by a slash. */
+  /** The imported source file for a relative import, otherwise the directory of the package followed by a slash. */
   readonly target: string;
   readonly kind: 'static' | 'dynamic' | 'type';
 }

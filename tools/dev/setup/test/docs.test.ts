@@ -94,7 +94,7 @@ const sourceRows: Readonly<Record<string, string>> = {
   'Key-value puts per second, one client': '1, put',
 };
 
-/** The numbers in a text, without the ranges and percentiles in parentheses. */
+/** The numbers in a passage, without the ranges and percentiles in parentheses. */
 const figuresIn = (text: string): readonly string[] =>
   text.replaceAll(/\(.*?\)/g, '').match(/\d+(?:[,.]\d+)*/g) ?? [];
 

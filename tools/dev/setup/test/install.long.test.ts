@@ -1,4 +1,4 @@
-// Installs `synod` as users do: in an empty folder with an empty home directory, from a tarball or a git URL.
+// Installs `synod` as users do: in an empty directory with an empty home directory, from a tarball or a git URL.
 import {
   copyFileSync,
   existsSync,

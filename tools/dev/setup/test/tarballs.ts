@@ -26,7 +26,7 @@ export function packAll(folder: string): Promise<RunResult> {
   return run('npm', [...pnpm, '-r', ...filters, 'pack', '--pack-destination', folder]);
 }
 
-/** Copies the cached tarball of `synod` into a folder, and returns its path. */
+/** Copies the cached tarball of `synod` into a directory, and returns its path. */
 export async function packRootPackage(folder: string): Promise<string> {
   const { status, output } = await run(process.execPath, [join(root, 'tools/dev/setup/tarball.mjs')]);
   const cached = /^.*\.tgz$/m.exec(output)?.[0];

@@ -39,7 +39,7 @@ export async function copyPackages(
 }
 
 /**
- * In the installed `synod` package, the packages are folders of `dist` that import each other by relative path. Their manifests
+ * In the installed `synod` package, the packages are directories of `dist` that import each other by relative path. Their manifests
  * have no name and do not list these dependencies.
  */
 async function linkSiblings(copied: readonly string[], scope: string): Promise<void> {

@@ -94,7 +94,7 @@ export const tlcOperations: Operations = {
       return statistic + 1;
     if (statistic !== undefined) return fromTla(statistic, span);
     if (textOf(name) === 'all' && evaluationContext.tlcGet !== undefined) return allRegisters(span);
-    // Specifications with `A \cdot B` ask whether TLC was started with what it needs for that.
+    // Specifications that use `A \cdot B` check for the system property that enables it in TLC.
     if (textOf(name) === '-Dtlc2.tool.impl.Tool.cdot') return internString('true');
     throw unsupportedAt(`\`TLCGet(${show(name)})\` in this context`, span);
   }),

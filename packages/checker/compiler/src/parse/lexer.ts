@@ -66,7 +66,7 @@ const lexemePattern = new RegExp(
   'y',
 );
 
-/** Tokenizes the first module of a text, from `---- MODULE` to the matching `====`. */
+/** Tokenizes the first module in a source file, from `---- MODULE` to the matching `====`. */
 export function tokenize(text: string, file: string): Source {
   const tokens: Token[] = [];
   let [offset, line, lineStart, indent, depth] = [0, 1, 0, 1, 0];

@@ -198,7 +198,7 @@ export type Unit = (Constants | Variables | Statement | Instance | Definition) &
 export interface Module {
   readonly name: string;
   readonly file: string;
-  /** Whether it comes with this package. */
+  /** Whether the module is bundled with this package. */
   readonly isBuiltIn?: boolean;
   readonly extends: readonly LocatedName[];
   readonly units: readonly Unit[];

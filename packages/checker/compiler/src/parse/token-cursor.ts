@@ -15,7 +15,7 @@ export abstract class TokenCursor {
   listColumn = 0;
   /** The RECURSIVE declarations so far, including those inside expressions. */
   readonly recursive: Module['recursive'][number][] = [];
-  /** Those of `recursive` that have been defined. */
+  /** The declarations in `recursive` that have been defined. */
   readonly defined: Set<Module['recursive'][number]> = new Set();
   readonly needs: Module['needs'][number][] = [];
   /**

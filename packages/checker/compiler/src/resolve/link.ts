@@ -46,7 +46,7 @@ export interface Linked {
    * value are included.
    */
   readonly constants: readonly Constant[];
-  /** Those of the root and of the modules that it extends, but not of its instances. */
+  /** The assumptions of the root and of the modules that it extends, but not of its instances. */
   readonly assumptions: readonly { readonly scope: Scope; readonly statement: Statement }[];
 }
 

@@ -30,7 +30,7 @@ export type Modules = ReadonlyMap<string, Module>;
  * @param root the name of the root module
  * @param read returns the source of a module, or undefined. Locations use the file name `<name>.tla` unless it returns
  * another.
- * @param readStandard the same for the standard modules: Naturals, Integers, Reals, FiniteSets, Sequences, Bags and TLC
+ * @param readStandard reads the standard modules: Naturals, Integers, Reals, FiniteSets, Sequences, Bags and TLC
  * @param parse replaces `parseModule` for the sources that these two return, for example to cache modules, which are
  * plain data
  * @throws InputError `tla-unknown-module`, `tla-module-name`, `tla-cycle`, and the errors of `parseModule`

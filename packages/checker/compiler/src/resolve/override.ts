@@ -8,7 +8,7 @@ import { standardModules, standardOperators } from './standard-modules.js';
  * The replacements that a cfg file makes for constants and definitions. A `Config` of `@synod/tla` is one.
  */
 export interface Overrides extends Partial<Pick<Config, 'substitutions' | 'places'>> {
-  /** The names that are assigned values. A definition among them is made a constant. */
+  /** The names that are assigned values. A definition that is assigned a value becomes a constant. */
   readonly constants?: { readonly [name: string]: unknown };
 }
 

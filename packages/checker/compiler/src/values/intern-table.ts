@@ -38,7 +38,7 @@ export function stringOrder(known: readonly string[]): (left: string, right: str
  * long as the table, and take about 100 bytes each plus 8 for every element.
  */
 export class InternTable {
-  /** By id. FALSE and TRUE come first. */
+  /** The interned values, by id. FALSE and TRUE come first. */
   readonly values: ConcreteValue[] = [false, true, masked];
   /** An open-addressing hash table of ids. 0 marks a free slot. */
   slots: Int32Array = new Int32Array(1 << 12);
@@ -51,7 +51,7 @@ export class InternTable {
   readonly order: ReturnType<typeof stringOrder>;
   /** The ids of integers that are too large to be encoded in a word directly. */
   readonly largeIntegers: Map<number, number> = new Map();
-  /** By the id of the domain. */
+  /** The function shapes, by the id of their domain. */
   readonly shapes: Map<number, Shape> = new Map();
   readonly tupleShapes: Shape[] = [];
   /** Small intervals, by their lower bound and size. */
@@ -108,7 +108,7 @@ export function internString(text: string): InternedValue {
   return internTable.strings.get(text) ?? newText(STRING, text, internTable.strings);
 }
 
-/** The model value of that name. */
+/** Interns the model value with this name. */
 export function internModelValue(text: string): InternedValue {
   return internTable.models.get(text) ?? newText(MODEL, text, internTable.models);
 }

@@ -52,7 +52,7 @@ export function headerConstants({ header }: Pick<Trace, 'header'>, names: readon
   const constants: { [name: string]: TlaValue } = {};
   for (const [name, json] of header.constants) {
     if (!names.includes(name)) {
-      const message = `constants.${name}: ${header.spec ?? 'the specification'} has no constant ${name}${didYouMean(name, names)}; its constants are ${names.join(', ')}.`;
+      const message = `constants.${name}: ${header.spec ?? 'the specification'} has no constant ${name}${didYouMean(name, names)}; ${names.length === 1 ? 'its only constant is' : 'its constants are'} ${names.join(', ')}.`;
       throw new InputError('unknown-constant', message, header.place);
     }
     constants[name] = decodeConstant(json, `constants.${name}`, header.place);

@@ -96,7 +96,7 @@ describe.each(spaces)('a trace validated against a %s', (_, space) => {
     ],
     [
       { action: 'Tick', params: { q: 'a' } },
-      'params.q: Tick has no parameter q (did you mean p?); its parameters are p.',
+      'params.q: Tick has no parameter q (did you mean p?); its only parameter is p.',
     ],
     [{ action: 'Tick', params: ['a', 'b'] }, 'params: Tick takes 1 parameter, got 2'],
     [{ action: 'Tick', state: { hand: {} } }, 'state.hand: Ticks has no variable hand (did you mean hands?)'],

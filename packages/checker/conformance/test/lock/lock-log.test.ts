@@ -14,6 +14,6 @@ const busy = [
   { action: 'Release', params: { c: 'alice' } },
 ];
 
-it('the specification allows what was logged', () => expect(busy).toConformTo(model));
+it('the trace conforms to the specification', () => expect(busy).toConformTo(model));
 
 it('the logs cover every action', () => expect([quiet, busy]).toCover(model, { actions: 100 }));

@@ -12,17 +12,17 @@ import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from '../job.js';
 import { explainViolation } from './explain.js';
 
-/** An infinite behavior that violates a property. */
+/** An infinite behaviour that violates a property. */
 export interface LivenessViolation {
   readonly type: 'liveness';
   readonly name: string;
   readonly path: readonly PathState[];
-  /** The index of the state that follows the last one. Undefined if the behavior stutters in the last state. */
+  /** The index of the state that follows the last one. Undefined if the behaviour stutters in the last state. */
   readonly loopStart: number | undefined;
   readonly reasons: readonly string[];
 }
 
-/** A behavior that would violate a property if fairness did not exclude it. */
+/** A behaviour that would violate a property if fairness did not exclude it. */
 interface UnfairLasso {
   readonly lasso: LivenessViolation;
   readonly excludedBy: readonly string[];
@@ -35,7 +35,7 @@ export interface LivenessResult {
   readonly undecided: readonly { readonly name: string; readonly reason: string }[];
   /** With `explainFairness`: one for each property that holds only because of fairness. */
   readonly unfair: readonly UnfairLasso[];
-  /** Whether a constraint removed steps, so that some behaviors were not examined. */
+  /** Whether a constraint removed steps, so that some behaviours were not examined. */
   readonly isConstrained: boolean;
 }
 
@@ -76,7 +76,7 @@ export interface WalkChecker {
 }
 
 /**
- * A fair lasso on the walks is a behavior of the model, because ENABLED is evaluated on the model and not on the walks. If the walks
+ * A fair lasso on the walks is a behaviour of the model, because ENABLED is evaluated on the model and not on the walks. If the walks
  * contain no fair lasso, the properties were never tested, and are reported as undecided.
  *
  * @param depthOption how to spell the option that limits the length of a walk
@@ -113,7 +113,7 @@ export interface PartialGraphChecker {
   readonly violation: () => LivenessResult | undefined;
 }
 
-/** As on random walks, a fair lasso in a partial graph is a behavior of the model. Finding none proves nothing. */
+/** As on random walks, a fair lasso in a partial graph is a behaviour of the model. Finding none proves nothing. */
 export function partialGraphChecker(): PartialGraphChecker {
   let violated: LivenessResult | undefined;
   return {
@@ -139,7 +139,7 @@ function hasFairLasso(graph: FoundGraph): boolean {
   const formulas = graph.engine.behaviour?.();
   if (formulas === undefined) return false;
   const check = temporalChecker(graph, bindAtoms(formulas.atoms, graph));
-  // Every fair behavior violates FALSE, the empty disjunction.
+  // Every fair behaviour violates FALSE, the empty disjunction.
   return !check({ given: formulas.fairness, property: { type: 'or', items: [] } }).holds;
 }
 

@@ -55,7 +55,7 @@ export function explainViolation(
   return [...new Set(explain(formula, false, 0))];
 }
 
-/** The positions that the behavior visits from `position` on, in that order. */
+/** The positions that the behaviour visits from `position` on, in that order. */
 function positionsFrom(position: number, loopStart: number, length: number): readonly number[] {
   const all = Array.from({ length }, (_, index) => index);
   return [...all.slice(position), ...all.slice(loopStart, position)];

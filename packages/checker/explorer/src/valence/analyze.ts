@@ -22,7 +22,7 @@ export interface ValenceReport {
   readonly bound: BallotBound | undefined;
   /** A shortest crash-free path to a state with two decisions. */
   readonly conflict: Path | undefined;
-  /** A fair, crash-free behavior that stays bivalent forever. */
+  /** A fair, crash-free behaviour that stays bivalent forever. */
   readonly livelock: Lasso | undefined;
 }
 

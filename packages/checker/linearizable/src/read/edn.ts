@@ -46,7 +46,7 @@ export function parseEdn(text: string): Edn {
   return { values, lineOf };
 }
 
-/** The first value of a text; null if it has none. */
+/** Parses the first value in the input. Returns null if there is none. */
 export function parseFirstEdn(text: string): unknown {
   const cursor: Cursor = { text, offset: 0, starts: new Map() };
   return skip(cursor) ? read(cursor) : null;

@@ -172,7 +172,7 @@ interface Fragment {
   readonly line: number;
 }
 
-/** The top-level objects and arrays of a text, or the elements of the array around them. */
+/** The top-level objects and arrays in the input, or the elements of the array around them. */
 function* splitFragments(text: string, from: number): Generator<Fragment> {
   const marks = /"(?:[^"\\\n]|\\.)*"|[[\]{}\n]/g;
   marks.lastIndex = from;

@@ -2,9 +2,9 @@ import {
   type AcquaintanceInput,
   type AcquaintanceRecord,
   type Cluster,
-  acquaintance as deployedAcquaintance,
   type Greeting,
   type NodeId,
+  acquaintance as productionHandshake,
 } from '@synod/roles';
 import type { Protocol } from './protocols.js';
 
@@ -30,7 +30,7 @@ export function newHandshake(
   cluster: Cluster,
   protocol: Pick<Protocol, 'acquaintance'>,
 ): Handshake {
-  const { acquaintance = deployedAcquaintance } = protocol;
+  const { acquaintance = productionHandshake } = protocol;
   const machine = acquaintance(id, cluster);
   const peers = new Set([...cluster.acceptors, ...cluster.proposers].filter((peer) => peer !== id));
   let ledgerGeneration = 1;

@@ -8,7 +8,7 @@ import type { Difference, StateWitness } from './witness.js';
 /**
  * Evaluates a witness's call with and without a mutant.
  *
- * @param beneath is applied both times
+ * @param beneath another mutant, which is applied in both evaluations
  * @returns the two results, if they differ
  * @throws InputError `not-evaluated` if the code cannot be loaded, or the call fails even without the mutant
  */
@@ -22,7 +22,7 @@ export async function witnessDifference(
   const before = await withTree(beneath === undefined ? [unapplied(mutant)] : below, scratch, (tree) =>
     evaluate(witness, tree),
   );
-  if (before.failed) throw notEvaluated(`the witness ${witness.call} fails without the mutant`, before.text);
+  if (before.error) throw notEvaluated(`the witness ${witness.call} fails without the mutant`, before.error);
   const after = await withTree([...below, mutant], scratch, (tree) => evaluate(witness, tree));
   if (before.text === after.text) return undefined;
   return { test: witness.test?.title ?? witness.call, specified: before.text, damaged: after.text };
@@ -32,7 +32,7 @@ export async function witnessDifference(
 async function evaluate(
   witness: StateWitness,
   tree: MutatedTree,
-): Promise<{ readonly text: string; readonly failed: boolean }> {
+): Promise<{ readonly text: string; readonly error?: Error }> {
   const specification = await loadSpecification(tree, witness.module, witness.exported);
   const constants = values(witness.constants);
   try {
@@ -40,10 +40,10 @@ async function evaluate(
       witness.call === 'constants'
         ? accepted(specification, constants)
         : valueOf(witness, specification, constants);
-    return { text, failed: false };
+    return { text };
   } catch (error) {
     rethrowUnlessFromMutant(error);
-    return { text: `an error: ${(error as Error).message}`, failed: true };
+    return { text: `error: ${(error as Error).message}`, error: error as Error };
   }
 }
 

@@ -155,7 +155,7 @@ async function runTest(title: string, run: () => unknown): Promise<Result> {
   } catch (error) {
     if (error instanceof AssertionError) return { title, failure: error };
     rethrowUnlessFromMutant(error);
-    return { title, failure: { expected: 'no error', actual: `an error: ${(error as Error).message}` } };
+    return { title, failure: { expected: 'no error', actual: `error: ${(error as Error).message}` } };
   }
 }
 

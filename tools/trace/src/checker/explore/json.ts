@@ -99,7 +99,7 @@ function pathJson(steps: readonly TraceStep[] = []): readonly object[] {
   }));
 }
 
-/** `backTo` counts states from 1, as the text does, and is null if the behavior stutters. */
+/** `backTo` counts states from 1, as the text report does, and is null if the behaviour stutters. */
 function loopJson(loop: Loop | undefined): object | undefined {
   return (
     loop && { backTo: loop.stuttering ? null : loop.start + 1, closing: loop.action, reasons: loop.reasons }

@@ -160,7 +160,7 @@ async function validateAll(
   return reports.filter((report) => report !== undefined);
 }
 
-/** An error in a trace's own header concerns that trace only; an error in the options concerns all. */
+/** An error in a trace's header fails only that trace; an error in the options fails the command. */
 async function tryChoose(
   choose: () => Promise<EngineChoice>,
   options: ValidateOptions,

@@ -44,7 +44,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'an unknown parameter',
     [total, '{"action":"Phase1b","params":{"acc":"a1"}}'],
-    ':2: params.acc: Phase1b has no parameter acc (did you mean a?); its parameters are a.',
+    ':2: params.acc: Phase1b has no parameter acc (did you mean a?); its only parameter is a.',
   ],
   [
     'too many parameters',

@@ -123,7 +123,7 @@ describe('a growing trace', () => {
     appendFileSync(join(folder, file), '{"action":"Nxt"}\n');
     const { status, stdout, stderr } = await ended;
     expect(stderr).toBe(
-      'synod: bad.ndjson:5: action: MCConsensus has no action Nxt (did you mean Next?); its actions are Next.\n',
+      'synod: bad.ndjson:5: action: MCConsensus has no action Nxt (did you mean Next?); its only action is Next.\n',
     );
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });

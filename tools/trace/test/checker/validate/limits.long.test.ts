@@ -87,7 +87,7 @@ describe('--timeout', () => {
     const { status, stderr } = await validate(['run.ndjson', bad, '--timeout', '0.000001']);
     expect(stderr.split('\n')).toEqual([
       'synod: run.ndjson:2: timed out after matching 0 events. Increase --timeout.',
-      'synod: bad.ndjson:2: action: MCConsensus has no action Nxt (did you mean Next?); its actions are Next.',
+      'synod: bad.ndjson:2: action: MCConsensus has no action Nxt (did you mean Next?); its only action is Next.',
       '',
     ]);
     expect(status).toBe(2);

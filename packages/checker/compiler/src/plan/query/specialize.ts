@@ -121,7 +121,7 @@ interface InferenceScope {
   readonly local: Local;
   /** The names that are bound together with the local, or inside its scope. */
   readonly later: ReadonlySet<Name>;
-  /** Those of `later` that are aliases of a formula: definitions, and `c` in `\E c \in {x}`. */
+  /** The names in `later` that are aliases of a formula: definitions, and `c` in `\E c \in {x}`. */
   readonly aliases: ReadonlyMap<Name, Formula>;
   /** The result for each jump target. */
   readonly jumpTargets: ReadonlyMap<number, Inferences>;

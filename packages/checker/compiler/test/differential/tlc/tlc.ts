@@ -71,7 +71,7 @@ function readIfExists(dir: string, file: string): string {
   }
 }
 
-/** A model as the files of a folder. */
+/** A model as the files of a directory. */
 export function filesOf({ root, texts, cfg }: Model): { readonly [name: string]: string } {
   const modules = Object.entries(texts).map(([name, text]) => [`${name}.tla`, text]);
   return Object.fromEntries([...modules, [`${root}.cfg`, cfg]]) as { readonly [name: string]: string };

@@ -1,6 +1,6 @@
 import { InputError, type Json, modelValue, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { maxValueDepth as deepestOfTla } from '../../../../tla/src/parse/value.js';
+import { maxValueDepth as maxTlaDepth } from '../../../../tla/src/parse/value.js';
 import { matches } from './pattern.js';
 import { readPattern } from './read.js';
 
@@ -160,7 +160,7 @@ describe('nesting', () => {
       for (let level = levels; level < depth; level += levels) json = around(json);
       return json;
     };
-    const maxDepth = Math.floor((deepestOfTla - 1) / levels) * levels + levels;
+    const maxDepth = Math.floor((maxTlaDepth - 1) / levels) * levels + levels;
     expect(() => pattern(nested(maxDepth))).not.toThrow();
     expect(errorFor(nested(maxDepth + levels))).toMatch(/nested more than 500 levels deep/);
   });

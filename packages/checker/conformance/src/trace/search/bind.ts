@@ -99,7 +99,7 @@ export class Binder {
     return Array.from(observation, ([name, pattern]) => {
       const index = variables.indexOf(name);
       if (index < 0) {
-        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; its variables are ${variables.join(', ')}.`;
+        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; ${validNames('variable', variables)}.`;
         throw new InputError('unknown-variable', message, place);
       }
       return { name, pattern, read: (state) => this.#space.values(state)[index] as TlaValue };
@@ -130,7 +130,7 @@ export class Binder {
     const found = this.#find(name);
     if (found !== undefined) return found;
     const known = [...actions.keys()];
-    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, known)}; its actions are ${known.join(', ')}.`;
+    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, known)}; ${validNames('action', known)}.`;
     throw new InputError('unknown-action', message, place);
   }
 
@@ -174,8 +174,7 @@ export class Binder {
     } else if (formals !== undefined) {
       for (const name of parameters.values.keys()) {
         if (formals.includes(name) || this.#format === 'tlc') continue;
-        const has =
-          formals.length === 0 ? 'it takes no parameters' : `its parameters are ${formals.join(', ')}`;
+        const has = formals.length === 0 ? 'it takes no parameters' : validNames('parameter', formals);
         const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${has}.`;
         throw new InputError('parameters', message, place);
       }
@@ -245,4 +244,9 @@ function kindKey({ action, parameters, state, derived }: BoundEvent): string {
   const parameterKeys =
     parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(({ json }) => json);
   return JSON.stringify([action, parameters?.by, parameterKeys, patternKeys(state), patternKeys(derived)]);
+}
+
+/** Lists the valid names, for the error about an unknown one. */
+function validNames(kind: string, names: readonly string[]): string {
+  return `${names.length === 1 ? `its only ${kind} is` : `its ${kind}s are`} ${names.join(', ')}`;
 }

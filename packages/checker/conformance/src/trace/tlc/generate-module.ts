@@ -136,7 +136,7 @@ function constantTexts(
   const values = new Map(Object.entries(config.constants));
   for (const [name, text] of overriding) {
     if (!known.includes(name)) {
-      const message = `constants.${name}: the module has no constant ${name}; its constants are ${known.join(', ')}.`;
+      const message = `constants.${name}: the module has no constant ${name}; ${known.length === 1 ? 'its only constant is' : 'its constants are'} ${known.join(', ')}.`;
       throw new InputError('unknown-constant', message);
     }
     values.set(name, valueOf(name, text));
