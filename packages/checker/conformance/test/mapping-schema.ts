@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import * as z from 'zod';
 import { conversions } from '../src/trace/mapping/convert.js';
+import { formatNames } from '../src/trace/mapping/formats.js';
 import { mappingSchema } from '../src/trace/mapping/schema.js';
 import { observedValue, wholeValue } from '../src/trace/read/value-schema.js';
 
@@ -73,10 +74,19 @@ const condition = z
   ])
   .meta({ id: 'condition', description: 'A condition on a field.' });
 
+const oneFormat = z.union([
+  z.enum(formatNames),
+  z.strictObject({ pattern: z.string() }).describe('A regular expression. Its named groups become fields.'),
+]);
+const format = z
+  .union([oneFormat, z.array(oneFormat).min(1).describe('Alternatives, tried in order.')])
+  .meta({ id: 'format', description: 'How text is parsed into a record.' });
+
 /** The complete schema of a mapping file. */
 export const wholeMapping: z.ZodType = mappingSchema({
   template,
   condition,
+  format,
   value: wholeValue,
   observed: observedValue,
 });

@@ -11,6 +11,7 @@ import { configurationNumber } from '@synod/models/internal';
 import { InputError, whyUnreadable } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import type { ValidateOptions } from './command.js';
+import { groupRotatedLogs, type RotatedLog } from './rotated-logs.js';
 
 /** An execution to validate: its files and the trace read from them. */
 export interface Execution {
@@ -68,11 +69,16 @@ export async function* eachExecution(
   const part = together === true;
   // Position counters carry over when a process's log continues in another file.
   const counts = new Map<string, number>();
-  const read = async (file: string): Promise<Trace> => {
+  const read = async (file: string, rotated?: RotatedLog): Promise<Trace> => {
     const source = { chunks: graphBytes(file), file: file === '-' ? standardInput : file, part };
     if (mapping === undefined) return readExecution(source);
     const { readMappedLog } = await import('@synod/conformance');
-    return readMappedLog(mapping, part ? { ...source, counts } : source);
+    if (rotated === undefined) return readMappedLog(mapping, source);
+    const archives = rotated.files.slice(0, -1).map((name) => ({ chunks: graphBytes(name), file: name }));
+    const trace = await readMappedLog(mapping, { ...source, counts, archives });
+    return rotated.warning === undefined
+      ? trace
+      : { ...trace, warnings: [...trace.warnings, rotated.warning] };
   };
   if (!part) {
     for (const file of files) {
@@ -85,13 +91,15 @@ export async function* eachExecution(
   const parts: string[] = [];
   const joined = await tryRead(files, async () => {
     const traces: Trace[] = [];
-    for (const file of files) {
-      const result = await tryRead([file], () => read(file));
+    for (const log of mapping === undefined
+      ? files.map((file) => ({ files: [file] }))
+      : groupRotatedLogs(files)) {
+      const result = await tryRead(log.files, () => read(log.files.at(-1) as string, log));
       if (isNonTrace(result, uncertain)) skipped.push({ ...result, isNonTrace: true });
       else if ('error' in result) throw result.error;
       else {
         traces.push(result.trace);
-        parts.push(file);
+        parts.push(...log.files);
       }
     }
     if (traces.length === 0 && skipped[0] !== undefined) throw skipped[0].error;

@@ -236,8 +236,8 @@ export function damagedBefore(
   if (first === undefined) return undefined;
   const { file, line = 0 } = first.place;
   const missing = leftOut.find(
-    ({ damaged, file: skippedFile }) => damaged !== undefined && (skippedFile !== file || damaged < line),
+    ({ damaged, file: skippedFile }) => damaged !== undefined && (skippedFile !== file || damaged <= line),
   );
   if (missing === undefined) return undefined;
-  return `the trace matches up to ${file}:${line}, but ${missing.file}:${missing.damaged} was skipped as corrupt JSON and may be the missing step. Repair that line, or remove it if it is not an event.`;
+  return `the trace matches up to ${file}:${line}, but ${missing.file}:${missing.damaged} was skipped as corrupt${missing.reason === 'not JSON' ? ' JSON' : ''} and may be the missing step. Repair that line, or remove it if it is not an event.`;
 }

@@ -3,15 +3,17 @@ import * as z from 'zod';
 import { didYouMean } from '../../spelling.js';
 import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';
-import { fieldText, firstFault } from '../read/field-errors.js';
+import { describeValue, fieldText, firstFault } from '../read/field-errors.js';
 import { readHeader } from '../read/parse-line.js';
 import type { TraceHeader } from '../trace.js';
 import { createFail, type Fail } from './errors.js';
+import { type LogLayout, readLayout } from './records.js';
 import type { Rule } from './rule.js';
 import { readCondition } from './rule.js';
 import { type CommonFields, commonNames, type MappingFile, mappingSchema, type RuleFile } from './schema.js';
 import type { Scope, Template } from './template.js';
 import { compileTemplate, readTable } from './template.js';
+import { readTimeZone, type TimeZone } from './timestamp.js';
 
 /** A compiled mapping file, which defines how the lines of an application log become trace events. */
 export interface Mapping {
@@ -23,10 +25,14 @@ export interface Mapping {
   /** The header of the resulting trace, as JSON and parsed. */
   readonly headerLine: { readonly [field: string]: Json };
   readonly header: TraceHeader;
-  /** How lines that are not JSON are handled. */
+  /** How lines that are not in the log's format are handled. */
   readonly otherLines: 'count' | 'refuse' | 'ignore';
   /** Whether any rule indexes into a line that is an array. */
   readonly takesArrays: boolean;
+  /** How lines become records. Default: each JSON value is one. */
+  readonly layout?: LogLayout;
+  /** Whether any path refers to `#file`. */
+  readonly usesFileName?: boolean;
 }
 
 /**
@@ -54,7 +60,8 @@ export function readMapping(text: string, file: string): Mapping {
   const allTables = Object.entries(tables).map(
     ([name, table]) => [name, readTable(table, fieldText(['tables', name]), fail)] as const,
   );
-  const scope: Scope = { names: known, tables: new Map(allTables), inEach: false, fail };
+  const timeZone = readZoneField(mapping.timeZone, fail);
+  const scope: Scope = { names: known, tables: new Map(allTables), inEach: false, timeZone, fail };
   const names = new Map<string, Template>();
   for (const [name, value] of Object.entries(values)) {
     if (!/^[A-Za-z_]\w*$/.test(name))
@@ -74,7 +81,15 @@ export function readMapping(text: string, file: string): Mapping {
   }
   // A line that is an array is one record if any rule indexes into it, and otherwise a list of records.
   const takesArrays = /"\$(?:"|\[\d)/.test(content);
-  return { file, rules, names, headerLine, header, otherLines, takesArrays };
+  const layout = readLayout(mapping, fail);
+  const usesFileName = content.includes('#file');
+  return { file, rules, names, headerLine, header, otherLines, takesArrays, layout, usesFileName };
+}
+
+function readZoneField(name: string | undefined, fail: Fail): TimeZone | undefined {
+  if (name === undefined) return undefined;
+  const expected = 'expected "UTC", an offset like "+02:00" or a name like "Europe/Paris"';
+  return readTimeZone(name) ?? fail('timeZone', `${expected}, got ${describeValue(name)}.`);
 }
 
 /** The fields of an event, in trace order. */
@@ -128,7 +143,13 @@ function compileRule(rule: RuleFile, every: CommonFields, number: number, scope:
 
 /** Templates and conditions are validated when they are compiled. */
 const unchecked = z.unknown();
-const parts = { template: unchecked, condition: unchecked, value: unchecked, observed: unchecked };
+const parts = {
+  template: unchecked,
+  condition: unchecked,
+  format: unchecked,
+  value: unchecked,
+  observed: unchecked,
+};
 
 const maxDepth = 200;
 
@@ -162,7 +183,17 @@ function isDeeper(json: Json, levels: number): boolean {
 
 const ruleFields = ['when', 'ignore', ...eventFields, 'comment'];
 const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'order'];
-const shapeFields = ['tables', 'let', 'every', 'lines', 'otherLines'];
+const shapeFields = [
+  'format',
+  'decode',
+  'split',
+  'timeZone',
+  'tables',
+  'let',
+  'every',
+  'lines',
+  'otherLines',
+];
 const mappingFields = ['map', ...headerFields, ...shapeFields, 'comment', '$schema'];
 
 /** Formats a path as `rule 3: action`, with rules counted from 1. */

@@ -4,6 +4,7 @@ import { longNumberText } from '../read/exact-numbers.js';
 import { describeValue } from '../read/field-errors.js';
 import { isArray } from '../read/scan-json.js';
 import type { Fail } from './errors.js';
+import { parseTimestamp, type TimeZone } from './timestamp.js';
 
 /** The conversions that a mapping can apply to a value. */
 export const conversions = [
@@ -34,7 +35,7 @@ export class Absent {
 }
 
 /** Converts a value, or returns why it cannot be converted. */
-export function convert(json: Json, as: Conversion): Json | Absent {
+export function convert(json: Json, as: Conversion, zone?: TimeZone): Json | Absent {
   switch (as) {
     case 'int':
       return toInt(json);
@@ -58,9 +59,9 @@ export function convert(json: Json, as: Conversion): Json | Absent {
         ? functionOf(json)
         : new Absent('a function needs an array of [argument, value] pairs, which "each" can build');
     case 'microseconds':
-      return toTime(json, 6);
+      return toTime(json, 6, zone);
     case 'nanoseconds':
-      return toTime(json, 9);
+      return toTime(json, 9, zone);
   }
 }
 
@@ -99,22 +100,9 @@ export function functionOf(pairs: readonly (readonly [Json, Json])[]): Json {
     : (Object.fromEntries(pairs) as Json);
 }
 
-const timestampPattern = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,12}))?(Z|[+-]\d\d:?\d\d)$/;
-
-/**
- * Converts a timestamp with a time zone to an integer since the Unix epoch, with the given number of fractional digits.
- * Extra digits are truncated, which never reverses the order of two times.
- */
-function toTime(json: Json, digits: number): Json | Absent {
-  const invalid = new Absent(`${describeValue(json)} is not a timestamp like "2024-05-01T12:00:00.123456Z"`);
-  const parts = typeof json === 'string' ? timestampPattern.exec(json) : null;
-  if (parts === null) return invalid;
-  const [, date = '', clock = '', fraction = '', zone = ''] = parts;
-  const offset = zone === 'Z' ? zone : `${zone.slice(0, 3)}:${zone.slice(-2)}`;
-  const milliseconds = Date.parse(`${date}T${clock}${offset}`);
-  if (Number.isNaN(milliseconds)) return invalid;
-  const subseconds = BigInt(fraction.padEnd(digits, '0').slice(0, digits));
-  return integer(String(BigInt(milliseconds / 1000) * 10n ** BigInt(digits) + subseconds));
+function toTime(json: Json, digits: number, zone: TimeZone | undefined): Json | Absent {
+  const time = parseTimestamp(typeof json === 'string' ? json : '', digits, zone);
+  return typeof time === 'string' ? new Absent(`${describeValue(json)} ${time}`) : integer(String(time));
 }
 
 function isPair(json: Json): json is readonly [Json, Json] {

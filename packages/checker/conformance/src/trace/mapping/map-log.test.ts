@@ -134,7 +134,11 @@ describe('a log', () => {
 
   it.each([
     ['nothing', [], 'log: the file is empty; expected a log of JSON lines.'],
-    ['no JSON', ['a', 'b'], 'm.json: the mapping produces no events from log: no line is JSON.'],
+    [
+      'no JSON',
+      ['a', 'b'],
+      'm.json: the mapping produces no events from log: no line is JSON. Line 1 looks like plain text; set "format" in the mapping to a regular expression with named groups, such as {"pattern": "^(?<time>\\\\S+) (?<msg>.*)$"}.',
+    ],
     [
       'other lines',
       [{ nam: 'A', level: 1 }],

@@ -1,14 +1,21 @@
 import type { Json } from '@synod/tla';
 import { describeValue } from '../read/field-errors.js';
+import { isArray } from '../read/scan-json.js';
+import { decodeAdvice } from './format-advice.js';
 
 /** A path to a value in a log line: `$.event.conf[0]`, `$["field.with.dots"].a`. */
 export interface FieldPath {
   readonly text: string;
   /** `$` is the line, and `@` is the current element of an `each`. */
   readonly root: '$' | '@';
-  /** Field names and zero-based indices. */
-  readonly steps: readonly (string | number)[];
+  readonly steps: readonly PathStep[];
 }
+
+/** A field name, a zero-based index, or a filter that selects the first element whose field has a value. */
+export type PathStep = string | number | { readonly field: string; readonly equals: string };
+
+/** A JSONPath filter: `[?@.key=='user']`, optionally with parentheses. */
+const filterPattern = /\[\?\(?@\.([\w-]+) *== *(?:'([^']*)'|"([^"\\]*)")\)?\]/y;
 
 const stepPattern = /\.([^.[\]]+)|\[(\d{1,9})\]|\[("(?:[^"\\]|\\.)*")\]|\['([^']*)'\]/y;
 
@@ -16,9 +23,16 @@ const stepPattern = /\.([^.[\]]+)|\[(\d{1,9})\]|\[("(?:[^"\\]|\\.)*")\]|\['([^']
 export function parsePath(text: string): FieldPath | undefined {
   const [root] = text;
   if (root !== '$' && root !== '@') return undefined;
-  const steps: (string | number)[] = [];
+  const steps: PathStep[] = [];
   let offset = 1;
   while (offset < text.length) {
+    filterPattern.lastIndex = offset;
+    const [filter, field = '', single, double = ''] = filterPattern.exec(text) ?? [];
+    if (filter !== undefined) {
+      steps.push({ field, equals: single ?? double });
+      offset += filter.length;
+      continue;
+    }
     stepPattern.lastIndex = offset;
     const found = stepPattern.exec(text);
     if (found === null) return undefined;
@@ -49,8 +63,21 @@ export function valueAt(json: Json, path: FieldPath): Json | undefined {
   return found;
 }
 
-function stepInto(json: Json, key: string | number): Json | undefined {
+/** A copy with another value at a path that exists. */
+export function replaceAt(json: Json, [key, ...rest]: readonly PathStep[], value: Json): Json {
+  if (key === undefined) return value;
+  const old = stepInto(json, key) as Json;
+  const inner = replaceAt(old, rest, value);
+  if (isArray(json)) return json.with(typeof key === 'number' ? key : json.indexOf(old), inner);
+  // Copying the descriptors keeps fields that are not enumerable.
+  const field = { [key as string]: { value: inner, enumerable: true } };
+  return Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(json as object), ...field });
+}
+
+function stepInto(json: Json, key: PathStep): Json | undefined {
   if (typeof json !== 'object' || json === null) return undefined;
+  if (typeof key === 'object')
+    return isArray(json) ? json.find((element) => stepInto(element, key.field) === key.equals) : undefined;
   if (Array.isArray(json)) return typeof key === 'number' ? (json[key] as Json | undefined) : undefined;
   const name = String(key);
   return Object.hasOwn(json, name) ? (json as { readonly [name: string]: Json })[name] : undefined;
@@ -58,15 +85,43 @@ function stepInto(json: Json, key: string | number): Json | undefined {
 
 /** Explains why a path selects nothing: `$.event.msg is missing ($.event has name, nid, state)`. */
 export function describeMissing(json: Json, path: FieldPath): string {
+  const { text, found, next } = deepest(json, path);
+  if (next === undefined) return `${path.text} is missing`;
+  const reason =
+    typeof next === 'object' && isArray(found)
+      ? `${text} has no element whose ${next.field} is ${describeValue(next.equals)}`
+      : `${text} ${description(found)}`;
+  return `${path.text} is missing (${undecodedAdvice(json, path) ?? reason})`;
+}
+
+/** If a path leads into a string that has fields, says how to decode it. */
+export function undecodedAdvice(json: Json, path: FieldPath): string | undefined {
+  const { text, found, next } = deepest(json, path);
+  return next !== undefined && typeof found === 'string' ? decodeAdvice(text, found) : undefined;
+}
+
+/** The longest prefix of a path that selects a value, and the step that fails after it. */
+function deepest(json: Json, path: FieldPath): { text: string; found: Json; next?: PathStep } {
   let found: Json = json;
   let text: string = path.root;
-  for (const key of path.steps) {
-    const next = stepInto(found, key);
-    if (next === undefined) return `${path.text} is missing (${text} ${description(found)})`;
-    found = next;
-    text += typeof key === 'number' ? `[${key}]` : /^\w+$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
+  for (const next of path.steps) {
+    const inner = stepInto(found, next);
+    if (inner === undefined) return { text, found, next };
+    found = inner;
+    text += stepText(next);
   }
-  return `${path.text} is missing`;
+  return { text, found };
+}
+
+function stepText(step: PathStep): string {
+  if (typeof step === 'object') return `[?@.${step.field}=='${step.equals}']`;
+  if (typeof step === 'number') return `[${step}]`;
+  return /^#?\w+$/.test(step) ? `.${step}` : `[${JSON.stringify(step)}]`;
+}
+
+/** Advice for an invalid path that has a wildcard; otherwise empty. */
+export function wildcardAdvice(text: string): string {
+  return text.includes('[*]') ? ' To make an event of each element, put the path with [*] in "split".' : '';
 }
 
 function description(json: Json): string {

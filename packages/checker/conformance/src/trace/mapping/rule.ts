@@ -4,7 +4,7 @@ import { longNumberText } from '../read/exact-numbers.js';
 import { describeValue } from '../read/field-errors.js';
 import { Absent, toText } from './convert.js';
 import { oneLine } from './errors.js';
-import { type FieldPath, parsePath, valueAt } from './path.js';
+import { type FieldPath, parsePath, valueAt, wildcardAdvice } from './path.js';
 import { maxRegexInputLength, readRegex } from './regex.js';
 import type { Template, TemplateContext } from './template.js';
 
@@ -91,7 +91,7 @@ export function readCondition(field: string, json: unknown, fail: (message: stri
   const path = parsePath(field);
   if (path?.root !== '$') {
     const hint = /^[\w.[\]]+$/.test(field) ? `: write "$.${field}"` : ' like $.a.b[0] or $["a.b"]';
-    return fail(`the key of a condition must be a path${hint}.`);
+    return fail(`the key of a condition must be a path${hint}.${wildcardAdvice(field)}`);
   }
   if (Array.isArray(json)) {
     const values = json as readonly unknown[];

@@ -15,6 +15,10 @@ export interface MappingFile {
   readonly init?: unknown;
   readonly hidden?: unknown;
   readonly order?: TraceOrder | undefined;
+  readonly format?: unknown;
+  readonly decode?: { readonly [path: string]: unknown } | undefined;
+  readonly split?: string | undefined;
+  readonly timeZone?: string | undefined;
   readonly tables?: { readonly [name: string]: unknown } | undefined;
   readonly let?: { readonly [name: string]: unknown } | undefined;
   readonly every?: CommonFields | undefined;
@@ -40,6 +44,7 @@ export type CommonFields = { readonly [name in (typeof commonNames)[number]]?: u
 export interface PartSchemas {
   readonly template: z.ZodType;
   readonly condition: z.ZodType;
+  readonly format: z.ZodType;
   readonly value: z.ZodType;
   readonly observed: z.ZodType;
 }
@@ -49,28 +54,8 @@ const comment = z.unknown().optional().describe('A free-form comment. Ignored.')
 
 /** The schema of a mapping file. */
 export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
-  const { template, condition, value, observed } = parts;
+  const { template, value, observed } = parts;
   const common = commonFields(template);
-  const rule = z
-    .strictObject({
-      comment,
-      when: z
-        .record(z.string(), condition, object)
-        .optional()
-        .describe(
-          'Conditions that a line must all satisfy, keyed by path: $.a.b[0], $["a.b"]. Default: matches every line.',
-        ),
-      ignore: z.literal(true, 'must be true').optional().describe('Matching lines produce no event.'),
-      action: template.optional().describe('The name of the action.'),
-      params: template
-        .optional()
-        .describe("The action's parameters: an object keyed by name, or an array of all of them."),
-      ...common,
-    })
-    .meta({
-      id: 'rule',
-      description: 'Maps matching lines to events. The first rule that matches a line applies.',
-    });
   return z
     .strictObject({
       map: z.literal(1, 'must be 1').describe('The format version.'),
@@ -91,6 +76,7 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
         .optional()
         .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
+      ...layoutFields(parts.format),
       tables: z
         .record(z.string(), z.record(z.string(), value, object), object)
         .optional()
@@ -103,20 +89,56 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .describe('Named values, referenced as $<name>. Each may refer to earlier ones.'),
       every: z.strictObject(common, object).optional().describe('Defaults for rules that omit these fields.'),
       lines: z
-        .array(rule, 'must be an array of rules')
+        .array(ruleSchema(parts, common), 'must be an array of rules')
         .min(1, 'must have at least one rule')
         .describe('The rules, in order of precedence.'),
       otherLines: z
         .enum(['count', 'refuse', 'ignore'], 'must be "count", "refuse" or "ignore"')
         .optional()
         .describe(
-          'How to handle lines that are not JSON: count them in a warning (the default), fail, or ignore them.',
+          'How to handle lines that are not in the format: count them in a warning (the default), fail, or ignore them.',
         ),
     })
     .meta({
       title: 'Synod log mapping, version 1',
       description: 'Maps the lines of a log to trace events.',
     });
+}
+
+function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typeof commonFields>) {
+  return z
+    .strictObject({
+      comment,
+      when: z
+        .record(z.string(), condition, object)
+        .optional()
+        .describe(
+          'Conditions that a line must all satisfy, keyed by path: $.a.b[0], $["a.b"]. Default: matches every line.',
+        ),
+      ignore: z.literal(true, 'must be true').optional().describe('Matching lines produce no event.'),
+      action: template.optional().describe('The name of the action.'),
+      params: template
+        .optional()
+        .describe("The action's parameters: an object keyed by name, or an array of all of them."),
+      ...common,
+    })
+    .meta({
+      id: 'rule',
+      description: 'Maps matching lines to events. The first rule that matches a line applies.',
+    });
+}
+
+function layoutFields(format: z.ZodType) {
+  const text = z.string('must be a string').optional();
+  return {
+    format: format.optional().describe('The format of the lines. Default: "json".'),
+    decode: z
+      .record(z.string(), format, object)
+      .optional()
+      .describe('Strings inside a line to parse, in order: their formats, keyed by path.'),
+    split: text.describe('A path with [*] that selects several records in one line.'),
+    timeZone: text.describe('The zone of timestamps that have none: "UTC", "+02:00" or "Europe/Paris".'),
+  };
 }
 
 function commonFields(template: z.ZodType): { readonly [name in keyof CommonFields]-?: z.ZodType } {

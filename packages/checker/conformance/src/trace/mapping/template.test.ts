@@ -208,7 +208,7 @@ describe('a line is rejected if its rule cannot get', () => {
     [
       'a time with a zone',
       { '#from': { '#constant': '2024-05-01T12:00:00' }, as: 'microseconds' },
-      '"2024-05-01T12:00:00" is not a timestamp like',
+      '"2024-05-01T12:00:00" has no time zone (set "timeZone"',
     ],
     [
       'a valid date',

@@ -4,8 +4,9 @@ import { longNumberText } from '../read/exact-numbers.js';
 import { describeValue, fieldStep } from '../read/field-errors.js';
 import { Absent, conversions, convert, functionOf, notTextReason, readConstant, toText } from './convert.js';
 import { type Fail } from './errors.js';
-import { describeMissing, parsePath, valueAt } from './path.js';
+import { describeMissing, parsePath, valueAt, wildcardAdvice } from './path.js';
 import { maxRegexInputLength, readRegex } from './regex.js';
+import type { TimeZone } from './timestamp.js';
 
 /** The values that a template can refer to. */
 export interface TemplateContext {
@@ -25,6 +26,8 @@ export interface Scope {
   readonly tables: ReadonlyMap<string, ValueTable>;
   /** Whether the template is inside an `each`, so that `@` is defined. */
   readonly inEach: boolean;
+  /** The zone of timestamps that have none. */
+  readonly timeZone?: TimeZone | undefined;
   readonly fail: Fail;
 }
 
@@ -166,7 +169,7 @@ function compileText(text: string, where: string, scope: Scope): Template {
 function compilePath(text: string, where: string, scope: Scope): Template {
   const path = parsePath(text);
   if (path === undefined) {
-    const message = `${text} is not a valid path like $.a.b[0] or $["a.b"]. Correct it, or write {"#constant": …} for a literal string.`;
+    const message = `${text} is not a valid path like $.a.b[0] or $["a.b"]. Correct it, or write {"#constant": …} for a literal string.${wildcardAdvice(text)}`;
     return scope.fail(where, message);
   }
   return (context) => {
@@ -296,7 +299,7 @@ function asStep(json: unknown, where: string, scope: Scope): Step {
   const as = conversions.find((name) => name === json);
   if (as === undefined)
     return scope.fail(where, `expected one of ${conversions.join(', ')}, got ${describeValue(json)}.`);
-  return (value) => convert(value, as);
+  return (value) => convert(value, as, scope.timeZone);
 }
 
 function flag(json: unknown, where: string, scope: Scope): true {

@@ -20,6 +20,8 @@ export interface NonJsonLine {
   readonly cut: boolean;
   /** Why it is not JSON, if the cause is recognized. */
   readonly cause: string | undefined;
+  /** The path of the string that could not be decoded, if `text` is only that string. */
+  readonly field?: string;
 }
 
 export type LogItem = LogValue | NonJsonLine;
@@ -179,7 +181,8 @@ export class JsonValueScanner {
   }
 }
 
-function tryParse(text: string): Json | undefined {
+/** Parses JSON without rounding numbers. Returns undefined if it is invalid. */
+export function tryParse(text: string): Json | undefined {
   try {
     return parseExactly(text);
   } catch {
@@ -214,7 +217,7 @@ function nonJsonLine({ text, place }: Line, isEnd: boolean): NonJsonLine {
 }
 
 /** Whether non-JSON text contains a fragment of an object. Prose such as `open "a.txt": no such file` does not. */
-function looksLikeJson(text: string): boolean {
+export function looksLikeJson(text: string): boolean {
   return /\{\s*\\?["']|^[^"]*"\s*:|(?:^|,)\s*"[^"]*"\s*:/m.test(text);
 }
 

@@ -1,0 +1,64 @@
+import type { Json } from '@synod/tla';
+import { namedFormats } from './formats.js';
+
+/** A format that a text appears to be in. */
+interface Guess {
+  readonly description: string;
+  readonly format: keyof typeof namedFormats;
+}
+
+function guessFormat(text: string): Guess {
+  if (namedFormats.json.parse(text).json !== undefined) return { description: 'JSON', format: 'json' };
+  if (/\{\s*"/.test(text) && namedFormats['json-in-text'].parse(text).json !== undefined)
+    return { description: 'JSON with text before or after it', format: 'json-in-text' };
+  if (/^\s*[\w.@-]+=/.test(text) && namedFormats.logfmt.parse(text).json !== undefined)
+    return { description: 'logfmt', format: 'logfmt' };
+  return { description: 'plain text', format: 'text' };
+}
+
+const patternExample = '{"pattern": "^(?<time>\\\\S+) (?<msg>.*)$"}';
+
+/** `looks like logfmt; set "format": "logfmt" in the mapping`. */
+export function formatAdvice(text: string): string {
+  const { description, format } = guessFormat(text);
+  if (format === 'text')
+    return `looks like plain text; set "format" in the mapping to a regular expression with named groups, such as ${patternExample}`;
+  const paths = format === 'json-in-text' ? ', which provides the text as $.#before and $.#after' : '';
+  return `looks like ${description}; set "format": "${format}" in the mapping${paths}`;
+}
+
+/** Whether a line has fields in a format that a mapping can name, unlike a stack trace or a banner. */
+export function isStructured(text: string): boolean {
+  return guessFormat(text).format !== 'text';
+}
+
+/** Whether a line has text around its JSON, which the default format drops. */
+export function hasTextAroundJson(text: string): boolean {
+  return guessFormat(text).format === 'json-in-text';
+}
+
+/** Says how to read the fields inside a string. Undefined if it has none. */
+export function decodeAdvice(path: string, text: string): string | undefined {
+  const { description, format } = guessFormat(text);
+  if (format === 'text') return undefined;
+  return `${path} is a string that contains ${description}; set "decode": {${JSON.stringify(path)}: "${format}"} in the mapping`;
+}
+
+const otlpBatches = [
+  ['resourceSpans', 'scopeSpans', 'spans'],
+  ['resourceLogs', 'scopeLogs', 'logRecords'],
+] as const;
+
+/** If a line is an OTLP batch, the number of its records and the `split` path that selects them. */
+export function otlpBatch(line: Json): { readonly size: number; readonly path: string } | undefined {
+  const fields = otlpBatches.find(([first]) => elementsAt(line, first).length > 0);
+  if (fields === undefined) return undefined;
+  let found: readonly Json[] = [line];
+  for (const field of fields) found = found.flatMap((json) => elementsAt(json, field));
+  return { size: found.length, path: `$${fields.map((field) => `.${field}[*]`).join('')}` };
+}
+
+function elementsAt(json: Json, field: string): readonly Json[] {
+  const value = (json as { readonly [name: string]: Json } | null)?.[field];
+  return Array.isArray(value) ? (value as readonly Json[]) : [];
+}

@@ -1,0 +1,181 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { log, mapped, mapping, rejectionOf, traced } from '../../../test/mapping-log.js';
+import { parseLogfmt } from './logfmt.js';
+import { readMappedLog } from './read-log.js';
+
+/** The values of a template in the records of a log. */
+async function values(fields: object, template: unknown, ...lines: readonly unknown[]): Promise<unknown[]> {
+  const events = await mapped({ ...fields, lines: [{ state: { x: template } }] }, ...lines);
+  return events.map((event) => (event as { state: { x: unknown } }).state.x);
+}
+
+const sat = [{ when: { '$.msg': 'sat' }, action: 'Sit' }, { ignore: true }];
+const spans = '$.resourceSpans[*].scopeSpans[*].spans[*]';
+const attribute = (key: string, stringValue: string): object => ({ key, value: { stringValue } });
+const span = (user: string): object => ({ attributes: [attribute('x', 'y'), attribute('user', user)] });
+const batch = {
+  resourceSpans: [
+    { resource: { id: 1 }, scopeSpans: [{ spans: [span('ann'), span('ben')] }, { spans: [] }] },
+    { resource: { id: 2 }, scopeSpans: [{ spans: [span('cy')] }] },
+  ],
+};
+
+describe('logfmt', () => {
+  it('types only unquoted values, and rounds no number', () => {
+    expect(
+      parseLogfmt(String.raw`INFO a=1 b="1" c=true d=007 e= "f g"="x\"\x41\n" h=a=b n=9007199254740993`),
+    ).toEqual({
+      a: 1,
+      b: '1',
+      c: true,
+      d: '007',
+      e: '',
+      'f g': 'x"A\n',
+      h: 'a=b',
+      n: { '#bigint': '9007199254740993' },
+    });
+  });
+
+  it('reads back any quoted keys and values', () => {
+    const text = fc.string({ unit: 'grapheme-ascii', minLength: 1 });
+    fc.assert(
+      fc.property(fc.array(fc.tuple(text, text), { minLength: 1 }), (pairs) => {
+        const line = pairs.map((pair) => pair.map((part) => JSON.stringify(part)).join('=')).join(' ');
+        expect(parseLogfmt(line)).toEqual(Object.fromEntries(pairs));
+      }),
+      { seed: 1 },
+    );
+  });
+
+  it.each([
+    ['msg="sat', 'unterminated'],
+    ['a=1 msg="sat', 'unterminated'],
+    ['panic: cannot open "a', undefined],
+    ['==== = ====', undefined],
+  ])('rejects %s', (line, result) => expect(parseLogfmt(line)).toBe(result));
+});
+
+describe('records', () => {
+  const prefixed = { pattern: '^\\[(?<pod>\\S+)\\] (?<rest>.*)$' };
+  const bytes = [...new TextEncoder().encode('\u001b[31ma=1\u001b[0m')];
+  it.each<[string, object, unknown, unknown[], unknown[]]>([
+    ['a pattern', { format: prefixed }, ['$.pod', '$.rest'], ['[p] hi\r'], [['p', 'hi']]],
+    [
+      'logfmt after a prefix',
+      { format: prefixed, decode: { '$.rest': 'logfmt' } },
+      '$.rest.a',
+      ['[p] a=1'],
+      [1],
+    ],
+    [
+      'text around JSON',
+      { format: 'json-in-text' },
+      ['$.#before', '$.a', '$.#after'],
+      ['I {x} {"a":"}"} (f:1)'],
+      [['I {x}', '}', '(f:1)']],
+    ],
+    ['a zap line without fields', { format: 'json-in-text' }, '$.#before', ['INFO\tup'], ['INFO\tup']],
+    [
+      'mixed formats',
+      { format: ['json', 'logfmt', 'text'] },
+      { '#from': '$.a', else: '$.#text' },
+      ['{"a":1}', 'a=2', 'hi'],
+      [1, 2, 'hi'],
+    ],
+    [
+      'a journal message as bytes',
+      { decode: { '$.MESSAGE': 'logfmt' } },
+      '$.MESSAGE.a',
+      [{ MESSAGE: bytes }],
+      [1],
+    ],
+    [
+      'strings inside a batch',
+      { split: '$.all[*]', decode: { '$.m': 'json' } },
+      ['$.m.a', '$.#parent.id'],
+      [{ id: 7, all: [{ m: '{"a":1}' }] }],
+      [[1, 7]],
+    ],
+    [
+      'spans',
+      { split: spans },
+      ["$.attributes[?(@.key=='user')].value.stringValue", '$.#parent.#parent.resource.id'],
+      [batch],
+      [
+        ['ann', 1],
+        ['ben', 1],
+        ['cy', 2],
+      ],
+    ],
+    ['the file name', {}, '$.#file', [{ a: 1 }], ['log']],
+  ])('reads %s', async (_, fields, template, lines, expected) => {
+    expect(await values(fields, template, ...lines)).toEqual(expected);
+  });
+
+  it.each<[object, unknown, unknown]>([
+    [{ format: 'logfmt' }, 'msg=sat', 'msg="sa'],
+    [{ format: ['json', 'text'] }, { msg: 'sat' }, '{"msg":"sa'],
+    [{ format: 'json-in-text' }, { msg: 'sat' }, 'a {"msg":"x"} b {"msg":"sat"}'],
+    [{ format: { pattern: '(?<msg>\\w+)' } }, 'sat', 'sat '.repeat(3000)],
+    [{ decode: { '$.log': 'json' } }, { msg: 'sat' }, { log: '{"msg":"sa' }],
+  ])('never ignores a corrupt line with %j', async (fields, good, corrupt) => {
+    const { leftOut } = await traced({ ...fields, otherLines: 'ignore', lines: sat }, good, corrupt);
+    expect(leftOut).toMatchObject([{ count: 1, damaged: 2 }]);
+  });
+
+  it('reads archives first, each with its own name, even if the current file is empty', async () => {
+    const archives = [{ ...log({ msg: 'sat' }, 'oops'), file: 'log.1' }];
+    const { events, leftOut } = await readMappedLog(mapping({ lines: sat }), { ...log(), archives });
+    expect(events.map(({ place }) => place)).toEqual([{ file: 'log.1', line: 1 }]);
+    expect(leftOut).toMatchObject([{ file: 'log.1', lines: [2] }]);
+  });
+});
+
+describe('advice', () => {
+  it.each<[object, unknown, string]>([
+    [{}, 'level=INFO msg=sat', 'looks like logfmt; set "format": "logfmt"'],
+    [{}, 'INFO {"msg":"sat"} (a.py:1)', 'set "format": "json-in-text"'],
+    [{}, 'INFO\tsat\t{"user":"ann"}', '$.#before'],
+    [{}, batch, `set "split": "${spans}"`],
+    [{}, { log: '{"msg":"sat"}\n' }, 'set "decode": {"$.log": "json"}'],
+    [
+      { lines: [{ when: { '$.log.msg': 'sat' }, action: 'A' }] },
+      { log: '{"msg":"sat"}\n' },
+      'set "decode": {"$.log": "json"}',
+    ],
+    [{ lines: [{ action: '$.log.msg' }] }, { log: 'msg=sat' }, 'set "decode": {"$.log": "logfmt"}'],
+    [{ decode: { '$.log': 'json' } }, { log: 'msg=sat' }, 'set "decode": {"$.log": "logfmt"}'],
+    [
+      { format: { pattern: '^(?<n>\\d+)$' } },
+      'sat ann',
+      'no line is matched by the pattern. Line 1: sat ann',
+    ],
+    [{ lines: [{ action: '$.spans[*].name' }] }, {}, 'in "split"'],
+    [{ format: 'logfmr' }, '', 'did you mean logfmt'],
+    [{ format: { pattern: '(.*)' } }, '', 'needs a named group'],
+    [{ timeZone: 'Mars' }, '', 'timeZone: expected "UTC"'],
+  ])('for %j and %j', async (fields, line, advice) => {
+    expect(await rejectionOf(() => traced({ lines: sat, ...fields }, line))).toContain(advice);
+  });
+});
+
+describe('timestamps', () => {
+  const time = { '#from': '$.t', as: 'microseconds' };
+  it.each([
+    ['UTC', '2026-03-02 09:14:01,250', '2026-03-02T09:14:01.250Z'],
+    ['-03:30', '2026/03/02 09:14:01', '2026-03-02T12:44:01Z'],
+    ['Europe/Paris', '2026-03-29T01:59:59', '2026-03-29T00:59:59Z'],
+    ['Europe/Paris', '2026-03-29T03:00:00', '2026-03-29T01:00:00Z'],
+    ['Europe/Paris', '2026-03-02 09:14:01 +0500', '2026-03-02T04:14:01Z'],
+  ])('in %s, %s is %s', async (timeZone, t, utc) => {
+    expect(await values({ timeZone }, time, { t })).toEqual([Date.parse(utc) * 1000]);
+  });
+
+  it.each([
+    ['2026-03-29 02:30:00', 'does not exist'],
+    ['2026-10-25 02:30:00', 'occurs twice'],
+  ])('rejects %s, which %s', async (t, reason) => {
+    expect(await rejectionOf(() => values({ timeZone: 'Europe/Paris' }, time, { t }))).toContain(reason);
+  });
+});

@@ -1,0 +1,116 @@
+import { type Json, JsonScanner } from '@synod/tla';
+import { didYouMean } from '../../spelling.js';
+import { describeValue } from '../read/field-errors.js';
+import { looksLikeJson, tryParse } from '../read/json-values.js';
+import type { Fail } from './errors.js';
+import { parseLogfmt } from './logfmt.js';
+import { maxRegexInputLength, readRegex } from './regex.js';
+
+/** The result of parsing a line, or a string inside one. */
+export type Parsed =
+  | { readonly json: Json }
+  /** `damage` is set if the text is in the format but cannot be read, so it may have been meant as an event. */
+  | { readonly json?: undefined; readonly damage?: string };
+
+/** A way to parse text into a record. */
+export interface LineFormat {
+  /** Completes "this line is not …". */
+  readonly name: string;
+  parse(text: string): Parsed;
+}
+
+/** The formats that a mapping can name. */
+export const formatNames = ['json', 'json-in-text', 'logfmt', 'text'] as const;
+
+export const namedFormats: { readonly [name in (typeof formatNames)[number]]: LineFormat } = {
+  json: {
+    name: 'JSON',
+    parse(text) {
+      const json = tryParse(text);
+      if (typeof json === 'object' && json !== null) return { json };
+      return looksLikeJson(text) ? { damage: 'invalid JSON' } : {};
+    },
+  },
+  'json-in-text': { name: 'JSON in text', parse: parseJsonInText },
+  logfmt: {
+    name: 'logfmt',
+    parse(text) {
+      const json = parseLogfmt(text);
+      if (json === 'unterminated') return { damage: 'unterminated quoted value' };
+      return json === undefined ? {} : { json };
+    },
+  },
+  text: { name: 'text', parse: (text) => ({ json: { '#text': text } }) },
+};
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI colour sequences start with ESC.
+const colourCodes = /\u001b\[[\d;]*m/g; // oxlint-disable-line no-control-regex
+
+/**
+ * Compiles a format: a name, `{"pattern": …}`, or an array of alternatives.
+ *
+ * @throws the error of `fail`
+ */
+export function readFormat(json: unknown, where: string, fail: Fail): LineFormat {
+  const entries: readonly unknown[] = Array.isArray(json) && json.length > 0 ? json : [json];
+  const formats = entries.map((entry) => readAlternative(entry, where, fail));
+  return {
+    name: [...new Set(formats.map(({ name }) => name))].join(' or '),
+    parse(text) {
+      const plain = text.replaceAll(colourCodes, '').replace(/^\ufeff|[\r\n]{1,4}$/g, '');
+      let failure: Parsed = {};
+      for (const format of formats) {
+        // `text` accepts anything, and would hide a corrupt line.
+        if (format === namedFormats.text && 'damage' in failure) break;
+        const parsed = format.parse(plain);
+        if (parsed.json !== undefined) return parsed;
+        if ('damage' in parsed) failure = parsed;
+      }
+      return failure;
+    },
+  };
+}
+
+function readAlternative(json: unknown, where: string, fail: Fail): LineFormat {
+  const name = formatNames.find((candidate) => candidate === json);
+  if (name !== undefined) return namedFormats[name];
+  const { pattern, ...others } = (typeof json === 'object' ? (json ?? {}) : {}) as { pattern?: unknown };
+  if (typeof pattern !== 'string' || Object.keys(others).length > 0) {
+    const advice = typeof json === 'string' ? didYouMean(json, formatNames) : '';
+    const expected = `${formatNames.map((known) => `"${known}"`).join(', ')} or {"pattern": …}`;
+    return fail(where, `expected ${expected}, got ${describeValue(json)}${advice}.`);
+  }
+  const regex = readRegex(pattern);
+  if (typeof regex === 'string') return fail(where, `invalid regular expression: ${regex}.`);
+  if (regex.names.length === 0)
+    return fail(where, 'the pattern needs a named group for each field, such as (?<msg>.*).');
+  return {
+    name: 'matched by the pattern',
+    parse(text) {
+      if (text.length > maxRegexInputLength)
+        return { damage: `longer than ${maxRegexInputLength} characters` };
+      const groups = regex.expression.exec(text)?.groups;
+      if (groups === undefined) return {};
+      // A group that did not participate is undefined.
+      return {
+        json: Object.fromEntries(Object.entries(groups).filter(([, value]) => typeof value === 'string')),
+      };
+    },
+  };
+}
+
+/** Parses the first JSON object with fields, and adds the text around it. A line may also have no object. */
+function parseJsonInText(text: string): Parsed {
+  const start = text.search(/\{\s*"/);
+  if (start < 0) return looksLikeJson(text) ? { damage: 'invalid JSON' } : { json: around(text, '') };
+  const scanned = new JsonScanner().scan(text, start);
+  const json = scanned.type === 'end' ? tryParse(text.slice(start, scanned.at)) : undefined;
+  if (scanned.type !== 'end' || json === undefined) return { damage: 'invalid JSON' };
+  const after = text.slice(scanned.at);
+  if (/\{\s*"/.test(after)) return { damage: 'more than one JSON object' };
+  return { json: { ...(json as object), ...around(text.slice(0, start), after) } };
+}
+
+function around(before: string, after: string): { readonly [field: string]: string } {
+  return { '#before': before.trim(), '#after': after.trim() };
+}

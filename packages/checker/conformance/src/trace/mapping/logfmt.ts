@@ -1,0 +1,51 @@
+import type { Json } from '@synod/tla';
+import { parseExactly } from '../read/exact-numbers.js';
+
+// The npm parsers accept any text, drop escapes and do not tell `1` from `"1"`, so a corrupt line would go unnoticed.
+
+/** A key or a bare word, and optionally a value. Either may be quoted. */
+const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*))?/y;
+
+/**
+ * Parses logfmt, as written by Go's slog and logrus. Unquoted integers and Booleans get their JSON types. Words without
+ * `=` are skipped, and the last value of a repeated key is kept.
+ *
+ * @returns undefined if the text has no key=value pair
+ */
+export function parseLogfmt(text: string): { readonly [key: string]: Json } | 'unterminated' | undefined {
+  const pairs: (readonly [string, Json])[] = [];
+  for (let offset = 0; offset < text.length; offset = token.lastIndex) {
+    token.lastIndex = offset;
+    const [matched = '', key = '', equals, value = ''] = token.exec(text) ?? [];
+    const isStuck = matched === '' || (key === '' && text[token.lastIndex] === '"');
+    if (isStuck) return pairs.length > 0 || text[offset] === '=' ? 'unterminated' : undefined;
+    if (equals !== undefined && key !== '') pairs.push([unquote(key), typed(value)]);
+  }
+  return pairs.length === 0 ? undefined : Object.fromEntries(pairs);
+}
+
+function typed(value: string): Json {
+  return /^(?:0|-?[1-9]\d{0,999}|true|false)$/.test(value) ? parseExactly(value) : unquote(value);
+}
+
+const escapes: { readonly [letter: string]: string } = {
+  a: '\u0007',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+};
+
+/** Reverses Go's `strconv.Quote`. */
+function unquote(text: string): string {
+  if (!text.startsWith('"')) return text;
+  return text
+    .slice(1, -1)
+    .replaceAll(
+      /\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U00(?:10|0[\da-fA-F])[\da-fA-F]{4}|.)/g,
+      (_, code: string) =>
+        code.length > 1 ? String.fromCodePoint(Number.parseInt(code.slice(1), 16)) : (escapes[code] ?? code),
+    );
+}

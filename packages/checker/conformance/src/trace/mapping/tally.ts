@@ -1,0 +1,220 @@
+import { InputError, type Json, type Place } from '@synod/tla';
+import { describeValue, printable } from '../read/field-errors.js';
+import type { LogValue, NonJsonLine } from '../read/json-values.js';
+import type { LeftOut } from '../trace.js';
+import type { Mapping } from './compile.js';
+import { oneLine } from './errors.js';
+import { decodeAdvice, formatAdvice, hasTextAroundJson, isStructured, otlpBatch } from './format-advice.js';
+import { fieldNames, undecodedAdvice } from './path.js';
+import { maxRegexInputLength } from './regex.js';
+import { describeNonMatch, matchRule, type Rule } from './rule.js';
+
+/** A group of skipped lines: their count, and the numbers of the first few. */
+interface LineGroup {
+  readonly reason: string;
+  count: number;
+  readonly lines: number[];
+  damaged?: number;
+}
+
+/** The maximum number of line numbers listed per group. */
+const maxListedLines = 5;
+
+/** Tracks how a mapping handled the lines of one file. */
+export class LogTally {
+  readonly file: string;
+  readonly used: Set<Rule> = new Set();
+  /** The first record that produced no event, and the text of its line. */
+  record: { readonly json: Json; readonly text: string } | undefined;
+  /** The most informative line that could not be read. */
+  unreadable: NonJsonLine | undefined;
+  readonly #mapping: Mapping;
+  readonly #others: LineGroup;
+  readonly #unmatched: LineGroup;
+  readonly #long = group('too long for regular expressions');
+  readonly #batches = group('OTLP batch that is not split');
+  #batchPath = '';
+  /** The example in the warning, which leaves out ignored lines. */
+  #counted: NonJsonLine | undefined;
+
+  constructor(mapping: Mapping, file: string) {
+    this.file = file;
+    this.#mapping = mapping;
+    this.#others = group(`not ${formatName(mapping)}`);
+    this.#unmatched = group(`no matching rule in ${mapping.file}`);
+  }
+
+  /**
+   * Records a line that cannot be read. A truncated last line is tolerated, because its writer may have been stopped.
+   *
+   * @throws InputError if the mapping refuses such lines
+   */
+  other(line: NonJsonLine): void {
+    const { otherLines, file } = this.#mapping;
+    if (otherLines === 'refuse' && !line.cut) {
+      const reason = line.cause === undefined ? '' : ` (${line.cause})`;
+      const message = `this line is ${this.#others.reason}${reason}, and ${file} sets "otherLines" to "refuse". Remove the line from the log, or change that setting${structureAdvice(line)}.`;
+      throw new InputError('json', message, line.place);
+    }
+    this.unreadable = betterExample(this.unreadable, line);
+    // A corrupt line that was meant as an event must not be ignored.
+    if (otherLines === 'ignore' && !line.damaged) return;
+    add(this.#others, line.place);
+    if (line.damaged && line.place.line !== undefined) this.#others.damaged ??= line.place.line;
+    this.#counted = betterExample(this.#counted, line);
+  }
+
+  /** Records a record, and the rule that matches it, if any. */
+  add({ json, place }: LogValue, text: string, rule: Rule | undefined): void {
+    if (rule === undefined) add(this.#unmatched, place);
+    else this.used.add(rule);
+    if (rule?.ignore !== false) this.record ??= { json, text };
+    // A rule produces one event at most, so the other records of a batch would go unchecked.
+    const batch = otlpBatch(json);
+    if (batch === undefined || batch.size < 2) return;
+    add(this.#batches, place);
+    this.#batchPath = batch.path;
+  }
+
+  /** Records a line with a string that is too long for regular expressions. */
+  tooLong(place: Place): void {
+    add(this.#long, place);
+  }
+
+  /** The skipped lines that may have been meant as events. */
+  leftOut(): readonly LeftOut[] {
+    return [this.#others, this.#unmatched, this.#long, this.#batches]
+      .filter(({ count }) => count > 0)
+      .map((lines) => ({ file: this.file, ...lines }));
+  }
+
+  warnings(): readonly string[] {
+    const example = this.#counted === undefined ? '' : describeUnreadable(this.#counted, this.#others.count);
+    const texts: readonly (readonly [LineGroup, string])[] = [
+      [this.#others, `skipped (${this.#others.reason})${example}`],
+      [
+        this.#unmatched,
+        `skipped (${this.#unmatched.reason}); if this is intended, add a final rule {"ignore": true}`,
+      ],
+      [
+        this.#long,
+        `treated as not matching any regular expression, because of a string longer than ${maxRegexInputLength} characters`,
+      ],
+      [
+        this.#batches,
+        `not read in full (an OTLP batch of several records); set "split": "${this.#batchPath}" in the mapping`,
+      ],
+    ];
+    return texts
+      .filter(([{ count }]) => count > 0)
+      .map(([lines, text]) => `${this.file}: ${linesText(lines)} ${text}`);
+  }
+}
+
+/**
+ * Returns the warnings for a log that has been read to its end.
+ *
+ * @param tallies one for each file of the log; the last is the current file
+ * @throws InputError if no line is an event
+ */
+export function finishLog(mapping: Mapping, tallies: readonly LogTally[]): readonly string[] {
+  const { file } = tallies.at(-1) as LogTally;
+  const rules = mapping.rules.filter((rule) => !rule.ignore);
+  const unused = rules.filter((rule) => !tallies.some(({ used }) => used.has(rule)));
+  if (unused.length === rules.length) {
+    const first = tallies.find(({ record, unreadable }) => (record ?? unreadable) !== undefined);
+    if (first === undefined) {
+      const expected = mapping.layout?.format === undefined ? 'JSON lines' : 'events';
+      throw new InputError('empty', `the file is empty; expected a log of ${expected}.`, { file });
+    }
+    const message = `the mapping produces no events from ${first.file}: ${whyNoEvents(mapping, first)}.`;
+    throw new InputError('mapping-fits-nothing', oneLine(message), { file: mapping.file });
+  }
+  const warnings = tallies.flatMap((tally) => tally.warnings());
+  if (unused.length === 0) return warnings;
+  return [
+    ...warnings,
+    `${file}: no line matches ${unused.map(({ title }) => title).join(', ')} of ${mapping.file}`,
+  ];
+}
+
+/** Explains why no line is an event, by comparing the first line with the first rule. */
+function whyNoEvents(mapping: Mapping, { record, unreadable }: LogTally): string {
+  if (record === undefined) return whyUnreadable(mapping, unreadable as NonJsonLine);
+  const { json, text } = record;
+  const has =
+    typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
+  const rule = mapping.rules.find(({ ignore }) => !ignore);
+  const match = rule && matchRule(rule, json);
+  const failed = match?.type === 'not' ? match.condition : undefined;
+  const reason =
+    rule && failed ? describeNonMatch(rule, failed, json) : 'an earlier "ignore" rule matches it';
+  const batch = otlpBatch(json);
+  const dropsText = mapping.layout?.format === undefined && hasTextAroundJson(text);
+  const hint = dropsText ? `The line ${formatAdvice(text)}` : nestedAdvice(json);
+  const advice =
+    (failed && undecodedAdvice(json, failed.path)) ??
+    (batch && `The line looks like an OTLP batch; set "split": "${batch.path}" in the mapping`) ??
+    `Check the paths and values in "when"${hint === undefined ? '' : `. ${hint}`}`;
+  return `its first line ${has}; ${reason}. ${advice}`;
+}
+
+/** Says how to decode the first field that is a string with fields of its own. */
+function nestedAdvice(json: Json): string | undefined {
+  const strings = Object.entries(json ?? {}).filter(
+    ([name, value]) => /^\w+$/.test(name) && typeof value === 'string',
+  );
+  return strings.map(([name, value]) => decodeAdvice(`$.${name}`, value as string)).find(Boolean);
+}
+
+function whyUnreadable(mapping: Mapping, line: NonJsonLine): string {
+  const { text, field, cause, place } = line;
+  if (field !== undefined)
+    return `${cause} in line ${place.line}: ${decodeAdvice(field, text) ?? printable(text)}`;
+  const isDefault = mapping.layout?.format === undefined;
+  const detail =
+    isStructured(text) || (isDefault && !line.damaged)
+      ? ` ${formatAdvice(text)}`
+      : `: ${cause ?? printable(text.trim())}`;
+  return `no line is ${formatName(mapping)}. Line ${place.line}${detail}`;
+}
+
+function formatName({ layout }: Mapping): string {
+  return layout?.format?.name ?? 'JSON';
+}
+
+/** Prefers the first line that has a known cause or a known format. */
+function betterExample(known: NonJsonLine | undefined, line: NonJsonLine): NonJsonLine {
+  return known === undefined || (!isInformative(known) && isInformative(line)) ? line : known;
+}
+
+function isInformative({ cause, text }: NonJsonLine): boolean {
+  return cause !== undefined || isStructured(text);
+}
+
+function structureAdvice({ text, field }: NonJsonLine): string {
+  if (!isStructured(text)) return '';
+  return field === undefined ? `. It ${formatAdvice(text)}` : `. ${decodeAdvice(field, text)}`;
+}
+
+function group(reason: string): LineGroup {
+  return { reason, count: 0, lines: [] };
+}
+
+function add(to: LineGroup, { line }: Place): void {
+  to.count += 1;
+  if (to.lines.length < maxListedLines && line !== undefined) to.lines.push(line);
+}
+
+/** `7 lines (17, 18, 20, 21, 30, …) were`. */
+function linesText({ count, lines: named }: LineGroup): string {
+  if (count === 1) return `line ${named[0]} was`;
+  return `${count} lines (${named.join(', ')}${count > named.length ? ', …' : ''}) were`;
+}
+
+/** `; line 17: panic: oh`: why the line cannot be read, or else its start. A single line's number is not repeated. */
+function describeUnreadable(line: NonJsonLine, count: number): string {
+  const { place, cause, text, cut } = line;
+  const reason = cut ? 'truncated by an incomplete write' : (cause ?? printable(text.trim()));
+  return `${count === 1 ? '' : `; line ${place.line}`}: ${reason}${structureAdvice(line)}`;
+}
