@@ -1,5 +1,5 @@
 // `pnpm trials` runs the checks that are too long for CI. Each run draws new seeds, and each trial prints the command
-// that repeats it. Exit code 1 if a trial fails, 2 if one is inconclusive.
+// that repeats it. Exit code 1 if a trial fails, 2 if one is inconclusive or was skipped.
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
@@ -17,6 +17,7 @@ const usage = `npm run trials [-- [--list] [--seed N] [name...]]
 /** Randomized trials get their seed on the command line, so that the command alone repeats them. */
 const rows = (seed) => {
   const synod = './synod';
+  const interop = 'node tools/dev/bench/dist/interop/main.js';
   return [
     ['faults', 'node tools/dev/setup/faults.mjs'],
     ['properties', `SYNOD_SEED=${seed} SYNOD_RUNS=20 npm run test:all`],
@@ -34,6 +35,9 @@ const rows = (seed) => {
     ],
     ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
     ['ledger', `${synod} ledger --crash-test --every-value`],
+    ['import from etcd', `${interop} etcd-import`],
+    ['Kubernetes', `${interop} kubernetes`],
+    ['Kubernetes, moved from etcd', `${interop} kubernetes-migration`],
     ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
     [
       'drive Python',
@@ -67,6 +71,7 @@ const rows = (seed) => {
 const verdicts = new Map([
   [0, 'passed'],
   [2, 'inconclusive'],
+  [77, 'skipped'],
 ]);
 
 process.exitCode = main();

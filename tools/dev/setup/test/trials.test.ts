@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { repositoryFiles } from './repository-files.js';
 
 const script = resolve(import.meta.dirname, '../trials.mjs');
@@ -21,6 +23,17 @@ it('an unknown name, option or seed is rejected in one line', () => {
     expect({ status, stdout }, args.join(' ')).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^synod: [^\n]+\n$/);
   }
+});
+
+it('a trial whose program is missing is reported as skipped, and does not pass', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-path-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  symlinkSync(process.execPath, join(folder, 'node'));
+  const env = { PATH: folder };
+  const { status, stdout } = spawnSync(process.execPath, [script, 'from etcd'], { encoding: 'utf8', env });
+  expect(stdout).toContain('skipped: etcd is not on PATH');
+  expect(stdout).toMatch(/^import from etcd +skipped /m);
+  expect(status).toBe(2);
 });
 
 // Vitest passes if at least one of its filters matches.
