@@ -20,6 +20,7 @@ export {
 } from './coverage/suite.js';
 export { missedThresholds, type Thresholds } from './coverage/thresholds.js';
 export type { Adapter, Awaitable, StepCall } from './drive/adapter.js';
+export { assertConforms } from './drive/assert-conforms.js';
 export { type DriveOptions, driveBehaviours } from './drive/drive.js';
 export type { ConversationOptions } from './drive/line-protocol.js';
 export { type ProcessAdapter, processAdapter } from './drive/process-adapter.js';
@@ -44,7 +45,13 @@ export {
   type SpecificationSource,
   type SpecModelOptions,
 } from './model/open-specification.js';
-export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model/vocabulary.js';
+export type {
+  ActionName,
+  AnyVocabulary,
+  Observed,
+  ObservedState,
+  Vocabulary,
+} from './model/vocabulary.js';
 export type * from './state-values.js';
 export { explainTrace } from './trace/explain/explain.js';
 export type { ExplainGuards, Guards } from './trace/explain/mismatch.js';

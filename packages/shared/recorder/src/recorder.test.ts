@@ -60,8 +60,10 @@ describe('a recorder', () => {
     for (const event of [{}, { meta: 1 }, { params: {} }, { state: {}, derived: {} }]) {
       expect(() => a.record(event)).toThrow(emptyEvent);
     }
-    expect(() => a.record({ action: 'A', meta: 1n })).toThrow(
-      /cannot serialize the event as JSON: .*BigInt/u,
+    const cyclic: unknown[] = [];
+    cyclic.push(cyclic);
+    expect(() => a.record({ action: 'A', meta: cyclic })).toThrow(
+      /cannot serialize the event as JSON: .*circular/u,
     );
     for (const clock of [{ b: -1 }, { b: 0.5 }, { b: '1' }, { '': 1 }, JSON.parse('{"__proto__":1}'), [1]]) {
       expect(() => a.receive(clock as never)).toThrow(/invalid vector clock/u);

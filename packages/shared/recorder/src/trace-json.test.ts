@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { recorder } from './recorder.js';
 
-it('records Sets and Maps by content, at any depth', () => {
+it('records Sets, Maps and bigints by content, at any depth', () => {
   let text = '';
   const sink = { write: (lines: string): void => void (text += lines), close: (): void => {} };
   const trace = recorder({
@@ -10,7 +10,7 @@ it('records Sets and Maps by content, at any depth', () => {
     sink,
   });
   trace.record({
-    params: [new Set()],
+    params: [new Set(), 7n, new Set([-(2n ** 64n)])],
     state: new Map<string, unknown>([
       ['named', new Map([['ann', new Set([1])]])],
       ['numbered', [new Map([[1, 'a']])]],
@@ -25,7 +25,7 @@ it('records Sets and Maps by content, at any depth', () => {
     .map((line): unknown => JSON.parse(line));
   expect(header).toMatchObject({ constants: { User: { '#set': ['ann'] } } });
   expect(event).toMatchObject({
-    params: [{ '#set': [] }],
+    params: [{ '#set': [] }, 7, { '#set': [{ '#bigint': '-18446744073709551616' }] }],
     state: {
       named: { ann: { '#set': [1] } },
       numbered: [{ '#map': [[1, 'a']] }],

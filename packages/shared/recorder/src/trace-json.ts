@@ -1,11 +1,18 @@
-/** `JSON.stringify`, with each Set and Map written in the trace format instead of as `{}`. */
+/** `JSON.stringify`, with each Set, Map and bigint written in the trace format. */
 export function traceJson(value: object): string {
-  const text = JSON.stringify(value);
   // A replacer slows down serialization, and most events do not need one.
-  return text.includes('{}') ? JSON.stringify(value, replaceCollection) : text;
+  try {
+    const text = JSON.stringify(value);
+    if (!text.includes('{}')) return text;
+  } catch {
+    // The value has a bigint. Any other error is thrown again below.
+  }
+  return JSON.stringify(value, encodeNative);
 }
 
-function replaceCollection(_: string, value: unknown): unknown {
+function encodeNative(_: string, value: unknown): unknown {
+  if (typeof value === 'bigint')
+    return Number.isSafeInteger(Number(value)) ? Number(value) : { '#bigint': String(value) };
   // Unlike instanceof, the tag also identifies collections from another realm, such as a test runner's sandbox.
   const tag = Object.prototype.toString.call(value);
   if (tag === '[object Set]') return { '#set': [...(value as Set<unknown>)] };

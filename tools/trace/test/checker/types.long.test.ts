@@ -23,6 +23,17 @@ describe('synod types', () => {
     readonly Phase2b: { readonly a: 'a1' | 'a2' | 'a3' };
   };
   readonly variables: 'maxBal' | 'maxVBal' | 'maxVal' | 'msgs';
+  readonly state: {
+    readonly maxBal: Readonly<Record<'a1' | 'a2' | 'a3', -1 | 0 | 1>>;
+    readonly maxVBal: Readonly<Record<'a1' | 'a2' | 'a3', -1 | 0 | 1>>;
+    readonly maxVal: Readonly<Record<'a1' | 'a2' | 'a3', 'None' | 'v1' | 'v2'>>;
+    readonly msgs: ReadonlySet<${[
+      "{ readonly acc: 'a1' | 'a2' | 'a3'; readonly bal: 0 | 1; readonly mbal: -1 | 0; readonly mval: 'None' | 'v1' | 'v2'; readonly type: '1b' }",
+      "{ readonly acc: 'a1' | 'a2' | 'a3'; readonly bal: 0 | 1; readonly type: '2b'; readonly val: 'v1' | 'v2' }",
+      "{ readonly bal: 0 | 1; readonly type: '1a' }",
+      "{ readonly bal: 0 | 1; readonly type: '2a'; readonly val: 'v1' | 'v2' }",
+    ].join(' | ')}>;
+  };
 }
 `,
     );

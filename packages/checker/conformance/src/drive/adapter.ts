@@ -1,4 +1,4 @@
-import type { ActionName, AnyVocabulary, Observed, Vocabulary } from '../model/vocabulary.js';
+import type { ActionName, AnyVocabulary, Observed, ObservedState, Vocabulary } from '../model/vocabulary.js';
 
 /** A value, or a promise of one. */
 export type Awaitable<T> = T | Promise<T>;
@@ -14,6 +14,28 @@ export type StepCall<V extends Vocabulary> = {
   ];
 }[ActionName<V>];
 
+/** The signature of `Adapter.step`. An implementation takes its parameter types from it, so `action` narrows `params`. */
+interface NarrowingStep<V extends Vocabulary> {
+  step(...call: StepCall<V>): Awaitable<boolean | void>;
+}
+
+/**
+ * Lets an implementation of `step` omit trailing parameters, which TypeScript rejects if the rest parameter is a union
+ * of tuples. Overloads with different type parameters give no contextual type, so `NarrowingStep` still provides it.
+ */
+interface ShorterStep<V extends Vocabulary> {
+  /** Makes a call resolve to the signature of `NarrowingStep`. */
+  step(...call: unknown[]): Awaitable<boolean | void>;
+  /** Checks the parameter types that an implementation declares. */
+  step<_>(
+    action: ActionName<V>,
+    params: V['actions'][ActionName<V>],
+    expected: Required<Observed<V>> | undefined,
+  ): Awaitable<boolean | void>;
+  /** `Parameters` and `bind` use the last overload. */
+  step<Call extends StepCall<V>>(...call: Call): Awaitable<boolean | void>;
+}
+
 /**
  * Connects an implementation to a specification for model-based testing: it performs steps and reports the resulting
  * state. Nothing else is needed to run generated behaviours.
@@ -26,9 +48,9 @@ export interface Adapter<V extends Vocabulary = AnyVocabulary> {
   /**
    * Performs one step of an action. Returns `false` if the implementation rejects the step and leaves its state
    * unchanged. It is also called for steps that the specification disables, with `expected` undefined, and must reject
-   * those.
+   * those. Write it as `step(action, params)` or `step(action, params, expected)`.
    */
-  step(...call: StepCall<V>): Awaitable<boolean | void>;
-  /** Returns the current values of all or some variables, as in the `state` of a trace's event. */
-  observe(): Awaitable<Observed<V>>;
+  step: NarrowingStep<V>['step'] | ShorterStep<V>['step'];
+  /** Returns the current values of all or some variables. A Set or Map is compared by its entire contents. */
+  observe(): Awaitable<ObservedState<V>>;
 }

@@ -103,8 +103,10 @@ describe('driveBehaviours throws a one-line error', () => {
     const cyclic: unknown[] = [];
     cyclic.push(cyclic);
     expect(await errorFor(undefined)).toMatch(/^observe\(\) is undefined: the adapter must return JSON/);
-    expect(await errorFor({ sent: new Set([1]) })).toMatch(/^observe\(\)\.sent is a Set: /);
-    expect(await errorFor({ sent: 1n })).toMatch(/^observe\(\)\.sent is a bigint: /);
+    expect(await errorFor({ sent: new Date(0) })).toMatch(/^observe\(\)\.sent is a Date: /);
+    expect(await errorFor({ sent: new Map([['a', undefined]]) })).toMatch(
+      /^observe\(\)\.sent\.a is undefined: /,
+    );
     expect(await errorFor([1])).toMatch(/^observe\(\) must return an object/);
     expect(await errorFor({ sent: cyclic })).toContain('is nested more than 500 levels deep');
     expect(await errorFor({ sant: 1 })).toMatch(

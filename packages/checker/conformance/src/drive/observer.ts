@@ -1,5 +1,6 @@
 import { InputError, type Json } from '@synod/tla';
 import type { JsonValues } from '../behaviour/to-trace.js';
+import { encodeNative, isMap, observationWithExactMaps } from '../trace/native-values.js';
 import { exactChecks, hasWildcard } from '../trace/pattern/empty-objects.js';
 import { differences, matches, type Pattern } from '../trace/pattern/pattern.js';
 import { readPattern } from '../trace/pattern/read.js';
@@ -44,15 +45,17 @@ export function createObserver(space: StateSpace): Observer {
       }
     },
     read(observed) {
-      const json = copyJson(observed, 'observe()');
+      const maps: string[] = [];
+      const json = copyJson(observed, 'observe()', maps);
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {
         const message = 'observe() must return an object with the values of some or all variables.';
         throw new InputError('observe', message);
       }
-      const name = JSON.stringify(json);
+      // A Map has the same JSON as an object, but is compared in full.
+      const name = JSON.stringify([json, maps]);
       const cached = cache.get(name);
       if (cached !== undefined) return cached;
-      const observation = readObservation(binder, json as JsonValues);
+      const observation = readObservation(binder, json as JsonValues, observed);
       for (const variable of Object.keys(json)) variables.add(variable);
       if (cache.size >= maxCacheSize) cache.clear();
       cache.set(name, observation);
@@ -61,13 +64,16 @@ export function createObserver(space: StateSpace): Observer {
   };
 }
 
-function readObservation(binder: Binder, json: JsonValues): Observation {
-  const patterns = Object.entries(json).map(
+function readObservation(binder: Binder, json: JsonValues, source: unknown): Observation {
+  const partial = Object.entries(json).map(
     ([name, value]) => [name, readPattern(value, `observe().${name}`, {})] as const,
   );
-  const checks = binder.observation(new Map(patterns), {}, 'observe()');
+  const patterns = observationWithExactMaps(new Map(partial), source);
+  const checks = binder.observation(patterns, {}, 'observe()');
   const text = (): string =>
-    JSON.stringify(patterns.map(([name, pattern]) => [name, canonicalize(pattern)]).toSorted(compareJson));
+    JSON.stringify(
+      Array.from(patterns, ([name, pattern]) => [name, canonicalize(pattern)]).toSorted(compareJson),
+    );
   return { json, checks, text };
 }
 
@@ -89,30 +95,35 @@ function compareJson(a: Json, b: Json): number {
 const maxDepth = 500;
 
 /**
- * Deep-copies an observation, so that later mutation cannot affect it.
+ * Deep-copies an observation into the trace format, so that later mutation cannot affect it.
  *
  * @param field its path, for messages: `observe().votes`
- * @throws InputError for a non-JSON value such as a Map, which would otherwise appear empty
+ * @param maps receives the path of each Map
+ * @throws InputError for a value such as a Date, which would otherwise appear empty
  */
-function copyJson(value: unknown, field: string, depth = 0): Json {
+function copyJson(source: unknown, field: string, maps: string[], depth = 0): Json {
+  if (isMap(source)) maps.push(field);
+  const value = encodeNative(source);
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
   if (typeof value === 'number') return value;
   if (depth > maxDepth) throw invalidObservation(field, `is nested more than ${maxDepth} levels deep`);
-  if (Array.isArray(value)) return value.map((element, i) => copyJson(element, `${field}[${i}]`, depth + 1));
+  if (Array.isArray(value))
+    return value.map((element, i) => copyJson(element, `${field}[${i}]`, maps, depth + 1));
   if (typeof value !== 'object')
-    throw invalidObservation(field, `is ${typeof value === 'bigint' ? 'a' : ''} ${typeof value}`);
+    throw invalidObservation(field, value === undefined ? 'is undefined' : `is a ${typeof value}`);
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
     throw invalidObservation(field, `is a ${value.constructor.name}`);
   }
-  const fields = Object.entries(value).filter(([, inner]) => inner !== undefined);
+  // An undefined field is not observed, but a Map is compared in full.
+  const fields = Object.entries(value).filter(([, inner]) => inner !== undefined || isMap(source));
   return Object.fromEntries(
-    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, depth + 1)]),
+    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, maps, depth + 1)]),
   );
 }
 
 function invalidObservation(field: string, what: string): InputError {
-  const message = `${field} ${what.replaceAll(/ +/g, ' ')}: the adapter must return JSON in the trace format (docs/trace-format.md), such as {"#set":[1,2]} for a set.`;
+  const message = `${field} ${what}: the adapter must return JSON values, Sets, Maps or bigints (docs/model-based-testing.md).`;
   return new InputError('observe', message);
 }
 

@@ -17,7 +17,7 @@ function shop(
     reset() {
       state = { packed: new Set(), stamped: new Set(), sent: new Set() };
     },
-    step(...[action, params]) {
+    step(action, params) {
       const done = bug(state, action, params);
       if (done !== undefined) return done;
       const { p } = params;
@@ -183,7 +183,7 @@ it('an adapter with unknown variables, parameters or actions does not compile', 
     ...shop(),
     // @ts-expect-error: there is no variable lost
     observe: () => ({ lost: 1 }),
-    step: (...[action, params]) => {
+    step: (action, params) => {
       // @ts-expect-error: Pack has no parameter q
       if (action === 'Pack') return params.q === '';
       // @ts-expect-error: there is no such action

@@ -1,13 +1,12 @@
 import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
 import type { Adapter } from '../drive/adapter.js';
+import { formatDriveFailure } from '../drive/assert-conforms.js';
 import { driveBehaviours } from '../drive/drive.js';
-import type { DriveFailure } from '../drive/report.js';
 import type { FileReference } from '../model/files.js';
 import type { Model } from '../model/model.js';
 import { specModel } from '../model/open-specification.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
-import { divergenceText } from '../trace/text/divergence.js';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
 import { type ModelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { defaultReport, runProperty } from './versions.js';
@@ -43,9 +42,14 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
   return runProperty(property, parameters, async (details) => {
     const { errorInstance: cause } = details;
     if (cause instanceof InputError) throw cause;
-    if (details.failed) throw new Error(await formatRunFailure(details), { cause });
+    // The message includes the report, and a test runner would print it again as the cause.
+    if (details.failed)
+      throw new Error(await formatRunFailure(details), cause instanceof Divergence ? {} : { cause });
   });
 }
+
+/** The implementation diverged from the specification. */
+class Divergence extends Error {}
 
 /** Omits fast-check's own options. */
 function drivenOptions({ minLength, maxLength, size, refusals }: DrivenOptions): DrivenOptions {
@@ -101,12 +105,6 @@ export function driven<V extends Vocabulary = AnyVocabulary>(
       throw new InputError('no-behaviour', message);
     }
     const { failure } = await driveBehaviours(model, adapter, [behaviour], { refusals, shrink: false });
-    if (failure !== undefined) throw new Error(formatDriveFailure(failure));
+    if (failure !== undefined) throw new Divergence(formatDriveFailure(failure));
   });
-}
-
-/** The cause of a failure, and the point at which the run diverges from the specification. */
-function formatDriveFailure({ message, report, thrown }: DriveFailure): string {
-  const divergence = report === undefined ? undefined : divergenceText(report);
-  return [message, divergence, thrown].filter((text) => text !== undefined).join('\n\n');
 }

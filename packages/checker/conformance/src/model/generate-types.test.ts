@@ -30,6 +30,9 @@ describe('generateTypes', () => {
     readonly Add: { readonly by: 1 | 2 };
   };
   readonly variables: 'n';
+  readonly state: {
+    readonly n: 0 | 1 | 2 | 3 | 4;
+  };
 }
 `,
     );

@@ -1,19 +1,18 @@
 import type { StateGraph } from '@synod/spec';
-import { type Json, toJson } from '@synod/tla';
-import type { ActionVocabulary } from '../trace/space/state-space.js';
+import { type Json, type TlaValue, toJson } from '@synod/tla';
+import type { ActionVocabulary, StateSpace } from '../trace/space/state-space.js';
 import type { Model } from './model.js';
+import { addValue, emptyShape, shapeType } from './state-types.js';
+import { literal, primitiveType, propertyName } from './type-text.js';
 
 /** The package from which generated code imports the Json type. */
 const packageName = '@synod/conformance';
-
-/** A parameter with more distinct values than this gets primitive types instead of literals. */
-const maxLiterals = 20;
 
 const emptyObjectType = 'Readonly<Record<string, never>>';
 
 /**
  * Generates a TypeScript interface for a model's actions, parameters and variables, to use as the type argument of
- * `openSpecification`. A parameter with few values in the graph gets a union of literal types.
+ * `Adapter` and `openSpecification`. The types describe the values in the model's graph, as literals if there are few.
  *
  * @param name the interface's name
  * @returns the text of a TypeScript file
@@ -29,8 +28,10 @@ export function generateTypes(model: Pick<Model, 'space' | 'graph'>, name: strin
       return `    readonly ${propertyName(action)}: ${parametersType(graph, action, vocabulary)};\n`;
     });
   const variables = space.variables.map(literal).join(' | ') || 'never';
-  const body = `export interface ${name} {\n  readonly actions: {\n${actions.join('')}  };\n  readonly variables: ${variables};\n}\n`;
-  const json = /\bJson\b/.test(body) ? `import type { Json } from '${packageName}';\n\n` : '';
+  const body = `export interface ${name} {\n  readonly actions: {\n${actions.join('')}  };\n  readonly variables: ${variables};\n  readonly state: {\n${stateFields(space, graph.size)}  };\n}\n`;
+  const json = actions.some((action) => /: Json\b/.test(action))
+    ? `import type { Json } from '${packageName}';\n\n`
+    : '';
   return `${json}${body}`;
 }
 
@@ -49,24 +50,27 @@ function parametersType(graph: StateGraph, action: string, { formals, arity }: A
 }
 
 function typeOf(values: readonly Json[]): string {
-  const types = new Set(values.map((value) => typeof value));
-  if (types.size === 0 || [...types].some((type) => type === 'object')) return 'Json';
-  const literals = new Set(
-    values.map((value) => (typeof value === 'string' ? literal(value) : JSON.stringify(value))),
-  );
-  return [...(literals.size <= maxLiterals ? literals : types)].toSorted(compareLiterals).join(' | ');
+  return values.length === 0 || values.some((value) => typeof value === 'object')
+    ? 'Json'
+    : primitiveType(values);
 }
 
-/** Sorts numbers numerically, and everything else lexicographically. */
-function compareLiterals(left: string, right: string): number {
-  const difference = Number(left) - Number(right);
-  return Number.isNaN(difference) ? (left < right ? -1 : 1) : difference;
-}
-
-function propertyName(name: string): string {
-  return /^[A-Za-z_$][\w$]*$/.test(name) ? name : literal(name);
-}
-
-function literal(text: string): string {
-  return `'${JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
+/** Infers the type of each variable from its values in all states. */
+function stateFields(space: StateSpace, states: number): string {
+  // States share most of their values, so each object is visited only once.
+  const columns = space.variables.map((name) => ({ name, shape: emptyShape(), seen: new WeakSet() }));
+  for (let state = 0; state < states; state++) {
+    const values = space.values(state);
+    for (const [i, { shape, seen }] of columns.entries()) {
+      const value = values[i] as TlaValue;
+      if (typeof value === 'object') {
+        if (seen.has(value)) continue;
+        seen.add(value);
+      }
+      addValue(shape, toJson(value));
+    }
+  }
+  return columns
+    .map(({ name, shape }) => `    readonly ${propertyName(name)}: ${shapeType([shape])};\n`)
+    .join('');
 }

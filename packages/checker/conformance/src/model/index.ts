@@ -19,4 +19,10 @@ export {
   /** @deprecated Use `openSpecification` with `spec`. */
   specModel,
 } from './open-specification.js';
-export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './vocabulary.js';
+export type {
+  ActionName,
+  AnyVocabulary,
+  Observed,
+  ObservedState,
+  Vocabulary,
+} from './vocabulary.js';

@@ -1,10 +1,81 @@
 import type { Vocabulary } from '@synod/spec';
 import type { Json } from '@synod/tla';
+import type { TraceValue } from '../trace/native-values.js';
 
 export type { AnyVocabulary, Vocabulary } from '@synod/spec';
 
 /** The name of an action. */
 export type ActionName<V extends Vocabulary> = keyof V['actions'] & string;
 
-/** The values of all or some variables. An object constrains only the keys that it has (docs/trace-format.md). */
-export type Observed<V extends Vocabulary> = { readonly [variable in V['variables']]?: Json };
+/** The type that `synod types` generated for a variable; `unknown` if the vocabulary has no `state`. */
+type VariableType<V, Name> = V extends { readonly state: infer State }
+  ? Name extends keyof State
+    ? State[Name]
+    : unknown
+  : unknown;
+
+/**
+ * The values of all or some variables, in the trace format. An object constrains only the keys that it has
+ * (docs/trace-format.md).
+ */
+export type Observed<V extends Vocabulary> = {
+  readonly [Name in V['variables']]?: Encoded<VariableType<V, Name>>;
+};
+
+/** The values of all or some variables, as a program has them: with Sets, Maps and bigints, or in the trace format. */
+export type ObservedState<V extends Vocabulary> =
+  | { readonly [Name in V['variables']]?: Observable<VariableType<V, Name>> }
+  | Observed<V>;
+
+/** A generated type in the trace format. */
+type Encoded<T> = unknown extends T
+  ? Json
+  : T extends bigint
+    ? { readonly '#bigint': string }
+    : T extends ReadonlySet<infer Element>
+      ? { readonly '#set': readonly Encoded<Element>[] }
+      : T extends ReadonlyMap<infer Key, infer Value>
+        ? { readonly '#map': readonly (readonly [Encoded<Key>, Encoded<Value>])[] }
+        : { readonly [Key in keyof T]: Encoded<T[Key]> };
+
+/**
+ * Every way to write a value of a generated type. Literals are widened, because a program has a `Set<string>` where
+ * the model has two names. The test compares the values themselves.
+ */
+type Observable<T> = unknown extends T
+  ? TraceValue
+  : T extends string
+    ? string
+    : T extends boolean
+      ? boolean
+      : T extends number | bigint
+        ? number | bigint | { readonly '#bigint': string }
+        : T extends object
+          ? ObservableCollection<T>
+          : never;
+
+type ObservableCollection<T> =
+  T extends ReadonlySet<infer Element>
+    ? ObservableSet<Observable<Element>>
+    : T extends ReadonlyMap<infer Key, infer Value>
+      ? ObservableFunction<Key, Value>
+      : T extends readonly unknown[]
+        ?
+            | ObservableSequence<{ readonly [Index in keyof T]: Observable<T[Index]> }>
+            | ObservableFunction<number, T[number]>
+        :
+            | { readonly [Key in keyof T]?: Observable<T[Key]> | undefined }
+            | ObservableFunction<string, T[keyof T]>;
+
+type ObservableSet<Element> =
+  | ReadonlySet<Element>
+  | { readonly '#set': readonly Element[] }
+  | { readonly '#contains': readonly Element[] };
+
+type ObservableSequence<Elements> = Elements | { readonly '#tup': Elements };
+
+type ObservableFunction<Key, Value> =
+  | ReadonlyMap<Observable<Key>, Observable<Value>>
+  | { readonly '#map': readonly (readonly [Observable<Key>, Observable<Value>])[] }
+  // `length` excludes arrays and strings, whose indices start at 0.
+  | (Key extends number ? { readonly [key: number]: Observable<Value>; readonly length?: never } : never);

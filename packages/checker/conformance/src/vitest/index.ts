@@ -18,7 +18,8 @@ export type { Json } from '@synod/tla';
 export type { TranscriptionOptions } from '../check/transcription/report.js';
 export type { Thresholds } from '../coverage/thresholds.js';
 export * from '../model/index.js';
-export type { ConformOptions, TraceInput, TraceLine, TraceValue } from './trace-matchers.js';
+export type { TraceValue } from '../trace/native-values.js';
+export type { ConformOptions, TraceInput, TraceLine } from './trace-matchers.js';
 
 /** The matchers that importing this module adds to `expect`. */
 export interface ConformanceMatchers {

@@ -10,6 +10,7 @@ const count = (value: unknown): object => ({ state: { stock: { count: value } } 
 
 it.each([
   ['a Map', count(sequence(2, 3))],
+  ['a Map of bigints', count(sequence(2n, 3n))],
   ['an empty Map', { state: { queue: new Map() } }],
   [
     'a Set in a Map',
@@ -33,6 +34,7 @@ it.each([
 
 it.each([
   ['a Map with a wrong value', count(sequence(2, 99))],
+  ['a wrong bigint', count([2n, 2n ** 64n])],
   ['a Map that lacks an entry', count(sequence(2))],
   ['a Map that lacks a field', { state: { stock: new Map([['count', [2, 3]]]) } }],
   ['an empty Map', count(new Map())],

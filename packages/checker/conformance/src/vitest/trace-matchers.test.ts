@@ -53,6 +53,9 @@ function forms(events: readonly object[], name: string): readonly (readonly [str
   ];
 }
 
+const cyclic: unknown[] = [];
+cyclic.push(cyclic);
+
 describe('toConformTo', () => {
   it.each(forms(good, 'good'))('passes for a conforming trace given as %s', (_, input) => {
     expect(input).toConformTo(model);
@@ -89,7 +92,7 @@ describe('toConformTo', () => {
     ['an invalid line', `${textOf([header])}x\n{}\n`, /^the trace:2: this line is not JSON/],
     ['an event with an invalid field', [{ action: 'Add', para: 1 }], /^the trace\[0\]: .*para/],
     ['a value that is not an event', [add(1), undefined], /^the trace\[1\]: /],
-    ['a value that is not JSON', [{ action: 'Add', meta: 1n }], /^the trace\[0\]: .*BigInt/],
+    ['a value that is not JSON', [{ action: 'Add', meta: cyclic }], /^the trace\[0\]: .*circular/],
     ['an unknown action', [{ action: 'Sub' }], /Sub/],
     ['an unknown variable', [{ state: { m: 1 } }], /m/],
     [

@@ -1,4 +1,4 @@
-import { formatError, InputError, type Json, thousands } from '@synod/tla';
+import { formatError, InputError, thousands } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
 import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/report.js';
 import { coverageSuite } from '../coverage/suite.js';
@@ -8,12 +8,17 @@ import type { FileReference } from '../model/files.js';
 import { pathOf } from '../model/files.js';
 import type { Model } from '../model/model.js';
 import type { Vocabulary } from '../model/vocabulary.js';
+import {
+  encodeNative,
+  observationWithExactMaps,
+  type TraceValue,
+  withExactMaps,
+} from '../trace/native-values.js';
 import { readExecutionSync } from '../trace/read/any-format-sync.js';
 import type { TraceReport } from '../trace/report.js';
 import { divergenceText } from '../trace/text/divergence.js';
 import { shorten } from '../trace/text/layout.js';
 import type { Trace } from '../trace/trace.js';
-import { observationWithExactMaps, replaceCollection, withExactMaps } from './maps-and-sets.js';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions {
@@ -157,7 +162,8 @@ function withLocation<T>(work: () => T): T {
     return work();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    throw new InputError(error.code, formatError(error), error.place, { cause: error });
+    // As the cause, the original error would make the test runner print the message twice.
+    throw new InputError(error.code, formatError(error), error.place);
   }
 }
 
@@ -174,14 +180,6 @@ function warn({ warnings }: TraceReport): void {
 
 /** A trace line as an object: an event or, if it comes first and has the field `trace`, the header. */
 export type TraceLine = { readonly [field: string]: TraceValue | undefined };
-
-/** JSON that may contain Sets and Maps, which are compared by content. */
-export type TraceValue =
-  | Json
-  | ReadonlySet<TraceValue>
-  | ReadonlyMap<TraceValue, TraceValue>
-  | readonly TraceValue[]
-  | { readonly [field: string]: TraceValue };
 
 /**
  * A trace: the path or URL of a file, the text itself (which starts with `{` or has several lines), an array of events,
@@ -241,7 +239,7 @@ function readLines(lines: readonly TraceLine[], spec: string, fallbackName: stri
 
 function lineText(line: TraceLine, index: number, fallbackName: string): string {
   try {
-    return JSON.stringify(line, replaceCollection);
+    return JSON.stringify(line, (_, value: unknown) => encodeNative(value));
   } catch (cause) {
     const message = `cannot serialize this value in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
     throw new InputError('json', message, { file: `${fallbackName}[${index}]` }, { cause });

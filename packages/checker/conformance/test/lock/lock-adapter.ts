@@ -1,4 +1,4 @@
-import type { Adapter } from '@synod/conformance/fast-check';
+import type { Adapter } from '@synod/conformance';
 import { FairLock } from './lock.js';
 import type { Lock } from './lock-words.js';
 
@@ -8,15 +8,15 @@ export function adapter(create: () => FairLock = () => new FairLock()): Adapter<
     reset() {
       lock = create();
     },
-    step(...[action, { c }]) {
+    step(action, { c }) {
       if (action === 'Ask') return lock.ask(c);
       if (action === 'Grant') return lock.grant(c);
       if (action === 'Release') return lock.release(c);
       return lock.giveUp(c);
     },
     observe: () => ({
-      owner: { '#set': lock.owner === undefined ? [] : [lock.owner] },
-      waiting: { '#set': lock.queue },
+      owner: new Set(lock.owner === undefined ? [] : [lock.owner]),
+      waiting: new Set(lock.queue),
     }),
   };
 }

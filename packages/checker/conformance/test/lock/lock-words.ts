@@ -6,4 +6,8 @@ export interface Lock {
     readonly GiveUp: { readonly c: 'alice' | 'bob' | 'carol' };
   };
   readonly variables: 'owner' | 'waiting';
+  readonly state: {
+    readonly owner: ReadonlySet<'alice' | 'bob' | 'carol'>;
+    readonly waiting: ReadonlySet<'alice' | 'bob' | 'carol'>;
+  };
 }

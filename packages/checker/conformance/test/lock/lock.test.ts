@@ -1,7 +1,7 @@
-import { assertDriven } from '@synod/conformance/fast-check';
+import { assertConforms } from '@synod/conformance';
 import { it } from 'vitest';
 import { adapter } from './lock-adapter.js';
 
 const module = new URL('Lock.tla', import.meta.url);
 
-it('the lock does what Lock.tla says', () => assertDriven(module, adapter()), 30_000);
+it('the lock does what Lock.tla says', () => assertConforms(module, adapter()), 30_000);

@@ -4,10 +4,11 @@
  * would rewrite it.
  */
 
-/** `Tickets.tla`: a 30-line specification that a newcomer can read quickly. */
+/** `Tickets.tla`: a short specification that a newcomer can read quickly. */
 export const specification: string = String.raw`------------------------------- MODULE Tickets -------------------------------
 \* An online ticket shop: a buyer holds a seat, and must pay before the hold expires.
 CONSTANTS Buyer, Seat
+ASSUME "nobody" \notin Buyer
 VARIABLES held,   \* for each seat, the buyer who holds it, or "nobody"
           paid    \* for each seat, the set of buyers who have paid for it
 
@@ -33,6 +34,9 @@ Pay(b, s) ==       \* A payment arrives, and the buyer still holds the seat.
 
 Next == \E s \in Seat : Expire(s) \/ (\E b \in Buyer : Hold(b, s) \/ Pay(b, s))
 
+\* Every behaviour starts in Init, and each of its steps satisfies Next or changes nothing.
+Spec == Init /\ [][Next]_<<held, paid>>
+
 \* Invariants: no seat is sold twice, and a sold seat cannot be held.
 SoldOnce == \A s \in Seat : \A b, c \in paid[s] : b = c
 SoldIsGone == \A s \in Seat : paid[s] # {} => held[s] = "nobody"
@@ -44,8 +48,7 @@ export const config: string = String.raw`\* Two buyers and two seats: enough to 
 CONSTANTS
    Buyer = {"alice", "bob"}
    Seat = {"A1", "A2"}
-INIT Init
-NEXT Next
+SPECIFICATION Spec
 INVARIANTS SoldOnce SoldIsGone
 \* No action is enabled once all seats are sold. That is expected, so do not report a deadlock.
 CHECK_DEADLOCK FALSE
@@ -61,12 +64,12 @@ export class Tickets {
     this.log = log;
     for (const seat of seats) {
       this.held[seat] = 'nobody';
-      this.paid[seat] = [];
+      this.paid[seat] = new Set();
     }
   }
 
   hold(buyer, seat) {
-    if (this.held[seat] !== 'nobody' || this.paid[seat].length > 0) return false;
+    if (this.held[seat] !== 'nobody' || this.paid[seat].size > 0) return false;
     this.held[seat] = buyer;
     return this.record('Hold', { b: buyer, s: seat });
   }
@@ -81,7 +84,7 @@ export class Tickets {
     // Delete the next line to make the checks fail: a late payment then buys a seat that another buyer holds.
     if (this.held[seat] !== buyer) return false;
     this.held[seat] = 'nobody';
-    this.paid[seat].push(buyer);
+    this.paid[seat].add(buyer);
     return this.record('Pay', { b: buyer, s: seat });
   }
 
@@ -90,10 +93,9 @@ export class Tickets {
     return true;
   }
 
-  // The variables of Tickets.tla. A set is encoded as { "#set": [...] }.
+  // The variables of Tickets.tla.
   state() {
-    const paid = Object.entries(this.paid).map(([seat, buyers]) => [seat, { '#set': buyers }]);
-    return { held: this.held, paid: Object.fromEntries(paid) };
+    return { held: this.held, paid: this.paid };
   }
 }
 `;
@@ -101,16 +103,10 @@ export class Tickets {
 /** `tickets-test.mjs`, for `node --test`. The name is chosen so that vitest and jest ignore it. */
 export const test: string = String.raw`// Drives the program through every transition of Tickets.tla. In each state it also attempts every disabled action,
 // which the program must reject. The test cases are generated from the specification.
-import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { driveBehaviours, generateBehaviours, specModel } from 'synod/conformance';
+import { assertConforms } from 'synod/conformance';
 import { Tickets } from './tickets.mjs';
-
-const model = await specModel({
-  spec: join(import.meta.dirname, 'Tickets.tla'),
-  config: join(import.meta.dirname, 'Tickets.cfg'),
-});
 
 let tickets;
 const adapter = {
@@ -126,11 +122,9 @@ const adapter = {
   observe: () => tickets.state(),
 };
 
-test('the program conforms to Tickets.tla', async () => {
-  const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
-  const { failure } = await driveBehaviours(model, adapter, behaviours);
-  assert.ok(!failure, failure && failure.message + '\nCounterexample: ' + failure.labels.join(', '));
-});
+const spec = join(import.meta.dirname, 'Tickets.tla');
+
+test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter));
 `;
 
 /** `run.mjs` runs the program. Its late payment is what exposes the suggested bug. */
@@ -140,7 +134,9 @@ import { join } from 'node:path';
 import { Tickets } from './tickets.mjs';
 
 const file = join(import.meta.dirname, 'trace.ndjson');
-const line = (value) => JSON.stringify(value) + '\n';
+// A trace encodes a set as { "#set": [...] }.
+const encode = (_, value) => (value instanceof Set ? { '#set': [...value] } : value);
+const line = (value) => JSON.stringify(value, encode) + '\n';
 writeFileSync(file, line({ trace: 1, spec: 'Tickets' }));
 
 const tickets = new Tickets(['A1', 'A2'], (step) => appendFileSync(file, line(step)));

@@ -69,11 +69,13 @@ function inElements(
 }
 
 function compareScalars(logged: TlaValue, value: TlaValue, path: string): TypeMismatch | undefined {
-  if (typeof logged === typeof value || spelledType(logged) === undefined) return undefined;
+  const [found, expected] = [logged, value].map((side) =>
+    typeof side === 'bigint' ? 'number' : typeof side,
+  );
+  if (found === expected || spelledType(logged) === undefined) return undefined;
   if (spelledType(logged) !== spelledType(value)) return undefined;
-  const found = typeof logged;
-  const expected = `a ${typeof value}`;
-  const message = `${path} is the ${found} ${JSON.stringify(logged)} in the trace, but ${expected} is expected`;
+  const text = typeof logged === 'bigint' ? String(logged) : JSON.stringify(logged);
+  const message = `${path} is the ${found} ${text} in the trace, but a ${expected} is expected`;
   return { kind: 'scalar', message };
 }
 

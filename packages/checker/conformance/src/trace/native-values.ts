@@ -1,20 +1,31 @@
-import type { Json } from '@synod/tla';
-import { functionOf } from '../trace/mapping/convert.js';
-import type { Pattern } from '../trace/pattern/pattern.js';
-import { readWholePattern } from '../trace/pattern/read.js';
-import type { Observation, TraceEvent } from '../trace/trace.js';
+import { type Json, toJson } from '@synod/tla';
+import { functionOf } from './mapping/convert.js';
+import type { Pattern } from './pattern/pattern.js';
+import { readWholePattern } from './pattern/read.js';
+import type { Observation, TraceEvent } from './trace.js';
+
+/** JSON that may contain bigints, and Sets and Maps, which are compared by content. */
+export type TraceValue =
+  | Json
+  | bigint
+  | ReadonlySet<TraceValue>
+  | ReadonlyMap<TraceValue, TraceValue>
+  | readonly TraceValue[]
+  | { readonly [field: string]: TraceValue };
 
 /** Unlike instanceof, the tag also identifies collections from another realm, such as vitest's `vmThreads` pool. */
 function hasTag(value: unknown, tag: 'Map' | 'Set'): boolean {
   return Object.prototype.toString.call(value) === `[object ${tag}]`;
 }
 
-function isMap(value: unknown): value is ReadonlyMap<Json, Json> {
+export function isMap(value: unknown): value is ReadonlyMap<Json, Json> {
   return hasTag(value, 'Map');
 }
 
-/** A replacer for `JSON.stringify`, which would otherwise write `{}` for every Set and Map. */
-export function replaceCollection(_: string, value: unknown): unknown {
+/** Encodes a Set, Map or bigint in the trace format, one level deep. Other values are returned unchanged. */
+export function encodeNative(value: unknown): unknown {
+  if (typeof value === 'bigint') return toJson(value);
+  if (typeof value !== 'object') return value;
   if (isMap(value)) return value.size === 0 ? [] : functionOf([...value]);
   return hasTag(value, 'Set') ? { '#set': [...(value as ReadonlySet<unknown>)] } : value;
 }

@@ -1,0 +1,152 @@
+import type { Json } from '@synod/tla';
+import { isArray } from '../trace/read/scan-json.js';
+import { literal, maxLiterals, primitiveType, propertyName } from './type-text.js';
+
+/** A summary of the values that occur at one position in a variable. Its size does not depend on their number. */
+export interface Shape {
+  /** At most `maxLiterals + 1` values of each primitive type. */
+  readonly primitives: Map<string, Set<Json>>;
+  /** The types that have no parts: `bigint`, and `unknown` for values that are nested too deeply. */
+  readonly opaque: Set<string>;
+  elements?: Shape;
+  map?: { readonly keys: Shape; readonly values: Shape };
+  /** The positions of sequences, by their length. Long sequences share one position. */
+  readonly sequences: Map<number, readonly Shape[]>;
+  /** The fields of objects, by their names. */
+  readonly records: Map<string, Map<string, Shape>>;
+}
+
+const maxDepth = 8;
+const maxTupleLength = 8;
+
+/** Objects with more distinct sets of fields than this are a function with a varying domain, not record variants. */
+const maxVariants = 12;
+
+export function emptyShape(): Shape {
+  return { primitives: new Map(), opaque: new Set(), sequences: new Map(), records: new Map() };
+}
+
+/** Widens a shape to include a value in the trace format. */
+export function addValue(shape: Shape, value: Json, depth = 0): void {
+  if (typeof value !== 'object' || value === null) {
+    const values = entry(shape.primitives, typeof value, () => new Set<Json>());
+    if (values.size <= maxLiterals) values.add(value);
+  } else if (depth >= maxDepth) {
+    shape.opaque.add('unknown');
+  } else if (isArray(value)) {
+    const length = Math.min(value.length, maxTupleLength + 1);
+    const count = length > maxTupleLength ? 1 : length;
+    const positions = entry(shape.sequences, length, () => Array.from({ length: count }, emptyShape));
+    for (const [i, element] of value.entries()) addValue(positions[i % count] as Shape, element, depth + 1);
+  } else {
+    addObject(shape, value, depth + 1);
+  }
+}
+
+function addObject(shape: Shape, value: { readonly [name: string]: Json }, depth: number): void {
+  const { '#set': elements, '#map': pairs, '#bigint': digits } = value;
+  if (digits !== undefined) {
+    shape.opaque.add('bigint');
+  } else if (elements !== undefined) {
+    shape.elements ??= emptyShape();
+    for (const element of elements as readonly Json[]) addValue(shape.elements, element, depth);
+  } else if (pairs !== undefined) {
+    shape.map ??= { keys: emptyShape(), values: emptyShape() };
+    for (const [argument, result] of pairs as readonly (readonly [Json, Json])[]) {
+      addValue(shape.map.keys, argument, depth);
+      addValue(shape.map.values, result, depth);
+    }
+  } else {
+    const names = Object.keys(value).toSorted();
+    // Once there are too many variants they are merged anyway, so further ones share an entry.
+    const variant = shape.records.size > maxVariants ? '' : JSON.stringify(names);
+    const fields = entry(shape.records, variant, () => new Map<string, Shape>());
+    for (const name of names) addValue(entry(fields, name, emptyShape), value[name] as Json, depth);
+  }
+}
+
+function entry<K, T>(map: Map<K, T>, key: K, create: () => T): T {
+  const value = map.get(key) ?? create();
+  map.set(key, value);
+  return value;
+}
+
+/** The TypeScript type of all values in these shapes. */
+export function shapeType(shapes: readonly Shape[]): string {
+  const opaque = new Set(shapes.flatMap((shape) => [...shape.opaque]));
+  if (opaque.has('unknown')) return 'unknown';
+  const primitives = shapes.flatMap((shape) =>
+    [...shape.primitives.values()].flatMap((values) => [...values]),
+  );
+  const elements = shapes.flatMap((shape) => shape.elements ?? []);
+  const maps = shapes.flatMap((shape) => shape.map ?? []);
+  const mapTypes = [maps.map(({ keys }) => keys), maps.map(({ values }) => values)];
+  const functions = [
+    ...recordTypes(shapes),
+    ...(maps.length === 0 ? [] : [`ReadonlyMap<${mapTypes.map(shapeType).join(', ')}>`]),
+  ];
+  const types = [
+    ...(primitives.length === 0 ? [] : [primitiveType(primitives)]),
+    ...opaque,
+    ...(elements.length === 0 ? [] : [`ReadonlySet<${shapeType(elements)}>`]),
+    ...sequenceTypes(shapes, functions.length > 0),
+    ...functions,
+  ];
+  // The model never puts a value here, as in a set that stays empty, so any type may be right.
+  return types.join(' | ') || 'unknown';
+}
+
+/** @param hasFunctions whether other functions occur too, so that `<<>>` may just be the one with an empty domain */
+function sequenceTypes(shapes: readonly Shape[], hasFunctions: boolean): readonly string[] {
+  const sequences = shapes.flatMap((shape) => [...shape.sequences]);
+  const [length, ...otherLengths] = new Set(sequences.map(([key]) => key));
+  if (length === undefined) return [];
+  if (otherLengths.length === 0 && length === 0 && hasFunctions) return ['readonly []'];
+  if (otherLengths.length === 0 && length <= maxTupleLength) {
+    const columns = Array.from({ length }, (_, i) => sequences.map(([, positions]) => positions[i] as Shape));
+    // A program keeps values of one kind in an array, which TypeScript does not accept as a tuple.
+    if (new Set(columns.map(kinds)).size > 1) return [`readonly [${columns.map(shapeType).join(', ')}]`];
+  }
+  return [`ReadonlyArray<${shapeType(sequences.flatMap(([, positions]) => positions))}>`];
+}
+
+/** The kinds of values in these shapes, without regard to their parts. */
+function kinds(shapes: readonly Shape[]): string {
+  const all = shapes.flatMap(({ primitives, elements, map, sequences, records }) => [
+    ...primitives.keys(),
+    ...(elements === undefined ? [] : ['set']),
+    ...(map === undefined && sequences.size + records.size === 0 ? [] : ['function']),
+  ]);
+  return [...new Set(all)].toSorted().join();
+}
+
+type Fields = ReadonlyMap<string, readonly Shape[]>;
+
+function recordTypes(shapes: readonly Shape[]): readonly string[] {
+  const variants = new Map<string, Map<string, Shape[]>>();
+  for (const [variant, fields] of shapes.flatMap((shape) => [...shape.records])) {
+    const merged = entry(variants, variant, () => new Map<string, Shape[]>());
+    for (const [name, field] of fields) entry(merged, name, () => []).push(field);
+  }
+  const all = [...variants.values()];
+  const fields = all.flatMap((variant) => [...variant]);
+  const names = [...new Set(fields.map(([name]) => name))];
+  // A function that grows key by key has a variant with a single key, and values of one kind.
+  const isGrowing =
+    all.length > 1 &&
+    all.some(({ size }) => size === 1) &&
+    new Set(fields.map(([, field]) => kinds(field))).size === 1 &&
+    !names.some((name) => all.every((variant) => variant.has(name)));
+  if (!isGrowing && all.length <= maxVariants && names.length <= maxVariants * maxLiterals)
+    return all.map(recordType).toSorted();
+  const values = shapeType(fields.flatMap(([, field]) => field));
+  return [`Readonly<Partial<Record<${primitiveType(names)}, ${values}>>>`];
+}
+
+function recordType(fields: Fields): string {
+  const types = Array.from(fields, ([name, field]) => [name, shapeType(field)] as const);
+  const [type, ...otherTypes] = new Set(types.map(([, text]) => text));
+  if (types.length > 1 && otherTypes.length === 0)
+    return `Readonly<Record<${types.map(([name]) => literal(name)).join(' | ')}, ${type}>>`;
+  return `{ ${types.map(([name, text]) => `readonly ${propertyName(name)}: ${text}`).join('; ')} }`;
+}

@@ -1,0 +1,140 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { stateJson } from '../src/behaviour/to-trace.js';
+import { generateTypes } from '../src/model/generate-types.js';
+import { modelOfText } from './text-model.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'synod-generated-types-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const model = await modelOfText(
+  String.raw`---- MODULE Desk ----
+EXTENDS Integers, Sequences, TLC
+CONSTANT User
+VARIABLES seated, visits, height, mail, last, known, queue, unused
+Init == /\ seated = {} /\ visits = [u \in User |-> 0] /\ height = [i \in 0..1 |-> FALSE] /\ mail = {}
+        /\ last = <<"none", 0>> /\ known = <<>> /\ queue = <<>> /\ unused = {}
+Sit(u) == /\ seated = {} /\ visits[u] = 0
+          /\ seated' = {u} /\ visits' = [visits EXCEPT ![u] = 1] /\ last' = <<u, 1>>
+          /\ mail' = mail \cup {[type |-> "sit", user |-> u]} /\ known' = (u :> TRUE) @@ known
+          /\ queue' = Append(queue, u) /\ UNCHANGED <<height, unused>>
+Raise(n) == /\ seated # {} /\ seated' = {} /\ height' = [height EXCEPT ![n] = TRUE]
+            /\ mail' = mail \cup {[type |-> "raise", by |-> n]} /\ UNCHANGED <<visits, last, known, queue, unused>>
+Next == (\E u \in User : Sit(u)) \/ (\E n \in 0..1 : Raise(n))
+====`,
+  'CONSTANT User = {ann, ben} INIT Init NEXT Next',
+);
+const types = generateTypes(model, 'Desk');
+
+it('infers the type of each variable from the states', () => {
+  expect(types).toContain(`  readonly state: {
+    readonly seated: ReadonlySet<'ann' | 'ben'>;
+    readonly visits: Readonly<Record<'ann' | 'ben', 0 | 1>>;
+    readonly height: ReadonlyMap<0 | 1, false | true>;
+    readonly mail: ReadonlySet<{ readonly by: 0 | 1; readonly type: 'raise' } | { readonly type: 'sit'; readonly user: 'ann' | 'ben' }>;
+    readonly last: readonly ['ann' | 'ben' | 'none', 0 | 1];
+    readonly known: readonly [] | Readonly<Partial<Record<'ann' | 'ben', true>>>;
+    readonly queue: ReadonlyArray<'ann' | 'ben'>;
+    readonly unused: ReadonlySet<unknown>;
+  };`);
+});
+
+const states = Array.from({ length: model.graph().size }, (_, state) => stateJson(model.space, state));
+
+const program = `
+import type { Adapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
+import type { Desk } from './desk.js';
+
+const encoded: Required<Observed<Desk>>[] = ${JSON.stringify(states)};
+const observed: ObservedState<Desk>[] = encoded;
+
+const adapter: Adapter<Desk> = {
+  reset: (initial) => void initial.seated['#set'].includes('ann'),
+  step(action, params) {
+    return action === 'Sit' ? params.u === 'ann' : params.n === 0;
+  },
+  observe: () => ({
+    seated: new Set<string>(),
+    visits: new Map<string, bigint>(),
+    height: new Map<number, boolean>(),
+    mail: { '#contains': [{ type: 'sit' }] },
+    last: ['ann', 1],
+    known: {} as Record<string, boolean>,
+    queue: [] as string[],
+    unused: new Set<number>(),
+  }),
+};
+
+const steps: Adapter<Desk>['step'][] = [
+  () => {},
+  (action) => action === 'Sit',
+  async (action, params, expected) => action === 'Sit' && expected?.visits[params.u] === 1,
+  (...[action, params]) => action === 'Sit' && params.u === 'ann',
+  (...call) => adapter.step(...call),
+  (...call: Parameters<Adapter<Desk>['step']>) => adapter.step(...call),
+  (...call: StepCall<Desk>) => adapter.step(...call),
+  // @ts-expect-error Sit has no parameter n
+  (action, params) => action === 'Sit' && params.n === 0,
+  // @ts-expect-error there is no such action
+  (action, params) => action === 'Stand',
+  // @ts-expect-error the parameters are an object
+  (action: string, params: number) => true,
+];
+// @ts-expect-error these are the parameters of Raise
+adapter.step('Sit', { n: 0 }, undefined);
+const wrap = <V extends Vocabulary>(inner: Adapter<V>): Adapter<V> => ({
+  reset: (initial) => inner.reset(initial),
+  step: (...call) => inner.step(...call),
+  observe: () => inner.observe(),
+});
+
+// @ts-expect-error a number is not a set
+const wrong: Adapter<Desk> = { ...adapter, observe: () => ({ seated: 42 }) };
+const wrongStates: ObservedState<Desk>[] = [
+${[
+  "seated: ['ann']",
+  'seated: new Set([1])',
+  "visits: { ann: 'once' }",
+  'visits: new Set<string>()',
+  'height: [true, false]',
+  'height: new Map<string, boolean>()',
+  "last: [1, 'ann']",
+  'queue: new Set<string>()',
+  "queue: 'ann'",
+]
+  .map((field) => `  // @ts-expect-error\n  { ${field} },`)
+  .join('\n')}
+];
+
+// Types that an earlier version generated have no state.
+type Earlier = Omit<Desk, 'state'>;
+declare const earlierState: Observed<Earlier>;
+const fixed = <V extends Vocabulary>(state: Observed<V>, reset: (initial: Required<Observed<V>>) => void): Adapter<V> => ({
+  reset,
+  step() {},
+  observe: () => state,
+});
+const earlier: Adapter<Earlier> = { reset() {}, step(action, params) {}, observe: () => earlierState };
+const untyped: Adapter = { reset() {}, step(action, params) {}, observe: () => ({ any: new Set([1n]) }) };
+`;
+
+it('the compiler accepts natural adapters and every state of the model, and rejects wrong types', () => {
+  const compilerOptions = {
+    strict: true,
+    noEmit: true,
+    module: 'nodenext',
+    skipLibCheck: true,
+    paths: { 'synod/conformance': [resolve(import.meta.dirname, '../dist/index.d.ts')] },
+  };
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+  writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
+  writeFileSync(join(folder, 'desk.ts'), types);
+  writeFileSync(join(folder, 'adapter.ts'), program);
+  const tsc = resolve(import.meta.dirname, '../../../../node_modules/.bin/tsc');
+  const { status, stdout } = spawnSync(tsc, ['-p', folder], { encoding: 'utf8' });
+  expect(stdout).toBe('');
+  expect(status).toBe(0);
+});
