@@ -27,12 +27,14 @@ interface ShorterStep<V extends Vocabulary> {
   /** Makes a call resolve to the signature of `NarrowingStep`. */
   step(...call: unknown[]): Awaitable<boolean | void>;
   /** Checks the parameter types that an implementation declares. */
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see ShorterStep
   step<_>(
     action: ActionName<V>,
     params: V['actions'][ActionName<V>],
     expected: Required<Observed<V>> | undefined,
   ): Awaitable<boolean | void>;
   /** `Parameters` and `bind` use the last overload. */
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see ShorterStep
   step<Call extends StepCall<V>>(...call: Call): Awaitable<boolean | void>;
 }
 
