@@ -1,5 +1,6 @@
 import {
   type ByteChannel,
+  type Limits,
   type MemoryNetwork,
   type MemoryNetworkOptions,
   type NodeLog,
@@ -13,6 +14,9 @@ import type { LogOptions, Members } from './options.js';
 /** The maximum message size between members, and the maximum send queue per peer, in bytes. */
 const peerLimits = { frame: 67_108_864, queue: 134_217_728 };
 
+/** Only the connection limit of the process applies. */
+export const tcpLimits: Partial<Limits> = { ...peerLimits, connections: Number.POSITIVE_INFINITY };
+
 /** The TCP transport of the first configuration. Its `next` creates those of later ones. */
 export function createTcpTransport(
   { id, log, tls }: LogOptions,
@@ -22,8 +26,7 @@ export function createTcpTransport(
     id,
     cluster,
     addresses,
-    // Only the connection limit of the process applies.
-    limits: { ...peerLimits, connections: Number.POSITIVE_INFINITY },
+    limits: tcpLimits,
     logConfiguration: 1,
     ...(listen && { listen }),
     ...(log && { log }),

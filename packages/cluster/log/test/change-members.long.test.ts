@@ -170,3 +170,16 @@ test('a member that was down during two changes finds its peers and catches up',
   await cluster.has('a5', 'xy');
   expect(Object.keys(back.status().members ?? {})).toEqual(['a1', 'a2', 'a5']);
 });
+
+test('a member that has just joined accepts messages above 1 MiB', async () => {
+  const cluster = await createCluster(2);
+  const { a1: first = '', a2: address = '' } = cluster.members;
+  const a1 = await cluster.start('a1', { members: { a1: first } });
+  await a1.propose('x');
+  await cluster.wait('a2');
+  await cluster.change({ type: 'add', id: 'a2', address });
+  await cluster.has('a2', 'x');
+  const large = 'y'.repeat(2_000_000);
+  await a1.propose(large);
+  await cluster.has('a2', `x${large}`);
+});

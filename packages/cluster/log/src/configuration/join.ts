@@ -3,6 +3,7 @@ import { type NodeLog, type Transport, tcpTransport } from '@synod/runtime';
 import { decodeRequest, encodeResponse } from '../client/wire.js';
 import { type LogOptions, parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
+import { tcpLimits } from '../transport.js';
 import type { Beginning } from './configuration.js';
 import { isUnseenFounder, probeLatestConfiguration } from './probe-peers.js';
 import { logWaitingToJoin, waitingStatus } from './state.js';
@@ -46,6 +47,8 @@ export async function waitToJoin(
     id,
     cluster: clusterOf([id], { name: cluster }),
     addresses: { [id]: parseMemberAddress(ownAddress, id) },
+    // The node keeps this transport's port and limits once it is a member.
+    limits: tcpLimits,
     logConfiguration: 0,
     log,
     ...(listen && { listen: parseMemberAddress(listen, id) }),
