@@ -41,7 +41,7 @@ describe('stories (update the golden files with vitest run packages/cluster/simu
       await expect(text).toMatchFileSnapshot(`../stories/${story.name}.txt`);
     });
 
-    for (const { name, schedule } of storySchedules(story)) {
+    for (const { name, schedule } of story.protocol === undefined ? storySchedules(story) : []) {
       it(`${story.name}, ${name}: every state and step conforms to Paxos.tla`, async () => {
         const run = replay(schedule, { observe: 'all' });
         expect(run.violations).toEqual([]);
@@ -88,6 +88,14 @@ describe('claims are checked against the run', () => {
     }
   });
 
+  it('forgotten-promise violates agreement only because of its seeded bug', () => {
+    const story = storyNamed('forgotten-promise');
+    const violations = (protocol = deployed) =>
+      storySchedules(story).flatMap(({ schedule }) => replay(schedule, { protocol }).violations);
+    expect(violations(story.protocol).map(({ type }) => type)).toContain('agreement');
+    expect(violations()).toEqual([]);
+  });
+
   it('chosen-before-known throws without the deciding vote', () => {
     const story = storyNamed('chosen-before-known');
     const parts = story.parts.map((part) =>
@@ -112,8 +120,9 @@ describe('claims are checked against the run', () => {
         },
       };
     };
-    const affected = stories.filter(({ name }) => !['free-choice', 'duel', 'back-off'].includes(name));
-    expect(affected).toHaveLength(6);
+    const unaffected = new Set(['one-proposer', 'forgotten-promise', 'free-choice', 'duel', 'back-off']);
+    const affected = stories.filter(({ name }) => !unaffected.has(name));
+    expect(affected).toHaveLength(7);
     for (const story of affected) {
       expect(() => narrateStory(story, { protocol: { ...deployed, node } })).toThrow('false claim in story');
     }

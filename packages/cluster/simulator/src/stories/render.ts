@@ -1,7 +1,7 @@
 import type { Cluster } from '@synod/roles';
 import type { Move, Schedule } from '../paxos/run.js';
 import { openWorld } from '../paxos/world.js';
-import type { Protocol } from '../simulation/protocols.js';
+import { deployed, type Protocol } from '../simulation/protocols.js';
 import type { Fact } from './fact.js';
 import { acceptorTable, table, wrap } from './layout.js';
 import { createNarrator, type Entry, type Narrator } from './narrator.js';
@@ -62,7 +62,7 @@ function mergeMoves<P extends Part>(parts: readonly P[]): readonly P[] {
 }
 
 function startNarration(story: Story, options: { readonly protocol?: Protocol }): Narration {
-  const view = openView(story.cluster, options);
+  const view = openView(story.cluster, { protocol: options.protocol ?? story.protocol ?? deployed });
   const facts: Fact[] = [];
   const words = story.words === 'paxos' ? paxosWords : parliamentWords;
   const narrator = createNarrator(view, story.cluster, words, { onFact: (fact) => facts.push(fact) });
@@ -153,8 +153,8 @@ function movesOf(parts: readonly Part[]): readonly Move[] {
 }
 
 /** Drops the moves that are not enabled, such as a sync with nothing to write. */
-function enabledSchedule({ cluster }: Story, name: string, all: readonly Move[]): StorySchedule {
-  const world = openWorld(cluster);
+function enabledSchedule({ cluster, protocol }: Story, name: string, all: readonly Move[]): StorySchedule {
+  const world = openWorld(cluster, { protocol });
   for (const move of all) world.apply(move);
   return { name, schedule: world.run().schedule };
 }

@@ -1,5 +1,6 @@
 import type { Cluster } from '@synod/roles';
 import type { Move } from '../paxos/run.js';
+import type { Protocol } from '../simulation/protocols.js';
 import type { StoryState } from './state.js';
 
 /** A narrated scenario: a scripted schedule with commentary and checked claims. */
@@ -10,6 +11,8 @@ export interface Story {
   /** A one-line summary. */
   readonly summary: string;
   readonly cluster: Cluster;
+  /** An implementation with a seeded bug, for a story that shows its effect. Default: the production code. */
+  readonly protocol?: Protocol;
   readonly words: 'paxos' | 'parliament';
   readonly parts: readonly Part[];
 }
