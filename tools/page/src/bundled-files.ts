@@ -1,3 +1,5 @@
+import { key } from '@synod/tla';
+import { groupFiles, rootModule } from './opened-files.js';
 import type { GivenFile, JudgedLog, ModelSource } from './types.js';
 import type { ActionTexts } from './views/code.js';
 
@@ -56,32 +58,41 @@ export class Bundled {
 
   /**
    * Picks the specification for a set of opened files: a module among them, or else the one that the trace's header
-   * names.
+   * or the mapping names.
+   *
+   * @throws Error if the files do not determine a specification
    */
   sourceForFiles(files: readonly GivenFile[]): ModelSource {
     const { specs } = this.#files;
-    const opened = Object.fromEntries(files.map(({ name, text }) => [name, text]));
-    const cfg = files.find(({ name }) => name.endsWith('.cfg'));
-    const module = files.find(
-      ({ name }) => name.endsWith('.tla') && (cfg === undefined || name === cfg.name.replace(/cfg$/, 'tla')),
+    const { modules, cfgs, mapping, traces } = groupFiles(files);
+    const { root: ownRoot, cfg } = rootModule(modules, cfgs);
+    if (ownRoot !== undefined) {
+      const opened = Object.fromEntries(modules.map(({ name, text }) => [name, text]));
+      return { root: ownRoot, files: { ...specs, ...opened }, cfg: cfg?.text ?? '' };
+    }
+    const cfgRoot = cfg?.name.replace(/\.cfg$/, '');
+    if (cfg !== undefined && `${cfgRoot}.tla` in specs)
+      return { ...this.source(cfgRoot ?? ''), cfg: cfg.text };
+    const [trace] = traces;
+    if (trace === undefined) throw new Error('Open a .tla file or a trace together with this file.');
+    const { spec = 'Paxos', model, constants } = parseHeader(mapping?.text ?? firstLine(trace.text));
+    const baseModel = [model, `MC${spec}`, spec === 'Paxos' ? 'MCPaxosTiny' : spec].find(
+      (name) => `${name}.cfg` in specs,
     );
-    if (module !== undefined)
-      return {
-        root: module.name.replace(/\.tla$/, ''),
-        files: { ...specs, ...opened },
-        cfg: cfg?.text ?? '',
-      };
-    const trace = files.find(({ name }) => !/\.(?:tla|cfg)$/.test(name))?.text ?? '';
-    const { spec = 'Paxos', model, constants } = parseHeader(trace);
-    if (model !== undefined && `${model}.cfg` in specs) return this.source(model);
-    const baseModel = [`MC${spec}`, 'MCPaxosTiny'].find((name) => `${name}.cfg` in specs) ?? '';
-    if (constants === undefined) return this.source(baseModel);
+    if (baseModel === undefined)
+      throw new Error(
+        `The specification ${spec} is not bundled. Open ${spec}.tla and its cfg file together with the trace.`,
+      );
+    const base = this.source(baseModel);
+    if (cfg !== undefined) return { ...base, cfg: cfg.text };
+    if (baseModel === model || constants === undefined) return base;
     const root = 'Logged';
     const text = `---- MODULE ${root} ----\nEXTENDS ${baseModel}\n====`;
     return {
       root,
       files: { ...specs, [`${root}.tla`]: text },
-      cfg: cfgForTrace(specs[`${baseModel}.cfg`] ?? '', constants, trace),
+      cfg: cfgForTrace(base.cfg, constants, trace.text),
+      quotedConstants: Object.keys(constants).filter((name) => formatConstant(constants[name]).includes('"')),
     };
   }
 }
@@ -92,15 +103,12 @@ interface TraceHeader {
   readonly constants?: { readonly [name: string]: unknown };
 }
 
-/** Parses the first line of a trace. Returns an empty header if the line is not JSON. */
-function parseHeader(trace: string): TraceHeader {
+const firstLine = (text: string): string => text.trimStart().split('\n', 1)[0] ?? '';
+
+/** Parses a trace header or a mapping. Returns an empty header if the text is not JSON. */
+function parseHeader(text: string): TraceHeader {
   try {
-    return JSON.parse(
-      trace
-        .replace(/^\ufeff/, '')
-        .trimStart()
-        .split('\n', 1)[0] ?? '',
-    ) as TraceHeader;
+    return (JSON.parse(text.trimStart()) ?? {}) as TraceHeader;
   } catch {
     return {};
   }
@@ -125,9 +133,9 @@ function cfgForTrace(
   );
 }
 
-/** Formats a constant from a trace header as TLA+: strings become model values, and arrays become sets. */
+/** Formats a constant from a trace header as TLA+: identifiers become model values, and arrays become sets. */
 function formatConstant(value: unknown): string {
   if (Array.isArray(value)) return `{${value.map(formatConstant).join(', ')}}`;
   if (typeof value === 'object' && value !== null && '#set' in value) return formatConstant(value['#set']);
-  return String(value);
+  return typeof value === 'string' && !/^[A-Za-z]\w*$/.test(value) ? key(value) : String(value);
 }

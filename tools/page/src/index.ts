@@ -9,8 +9,8 @@ import { visible } from '@synod/conformance/text';
 import type { BundledFiles } from './bundled-files.js';
 import type { PageContent } from './types.js';
 
-export type { JudgedLog, LogStep, ModelSource, PageContent } from './types.js';
-export { judgedLog } from './worker/validate-trace.js';
+export type { JudgedLog, LogStep, ModelSource, PageContent, Violation } from './types.js';
+export { judgedLog, withLoggedLine } from './worker/validate-trace.js';
 
 /**
  * Returns the web UI as one self-contained HTML document.

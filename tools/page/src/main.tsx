@@ -2,27 +2,19 @@ import { readLogSchedule, readSchedule } from '@synod/simulator';
 import { type JSX, render } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { Bundled, type BundledFiles } from './bundled-files.js';
-import { ErrorMessage } from './components/common.js';
+import { ErrorBoundary, ErrorMessage } from './components/common.js';
 import { OpenFiles, readFiles } from './components/files.js';
 import { handleKey } from './keyboard.js';
+import { groupFiles } from './opened-files.js';
 import type { GivenFile, PageContent, SpecificationPlace } from './types.js';
 import { ClusterView, newCluster, type Scenario } from './views/cluster.js';
 import { CodeView } from './views/code.js';
+import { CounterexampleView } from './views/counterexample.js';
 import { CoverageView } from './views/coverage.js';
 import { SpecificationView } from './views/specification.js';
 import { StartView } from './views/start.js';
 import { StoriesView } from './views/stories.js';
 import { type TraceSelection, TracesView } from './views/traces.js';
-
-const views = {
-  stories: 'Scenarios',
-  cluster: 'Cluster',
-  specification: 'Specification',
-  code: 'Code',
-  logs: 'Traces',
-};
-
-type ViewName = keyof typeof views | 'start' | 'coverage';
 
 /** Parses the JSON that is embedded under an element id. Returns null if there is no such element. */
 function readEmbeddedJson(id: string): unknown {
@@ -33,17 +25,30 @@ const bundled = new Bundled(readEmbeddedJson('files') as BundledFiles);
 /** The content that a command has embedded in the page. */
 const content = (readEmbeddedJson('given') ?? {}) as PageContent;
 
+/** The views in the navigation bar. A command's report comes first. */
+const views = {
+  ...(content.coverage !== undefined && { coverage: 'Coverage' }),
+  ...(content.specification?.violation !== undefined && { counterexample: 'Counterexample' }),
+  stories: 'Scenarios',
+  cluster: 'Cluster',
+  specification: 'Specification',
+  code: 'Code',
+  logs: 'Traces',
+};
+
+type ViewName = keyof typeof views | 'start';
+
 if (content.place !== undefined && location.hash === '') history.replaceState(null, '', `#${content.place}`);
 
 /** The view to show first, which depends on the embedded content. */
-const initialView: ViewName =
-  content.coverage !== undefined
-    ? 'coverage'
-    : content.judged !== undefined
-      ? 'logs'
-      : content.specification !== undefined
-        ? 'specification'
-        : 'start';
+function firstView({ coverage, judged, specification }: PageContent): ViewName {
+  if (coverage !== undefined) return 'coverage';
+  if (judged !== undefined) return 'logs';
+  if (specification === undefined) return 'start';
+  return specification.violation === undefined ? 'specification' : 'counterexample';
+}
+
+const initialView = firstView(content);
 
 const initialTraces: TraceSelection =
   content.judged !== undefined
@@ -64,7 +69,9 @@ function parseRoute(hash: string): readonly [ViewName, readonly string[]] {
 /** The specification that a command has embedded, or else the one that the URL names. */
 function initialSpecification(view: ViewName, route: readonly string[]): SpecificationPlace {
   const [root = 'MCPaxosTiny', ...path] = view === 'specification' ? route : [];
-  return content.specification ?? { source: bundled.source(root), path };
+  const { specification } = content;
+  if (specification === undefined) return { source: bundled.source(root), path };
+  return specification.violation === undefined ? specification : { source: specification.source, path: [] };
 }
 
 /**
@@ -121,7 +128,6 @@ function Page(): JSX.Element {
   const scenarios = useScenarios();
   const [specification, setSpecification] = useState(() => initialSpecification(view, route));
   const [traces, setTraces] = useState(initialTraces);
-  const [openError, setOpenError] = useState<string>();
   const go = (next: readonly string[]): void => {
     updateUrl(view, next);
     setRoute([view, next]);
@@ -134,21 +140,7 @@ function Page(): JSX.Element {
     setSpecification(next);
     location.hash = 'specification';
   };
-  const open = (files: readonly GivenFile[]): void => {
-    try {
-      setOpenError(undefined);
-      if (/^\ufeff?\s*\{"schedule"/.test(files[0]?.text ?? ''))
-        openScenario(parseScenario(files[0]?.text ?? ''));
-      else if (files.every(({ name }) => /\.(?:tla|cfg)$/.test(name)))
-        openSpecification({ source: bundled.sourceForFiles(files), path: [] });
-      else {
-        setTraces({ files });
-        location.hash = 'logs';
-      }
-    } catch (error) {
-      setOpenError(`${files[0]?.name}: ${(error as Error).message}`);
-    }
-  };
+  const { open, openError, openCount } = useFileOpener({ openScenario, openSpecification, setTraces });
   useWindowEvents(({ newURL }) => {
     const next = parseRoute(new URL(newURL).hash);
     setRoute(next);
@@ -160,31 +152,87 @@ function Page(): JSX.Element {
       <NavigationBar view={view} open={open} />
       <main class="frame">
         {openError !== undefined && <ErrorMessage problem={{ message: openError }} />}
-        {view === 'start' && <StartView judged={bundled.exampleResult} />}
-        {view === 'stories' && (
-          <StoriesView {...{ bundled, route, go, showCounterexample }} leave={openScenario} />
-        )}
-        {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
-        {view === 'specification' && (
-          <SpecificationView
-            {...{ bundled }}
-            place={specification}
-            onPathChange={({ source, path }) => updateUrl(view, [source.root, ...path])}
-            go={setSpecification}
-          />
-        )}
-        {view === 'code' && <CodeView actions={bundled.actions} {...{ route, go }} />}
-        {view === 'coverage' && content.coverage !== undefined && (
-          <CoverageView
-            coverage={content.coverage}
-            openBehaviour={behaviourOpener(content.coverage.against, openSpecification)}
-          />
-        )}
-        {view === 'logs' && <TracesView {...{ bundled, openSpecification }} selection={traces} />}
+        <ErrorBoundary key={`${view} ${openCount}`}>
+          {view === 'start' && <StartView judged={bundled.exampleResult} />}
+          {view === 'stories' && (
+            <StoriesView {...{ bundled, route, go, showCounterexample }} leave={openScenario} />
+          )}
+          {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
+          {view === 'specification' && (
+            <SpecificationView
+              {...{ bundled }}
+              place={specification}
+              onPathChange={({ source, path }) => updateUrl(view, [source.root, ...path])}
+              go={setSpecification}
+            />
+          )}
+          {view === 'code' && <CodeView actions={bundled.actions} {...{ route, go }} />}
+          <CommandReport {...{ view, openSpecification }} />
+          {view === 'logs' && <TracesView {...{ bundled, openSpecification }} selection={traces} />}
+        </ErrorBoundary>
       </main>
       <KeysDialog />
     </>
   );
+}
+
+interface FileTargets {
+  readonly openScenario: (scenario: Scenario) => void;
+  readonly openSpecification: (place: SpecificationPlace) => void;
+  readonly setTraces: (selection: TraceSelection) => void;
+}
+
+/** Opens files in the view that suits them. `openCount` lets that view start afresh. */
+function useFileOpener({ openScenario, openSpecification, setTraces }: FileTargets): {
+  readonly open: (files: readonly GivenFile[]) => void;
+  readonly openError: string | undefined;
+  readonly openCount: number;
+} {
+  const [openError, setOpenError] = useState<string>();
+  const [openCount, setOpenCount] = useState(0);
+  const open = (files: readonly GivenFile[]): void => {
+    const [first] = files;
+    if (first === undefined) return;
+    try {
+      setOpenError(undefined);
+      const { traces, mapping } = groupFiles(files);
+      if (/^\ufeff?\s*\{"schedule"/.test(first.text)) openScenario(parseScenario(first.text));
+      else if (traces.length > 0) {
+        setTraces({ files });
+        location.hash = 'logs';
+      } else if (mapping === undefined)
+        openSpecification({ source: bundled.sourceForFiles(files), path: [] });
+      else throw new Error('Open the mapping together with the log that it describes.');
+      setOpenCount((count) => count + 1);
+    } catch (error) {
+      setOpenError(`${files.map(({ name }) => name).join(', ')}: ${(error as Error).message}`);
+    }
+  };
+  return { open, openError, openCount };
+}
+
+/** Shows the report of `synod coverage` or `synod explore`, if that is the current view. */
+function CommandReport({
+  view,
+  openSpecification,
+}: { view: ViewName } & Pick<FileTargets, 'openSpecification'>): JSX.Element | null {
+  const { coverage, specification } = content;
+  if (view === 'coverage' && coverage !== undefined)
+    return (
+      <CoverageView
+        coverage={coverage}
+        openBehaviour={behaviourOpener(coverage.against, openSpecification)}
+      />
+    );
+  if (view === 'counterexample' && specification?.violation !== undefined)
+    return (
+      <CounterexampleView
+        place={specification}
+        violation={specification.violation}
+        openSpecification={openSpecification}
+      />
+    );
+  return null;
 }
 
 function NavigationBar({
@@ -203,16 +251,18 @@ function NavigationBar({
         </svg>
         Synod
       </a>
-      {Object.entries(views).map(([name, title]) => (
-        <a key={name} href={`#${name}`} aria-current={name === view ? 'page' : undefined}>
-          {title}
-        </a>
-      ))}
+      <div class="views">
+        {Object.entries(views).map(([name, title]) => (
+          <a key={name} href={`#${name}`} aria-current={name === view ? 'page' : undefined}>
+            {title}
+          </a>
+        ))}
+      </div>
       <OpenFiles label="Open files" open={open} />
       <button type="button" class="theme" onClick={toggleTheme}>
-        Toggle theme
+        Theme
       </button>
-      <button type="button" onClick={() => document.querySelector('dialog')?.showModal()}>
+      <button type="button" class="keys" onClick={() => document.querySelector('dialog')?.showModal()}>
         Shortcuts
       </button>
     </nav>

@@ -10,6 +10,11 @@ export interface ModelSource {
   readonly files: { readonly [file: string]: string };
   /** The contents of the cfg file. */
   readonly cfg: string;
+  /**
+   * Constants that were copied from a trace header as strings, because a name such as `node-1` cannot be a model value.
+   * They are not compared with that header again.
+   */
+  readonly quotedConstants?: readonly string[];
 }
 
 /** An enabled step and the state that it leads to. */
@@ -91,6 +96,24 @@ export interface SpecificationPlace {
   readonly find?: boolean;
   /** A caption. */
   readonly says?: string;
+  /** Set if the path is a counterexample. `states` then has all of its states. */
+  readonly violation?: Violation;
+}
+
+/** What a counterexample violates, and why. */
+export interface Violation {
+  /** A sentence that names the property. */
+  readonly headline: string;
+  /** The subformulas that are false in the last state or step. */
+  readonly conditions: readonly Conjunct[];
+  /** Further explanations, one sentence each. They number states from 1. */
+  readonly reasons: readonly string[];
+  /** For an infinite behaviour: the index of the state that follows the last one, and the action that leads there. */
+  readonly loop?: {
+    readonly start: number;
+    readonly stuttering: boolean;
+    readonly action: string | undefined;
+  };
 }
 
 /** A trace event, as the page lists it. */
@@ -117,6 +140,8 @@ export interface JudgedLog {
   readonly steps: readonly LogStep[];
   /** The number of steps that the specification allows. The next step, if any, is the divergence. */
   readonly allowed: number;
+  /** For a mapped log, the diverging line as the program wrote it. */
+  readonly loggedLine?: string;
 }
 
 /** Content that a command embeds in the page. */

@@ -122,15 +122,15 @@ it('finds a shortest counterexample, and lists enabled and disabled steps', asyn
 
 it('replays a schedule in a simulated cluster', () => {
   const cluster = clusterOf(['a1', 'a2', 'a3'], { proposers: ['p0'], learners: ['p0'] });
-  const proposed = withSyncs(cluster, [], { move: 'propose', node: 'p0', value: 'A' });
-  const delivered = withSyncs(cluster, proposed, {
+  const proposed = withSyncs({ cluster }, [], { move: 'propose', node: 'p0', value: 'A' });
+  const delivered = withSyncs({ cluster }, proposed, {
     move: 'deliver',
     from: 'p0',
     to: 'a1',
     type: '1a',
     bal: 0,
   });
-  const { rows, ballots } = simulate(cluster, delivered);
+  const { rows, ballots } = simulate({ cluster }, delivered);
   expect(rows.map(({ description, lane, reads }) => [description, lane, reads])).toEqual([
     ['ballot 0 starts', 'p0', []],
     ['a1 promises ballot 0', 'a1', [0]],

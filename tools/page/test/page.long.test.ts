@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readSchedule, replay } from '@synod/simulator';
 import type { Browser } from 'puppeteer-core';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { browsers, drop, expectText, file, launch, open, press } from './browsers.js';
 import { bundleProgram, expected } from './bundled-packages.js';
 import { doors, longForgottenPromise } from './long-traces.js';
@@ -74,6 +75,32 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'Own.tla:4');
   });
 
+  it('reports a link with a step that is not enabled', async () => {
+    const { page } = await open(browser, '#specification/MCPaxosTiny/0/Phase1a(0)/Phase2b(a1)');
+    await expectText(page, 'Step 2, Phase2b(a1), is not enabled');
+  });
+
+  it('gives the verdict on a trace with many ballots without waiting for suggestions', async () => {
+    const { page, errors } = await open(browser, '');
+    await drop(page, {
+      'run.ndjson': readFileSync(join(import.meta.dirname, 'many-ballots.ndjson'), 'utf8'),
+    });
+    await expectText(page, 'Line 19 of run.ndjson is the first step');
+    expect(errors).toEqual([]);
+  });
+
+  it('shows a message if a view fails, and keeps the other views working', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'synod-page-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const broken = join(folder, 'broken.html');
+    const content = '<script type="application/json" id="given">{"judged":[{}]}</script>';
+    writeFileSync(broken, readFileSync(file, 'utf8').replace('<body>', `<body>${content}`));
+    const { page } = await open(browser, '', broken);
+    await expectText(page, 'This view cannot be shown');
+    await press(page, 'Scenarios');
+    await expectText(page, 'Lesson 1');
+  });
+
   it('applies edits to one file after another', async () => {
     const { page } = await open(browser, '');
     await drop(page, {
@@ -105,7 +132,9 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       'Slow.cfg': 'INIT Init NEXT Next',
     });
     await expectText(page, 'Slow, step by step.');
-    await page.select('select', 'MCPaxosTiny');
+    await expectText(page, 'Compiling Slow…');
+    await press(page, 'All specifications');
+    await page.click('.index [value=MCPaxosTiny]');
     await expectText(page, 'ballot 0 starts');
   });
 

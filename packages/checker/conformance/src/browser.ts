@@ -21,6 +21,8 @@ export { type ModelOfOptions, modelOf, modulesModel } from './model/from-spec.js
 export type { Model } from './model/model.js';
 export { eventCount } from './trace/events.js';
 export { eventReport } from './trace/explain/explain.js';
+export { type Mapping, readMapping } from './trace/mapping/compile.js';
+export { readMappedLog } from './trace/mapping/read-log.js';
 export { readExecution } from './trace/read/any-format.js';
 export { joinTraces } from './trace/read/join.js';
 export type * from './trace/report.js';

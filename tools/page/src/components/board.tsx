@@ -12,7 +12,11 @@ export function colourClass(value: string, values: readonly string[]): string {
 /** Draws a value as a disc, or as a ring if it is only proposed. */
 export function ValueMark(props: { value: string; values: readonly string[]; ring?: boolean }): JSX.Element {
   const { value, values, ring = false } = props;
-  return <span class={`mark ${colourClass(value, values)}${ring ? ' ring' : ''}`}>{value}</span>;
+  return (
+    <span class={`mark ${colourClass(value, values)}${ring ? ' ring' : ''}`} title={value}>
+      {value}
+    </span>
+  );
 }
 
 interface BoardProps {
@@ -25,16 +29,41 @@ interface BoardProps {
   readonly illegalVote?: BoardVote | undefined;
 }
 
+/** More ballots than this do not fit side by side. */
+const maxColumns = 6;
+
+const ascending = (all: Iterable<number>): number[] => [...new Set(all)].toSorted((a, b) => a - b);
+
+/** The ballots to draw: all of them if they fit, and otherwise the last ones in use. */
+function ballotColumns({ board, ballots, illegalVote }: BoardProps): readonly number[] {
+  if (ballots <= maxColumns && (illegalVote?.ballot ?? 0) < ballots)
+    return Array.from({ length: ballots }, (_, ballot) => ballot);
+  const used = ascending([...board.started, ...board.promised.values()]).filter((ballot) => ballot >= 0);
+  return ascending(
+    illegalVote ? [illegalVote.ballot, ...used.slice(1 - maxColumns)] : used.slice(-maxColumns),
+  );
+}
+
+type TrackProps = BoardProps & { readonly columns: readonly number[] };
+
 /** One row per acceptor and one column per ballot. A promise closes all ballots to its left. */
 export function BoardPicture(props: BoardProps): JSX.Element {
-  const { board, ballots } = props;
+  const { board } = props;
+  const columns = ballotColumns(props);
   return (
-    <div class="board" style={`--columns: ${ballots}`} role="img" aria-label={describeBoard(board)}>
-      <BallotHeader {...props} />
+    <div
+      class="board"
+      style={`--columns: ${Math.max(columns.length, 1)}`}
+      role="img"
+      aria-label={describeBoard(board)}
+    >
+      <BallotHeader {...props} columns={columns} />
       {board.acceptors.map((acceptor) => (
         <div class="board-row" key={acceptor}>
-          <span class="who">{acceptor}</span>
-          <AcceptorTrack {...props} acceptor={acceptor} />
+          <span class="who" title={acceptor}>
+            {acceptor}
+          </span>
+          <AcceptorTrack {...props} {...{ acceptor, columns }} />
         </div>
       ))}
     </div>
@@ -42,12 +71,12 @@ export function BoardPicture(props: BoardProps): JSX.Element {
 }
 
 /** The header row: ballot numbers, in bold once started, with their proposed values. */
-export function BallotHeader({ board: { started, proposed }, values, ballots }: BoardProps): JSX.Element {
+function BallotHeader({ board: { started, proposed }, values, columns }: TrackProps): JSX.Element {
   return (
     <div class="board-row heads">
       <span class="who">ballot</span>
       <span class="track">
-        {Array.from({ length: ballots }, (_, ballot) => (
+        {columns.map((ballot) => (
           <span key={ballot} class={started.has(ballot) ? 'begun' : ''}>
             {ballot}
             {proposed.has(ballot) && <ValueMark value={proposed.get(ballot) ?? ''} values={values} ring />}
@@ -58,22 +87,22 @@ export function BallotHeader({ board: { started, proposed }, values, ballots }: 
   );
 }
 
-/** Positions an element in a ballot's column. */
-const columnStyle = (ballot: number): string => `--at: ${ballot}`;
-
 /** An acceptor's promise and its votes. */
-export function AcceptorTrack(props: BoardProps & { readonly acceptor: string }): JSX.Element {
-  const { board, acceptor, values, illegalVote } = props;
+function AcceptorTrack(props: TrackProps & { readonly acceptor: string }): JSX.Element {
+  const { board, acceptor, values, illegalVote, columns } = props;
   const { promised, votes, chosen } = board;
   const promise = promised.get(acceptor) ?? -1;
+  const columnStyle = (ballot: number): string => `--at: ${columns.filter((other) => other < ballot).length}`;
   return (
     <span class="track">
-      {[...chosen].map(([ballot, value]) => (
-        <span key={ballot} class={`won ${colourClass(value, values)}`} style={columnStyle(ballot)} />
-      ))}
-      <span class={promise < 0 ? 'closed none' : 'closed'} style={columnStyle(Math.max(promise, 0))} />
+      {[...chosen]
+        .filter(([ballot]) => columns.includes(ballot))
+        .map(([ballot, value]) => (
+          <span key={ballot} class={`won ${colourClass(value, values)}`} style={columnStyle(ballot)} />
+        ))}
+      <span class={promise < 0 ? 'closed none' : 'closed'} style={columnStyle(promise)} />
       {votes
-        .filter((vote) => vote.acceptor === acceptor)
+        .filter((vote) => vote.acceptor === acceptor && columns.includes(vote.ballot))
         .map(({ ballot, value }) => (
           <span class="place" style={columnStyle(ballot)} key={`${ballot} ${value}`}>
             <ValueMark value={value} values={values} />
@@ -92,7 +121,10 @@ export function BoardLegend(): JSX.Element {
   return (
     <p class="legend">
       <span>
-        <i class="bar" /> promise (excludes lower ballots)
+        <i class="bar" /> promise
+      </span>
+      <span>
+        <i class="hatch" /> excluded by a promise
       </span>
       <span>
         <i class="mark ring" /> proposal

@@ -1,6 +1,7 @@
 import type { Side } from '@synod/compiler';
 import type { Conjunct } from '@synod/conformance/internal';
 import type { ComponentChildren, JSX } from 'preact';
+import { useErrorBoundary } from 'preact/hooks';
 import type { Problem } from '../types.js';
 
 /** A titled section of a view. */
@@ -22,13 +23,14 @@ export function Panel(props: {
 /** The header of a view: its headline, a description and its controls. */
 export function ViewHeader(props: {
   headline: string;
+  isViolation?: boolean;
   about?: ComponentChildren;
   children?: ComponentChildren;
 }): JSX.Element {
   return (
     <header class="head">
       <div>
-        <h1>{props.headline}</h1>
+        <h1 class={props.isViolation === true ? 'wrong' : ''}>{props.headline}</h1>
         {props.about !== undefined && <p>{props.about}</p>}
       </div>
       <div class="tools">{props.children}</div>
@@ -92,6 +94,23 @@ export function ConditionLine({ condition }: { condition: Conjunct }): JSX.Eleme
         <p class="why">{note ?? bound.join(', ')}</p>
       )}
     </div>
+  );
+}
+
+/** Shows a message in place of children that fail to render, so that the page never goes blank. */
+export function ErrorBoundary({ children }: { children: ComponentChildren }): JSX.Element {
+  const [error] = useErrorBoundary() as [unknown, unknown];
+  if (error === undefined) return <>{children}</>;
+  const reason = error instanceof Error ? error.message : 'unknown error';
+  return <ErrorMessage problem={{ message: `This view cannot be shown: ${reason}` }} />;
+}
+
+/** Shows that the worker is busy. */
+export function Progress({ children }: { children: ComponentChildren }): JSX.Element {
+  return (
+    <p class="working" role="status">
+      <progress /> {children}
+    </p>
   );
 }
 

@@ -17,6 +17,7 @@ interface DivergenceProps {
   readonly rows: readonly RunRow[];
   /** The index of the row whose promise the diverging step breaks. */
   readonly promiseRow: number | undefined;
+  readonly loggedLine: string | undefined;
   readonly causes: readonly number[];
   readonly go: (at: number) => void;
 }
@@ -28,10 +29,13 @@ export function DivergencePanels({
   rows,
   promiseRow,
   causes,
+  loggedLine,
   go,
 }: DivergenceProps): JSX.Element {
   const { first, suggestions = [], prefixes } = divergence;
-  const enabled = prefixes[0]?.enabled ?? [];
+  const enabled = (prefixes[0]?.enabled ?? []).toSorted((a, b) =>
+    a.localeCompare(b, 'en', { numeric: true }),
+  );
   return (
     <div class="then">
       <Panel title="What to check">
@@ -56,7 +60,15 @@ export function DivergencePanels({
               </li>
             ))}
           <li>
-            {first.line === undefined ? 'The step' : `Line ${first.line}`}, as recorded:
+            {loggedLine !== undefined && (
+              <>
+                Line {first.line}, as logged:
+                <code class="raw">{loggedLine}</code>
+              </>
+            )}
+            {loggedLine === undefined && first.line !== undefined
+              ? `The event on line ${first.line}:`
+              : 'As a trace event:'}
             <code class="raw">{rawEventText(first)}</code>
           </li>
           {suggestions.map((suggestion, index) => (

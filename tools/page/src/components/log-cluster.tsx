@@ -11,6 +11,7 @@ import {
   withTicks,
 } from '../simulation/log.js';
 import { Panel } from './common.js';
+import { MemberNetwork } from './member-network.js';
 
 interface LogStageProps {
   readonly scenario: LogScenario;
@@ -38,6 +39,7 @@ export function LogStage({ scenario, go }: LogStageProps): JSX.Element {
         leader={board.leader}
         isNetworkEmpty={world.network.flights.length === 0}
       />
+      <MemberNetwork {...{ world, partitioned }} members={scenario.cluster.acceptors} leader={board.leader} />
       <div class="scroll">
         <table class="slots">
           <thead>

@@ -3,7 +3,7 @@ import { describeStep, explainDisabledStep } from '../describe/step.js';
 import type { EnabledStep, StateText } from '../types.js';
 import type { StateDetails } from '../views/use-specification.js';
 import { ValueMark } from './board.js';
-import { ConditionLine, Panel } from './common.js';
+import { ConditionLine, Panel, Progress } from './common.js';
 
 interface NextProps {
   readonly at: EnabledStep;
@@ -78,15 +78,22 @@ export function DisabledSteps({ state, details }: { state: StateText; details: S
   return (
     <Panel title="Disabled steps">
       <div class="refusals">
-        {details.disabled === undefined && <p class="quiet">…</p>}
+        {details.disabled === undefined && <Progress>Evaluating guards…</Progress>}
         {details.disabled?.map(({ label, description, conditions }) => {
-          const reason =
-            explainDisabledStep(label, state) ??
-            (description === undefined ? undefined : `Disabled: ${description}`);
+          const paxosReason = explainDisabledStep(label, state);
+          const reason = paxosReason ?? (description === undefined ? undefined : `Disabled: ${description}`);
           return (
             <details key={label}>
               <summary>
-                {reason ?? label} {reason !== undefined && <code>{label}</code>}
+                <span>
+                  {reason ?? label}
+                  {paxosReason === undefined && conditions[0] !== undefined && (
+                    <small>
+                      needs <code>{conditions[0].text}</code>
+                    </small>
+                  )}
+                </span>
+                {reason !== undefined && <code>{label}</code>}
               </summary>
               {conditions.map((condition, index) => (
                 <ConditionLine key={index} condition={condition} />

@@ -1,15 +1,17 @@
 import type { Cluster, NodeId, Phase } from '@synod/roles';
 import type { InFlight, Move, World } from '@synod/simulator';
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageSelector, messageText, type Simulation } from '../simulation/paxos.js';
 import { type BallotBoard, toBallotBoard } from '../state/ballot-board.js';
-import { AcceptorTrack, BallotHeader, BoardLegend, colourClass, ValueMark } from './board.js';
+import { BoardLegend, BoardPicture, colourClass, ValueMark } from './board.js';
 
 interface StageProps {
   readonly cluster: Cluster;
   readonly simulation: Simulation;
   readonly applyMove: (move: Move) => void;
+  /** Hides the controls, which would distract from a lesson. Messages can still be delivered. */
+  readonly isLesson?: boolean;
 }
 
 /** The data that all parts of the diagram share. */
@@ -22,18 +24,22 @@ interface Stage {
 }
 
 /** Draws a running cluster: a proposer on each side, the acceptors between them, and clickable in-flight messages. */
-export function ClusterStage({ cluster, simulation, applyMove }: StageProps): JSX.Element {
-  const { world, values, ballots, rows, start } = simulation;
+export function ClusterStage({ cluster, simulation, applyMove, isLesson = false }: StageProps): JSX.Element {
+  const { world, values, ballots } = simulation;
   const [picked, pick] = useState<Sides>([undefined, undefined]);
   const [partitioned, setPartitioned] = useState<ReadonlySet<NodeId>>(new Set());
   const sides = shownProposers(cluster, world, picked);
-  const board = toBallotBoard(rows.at(-1)?.state ?? start);
+  const board = currentBoard(simulation);
+  const chosen = [...new Set(board?.chosen.values())];
   const stage: Stage = { world, values, partitioned, applyMove };
   const otherMessages = world.messages.filter(
     (packet) => !cluster.acceptors.some((node) => sides.some((side) => isBetween(packet, side, node))),
   );
   return (
-    <div class="stage">
+    <div class={isLesson ? 'stage lesson' : 'stage'}>
+      {chosen.length > 1 && (
+        <p class="fault">Agreement is violated: {chosen.join(' and ')} are both chosen.</p>
+      )}
       <div class="proposers">
         {sides.map(
           (node, side) =>
@@ -57,18 +63,11 @@ export function ClusterStage({ cluster, simulation, applyMove }: StageProps): JS
             ),
         )}
       </div>
-      {board !== undefined && (
-        <div class="board" style={`--columns: ${ballots}`}>
-          <BallotHeader {...{ board, ballots, values }} />
-          {cluster.acceptors.map((acceptor) => (
-            <AcceptorRow
-              key={acceptor}
-              {...{ acceptor, sides, stage, board, ballots }}
-              toggle={() => setPartitioned(toggled(partitioned, acceptor))}
-            />
-          ))}
-        </div>
-      )}
+      <Network
+        {...{ cluster, sides, stage }}
+        toggle={(acceptor) => setPartitioned(toggled(partitioned, acceptor))}
+      />
+      {board !== undefined && <BoardPicture {...{ board, ballots, values }} />}
       <BoardLegend />
       {otherMessages.length > 0 && (
         <div class="elsewhere">
@@ -97,38 +96,94 @@ function isBetween({ from, to }: InFlight, side: NodeId | undefined, acceptor: N
   return (from === side && to === acceptor) || (from === acceptor && to === side);
 }
 
-interface AcceptorProps {
-  readonly acceptor: NodeId;
-  readonly sides: Sides;
-  readonly stage: Stage;
-  readonly board: BallotBoard;
-  readonly ballots: number;
-  /** Partitions the acceptor, or heals the partition. */
-  readonly toggle: () => void;
+/** The board of the specification's state, with the promises that the running acceptors actually remember. */
+function currentBoard({ world, rows, start }: Simulation): BallotBoard | undefined {
+  const board = toBallotBoard(rows.at(-1)?.state ?? start);
+  if (board === undefined) return undefined;
+  const promised = new Map(board.promised);
+  for (const acceptor of world.cluster.acceptors) {
+    const { up, state } = world.node(acceptor);
+    if (up && state.acceptor !== undefined)
+      promised.set(acceptor, Math.min(state.acceptor.maxBal, promised.get(acceptor) ?? -1));
+  }
+  return { ...board, promised };
 }
 
-function AcceptorRow({ acceptor, sides, stage, board, ballots, toggle }: AcceptorProps): JSX.Element {
-  const { world, values, partitioned, applyMove } = stage;
-  const { up } = world.node(acceptor);
-  const [left, right] = sides.map((side) =>
-    world.messages.filter((packet) => isBetween(packet, side, acceptor)),
-  );
-  const messages = (packets: readonly InFlight[] = [], isRight: boolean): JSX.Element => (
-    <span class={isRight ? 'air right' : 'air'}>
-      {packets.map((packet, index) => (
-        <MessageToken
-          key={`${messageText(packet.message)} ${index}`}
-          {...{ packet: packet, stage }}
-          pointsLeft={(packet.to === acceptor) === isRight}
-        />
-      ))}
-    </span>
-  );
+interface NetworkProps {
+  readonly cluster: Cluster;
+  readonly sides: Sides;
+  readonly stage: Stage;
+  /** Partitions an acceptor, or heals the partition. */
+  readonly toggle: (acceptor: NodeId) => void;
+}
+
+/** Draws the nodes and their links. Each in-flight message sits on its link. */
+function Network({ cluster: { acceptors }, sides, stage, toggle }: NetworkProps): JSX.Element {
+  const { world, partitioned } = stage;
   return (
-    <div class={up ? 'board-row' : 'board-row down'}>
-      {messages(left, false)}
-      <span class="who">
-        <span>{acceptor}</span>
+    <div class={sides[1] === undefined ? 'network single' : 'network'} style={`--rows: ${acceptors.length}`}>
+      {sides.map(
+        (proposer, side) =>
+          proposer !== undefined && (
+            <Fragment key={side}>
+              <span class={`node proposer side-${side} ${world.node(proposer).up ? '' : 'down'}`}>
+                {proposer}
+              </span>
+              <svg
+                class={`side-${side}`}
+                viewBox={`0 0 100 ${acceptors.length}`}
+                preserveAspectRatio="none"
+                aria-hidden="true"
+              >
+                {acceptors.map((acceptor, row) => (
+                  <path
+                    key={acceptor}
+                    class={partitioned.has(acceptor) ? 'cut' : ''}
+                    d={`M0 ${acceptors.length / 2}C14 ${acceptors.length / 2} 8 ${row + 0.5} 24 ${row + 0.5}H100`}
+                  />
+                ))}
+              </svg>
+            </Fragment>
+          ),
+      )}
+      {acceptors.map((acceptor, row) => (
+        <AcceptorRow key={acceptor} {...{ acceptor, row, sides, stage, toggle }} />
+      ))}
+    </div>
+  );
+}
+
+function AcceptorRow({
+  acceptor,
+  row,
+  sides,
+  stage,
+  toggle,
+}: Omit<NetworkProps, 'cluster'> & { acceptor: NodeId; row: number }): JSX.Element {
+  const { world, partitioned, applyMove } = stage;
+  const { up } = world.node(acceptor);
+  const style = `grid-row: ${row + 1}`;
+  const messages = (side: 0 | 1): JSX.Element => {
+    const packets = world.messages.filter((packet) => isBetween(packet, sides[side], acceptor));
+    const texts = packets.map(({ message }) => messageText(message));
+    return (
+      <span class={`air side-${side}`} style={style}>
+        {packets.map((packet, index) => (
+          <MessageToken
+            // A key that survives the delivery of other messages, so that only a new message is animated.
+            key={`${texts[index]} ${texts.slice(0, index).filter((text) => text === texts[index]).length}`}
+            {...{ packet, stage }}
+            pointsLeft={(packet.to === acceptor) === (side === 1)}
+          />
+        ))}
+      </span>
+    );
+  };
+  return (
+    <>
+      {messages(0)}
+      <span class={up ? 'node acceptor' : 'node acceptor down'} style={style}>
+        <b>{acceptor}</b>
         <button
           type="button"
           class="link"
@@ -136,13 +191,17 @@ function AcceptorRow({ acceptor, sides, stage, board, ballots, toggle }: Accepto
         >
           {up ? 'crash' : 'restart'}
         </button>
-        <button type="button" class="link" aria-pressed={partitioned.has(acceptor)} onClick={toggle}>
+        <button
+          type="button"
+          class="link"
+          aria-pressed={partitioned.has(acceptor)}
+          onClick={() => toggle(acceptor)}
+        >
           {partitioned.has(acceptor) ? 'rejoin' : 'isolate'}
         </button>
       </span>
-      <AcceptorTrack {...{ board, acceptor, ballots, values }} />
-      {messages(right, true)}
-    </div>
+      {sides[1] !== undefined && messages(1)}
+    </>
   );
 }
 
@@ -258,7 +317,7 @@ function MessageToken({
   const lose = (): void => applyMove({ move: 'lose', ...name });
   return (
     <span
-      class={`token ${value === undefined ? '' : `valued ${colourClass(value, values)}`}`}
+      class={`token ${pointsLeft ? 'leftward' : ''} ${value === undefined ? '' : `valued ${colourClass(value, values)}`}`}
       onKeyDown={({ key: pressed }) => {
         if (pressed === 'Delete' || pressed === 'Backspace') lose();
       }}

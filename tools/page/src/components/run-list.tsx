@@ -27,6 +27,8 @@ interface RunProps {
   /** The processes, in lane order. By default they are sorted by name. */
   readonly order?: readonly string[] | undefined;
   readonly folds?: readonly Fold[];
+  /** The index of the row to which the last row returns, in an infinite behaviour. */
+  readonly loopStart?: number | undefined;
   readonly go: (at: number) => void;
 }
 
@@ -39,7 +41,7 @@ export const maxUnscrolledRows = 40;
 const noFolds: readonly Fold[] = [];
 
 /** Lists the steps of a run, with one lane per process. Only the rows near the viewport are rendered. */
-export function RunList({ rows, at, values, order, folds = noFolds, go }: RunProps): JSX.Element {
+export function RunList({ rows, at, values, order, folds = noFolds, loopStart, go }: RunProps): JSX.Element {
   const lanes = useMemo(() => order ?? defaultLanes(rows), [order, rows]);
   const [top, setTop] = useState(0);
   const [opened, setOpened] = useState(noFolds);
@@ -66,7 +68,7 @@ export function RunList({ rows, at, values, order, folds = noFolds, go }: RunPro
     <div
       class={isLong ? 'run long' : 'run'}
       ref={box}
-      style={`--lanes: ${lanes.length * laneWidth}px; --row: ${rowHeight}px; --number: ${digits / 2}rem`}
+      style={`--lanes: ${(loopStart === undefined ? lanes.length : 1) * laneWidth}px; --row: ${rowHeight}px; --number: ${digits / 2}rem`}
       onScroll={(event) => setTop(event.currentTarget.scrollTop)}
     >
       <div class={lanes.some((lane) => lane.length > 2) ? 'lanes upright' : 'lanes'} aria-hidden="true">
@@ -78,6 +80,7 @@ export function RunList({ rows, at, values, order, folds = noFolds, go }: RunPro
       </div>
       <ol style={`height: ${items.length * rowHeight}px`}>
         <RunLanes {...{ rows, itemOf, lanes, values, shown, first, at }} />
+        {loopStart !== undefined && <LoopArrow from={rows.length - 1} to={loopStart} />}
         {shown.map((item, index) =>
           typeof item === 'number' ? (
             <RunItem
@@ -102,6 +105,17 @@ export function RunList({ rows, at, values, order, folds = noFolds, go }: RunPro
   );
 }
 
+/** An arrow from one row back to an earlier one. */
+function LoopArrow({ from, to }: { from: number; to: number }): JSX.Element {
+  const [top, bottom] = [rowHeight / 2, (from - to + 0.5) * rowHeight];
+  const [width, height] = [laneWidth + 4, bottom + top];
+  return (
+    <svg class="loop" role="img" aria-label="loop" {...{ width, height }} style={`top: ${to * rowHeight}px`}>
+      <path d={`M22 ${bottom}H12q-8 0 -8 -8V${top + 8}q0 -8 8 -8H22m-6 -5l6 5l-6 5`} />
+    </svg>
+  );
+}
+
 interface ItemProps extends Pick<RunProps, 'at' | 'go'> {
   readonly row: RunRow;
   readonly rowIndex: number;
@@ -122,7 +136,7 @@ function RunItem({ row, rowIndex, item, at, go }: ItemProps): JSX.Element {
         <span class="says" title={description}>
           {description}
         </span>
-        {label !== description && <code>{label.replace(/\(.*/, '')}</code>}
+        {label !== description && !description.includes(label) && <code>{label.replace(/\(.*/, '')}</code>}
       </button>
     </li>
   );

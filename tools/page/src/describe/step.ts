@@ -1,6 +1,6 @@
-import { key, parseActionLabel, type TlaValue } from '@synod/tla';
+import { InputError, parseActionLabel } from '@synod/tla';
 import { type BallotBoard, toBallotBoard } from '../state/ballot-board.js';
-import { entriesOf, parseCached } from '../state/values.js';
+import { plainText } from '../state/values.js';
 import type { StateText } from '../types.js';
 
 /** The kind of marker that represents a step in the run list. */
@@ -29,18 +29,15 @@ export function describeStep(
   after: StateText | undefined,
   fallback: string = label,
 ): StepDescription {
-  const { name, parameters = [] } = parseActionLabel(label);
-  const args = parameters.map((parameter) => key(parameter));
+  const { name, args } = splitLabel(label);
   const [who = ''] = args;
-  const generic = {
-    label,
-    description: fallback,
-    lane: stepLane(parameters, after),
-    marker: 'other',
-  } as const;
+  const lane = acceptorActions.has(name) ? who : '';
+  const generic = { label, description: fallback, lane, marker: 'other' } as const;
   const board = after && toBallotBoard(after);
   if (board === undefined) return generic;
   const ballot = board.promised.get(who) ?? Number(who);
+  // An event may omit the parameters that a description needs.
+  if (who === '' || Number.isNaN(ballot)) return generic;
   const ofBallot = { ...generic, lane: `p${ballot}`, ballot };
   switch (name) {
     case 'Phase1a':
@@ -76,14 +73,19 @@ function currentVote(board: BallotBoard, acceptor: string): string | undefined {
   return board.votes.find((vote) => vote.acceptor === acceptor && vote.ballot === ballot)?.value;
 }
 
-/** Guesses which process takes a step: its first argument, if some variable of the state is indexed by it. */
-function stepLane([first]: readonly TlaValue[], state: StateText = {}): string {
-  if (typeof first !== 'symbol' && typeof first !== 'string') return '';
-  const name = key(first);
-  const isProcess = Object.values(state).some((text) =>
-    entriesOf(parseCached(text))?.some(([one]) => one === name),
-  );
-  return isProcess || Object.keys(state).length === 0 ? name.replaceAll('"', '') : '';
+/** The actions of Paxos and Voting whose first argument is the acceptor that takes them. */
+const acceptorActions = new Set(['Phase1b', 'Phase2b', 'IncreaseMaxBal', 'VoteFor']);
+
+/** Splits a label into its action and arguments. An event's label need not be TLA+, because its strings are unquoted. */
+function splitLabel(label: string): { readonly name: string; readonly args: readonly string[] } {
+  try {
+    const { name, parameters = [] } = parseActionLabel(label);
+    return { name, args: parameters.map(plainText) };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const [, name = label, args] = /^([^(]*)\((.*)\)$/s.exec(label) ?? [];
+    return { name, args: args?.split(', ') ?? [] };
+  }
 }
 
 /** For each step, finds the earlier steps whose messages it read, based on their markers and ballots. */
@@ -106,8 +108,8 @@ export function messageSources(
 export function explainDisabledStep(label: string, state: StateText): string | undefined {
   const board = toBallotBoard(state);
   if (board === undefined) return undefined;
-  const { name, parameters = [] } = parseActionLabel(label);
-  const [who = '', second = '', third = ''] = parameters.map((parameter) => key(parameter));
+  const { name, args } = splitLabel(label);
+  const [who = '', second = '', third = ''] = args;
   const promised = board.promised.get(who) ?? -1;
   const proposed = board.proposed.get(Number(who));
   const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(who)).length;

@@ -7,6 +7,8 @@ import type { BallotBoard, BoardVote } from '../state/ballot-board.js';
 import type { JudgedLog, LogStep, StateText } from '../types.js';
 import { describeStep, messageSources } from './step.js';
 
+type InvariantReport = NonNullable<TraceReport['invariants']>[number];
+
 /** A plain-English explanation of the first step that the specification does not allow. */
 export interface DivergenceExplanation {
   /** A full sentence. */
@@ -26,8 +28,24 @@ export function verdictLabel(verdict: TraceReport['verdict']): string {
   return verdict === 'could not tell' ? 'inconclusive' : verdict;
 }
 
+/** The first invariant that the trace violates, whether or not that decides the verdict. */
+export function violatedInvariant({ invariants }: TraceReport): InvariantReport | undefined {
+  return invariants?.find(({ status }) => status === 'violated');
+}
+
+/** The index of the step after which an invariant is first violated, or -1. */
+export function violatingStep({ report, steps }: JudgedLog): number {
+  const { file, line } = violatedInvariant(report) ?? {};
+  return line === undefined ? -1 : steps.findIndex((step) => step.line === line && step.file === file);
+}
+
 /** States the verdict on a trace in one sentence. */
-export function verdictText({ verdict, reason, spec, events }: TraceReport): string {
+export function verdictText(report: TraceReport): string {
+  const { verdict, reason, spec, events } = report;
+  const violated = violatedInvariant(report);
+  if (violated !== undefined)
+    return `${violated.names.join(' or ')} is violated${violated.line === undefined ? '' : ` at line ${violated.line}`}.`;
+  if (verdict === 'diverges') return `The trace does not conform to ${spec || 'the specification'}.`;
   if (verdict === 'conforms')
     return `The trace conforms to ${spec || 'the specification'} (${thousands(events)} ${events === 1 ? 'event' : 'events'}).`;
   return reason === undefined ? 'The result is inconclusive.' : `Inconclusive: ${reason}`;
@@ -111,18 +129,21 @@ function recordedValue({ state }: EventReport, variable: string, acceptor: strin
 
 /** Converts the events of a trace to rows of the run list. */
 export function traceRows(
-  { report, steps, allowed }: JudgedLog,
+  judged: JudgedLog,
   explanation: DivergenceExplanation | undefined,
 ): readonly RunRow[] {
-  const { verdict } = report;
-  const described = steps.map(({ text, process, state, isHidden }) => {
+  const { report, steps, allowed } = judged;
+  const violating = violatingStep(judged);
+  const hasProcesses = steps.some(({ process }) => process !== undefined);
+  const described = steps.map(({ text, process = '', state, isHidden }) => {
     const step = describeStep(text, state, isHidden === true ? `${text} (hidden step)` : text);
-    return process === undefined ? step : { ...step, lane: process };
+    return hasProcesses ? { ...step, lane: process } : step;
   });
   const reads = messageSources(described.slice(0, allowed));
   return described.map((step, index): RunRow => {
     const row = { ...step, number: lineNumber(steps[index], index), reads: reads[index] ?? [] };
-    if (verdict !== 'diverges' || index < allowed) return row;
+    if (index === violating) return { ...row, marker: 'refused' };
+    if (report.divergence === undefined || index < allowed) return row;
     if (index > allowed) return { ...row, marker: 'unread' };
     const brokenPromise = explanation?.brokenPromise;
     const brokenBy =

@@ -1,5 +1,5 @@
 import type { Cluster, Message, NodeId } from '@synod/roles';
-import { type InFlight, type Move, openWorld, type World } from '@synod/simulator';
+import { type InFlight, type Move, openWorld, type Protocol, type World } from '@synod/simulator';
 import { fromJson, key } from '@synod/tla';
 import type { RunRow } from '../components/run-list.js';
 import { describeStep, messageSources, type StepDescription } from '../describe/step.js';
@@ -27,14 +27,21 @@ export interface Simulation {
 /** A row that has not been numbered or linked to earlier rows yet. */
 type DraftRow = Omit<SimulationRow, 'number' | 'reads'> & Pick<StepDescription, 'ballot'>;
 
+/** A single-decree cluster, and the implementation that it runs if that is not the production code. */
+export interface ClusterSetup {
+  readonly cluster: Cluster;
+  readonly protocol?: Protocol | undefined;
+}
+
 /** Replays the moves in a new cluster and describes each of them. */
-export function simulate(cluster: Cluster, moves: readonly Move[]): Simulation {
+export function simulate({ cluster, protocol }: ClusterSetup, moves: readonly Move[]): Simulation {
   const drafts: DraftRow[] = [];
   // A node may respond to a message only after its disk has synced. Hold back the row for the delivery, and drop it if
   // the sync produces a step, which already describes it.
   let pendingDelivery: DraftRow | undefined;
   let moveCount = 0;
   const world = openWorld(cluster, {
+    protocol,
     onMove(move, { message, events: allEvents }) {
       moveCount += 1;
       // An event without an action only records what a learner knows.
@@ -82,14 +89,14 @@ export function simulate(cluster: Cluster, moves: readonly Move[]): Simulation {
     world,
     rows,
     start,
-    values: world.run().proposed.map(toTla).toSorted(),
+    values: world.run().proposed.toSorted(),
     ballots: Math.max(1, ...(board?.started ?? []), ...(board?.promised.values() ?? [])) + 1,
   };
 }
 
 /** Appends a move, followed by a sync of every disk that has pending writes. */
-export function withSyncs(cluster: Cluster, moves: readonly Move[], move: Move): readonly Move[] {
-  const { world } = simulate(cluster, [...moves, move]);
+export function withSyncs(setup: ClusterSetup, moves: readonly Move[], move: Move): readonly Move[] {
+  const { world } = simulate(setup, [...moves, move]);
   const waiting = world.nodes.filter((node) => world.node(node).up && world.node(node).waiting > 0);
   return [...moves, move, ...waiting.map((node): Move => ({ move: 'sync', node }))];
 }

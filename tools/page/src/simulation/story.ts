@@ -32,7 +32,7 @@ export function storyItems(story: Story, branch: string | undefined): readonly S
 }
 
 function partItems(
-  { cluster }: Story,
+  story: Story,
   parts: readonly LinearPart[],
   before: readonly Move[],
 ): readonly StoryItem[] {
@@ -42,7 +42,7 @@ function partItems(
     if (part.type === 'prose' || part.type === 'claim')
       items.push({ type: 'text', text: part.text, moves: applied });
     if (part.type !== 'moves') continue;
-    const { rows, world } = simulate(cluster, [...applied, ...part.moves]);
+    const { rows, world } = simulate(story, [...applied, ...part.moves]);
     // The schedule omits moves that were impossible, and so do the move counts of the rows.
     const scheduled = world.run().schedule.moves;
     for (const row of rows.filter(({ moves }) => moves > applied.length))

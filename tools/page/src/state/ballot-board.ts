@@ -1,6 +1,6 @@
-import { isTuple, key, type TlaValue } from '@synod/tla';
+import { isTuple, type TlaValue } from '@synod/tla';
 import type { StateText } from '../types.js';
-import { elementsOf, entriesOf, fieldsOf, parseCached } from './values.js';
+import { elementsOf, entriesOf, fieldsOf, parseCached, plainText } from './values.js';
 
 export interface BoardVote {
   readonly acceptor: string;
@@ -28,7 +28,7 @@ export function toBallotBoard(state: StateText): BallotBoard | undefined {
   const promised = new Map<string, number>();
   for (const [acceptor, ballot] of entriesOf(parseCached(maxBal)) ?? []) {
     if (typeof ballot !== 'number') return undefined;
-    promised.set(acceptor, ballot);
+    promised.set(nameOf(acceptor), ballot);
   }
   const ballots =
     votes === undefined ? fromMessages(parseCached(msgs as string)) : fromVotes(parseCached(votes));
@@ -41,6 +41,9 @@ export function toBallotBoard(state: StateText): BallotBoard | undefined {
   };
 }
 
+/** The name of an acceptor, from its TLA+ text. */
+const nameOf = (text: string): string => plainText(parseCached(text));
+
 type Ballots = Pick<BallotBoard, 'votes' | 'started' | 'proposed'>;
 
 /** Paxos: derives the ballots from the set of sent messages. */
@@ -52,9 +55,9 @@ function fromMessages(sent: TlaValue): Ballots | undefined {
     const { type, bal, val, acc } = fieldsOf(message) ?? {};
     if (typeof bal !== 'number') return undefined;
     if (type === '1a') started.add(bal);
-    if (type === '2a' && val !== undefined) proposed.set(bal, key(val));
+    if (type === '2a' && val !== undefined) proposed.set(bal, plainText(val));
     if (type === '2b' && acc !== undefined && val !== undefined)
-      votes.push({ acceptor: key(acc), ballot: bal, value: key(val) });
+      votes.push({ acceptor: plainText(acc), ballot: bal, value: plainText(val) });
   }
   return { votes, started, proposed };
 }
@@ -66,7 +69,7 @@ function fromVotes(votesByAcceptor: TlaValue): Ballots | undefined {
     for (const vote of elementsOf(acceptorVotes)) {
       const [ballot, value] = isTuple(vote) ? vote : [];
       if (typeof ballot !== 'number' || value === undefined) return undefined;
-      votes.push({ acceptor, ballot, value: key(value) });
+      votes.push({ acceptor: nameOf(acceptor), ballot, value: plainText(value) });
     }
   }
   return { votes, started: new Set(votes.map(({ ballot }) => ballot)), proposed: new Map() };

@@ -1,15 +1,50 @@
-import { key, parseValue, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import {
+  fromJson,
+  InputError,
+  key,
+  parseValue,
+  TlaFunction,
+  TlaSet,
+  type TlaValue,
+  toJson,
+} from '@synod/tla';
 
 const cache = new Map<string, TlaValue>();
 
-/** Parses a TLA+ value, with a cache, because successive states share most of their values. */
+/**
+ * Parses a TLA+ value, with a cache, because successive states share most of their values. Text that does not parse is
+ * returned as it is, and the page shows it without structure.
+ */
 export function parseCached(text: string): TlaValue {
   const cached = cache.get(text);
   if (cached !== undefined) return cached;
   if (cache.size > 10_000) cache.clear();
-  const value = parseValue(text);
+  const value = parseOrKeep(text);
   cache.set(text, value);
   return value;
+}
+
+function parseOrKeep(text: string): TlaValue {
+  try {
+    return parseValue(text);
+  } catch (error) {
+    if (error instanceof InputError) return text;
+    throw error;
+  }
+}
+
+/**
+ * Formats a value as TLA+ that can be parsed again. A trace header may name a model value `node-1`, which TLA+ cannot
+ * express; the model values are then written as strings.
+ */
+export function valueText(value: TlaValue): string {
+  const text = key(value);
+  return parseCached(text) === text ? key(fromJson(toJson(value))) : text;
+}
+
+/** Formats a value for a sentence or a diagram, where a string needs no quotes. */
+export function plainText(value: TlaValue): string {
+  return typeof value === 'string' ? value : key(value);
 }
 
 /** The entries of a function or record, with the keys formatted as TLA+. Undefined for other values. */

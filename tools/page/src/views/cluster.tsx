@@ -9,12 +9,11 @@ import { ClusterStage } from '../components/paxos-cluster.js';
 import { RunList } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { type LogScenario, simulateLog } from '../simulation/log.js';
-import { simulate, withSyncs } from '../simulation/paxos.js';
+import { type ClusterSetup, simulate, withSyncs } from '../simulation/paxos.js';
 import { toBallotBoard } from '../state/ballot-board.js';
 
 /** A single-decree cluster and the moves made in it, by the user or by a story. */
-export interface PaxosScenario {
-  readonly cluster: Cluster;
+export interface PaxosScenario extends ClusterSetup {
   readonly moves: readonly Move[];
 }
 
@@ -52,6 +51,8 @@ interface ClusterProps {
 export function ClusterView(props: ClusterProps): JSX.Element {
   const { cluster: scenario, go, begin, previous, showCounterexample } = props;
   const { moves } = scenario;
+  // A schedule does not record the implementation, so it would not reproduce a seeded bug.
+  const hasSeededBug = scenario.of === 'value' && scenario.protocol !== undefined;
   const save = (): void =>
     saveFile(
       'schedule.ndjson',
@@ -63,16 +64,7 @@ export function ClusterView(props: ClusterProps): JSX.Element {
     <>
       <ViewHeader
         headline={scenario.of === 'value' ? paxosHeadline(scenario) : logHeadline(scenario)}
-        about={
-          <>
-            Click a message to deliver it, ×2 to duplicate it, or × to drop it. Paxos never chooses two
-            values, but{' '}
-            <button type="button" class="link" onClick={() => showCounterexample('FixedRule')}>
-              a simpler algorithm
-            </button>{' '}
-            can.
-          </>
-        }
+        about={<Instructions {...{ hasSeededBug, showCounterexample }} />}
       >
         <div class="pick">
           <button type="button" aria-pressed={scenario.of === 'value'} onClick={() => begin(newCluster)}>
@@ -86,13 +78,11 @@ export function ClusterView(props: ClusterProps): JSX.Element {
           type="button"
           class="do"
           disabled={moves.length === 0}
-          onClick={() =>
-            begin(scenario.of === 'value' ? { ...scenario, moves: [] } : { ...scenario, moves: [] })
-          }
+          onClick={() => begin({ ...scenario, moves: [] })}
         >
           Reset
         </button>
-        <button type="button" class="do" disabled={moves.length === 0} onClick={save}>
+        <button type="button" class="do" disabled={moves.length === 0 || hasSeededBug} onClick={save}>
           Save schedule
         </button>
         {previous !== undefined && (
@@ -109,7 +99,7 @@ export function ClusterView(props: ClusterProps): JSX.Element {
           applyMove={(move) =>
             go((current) =>
               current.of === 'value'
-                ? { ...current, moves: withSyncs(current.cluster, current.moves, move) }
+                ? { ...current, moves: withSyncs(current, current.moves, move) }
                 : current,
             )
           }
@@ -121,15 +111,31 @@ export function ClusterView(props: ClusterProps): JSX.Element {
   );
 }
 
+function Instructions(
+  props: Pick<ClusterProps, 'showCounterexample'> & { hasSeededBug: boolean },
+): JSX.Element {
+  return (
+    <>
+      Click a message to deliver it, ×2 to duplicate it, or × to drop it. Paxos never chooses two values, but{' '}
+      <button type="button" class="link" onClick={() => props.showCounterexample('FixedRule')}>
+        a simpler algorithm
+      </button>{' '}
+      can.{' '}
+      {props.hasSeededBug && 'This cluster runs a seeded bug: acceptors forget their promises on restart.'}
+    </>
+  );
+}
+
 interface PaxosProps extends PaxosScenario {
   readonly go: (scenario: PaxosScenario) => void;
   readonly applyMove: (move: Move) => void;
 }
 
-function PaxosCluster({ cluster, moves, go, applyMove }: PaxosProps): JSX.Element {
-  const simulation = useMemo(() => simulate(cluster, moves), [cluster, moves]);
+function PaxosCluster({ cluster, protocol, moves, go, applyMove }: PaxosProps): JSX.Element {
+  const simulation = useMemo(() => simulate({ cluster, protocol }, moves), [cluster, protocol, moves]);
   const { rows, values, start } = simulation;
-  const backTo = (row: number): void => go({ cluster, moves: moves.slice(0, rows[row]?.moves ?? 0) });
+  const backTo = (row: number): void =>
+    go({ cluster, protocol, moves: moves.slice(0, rows[row]?.moves ?? 0) });
   const last = rows.findLast((row) => row.marker !== 'nothing' && row.marker !== 'crashes');
   const before = last && (rows[rows.indexOf(last) - 1]?.state ?? start);
   return (
@@ -174,11 +180,11 @@ function laneOrder({ proposers: allProposers, acceptors }: Cluster): readonly st
   return [...new Set([...allProposers.slice(0, half), ...acceptors, ...allProposers.slice(half)])];
 }
 
-function paxosHeadline({ cluster, moves }: PaxosScenario): string {
-  const { world, rows, start } = simulate(cluster, moves);
+function paxosHeadline(scenario: PaxosScenario): string {
+  const { world, rows, start } = simulate(scenario, scenario.moves);
   const learned = new Set(world.run().learned.map(({ val }) => val));
-  const [value] = toBallotBoard(rows.at(-1)?.state ?? start)?.chosen.values() ?? [];
-  if (learned.size > 1) return `Agreement is violated: both ${[...learned].join(' and ')} were learned.`;
+  const [value, other] = new Set(toBallotBoard(rows.at(-1)?.state ?? start)?.chosen.values());
+  if (other !== undefined) return `Agreement is violated: both ${value} and ${other} are chosen.`;
   if (learned.size === 1) return `${[...learned].join('')} is chosen.`;
   return value === undefined
     ? 'No value is chosen yet.'

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { ViewHeader } from '../components/common.js';
+import { Highlighted, type Language } from '../components/highlight.js';
 
 interface CodeLine {
   readonly line?: number;
@@ -78,7 +79,7 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
             <tr key={index} class={tla.some((tlaLine) => String(tlaLine.line) === line) ? 'meant' : ''}>
               <td>{words}</td>
               <td data-title="TLA+">
-                <CodeLines lines={tla} />
+                <CodeLines lines={tla} language="tla" />
               </td>
               <td data-title="TypeScript">
                 <CodeLines lines={typeScript} />
@@ -102,7 +103,13 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
   );
 }
 
-function CodeLines({ lines }: { lines: readonly CodeLine[] }): JSX.Element {
+function CodeLines({
+  lines,
+  language = 'typeScript',
+}: {
+  lines: readonly CodeLine[];
+  language?: Language;
+}): JSX.Element {
   // Remove the common indentation, so that deeply nested conjuncts wrap less.
   const indent = Math.min(...lines.map(({ text }) => text.search(/\S|$/u)));
   return (
@@ -110,7 +117,9 @@ function CodeLines({ lines }: { lines: readonly CodeLine[] }): JSX.Element {
       {lines.map(({ line, text }, index) => (
         <div key={index}>
           <i>{line}</i>
-          <span>{text.slice(indent)}</span>
+          <span>
+            <Highlighted text={text.slice(indent)} language={language} />
+          </span>
         </div>
       ))}
     </div>

@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Bundled } from '../bundled-files.js';
 import { BoardLegend, BoardPicture, ValueMark } from '../components/board.js';
-import { ConditionLine, ErrorMessage, Panel, Stepper, ViewHeader } from '../components/common.js';
-import { OpenFiles } from '../components/files.js';
+import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
+import { GroupedIndex } from '../components/grouped-index.js';
 import { DisabledSteps, NextSteps } from '../components/next-steps.js';
 import { RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
@@ -38,9 +38,10 @@ export function SpecificationView(props: SpecificationProps): JSX.Element {
     <>
       <SpecificationHeader {...props} {...{ stepped, isEditing }} edit={() => setEditing(!isEditing)} />
       {problem !== undefined && <ErrorMessage problem={problem} />}
+      {stepped.activity !== undefined && !isEditing && <Progress>{stepped.activity}</Progress>}
       {says !== undefined && <p class="found">{says}</p>}
       {searchResult !== undefined && (
-        <p class="found" role="status">
+        <p class={searchResult.outcome === undefined ? 'found' : 'fault'} role="status">
           {searchResultText(searchResult)}
         </p>
       )}
@@ -66,31 +67,20 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
   const { root } = place.source;
   const { title, about } = bundled.modelInfo(root);
   const [first] = stepped.details.violated ?? [];
-  const isBundled = bundled.modelGroups.some(({ models }) => models.some((model) => model.root === root));
   return (
     <ViewHeader
       headline={first === undefined ? `${title}, step by step.` : `${first.label} is violated.`}
+      isViolation={first !== undefined}
       about={about}
     >
-      <select
-        aria-label="Specification"
-        value={root}
-        onChange={({ currentTarget: { value } }) => go({ source: bundled.source(value), path: [] })}
-      >
-        {!isBundled && <option>{root}</option>}
-        {bundled.modelGroups.map(({ group, models }) => (
-          <optgroup key={group} label={group}>
-            {models.map((model) => (
-              <option key={model.root} value={model.root}>
-                {model.title}
-              </option>
-            ))}
-          </optgroup>
-        ))}
-      </select>
-      <OpenFiles
-        label="Open specification"
-        open={(files) => go({ source: bundled.sourceForFiles(files), path: [] })}
+      <GroupedIndex
+        label="All specifications"
+        groups={bundled.modelGroups.map(({ group, models }) => ({
+          group,
+          entries: models.map((model) => ({ name: model.root, title: model.title })),
+        }))}
+        current={root}
+        choose={(name) => go({ source: bundled.source(name), path: [] })}
       />
       <button type="button" class="do" aria-pressed={isEditing} onClick={edit}>
         Edit
@@ -105,10 +95,24 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
   );
 }
 
-function SteppedView({ stepped, state }: { stepped: SteppedSpecification; state: EnabledStep }): JSX.Element {
+/** The path, the current state and the next steps. */
+export function SteppedView({
+  stepped,
+  state,
+}: {
+  stepped: SteppedSpecification;
+  state: EnabledStep;
+}): JSX.Element {
   const { run, at, details, opened, go, take, replay } = stepped;
   const { violated = [], decidable, reach } = details;
-  const rows = useMemo(() => toRows(run), [run]);
+  const isViolated = violated.length > 0;
+  const rows = useMemo(
+    () =>
+      toRows(run).map(
+        (row, index): RunRow => (isViolated && index === at - 1 ? { ...row, marker: 'refused' } : row),
+      ),
+    [run, at, isViolated],
+  );
   const { values, ballots } = useMemo(() => boardExtent(run.map((step) => step.state)), [run]);
   const board = toBallotBoard(state.state);
   const valence = decidable?.[0];

@@ -7,8 +7,8 @@ import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
 import type { JudgedLog } from '../types.js';
 
 const entryPoints = [
+  ['stories', 'I am new to Paxos', 'Take three short lessons'],
   ['logs', 'My CI job failed', 'Debug a diverging trace'],
-  ['stories', 'I am new to TLA+', 'Follow a narrated scenario'],
   ['cluster', 'I want to break something', 'Inject faults into a cluster'],
   ['specification', 'I read specifications', 'Step through Paxos'],
   ['code', 'I read code', 'Compare TLA+ with TypeScript'],

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Bundled } from '../bundled-files.js';
 import { Panel, Stepper, ViewHeader } from '../components/common.js';
+import { GroupedIndex } from '../components/grouped-index.js';
 import { LogStage } from '../components/log-cluster.js';
 import { ClusterStage } from '../components/paxos-cluster.js';
 import { logStoryItems } from '../simulation/log.js';
@@ -20,9 +21,14 @@ interface StoriesProps {
   readonly showCounterexample: (root: string) => void;
 }
 
+/** The stories that introduce Paxos, in order. */
+const lessons = stories.filter(({ title }) => title.startsWith('Lesson '));
+
+const isLesson = (name: string): boolean => lessons.some((lesson) => lesson.name === name);
+
 /** Narrates well-known Paxos scenarios next to a cluster in the matching state. A move by the user leaves the story. */
 export function StoriesView({ route, bundled, go, leave, showCounterexample }: StoriesProps): JSX.Element {
-  const [name = 'three-acceptors', position = '0', branch] = route;
+  const [name = 'one-proposer', position = '0', branch] = route;
   // For these algorithms, the specification view finds and shows a counterexample.
   const failing = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
   const logStory = logStories.find((story) => story.name === name);
@@ -35,22 +41,22 @@ export function StoriesView({ route, bundled, go, leave, showCounterexample }: S
     <>
       <ViewHeader
         headline={`${title}.`}
-        about="Proposers request votes, and acceptors cast them. A ballot is a numbered attempt to choose a value, and an acceptor that promises a ballot no longer votes in lower ones. A value is chosen when a majority votes for it in one ballot. Click a message or a control in the diagram at any point to take over the run."
+        about={`Step with the arrows. Click a message${isLesson(name) ? '' : ' or a control'} to take over the run.`}
       >
-        <select aria-label="Scenario" value={name} onChange={({ currentTarget: { value } }) => choose(value)}>
-          {[...stories, ...logStories].map((story) => (
-            <option key={story.name} value={story.name}>
-              {story.title}
-            </option>
-          ))}
-          <optgroup label={failing.group}>
-            {failing.models.map((model) => (
-              <option key={model.root} value={model.root}>
-                {model.title}
-              </option>
-            ))}
-          </optgroup>
-        </select>
+        <GroupedIndex
+          label="All scenarios"
+          groups={[
+            { group: 'Lessons', entries: lessons },
+            { group: 'Single-decree Paxos', entries: stories.filter((story) => !isLesson(story.name)) },
+            { group: 'Replicated log', entries: logStories },
+            {
+              group: failing.group,
+              entries: failing.models.map((model) => ({ name: model.root, title: model.title })),
+            },
+          ]}
+          current={name}
+          choose={choose}
+        />
       </ViewHeader>
       {logStory === undefined ? (
         <PaxosStory
@@ -85,16 +91,24 @@ function PaxosStory({
 }): JSX.Element | null {
   const story = stories.find((candidate) => candidate.name === name);
   const items = useMemo(() => (story === undefined ? [] : storyItems(story, branch)), []);
-  const at = Math.min(position, items.length - 1);
+  const at = Math.max(0, Math.min(position, items.length - 1));
   const { moves = [] } = items[at] ?? {};
-  const simulation = useMemo(() => story && simulate(story.cluster, moves), [moves]);
+  const simulation = useMemo(() => story && simulate(story, moves), [moves]);
   if (story === undefined || simulation === undefined) return null;
-  const { cluster } = story;
+  const { cluster, protocol } = story;
+  const following = isLesson(name) ? stories[stories.indexOf(story) + 1] : undefined;
   const branches = storyBranches(story);
   return (
     <div class="two">
-      <Panel title="Scenario" aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}>
+      <Panel title="Scenario" aside={<StoryStepper {...{ at, goTo }} length={items.length} />}>
         <StoryText items={items} at={at} go={goTo} />
+        {at === items.length - 1 && following !== undefined && (
+          <p>
+            <button type="button" class="do main" onClick={() => go([following.name])}>
+              {isLesson(following.name) ? 'Next lesson' : 'More scenarios'}
+            </button>
+          </p>
+        )}
         {at === items.length - 1 && branches.length > 0 && (
           <div class="choices on">
             <p class="quiet">
@@ -117,8 +131,9 @@ function PaxosStory({
         <Panel title="Current state">
           <ClusterStage
             {...{ cluster, simulation }}
+            isLesson={isLesson(name)}
             applyMove={(move: Move) =>
-              leave({ of: 'value', cluster, moves: withSyncs(cluster, moves, move) })
+              leave({ of: 'value', cluster, protocol, moves: withSyncs(story, moves, move) })
             }
           />
         </Panel>
@@ -137,7 +152,7 @@ function LogStory({ name, position, goTo, leave }: StoryProps): JSX.Element | nu
   if (item === undefined) return null;
   return (
     <div class="two">
-      <Panel title="Scenario" aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}>
+      <Panel title="Scenario" aside={<StoryStepper {...{ at, goTo }} length={items.length} />}>
         <StoryText items={items.map(({ text }) => ({ type: 'text', text }))} at={at} go={goTo} />
       </Panel>
       <div class="now">
@@ -149,12 +164,26 @@ function LogStory({ name, position, goTo, leave }: StoryProps): JSX.Element | nu
   );
 }
 
+function StoryStepper({
+  at,
+  length,
+  goTo,
+}: {
+  at: number;
+  length: number;
+  goTo: (at: number) => void;
+}): JSX.Element {
+  return <Stepper at={at} of={length - 1} position={`${at + 1} of ${length}`} go={goTo} />;
+}
+
 function StoryText(props: {
   items: readonly Pick<StoryItem, 'type' | 'text'>[];
   at: number;
   go: (at: number) => void;
 }): JSX.Element {
   const { items, at, go } = props;
+  // A narrow screen shows only the current step and the paragraph that introduces it.
+  const paragraph = items.findLastIndex(({ type }, index) => type === 'text' && index <= at);
   const current = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     // Scroll only the text, so that the diagram and the navigation buttons stay in place.
@@ -171,7 +200,7 @@ function StoryText(props: {
             type="button"
             key={index}
             ref={index === at ? current : null}
-            class={`${type} ${index < at ? 'past' : ''}`}
+            class={`${type} ${index < at ? 'past' : ''} ${index === paragraph ? 'paragraph' : ''}`}
             aria-current={index === at ? 'step' : undefined}
             onClick={() => go(index)}
           >

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Bundled } from '../bundled-files.js';
 import { BoardLegend, BoardPicture } from '../components/board.js';
-import { ConditionLine, ErrorMessage, Panel, Stepper, ViewHeader } from '../components/common.js';
+import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
 import { maxUnscrolledRows, RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
@@ -18,10 +18,13 @@ import {
   traceRows,
   verdictLabel,
   verdictText,
+  violatedInvariant,
+  violatingStep,
 } from '../describe/trace.js';
+import { groupFiles } from '../opened-files.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
-import type { GivenFile, JudgedLog, Problem, SpecificationPlace } from '../types.js';
-import { WorkerClient, WorkerError } from '../worker/client.js';
+import type { GivenFile, JudgedLog, ModelSource, Problem, SpecificationPlace } from '../types.js';
+import { problemOf, WorkerClient } from '../worker/client.js';
 import type { TraceFile } from '../worker/validate-trace.js';
 
 /** The trace files to validate, or the results of a command that has already validated them. */
@@ -37,43 +40,65 @@ interface TracesProps {
   readonly openSpecification: (selection: SpecificationPlace) => void;
 }
 
-/** Shows recorded traces and the first step of each that its specification does not allow. */
-export function TracesView({ bundled, selection, openSpecification }: TracesProps): JSX.Element {
+/** The time allowed for finding missing events. The verdict is shown first, because this search can be slow. */
+const suggestForMs = 3000;
+
+/** Validates the opened files in the worker, unless a command has already done so. */
+function useValidation(
+  bundled: Bundled,
+  selection: TraceSelection,
+): readonly [readonly JudgedLog[] | undefined, Problem | undefined] {
   const worker = useRef(new WorkerClient());
   const [validated, setValidated] = useState<readonly JudgedLog[]>();
   const [problem, setProblem] = useState<Problem>();
-  const [selected, select] = useState<number>();
-  const { files = [] } = selection;
-  const traces = files.filter(({ name }) => !/\.(?:tla|cfg)$/.test(name));
   useEffect(() => {
     setValidated(undefined);
     setProblem(undefined);
-    select(undefined);
     if (selection.judged !== undefined) return undefined;
+    const { files = [] } = selection;
     void (async () => {
+      const { traces, mapping } = groupFiles(files);
+      const source = bundled.sourceForFiles(files);
       const bytes = traces.map(
         ({ name, text }): TraceFile => ({ name, bytes: new TextEncoder().encode(text) }),
       );
-      setValidated([await worker.current.call('validate', bytes, bundled.sourceForFiles(files))]);
-    })().catch((error: unknown) => {
-      if (!(error instanceof WorkerError)) throw error;
-      setProblem(error.detail);
-    });
+      const judged = await worker.current.call('validate', bytes, source, { mapping });
+      setValidated([judged]);
+      const { divergence } = judged.report;
+      if (divergence === undefined) return;
+      const { report } = await worker.current.call('validate', bytes, source, { mapping, suggestForMs });
+      const { suggestions = [] } = report.divergence ?? {};
+      setValidated([{ ...judged, report: { ...judged.report, divergence: { ...divergence, suggestions } } }]);
+    })().catch((error: unknown) => setProblem(problemOf(error)));
     return () => worker.current.stop();
   }, [selection]);
-  const results = selection.judged ?? validated;
+  return [selection.judged ?? validated, problem];
+}
+
+/** Shows recorded traces and the first step of each that its specification does not allow. */
+export function TracesView({ bundled, selection, openSpecification }: TracesProps): JSX.Element {
+  const [results, problem] = useValidation(bundled, selection);
+  const [selected, select] = useState<number>();
+  const { files } = selection;
   if (results === undefined) {
-    const headline = problem === undefined ? 'Validating…' : 'Cannot read this trace.';
+    const headline = problem === undefined ? 'Validating…' : 'Cannot validate this trace.';
     return (
       <>
-        <ViewHeader headline={headline} about={traces.map(({ name }) => name).join(', ')} />
-        {problem !== undefined && <ErrorMessage problem={problem} />}
+        <ViewHeader headline={headline} about={files?.map(({ name }) => name).join(', ')} />
+        {problem === undefined ? (
+          <Progress>Compiling the specification and matching the events.</Progress>
+        ) : (
+          <ErrorMessage problem={problem} />
+        )}
       </>
     );
   }
   const first = results.findIndex(({ report }) => report.verdict === 'diverges');
   const at = selected ?? Math.max(first, 0);
   const shown = results[at];
+  // A report does not include its specification, so only a bundled model can be explored from it.
+  const source: ModelSource =
+    files === undefined ? bundled.source(shown?.report.against ?? '') : bundled.sourceForFiles(files);
   return (
     <>
       {results.length > 1 && <VerdictTable {...{ judged: results, at, select }} />}
@@ -81,7 +106,7 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
         <TraceView
           key={at}
           judged={shown}
-          continueFrom={(path) => openSpecification({ source: bundled.sourceForFiles(files), path })}
+          continueFrom={source.cfg === '' ? undefined : (path) => openSpecification({ source, path })}
         />
       )}
     </>
@@ -117,7 +142,7 @@ function VerdictTable(props: {
 
 interface TraceProps {
   readonly judged: JudgedLog;
-  readonly continueFrom: (path: readonly string[]) => void;
+  readonly continueFrom: ((path: readonly string[]) => void) | undefined;
 }
 
 /** A position in a validated trace. */
@@ -134,7 +159,7 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = judged;
   const { divergence, warnings } = report;
   const end = divergence === undefined ? steps.length : allowed + 1;
-  const [at, setAt] = useState(end);
+  const [at, setAt] = useState(divergence === undefined ? violatingStep(judged) + 1 || end : end);
   const derived = useMemo(() => {
     const last = stateAfter(judged, allowed);
     const explanation = divergence && explainDivergence(divergence, last && toBallotBoard(last));
@@ -154,9 +179,10 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
     <>
       <ViewHeader
         headline={explanation?.text ?? verdictText(report)}
+        isViolation={report.verdict === 'diverges' || violatedInvariant(report) !== undefined}
         about={<TraceSummary report={report} consequence={explanation?.consequence} />}
       >
-        {start !== undefined && (
+        {start !== undefined && continueFrom !== undefined && (
           <button type="button" class="do" onClick={() => continueFrom(['0', ...path()])}>
             Explore from here
           </button>
@@ -167,7 +193,7 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
           {warning}
         </p>
       ))}
-      <div class="three">
+      <div class={divergence === undefined ? 'two' : 'three'}>
         <Panel
           title="Trace"
           aside={<Stepper at={at} of={end} position={positionText(rows, at)} go={setAt} />}
@@ -179,6 +205,7 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
         {divergence !== undefined && (
           <DivergencePanels
             {...{ report, divergence, rows, causes }}
+            loggedLine={judged.loggedLine}
             promiseRow={rows[allowed]?.brokenBy}
             go={setAt}
           />
@@ -202,7 +229,8 @@ function TraceSummary({
 }): JSX.Element {
   const { divergence, files, spec } = report;
   const names = files.join(', ');
-  if (divergence === undefined) return <>{names}</>;
+  if (divergence === undefined)
+    return <>{report.verdict === 'diverges' ? (report.reason ?? names) : names}</>;
   const { file = names, line, index } = divergence.first;
   return (
     <>

@@ -9,7 +9,7 @@ import type {
   StateInfo,
   ValenceNode,
 } from '../types.js';
-import { WorkerClient, WorkerError } from '../worker/client.js';
+import { problemOf, WorkerClient } from '../worker/client.js';
 
 /** What the worker has computed about the current state. The fields arrive one at a time. */
 export interface StateDetails extends Partial<StateInfo> {
@@ -29,6 +29,8 @@ export interface SteppedSpecification {
   readonly details: StateDetails;
   /** The result of the last search for a counterexample. */
   readonly searchResult: SearchResult | undefined;
+  /** What the worker is doing, while the user has to wait for it. */
+  readonly activity: string | undefined;
   readonly go: (at: number) => void;
   readonly take: (step: EnabledStep) => void;
   /** Replays a path of labels from an initial state. */
@@ -46,18 +48,27 @@ export function useSpecification(
   const [problem, setProblem] = useState<Problem>();
   const [{ run, at }, setRun] = useState<{ run: readonly EnabledStep[]; at: number }>({ run: [], at: 0 });
   const [searchResult, setSearchResult] = useState<SearchResult>();
-  const { call, attempt } = useWorkerCalls(worker.current, setProblem);
+  const [activity, setActivity] = useState<string>();
+  const { call, attempt } = useWorkerCalls(worker.current, (error) => {
+    setActivity(undefined);
+    setProblem(error);
+  });
   const replay = async (model: OpenedModel, target: Path): Promise<void> => {
     const steps = await replayPath(worker.current, model, target);
     setRun({ run: steps, at: steps.length - 1 });
+    setActivity(undefined);
+    setProblem(replayProblem(steps.length, target));
   };
   const search = async (model: OpenedModel): Promise<void> => {
+    setActivity('Searching for a counterexample…');
     const result = await call('findCounterexample');
     setSearchResult(result);
+    setActivity(undefined);
     if (result.labels !== undefined) await replay(model, { path: result.labels });
   };
   useEffect(() => {
     setSearchResult(undefined);
+    setActivity(`Compiling ${place.source.root}…`);
     // Restart a busy worker, because the previous model may never finish.
     const { isBusy } = worker.current;
     if (isBusy) worker.current.stop();
@@ -84,6 +95,7 @@ export function useSpecification(
     at,
     details,
     searchResult,
+    activity,
     go: (next) => setRun({ run, at: next }),
     take: (step) => setRun({ run: [...run.slice(0, at + 1), step], at: at + 1 }),
     replay: (path) => opened && attempt(() => replay(opened, { path })),
@@ -125,10 +137,7 @@ function useWorkerCalls(worker: WorkerClient, setProblem: (problem: Problem) => 
   return {
     call: (name, ...args) => worker.call(name, ...args),
     attempt(work) {
-      void work().catch((error: unknown) => {
-        if (!(error instanceof WorkerError)) throw error;
-        setProblem(error.detail);
-      });
+      void work().catch((error: unknown) => setProblem(problemOf(error)));
     },
   };
 }
@@ -142,6 +151,18 @@ export function toPath(run: readonly EnabledStep[]): readonly string[] {
 }
 
 type Path = Pick<SpecificationPlace, 'path' | 'states'>;
+
+/** Explains why a replay reached fewer states than its path has. */
+function replayProblem(reached: number, { path }: Path): Problem | undefined {
+  if (reached === 0) return { message: 'The specification has no initial state.' };
+  const label = path[reached];
+  return label === undefined
+    ? undefined
+    : { message: `Step ${reached}, ${label}, is not enabled, so the behaviour stops before it.` };
+}
+
+/** A trace does not distinguish strings from model values, so its labels have no quotes. */
+const unquoted = (label: string): string => label.replaceAll('"', '');
 
 /**
  * Replays a path for as long as its steps are enabled. Starts from the initial state that the path names, or else from
@@ -160,11 +181,11 @@ async function replayPath(
   const run = [start ?? initial[0]].filter((step) => step !== undefined);
   for (const [index, label] of labels.entries()) {
     const last = run.at(-1);
-    const [name, occurrence = '0'] = label.split('~');
+    const [name = '', occurrence = '0'] = label.split(/~(?=\d+$)/);
     const { next } = last === undefined ? { next: [] } : await worker.call('inspect', last.to);
-    const step = next.filter((candidate) => candidate.label === name && matchesState(candidate, index + 1))[
-      Number(occurrence)
-    ];
+    const step = next.filter(
+      (candidate) => unquoted(candidate.label) === unquoted(name) && matchesState(candidate, index + 1),
+    )[Number(occurrence)];
     if (step === undefined) break;
     run.push(step);
   }

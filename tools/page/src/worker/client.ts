@@ -2,13 +2,22 @@ import type { Problem } from '../types.js';
 import type { WorkerApi, WorkerRequest, WorkerResponse } from './main.js';
 
 /** An error that the worker reported, usually in the user's input. */
-export class WorkerError extends Error {
+class WorkerError extends Error {
   readonly detail: Problem;
 
   constructor(detail: Problem) {
     super(detail.message);
     this.detail = detail;
   }
+}
+
+/** A worker that has not responded for this long is stopped, because an evaluation cannot be interrupted otherwise. */
+const maxSilenceMinutes = 2;
+
+/** Converts any error to a message for the page. */
+export function problemOf(error: unknown): Problem {
+  if (error instanceof WorkerError) return error.detail;
+  return { message: error instanceof Error ? error.message : String(error) };
 }
 
 type PendingRequest = {
@@ -23,6 +32,7 @@ type PendingRequest = {
 export class WorkerClient {
   #worker: Worker | undefined;
   #nextId = 0;
+  #watchdog: ReturnType<typeof setTimeout> | undefined;
   readonly #pending = new Map<number, PendingRequest>();
 
   /**
@@ -39,6 +49,7 @@ export class WorkerClient {
     this.#worker.postMessage(request);
     return new Promise((resolve, reject) => {
       this.#pending.set(request.id, { resolve: resolve as PendingRequest['resolve'], reject });
+      if (this.#pending.size === 1) this.#restartWatchdog();
     });
   }
 
@@ -52,6 +63,20 @@ export class WorkerClient {
     this.#worker?.terminate();
     this.#worker = undefined;
     this.#pending.clear();
+    this.#restartWatchdog();
+  }
+
+  #restartWatchdog(): void {
+    clearTimeout(this.#watchdog);
+    if (!this.isBusy) return;
+    const message = `Stopped after ${maxSilenceMinutes} minutes without a result. Use smaller constants, or run "synod explore" or "synod validate" with --html.`;
+    this.#watchdog = setTimeout(() => this.#fail(message), maxSilenceMinutes * 60_000);
+  }
+
+  /** Terminates the worker, and rejects the pending requests. */
+  #fail(message: string): void {
+    for (const { reject } of this.#pending.values()) reject(new WorkerError({ message }));
+    this.stop();
   }
 
   #start(): Worker {
@@ -61,9 +86,11 @@ export class WorkerClient {
     worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => {
       const pending = this.#pending.get(data.id);
       this.#pending.delete(data.id);
+      this.#restartWatchdog();
       if (data.problem === undefined) pending?.resolve(data.result);
       else pending?.reject(new WorkerError(data.problem));
     });
+    worker.addEventListener('error', ({ message }) => this.#fail(`The background worker failed: ${message}`));
     return worker;
   }
 }

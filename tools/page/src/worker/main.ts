@@ -10,7 +10,7 @@ import type {
   ValenceNode,
 } from '../types.js';
 import { ModelSession } from './model-session.js';
-import { type TraceFile, validateTraceFiles } from './validate-trace.js';
+import { type TraceFile, type ValidationOptions, validateTraceFiles } from './validate-trace.js';
 
 /** The methods that the page can call on its worker. */
 export interface WorkerApi {
@@ -20,7 +20,7 @@ export interface WorkerApi {
   decidable(states: readonly number[]): readonly (readonly string[])[] | undefined;
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
   findCounterexample(): SearchResult;
-  validate(files: readonly TraceFile[], source: ModelSource): JudgedLog;
+  validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): JudgedLog;
 }
 
 export interface WorkerRequest {
@@ -67,8 +67,7 @@ addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
 
 function toProblem(error: unknown): Problem {
   const hasLocation = error instanceof InputError || error instanceof EvaluationError;
-  if (!hasLocation)
-    return { message: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+  if (!hasLocation) return { message: error instanceof Error ? error.message : String(error) };
   const { file, line, column } = error.place;
   return {
     message: error.message,

@@ -8,7 +8,7 @@ import {
 } from '@synod/compiler';
 import { shownConjuncts } from '@synod/conformance/browser';
 import type { Label } from '@synod/spec';
-import { type Config, key, parseConfig, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { type Config, key, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import { actionSentence } from '../describe/action.js';
 import type {
   EnabledStep,
@@ -20,6 +20,7 @@ import type {
   StateText,
   ValenceNode,
 } from '../types.js';
+import { withConfig } from './config.js';
 
 /**
  * The smaller search collects the action labels of the model. The larger one computes valence and looks for
@@ -63,7 +64,7 @@ export class ModelSession {
       const text = files[file];
       return Promise.resolve(text === undefined ? undefined : { text, file });
     });
-    return new ModelSession(modules, root, parseConfig(cfg, `${root}.cfg`));
+    return withConfig(root, cfg, (config) => new ModelSession(modules, root, config));
   }
 
   get opened(): OpenedModel {
@@ -111,7 +112,7 @@ export class ModelSession {
       for (const { label } of steps) labels.set(label.key, label);
     const disabledSteps = [...labels.values()].filter((label) => !enabled.has(label.key));
     return disabledSteps
-      .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+      .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
       .slice(0, maxDisabledSteps)
       .map((label): FalseFormula => {
         const description = actionSentence(this.#modules, label);

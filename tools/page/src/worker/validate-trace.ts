@@ -2,21 +2,24 @@ import { loadModules } from '@synod/compiler';
 import {
   type BehaviourStep,
   type EventReport,
-  eventCount,
   eventReport,
   type Judgement,
   joinTraces,
   modulesModel,
   readExecution,
+  readMappedLog,
+  readMapping,
   reportTrace,
   type Trace,
   type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
-import { visible } from '@synod/conformance/text';
-import { InputError, key, parseConfig, type TlaValue } from '@synod/tla';
-import type { JudgedLog, LogStep, ModelSource, StateText } from '../types.js';
+import { shorten, visible } from '@synod/conformance/text';
+import { InputError, type TlaValue } from '@synod/tla';
+import { valueText } from '../state/values.js';
+import type { GivenFile, JudgedLog, LogStep, ModelSource, StateText } from '../types.js';
 import { findCauses } from './causes.js';
+import { withConfig } from './config.js';
 
 /** A trace file as bytes, because traces can be large. */
 export interface TraceFile {
@@ -24,8 +27,16 @@ export interface TraceFile {
   readonly bytes: Uint8Array;
 }
 
-/** Missing events are suggested only for traces up to this length, because each candidate needs its own search. */
-const maxEventsForSuggestions = 1000;
+/** How to read and validate trace files. */
+export interface ValidationOptions {
+  /** A mapping file, if the files are application logs. */
+  readonly mapping?: GivenFile | undefined;
+  /** Also searches for missing events, for at most this long. The result may lack other details if the time runs out. */
+  readonly suggestForMs?: number;
+}
+
+/** The length to which a logged line is truncated. */
+const maxLoggedLength = 2000;
 
 /** States are sent to the page for this many final events, and around the steps that caused a divergence. */
 const retainedStates = 500;
@@ -37,27 +48,61 @@ const retainedStates = 500;
  */
 export async function validateTraceFiles(
   files: readonly TraceFile[],
-  { root, files: texts, cfg }: ModelSource,
+  { root, files: texts, cfg, quotedConstants = [] }: ModelSource,
+  { mapping, suggestForMs }: ValidationOptions = {},
 ): Promise<JudgedLog> {
   const modules = await loadModules(root, (name) => {
     const [file, text] = [`${name}.tla`, texts[`${name}.tla`]];
     return Promise.resolve(text === undefined ? undefined : { text, file });
   });
-  const config = parseConfig(cfg, `${root}.cfg`);
-  const model = modulesModel(modules, root, config);
-  const traces = await Promise.all(
-    files.map(({ name, bytes }) => readExecution({ file: name, chunks: [bytes], part: files.length > 1 })),
-  );
-  const trace = traces.length === 1 ? (traces[0] as Trace) : joinTraces(traces);
+  const model = withConfig(root, cfg, (config) => modulesModel(modules, root, config));
+  const trace = withoutConstants(await readTraceFiles(files, mapping), quotedConstants);
   const names = files.map(({ name }) => name);
   let judgement: Judgement | undefined;
+  const deadline = performance.now() + (suggestForMs ?? 0);
   const report = reportTrace(trace, model, names, {
     onJudged: (result) => {
       judgement = result;
     },
-    suggestHidden: eventCount(trace) <= maxEventsForSuggestions,
+    ...(suggestForMs !== undefined && { suggestHidden: true, expired: () => performance.now() > deadline }),
   });
-  return visible(judgedLog(report, judgement));
+  const judged = judgedLog(report, judgement);
+  const textOf = (file: string): string => new TextDecoder().decode(files[names.indexOf(file)]?.bytes);
+  return visible(mapping === undefined ? judged : withLoggedLine(judged, textOf));
+}
+
+function withoutConstants(trace: Trace, names: readonly string[]): Trace {
+  if (names.length === 0) return trace;
+  const constants = new Map([...trace.header.constants].filter(([name]) => !names.includes(name)));
+  return { ...trace, header: { ...trace.header, constants } };
+}
+
+async function readTraceFiles(
+  files: readonly TraceFile[],
+  mappingFile: GivenFile | undefined,
+): Promise<Trace> {
+  const mapping = mappingFile && readMapping(mappingFile.text, mappingFile.name);
+  const counts = new Map<string, number>();
+  const traces: Trace[] = [];
+  for (const { name, bytes } of files) {
+    const source = { file: name, chunks: [bytes], part: files.length > 1 };
+    traces.push(await (mapping ? readMappedLog(mapping, { ...source, counts }) : readExecution(source)));
+  }
+  return traces.length === 1 ? (traces[0] as Trace) : joinTraces(traces);
+}
+
+/**
+ * Adds the diverging line of an application log to a result.
+ *
+ * @param textOf returns the contents of a log file, or undefined if it cannot be read again
+ */
+export function withLoggedLine(judged: JudgedLog, textOf: (file: string) => string | undefined): JudgedLog {
+  const { file, line } = judged.report.divergence?.first ?? {};
+  if (file === undefined || line === undefined) return judged;
+  const text = textOf(file)?.split('\n', line)[line - 1]?.trimEnd();
+  return text === undefined || text === ''
+    ? judged
+    : { ...judged, loggedLine: shorten(text, maxLoggedLength) };
 }
 
 /**
@@ -150,5 +195,5 @@ function toLogStep({ text, file, line, process }: EventReport): LogStep {
 function stateText(space: Validation['space'], state: number): StateText {
   const { variables } = space;
   const values = space.values(state);
-  return Object.fromEntries(variables.map((name, index) => [name, key(values[index] as TlaValue)]));
+  return Object.fromEntries(variables.map((name, index) => [name, valueText(values[index] as TlaValue)]));
 }

@@ -66,7 +66,7 @@ async function print(report: Report): Promise<void> {
   }
   if (flags.html !== undefined) {
     const { writeExploredPage } = await import('../page/exploration.js');
-    writeExploredPage(flags.html, report.source, trace?.steps ?? [], summaryText(report));
+    writeExploredPage(flags.html, report.source, result, trace, summaryText(report));
   }
   if (result.verdict === 'inconclusive' && result.error !== undefined)
     console.error(`synod: ${formatError(result.error)}`);

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
-import type { TraceStep } from '@synod/explorer';
+import type { CheckResult, Trace } from '@synod/explorer';
 import type { CheckRun } from '@synod/explorer/internal';
-import { type ModelSource, pageText } from '@synod/page';
+import { type ModelSource, pageText, type Violation } from '@synod/page';
 import { decodeText, key } from '@synod/tla';
 
 /**
@@ -13,9 +13,12 @@ import { decodeText, key } from '@synod/tla';
 export function writeExploredPage(
   file: string,
   { modules, root, cfg }: CheckRun['source'],
-  steps: readonly TraceStep[],
+  result: CheckResult,
+  trace: Trace | undefined,
   outcome: string,
 ): void {
+  const violation = violationOf(result);
+  const { steps = [] } = result.counterexample ?? trace ?? {};
   const states = steps.map(({ state }) =>
     Object.fromEntries(Object.entries(state).map(([name, value]) => [name, key(value)])),
   );
@@ -25,8 +28,37 @@ export function writeExploredPage(
     path,
     states,
     says: outcome,
+    ...(violation && { violation }),
   };
   writeFileSync(file, pageText({ specification }));
+}
+
+function violationOf({ violation, counterexample }: CheckResult): Violation | undefined {
+  if (violation === undefined) return undefined;
+  const { falseConditions, loop } = counterexample;
+  return {
+    headline: headlineOf(violation),
+    conditions: falseConditions,
+    reasons: violation.kind === 'assertion' ? [violation.message] : (loop?.reasons ?? []),
+    ...(loop && { loop }),
+  };
+}
+
+function headlineOf({ kind, name }: NonNullable<CheckResult['violation']>): string {
+  switch (kind) {
+    case 'deadlock':
+      return 'Deadlock: no step is enabled.';
+    case 'assertion':
+      return 'An assertion failed.';
+    case 'assumption':
+      return `An assumption is false: ${name}.`;
+    case 'dead-end':
+      return `${name} can become unreachable.`;
+    case 'unreachable':
+      return `${name} is false in every reachable state.`;
+    default:
+      return `${name} is violated.`;
+  }
 }
 
 /** Returns the source of a specification and its cfg file, without the standard modules that the viewer includes. */

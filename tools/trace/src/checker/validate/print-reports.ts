@@ -61,7 +61,9 @@ export async function printReports(
     const judged = reports.map(
       (report) => viewerTraces.find((trace) => trace.report === report) ?? judgedLog(report, undefined),
     );
-    await writeReportFile(options.html, pageText({ judged }));
+    const { withLoggedLines } = await import('../page/logged-lines.js');
+    const shown = options.map === undefined ? judged : withLoggedLines(judged);
+    await writeReportFile(options.html, pageText({ judged: shown }));
   }
   return exitCode(reports, skipped, strict);
 }

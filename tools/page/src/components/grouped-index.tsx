@@ -1,0 +1,46 @@
+import type { JSX } from 'preact';
+import { useId, useRef } from 'preact/hooks';
+
+interface IndexProps {
+  readonly label: string;
+  readonly groups: readonly {
+    readonly group: string;
+    readonly entries: readonly { readonly name: string; readonly title: string }[];
+  }[];
+  readonly current: string;
+  readonly choose: (name: string) => void;
+}
+
+/** A button that opens an index, with one column per group. */
+export function GroupedIndex({ label, groups, current, choose }: IndexProps): JSX.Element {
+  const id = useId();
+  const panel = useRef<HTMLDivElement>(null);
+  return (
+    <>
+      <button type="button" class="do" popovertarget={id}>
+        {label}
+      </button>
+      <div class="index" id={id} ref={panel} popover="auto">
+        {groups.map(({ group, entries }) => (
+          <section key={group}>
+            <h2>{group}</h2>
+            {entries.map(({ name, title }) => (
+              <button
+                type="button"
+                key={name}
+                value={name}
+                aria-current={name === current ? 'true' : undefined}
+                onClick={() => {
+                  panel.current?.hidePopover();
+                  choose(name);
+                }}
+              >
+                {title}
+              </button>
+            ))}
+          </section>
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+import type { GivenFile } from './types.js';
+
+/** The files that the user has opened, by role. */
+export interface FileGroups {
+  readonly modules: readonly GivenFile[];
+  readonly cfgs: readonly GivenFile[];
+  readonly mapping: GivenFile | undefined;
+  readonly traces: readonly GivenFile[];
+}
+
+/** @throws Error if there are several mappings */
+export function groupFiles(files: readonly GivenFile[]): FileGroups {
+  const modules = files.filter(({ name }) => name.endsWith('.tla'));
+  const cfgs = files.filter(({ name }) => name.endsWith('.cfg'));
+  const others = files.filter((file) => !modules.includes(file) && !cfgs.includes(file));
+  const mappings = others.filter(isMapping);
+  if (mappings.length > 1) throw new Error(`Open only one of the mappings ${namesOf(mappings)}.`);
+  return { modules, cfgs, mapping: mappings[0], traces: others.filter((file) => !mappings.includes(file)) };
+}
+
+/** Recognizes a mapping by its two required fields, so that one with a syntax error is still reported as a mapping. */
+function isMapping({ name, text }: GivenFile): boolean {
+  return name.endsWith('.json') && /"map"\s*:\s*\d/.test(text) && /"lines"\s*:\s*\[/.test(text);
+}
+
+/**
+ * Picks the root module and its cfg file. A module with a cfg file of the same name comes first, and then one that no
+ * other module imports.
+ *
+ * @throws Error if several cfg files could apply
+ */
+export function rootModule(
+  modules: readonly GivenFile[],
+  cfgs: readonly GivenFile[],
+): { readonly root: string | undefined; readonly cfg: GivenFile | undefined } {
+  const names = modules.map(({ name }) => name.replace(/\.tla$/, ''));
+  const cfgOf = (module: string | undefined): GivenFile | undefined =>
+    cfgs.find(({ name }) => name === `${module}.cfg`);
+  const imported = new Set(
+    modules.flatMap(({ text }) =>
+      [...text.matchAll(/\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g)].flatMap(([, list = '']) =>
+        list.split(/[\s,]+/),
+      ),
+    ),
+  );
+  const root = names.find(cfgOf) ?? names.find((name) => !imported.has(name)) ?? names[0];
+  if (cfgOf(root) === undefined && cfgs.length > 1)
+    throw new Error(`Open only one of the cfg files ${namesOf(cfgs)}.`);
+  return { root, cfg: cfgOf(root) ?? cfgs[0] };
+}
+
+const namesOf = (files: readonly GivenFile[]): string => files.map(({ name }) => name).join(', ');

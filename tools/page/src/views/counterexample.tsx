@@ -1,0 +1,123 @@
+import type { JSX } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import { BoardLegend, BoardPicture } from '../components/board.js';
+import { ConditionLine, Panel, Stepper, ViewHeader } from '../components/common.js';
+import { RunList, type RunRow } from '../components/run-list.js';
+import { StateTables } from '../components/state-tables.js';
+import { describeStep } from '../describe/step.js';
+import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
+import type { SpecificationPlace, Violation } from '../types.js';
+
+interface CounterexampleProps {
+  readonly place: SpecificationPlace;
+  readonly violation: Violation;
+  readonly openSpecification: (place: SpecificationPlace) => void;
+}
+
+/**
+ * Shows a counterexample that `synod explore` found. It uses the embedded states and does not compile the
+ * specification, so it also works for one that the page cannot evaluate.
+ */
+export function CounterexampleView({
+  place,
+  violation,
+  openSpecification,
+}: CounterexampleProps): JSX.Element {
+  const { source, path, states = [], says } = place;
+  const { headline, loop } = violation;
+  const rows = useMemo(() => counterexampleRows(place, violation), [place]);
+  const [at, go] = useState(rows.length);
+  // The row that closes a loop leads back to an earlier state.
+  const index = at > states.length ? (loop?.start ?? 0) : at - 1;
+  const state = states[index];
+  const board = state && toBallotBoard(state);
+  return (
+    <>
+      <ViewHeader headline={headline} isViolation about={aboutText(source.root, states.length, violation)}>
+        <button
+          type="button"
+          class="do"
+          onClick={() => openSpecification({ source, states, path: path.slice(0, index + 1) })}
+        >
+          Explore from here
+        </button>
+      </ViewHeader>
+      <div class="two counterexample">
+        <Panel
+          title="Counterexample"
+          aside={
+            <Stepper
+              at={at - 1}
+              of={rows.length - 1}
+              position={`state ${index + 1} of ${states.length}`}
+              go={(next) => go(next + 1)}
+            />
+          }
+        >
+          <RunList {...{ rows, at, go }} values={[]} order={[]} loopStart={loop?.start} />
+        </Panel>
+        <div class="now">
+          <ViolationReasons violation={violation} />
+          {state !== undefined && (
+            <Panel title={`State ${index + 1}`} aside={source.root}>
+              {board !== undefined && (
+                <>
+                  <BoardPicture board={board} {...boardExtent(states)} />
+                  <BoardLegend />
+                </>
+              )}
+              <StateTables state={state} before={states[at - 2]} />
+            </Panel>
+          )}
+          <details class="part">
+            <summary>Model checker output</summary>
+            <pre>{says}</pre>
+          </details>
+        </div>
+      </div>
+    </>
+  );
+}
+
+function ViolationReasons({
+  violation: { reasons, conditions },
+}: {
+  violation: Violation;
+}): JSX.Element | null {
+  if (reasons.length + conditions.length === 0) return null;
+  return (
+    <Panel title="Why">
+      {reasons.map((reason) => (
+        <p class="fault" key={reason}>
+          {reason.split('`').map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
+        </p>
+      ))}
+      {conditions.map((condition, index) => (
+        <ConditionLine key={index} condition={condition} />
+      ))}
+    </Panel>
+  );
+}
+
+function aboutText(root: string, length: number, { loop }: Violation): string {
+  if (length === 0) return `No behaviour of ${root} is involved.`;
+  if (loop === undefined) return `${root} can reach state ${length} by these steps.`;
+  if (loop.start === length - 1) return `${root} can stay in state ${length} forever.`;
+  return `${root} can repeat states ${loop.start + 1} to ${length} forever.`;
+}
+
+/** One row per state, numbered from 1 as in the terminal, and one more for the step that closes a loop. */
+function counterexampleRows(
+  { path, states = [] }: SpecificationPlace,
+  { loop }: Violation,
+): readonly RunRow[] {
+  const rows = states.map((state, index): RunRow => {
+    const step = describeStep(index === 0 ? 'initial state' : path[index] || 'unnamed action', state);
+    const isFailing = loop === undefined ? index === states.length - 1 : index > loop.start;
+    return { ...step, number: index + 1, reads: [], ...(isFailing && { marker: 'refused' }) };
+  });
+  if (loop === undefined) return rows;
+  const { start, stuttering, action = 'unnamed action' } = loop;
+  const label = stuttering ? 'stuttering forever' : `${action}, back to state ${start + 1}`;
+  return [...rows, { label, description: label, number: start + 1, lane: '', marker: 'refused', reads: [] }];
+}

@@ -1,0 +1,260 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { key } from '@synod/tla';
+import fc from 'fast-check';
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
+import { describe, expect, it } from 'vitest';
+import { Bundled, type BundledFiles } from '../src/bundled-files.js';
+import { traceRows } from '../src/describe/trace.js';
+import { groupFiles } from '../src/opened-files.js';
+import type { EnabledStep, GivenFile, JudgedLog, SpecificationPlace, Violation } from '../src/types.js';
+import { CounterexampleView } from '../src/views/counterexample.js';
+import { SteppedView } from '../src/views/specification.js';
+import { StoriesView } from '../src/views/stories.js';
+import { TracesView } from '../src/views/traces.js';
+import { ModelSession } from '../src/worker/model-session.js';
+import { validateTraceFiles } from '../src/worker/validate-trace.js';
+
+const page = readFileSync(join(import.meta.dirname, '../dist/page.html'), 'utf8');
+const bundled = new Bundled(JSON.parse(/id="files">(.*?)<\/script>/s.exec(page)?.[1] ?? '') as BundledFiles);
+const ignore = (): void => {};
+
+const filesOf = (texts: { readonly [name: string]: string }): GivenFile[] =>
+  Object.entries(texts).map(([name, text]) => ({ name, text }));
+const ndjson = (...lines: readonly unknown[]): string =>
+  lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+const headingOf = (html: string): string | undefined => /<h1[^>]*>(.*?)<\/h1>/s.exec(html)?.[1];
+/** The numbers of the rows that are drawn in red. */
+const redRows = (html: string): number[] =>
+  [...html.matchAll(/<li class="no".*?class="number">(\d+)/gs)].map(([, number]) => Number(number));
+
+/** Validates files as the page does when they are opened, and renders the result. */
+async function open(texts: {
+  readonly [name: string]: string;
+}): Promise<{ html: string; judged: JudgedLog }> {
+  const files = filesOf(texts);
+  const { traces, mapping } = groupFiles(files);
+  const bytes = traces.map(({ name, text }) => ({ name, bytes: Buffer.from(text) }));
+  const judged = await validateTraceFiles(bytes, bundled.sourceForFiles(files), { mapping });
+  return {
+    judged,
+    html: render(h(TracesView, { bundled, selection: { judged: [judged] }, openSpecification: ignore })),
+  };
+}
+
+const desk = `---- MODULE Desk ----
+CONSTANT User
+VARIABLE seated
+Init == seated = {}
+Sit(u) == seated = {} /\\ seated' = {u}
+Leave(u) == seated = {u} /\\ seated' = {}
+Next == \\E u \\in User : Sit(u) \\/ Leave(u)
+Empty == seated = {}
+====`;
+const deskCfg = 'CONSTANT User = {"node-1", "node-2"} INIT Init NEXT Next';
+const deskFiles = { 'Desk.tla': desk, 'Desk.cfg': deskCfg };
+const sit = (u: string, process?: string) => ({ action: 'Sit', params: { u }, process });
+const deskTrace = (...events: readonly unknown[]): string => ndjson({ trace: 1, spec: 'Desk' }, ...events);
+
+describe('generated specifications and traces', () => {
+  const awkward = fc.oneof(
+    fc.constantFrom(
+      'node-1',
+      'host:80',
+      '/a/b',
+      'two words',
+      '<b>',
+      '',
+      '"',
+      '\\',
+      'a, b',
+      ')',
+      '~1',
+      '007',
+      'TRUE',
+    ),
+    fc.constantFrom('__proto__', 'constructor', 'a\nb', '日本', '<<', 'x'.repeat(300)),
+    fc.string(),
+  );
+  const cases = fc.record({
+    names: fc.uniqueArray(awkward, { minLength: 2, maxLength: 3 }),
+    // The page treats the names of Paxos specially, so another specification that uses them must still work.
+    action: fc.constantFrom('Take', 'Phase1a', 'Phase1b', 'Phase2a', 'Phase2b', 'VoteFor'),
+    count: fc.constantFrom('count', 'maxBal'),
+    log: fc.constantFrom('log', 'msgs', 'votes'),
+    entry: fc.constantFrom(
+      'n',
+      '<<n, 1>>',
+      '[who |-> n]',
+      '[type |-> "1a", bal |-> 2000000000]',
+      '[m \\in {n} |-> {}]',
+    ),
+    hasProcesses: fc.boolean(),
+    diverges: fc.boolean(),
+  });
+
+  it('are shown with the right verdict, and can be stepped through', async () => {
+    const property = fc.asyncProperty(
+      cases,
+      async ({ names, action, count, log, entry, hasProcesses, diverges }) => {
+        const files = {
+          'Own.tla': `---- MODULE Own ----
+Node == {${names.map((name) => key(name)).join(', ')}}
+VARIABLES ${count}, ${log}
+Init == ${count} = [n \\in Node |-> 0] /\\ ${log} = {}
+${action}(n) == ${count}[n] = 0 /\\ ${count}' = [${count} EXCEPT ![n] = 2000000000] /\\ ${log}' = ${log} \\cup {${entry}}
+Next == \\E n \\in Node : ${action}(n)
+====`,
+          'Own.cfg': 'INIT Init NEXT Next',
+        };
+        const events = [...names, ...(diverges ? names.slice(0, 1) : [])].map((n) => ({
+          action,
+          params: { n },
+          ...(hasProcesses && { process: `on ${n}` }),
+        }));
+        const { html, judged } = await open({
+          ...files,
+          'run.ndjson': ndjson({ trace: 1, spec: 'Own' }, ...events),
+        });
+        expect(judged.report.verdict, judged.report.reason).toBe(diverges ? 'diverges' : 'conforms');
+        expect(redRows(html)).toEqual(diverges ? [events.length + 1] : []);
+
+        const session = await ModelSession.open(bundled.sourceForFiles(filesOf(files)));
+        const { opened } = session;
+        const run = [...opened.initial, ...session.inspect(0).next.slice(0, 1)];
+        const state = run[1] as EnabledStep;
+        const details = { ...session.inspect(state.to), disabled: session.disabledSteps(state.to) };
+        const controls = { go: ignore, take: ignore, replay: ignore, search: ignore };
+        const idle = { problem: undefined, searchResult: undefined, activity: undefined };
+        const stepped = render(
+          h(SteppedView, { state, stepped: { opened, run, at: 1, details, ...controls, ...idle } }),
+        );
+        expect(stepped.match(/<details/g)).toHaveLength(1);
+      },
+    );
+    await fc.assert(property, { seed: 44, numRuns: 60 });
+  });
+});
+
+describe('a trace', () => {
+  it('may have a parameter that is not an identifier', async () => {
+    const { html } = await open({ ...deskFiles, 'run.ndjson': deskTrace(sit('node-1'), sit('node-2')) });
+    expect(headingOf(html)).toBe('Line 3 diverges from the specification: Sit(node-2).');
+    // The page does not have the specification of an embedded report.
+    expect(html).not.toContain('Explore from here');
+  });
+
+  it('of Paxos is explained whatever its acceptors are called', async () => {
+    const text = readFileSync(join(import.meta.dirname, 'many-ballots.ndjson'), 'utf8');
+    const { html } = await open({ 'run.ndjson': text.replaceAll(/"n(\d)"/g, '"node-$1"') });
+    const [, ballot] =
+      /^node-\d voted in ballot (\d+) after it had promised/.exec(headingOf(html) ?? '') ?? [];
+    expect(redRows(html)).toEqual([19]);
+    expect(html).toContain(`m.bal<b>${ballot}</b>`);
+  });
+
+  it('has a lane for each of its processes, and none without them', async () => {
+    const lanes = async (...events: readonly unknown[]) =>
+      traceRows((await open({ ...deskFiles, 'run.ndjson': deskTrace(...events) })).judged, undefined).map(
+        ({ lane }) => lane,
+      );
+    expect(await lanes(sit('node-1', 'front'), sit('node-2', 'back'))).toEqual(['front', 'back']);
+    expect(await lanes(sit('node-1'), sit('node-2'))).toEqual(['', '']);
+  });
+
+  it('that violates an invariant names it, and marks the step', async () => {
+    const cfg = `${deskCfg} INVARIANT Empty`;
+    const { html } = await open({ ...deskFiles, 'Desk.cfg': cfg, 'run.ndjson': deskTrace(sit('node-1')) });
+    expect([headingOf(html), redRows(html)]).toEqual(['Empty is violated at line 2.', [2]]);
+  });
+
+  it('is blamed on the message that fits the logged state', async () => {
+    const { html } = await open({
+      'Relay.tla': `---- MODULE Relay ----
+EXTENDS Integers
+VARIABLES sent, seen
+Init == sent = {} /\\ seen = 0
+Send(n) == sent' = sent \\cup {n} /\\ UNCHANGED seen
+Take == \\E m \\in sent : m > seen /\\ seen' = m /\\ UNCHANGED sent
+Next == Take \\/ \\E n \\in 1..9 : Send(n)
+====`,
+      'Relay.cfg': 'INIT Init NEXT Next',
+      'run.ndjson': ndjson(
+        { trace: 1, spec: 'Relay' },
+        ...[2, 5, 7].map((n) => ({ action: 'Send', params: [n] })),
+        ...[7, 5].map((seen) => ({ action: 'Take', state: { seen } })),
+      ),
+    });
+    expect(html).toContain('m<b>5</b>');
+  });
+});
+
+describe('opened files', () => {
+  const sourceOf = (texts: { readonly [name: string]: string }) => bundled.sourceForFiles(filesOf(texts));
+
+  it('may include a mapping, and the logged line is shown', async () => {
+    const lines = [{ when: { '$.msg': 'sat' }, action: 'Sit', params: { u: '$.user' } }];
+    const { html } = await open({
+      ...deskFiles,
+      'app.log': ndjson({ msg: 'sat', user: 'node-1' }, { msg: 'sat', user: 'node-2' }),
+      'map.json': JSON.stringify({ map: 1, spec: 'Desk', lines }, undefined, 1),
+    });
+    expect(redRows(html)).toEqual([2]);
+    expect(html.replaceAll('&quot;', '"')).toContain('{"msg":"sat","user":"node-2"}');
+  });
+
+  it('may include a cfg file of any name, which applies to the module that no other extends', () => {
+    const model = '---- MODULE Model ----\nEXTENDS Naturals, Desk\n====';
+    expect(sourceOf({ 'Desk.tla': desk, 'Small.cfg': deskCfg })).toMatchObject({
+      root: 'Desk',
+      cfg: deskCfg,
+    });
+    expect(sourceOf({ 'Desk.tla': desk, 'Model.tla': model, 'Small.cfg': deskCfg }).root).toBe('Model');
+  });
+
+  it('are never replaced by a bundled specification', async () => {
+    expect(() => sourceOf({ 'Small.cfg': deskCfg })).toThrow('Open a .tla file');
+    expect(() => sourceOf({ 'run.ndjson': deskTrace() })).toThrow('Open Desk.tla');
+    expect(() => sourceOf({ 'Desk.tla': desk, 'A.cfg': '', 'B.cfg': '' })).toThrow(
+      'only one of the cfg files',
+    );
+    await expect(ModelSession.open(sourceOf({ 'Desk.tla': desk }))).rejects.toThrow('No cfg file was opened');
+  });
+});
+
+describe('a counterexample', () => {
+  const place: SpecificationPlace = {
+    source: { root: 'Wait', files: {}, cfg: '' },
+    path: ['', 'Ask', 'Retry'],
+    states: [{ pc: '"idle"' }, { pc: '"wait"' }, { pc: '"backoff"' }],
+  };
+  const show = (more: Partial<Violation>): string => {
+    const violation = { headline: 'Served is violated.', conditions: [], reasons: [], ...more };
+    return render(h(CounterexampleView, { place, violation, openSpecification: ignore }));
+  };
+
+  it('marks its last step', () => {
+    const html = show({});
+    expect([headingOf(html), redRows(html)]).toEqual(['Served is violated.', [3]]);
+    expect(html).not.toContain('class="loop"');
+  });
+
+  it('of a liveness property shows the loop and the reason', () => {
+    const html = show({
+      loop: { start: 1, stuttering: false, action: 'Wake' },
+      reasons: ['served is never true'],
+    });
+    expect(redRows(html)).toEqual([3, 2]);
+    for (const part of ['class="loop"', 'Wake, back to state 2', 'served is never true'])
+      expect(html).toContain(part);
+  });
+});
+
+it('the lessons start with one proposer, and end with two chosen values', () => {
+  const show = (...route: string[]): string =>
+    render(h(StoriesView, { route, bundled, go: ignore, leave: ignore, showCounterexample: ignore }));
+  expect(show().match(/class="node proposer/g)).toHaveLength(1);
+  expect(show('two-proposers', '999')).not.toContain('Agreement is violated');
+  expect(show('forgotten-promise', '999')).toContain('A and B are both chosen');
+});

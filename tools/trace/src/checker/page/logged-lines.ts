@@ -1,0 +1,23 @@
+import { readFileSync, statSync } from 'node:fs';
+import { type JudgedLog, withLoggedLine } from '@synod/page';
+import { decodeText, InputError } from '@synod/tla';
+
+/** A larger log is not read again for the sake of one line. */
+const maxLogBytes = 100_000_000;
+
+/** Adds the diverging line of each mapped log, as the program wrote it, to the results for the HTML report. */
+export function withLoggedLines(results: readonly JudgedLog[]): readonly JudgedLog[] {
+  return results.map((judged) => withLoggedLine(judged, readLog));
+}
+
+/** Returns undefined for input that cannot be read again as text, such as a pipe or a compressed file. */
+function readLog(file: string): string | undefined {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (stats?.isFile() !== true || stats.size > maxLogBytes || file.endsWith('.gz')) return undefined;
+  try {
+    return decodeText(readFileSync(file), { file });
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,59 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { PageContent } from '@synod/page';
+import { afterAll, expect, it } from 'vitest';
+import { synod } from '../synod.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'synod-page-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const files = {
+  'Wait.tla': `---- MODULE Wait ----
+VARIABLES pc, served
+Init == pc = "idle" /\\ served = FALSE
+Ask == pc = "idle" /\\ pc' = "wait" /\\ UNCHANGED served
+Retry == pc = "wait" /\\ pc' = "backoff" /\\ UNCHANGED served
+Wake == pc = "backoff" /\\ pc' = "wait" /\\ UNCHANGED served
+Serve == pc = "wait" /\\ pc' = "idle" /\\ served' = TRUE
+Next == Ask \\/ Retry \\/ Wake \\/ Serve
+Spec == Init /\\ [][Next]_<<pc, served>> /\\ WF_<<pc, served>>(Next)
+Served == <>served
+====`,
+  'Wait.cfg': 'SPECIFICATION Spec PROPERTY Served',
+  'app.log': '{"op":"Ask"}\r\n{"op":"Wake","note":"too early"}\r\n',
+  'paxos.ndjson': `{"trace":1,"spec":"Paxos","constants":{"Acceptor":["node-1"],"Value":["v"],"Quorum":[["node-1"]],"None":"None"}}
+{"action":"Phase1b","params":{"a":"node-1"}}
+`,
+  'map.json': '{"map":1,"spec":"Wait","lines":[{"action":"$.op"}]}',
+};
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+
+/** Runs a command that finds a violation, and returns the content of its HTML report. */
+async function reportOf(...args: string[]): Promise<PageContent> {
+  const { status, stderr } = await synod([...args, '--html', 'report.html'], { cwd: folder });
+  expect(status, stderr).toBe(1);
+  const html = readFileSync(join(folder, 'report.html'), 'utf8');
+  return JSON.parse(/id="given">(.*)<\/script>/.exec(html)?.[1] ?? '') as PageContent;
+}
+
+it('the report of a liveness violation has the property, the loop and the reason', async () => {
+  expect((await reportOf('explore', 'Wait.tla')).specification).toMatchObject({
+    path: ['', 'Ask', 'Retry'],
+    violation: {
+      headline: 'Served is violated.',
+      loop: { start: 1, action: 'Wake' },
+      reasons: [expect.stringContaining('served')],
+    },
+  });
+});
+
+it('the report of a mapped log has the diverging line as it was logged', async () => {
+  const { judged } = await reportOf('validate', 'app.log', '--map', 'map.json', '--spec', 'Wait.tla');
+  expect(judged?.[0]?.loggedLine).toBe('{"op":"Wake","note":"too early"}');
+});
+
+it('the report writes a model value that is not an identifier as a string, which the page can parse', async () => {
+  const { judged } = await reportOf('validate', 'paxos.ndjson', '--engine', 'model');
+  expect(judged?.[0]?.start?.['maxBal']).toContain('"node-1"');
+});
