@@ -204,6 +204,16 @@ describe('opened files', () => {
     expect(html.replaceAll('&quot;', '"')).toContain('{"msg":"sat","user":"node-2"}');
   });
 
+  it('may include a mapping for a log that is not JSON', async () => {
+    const lines = [{ action: 'Sit', params: { u: '$.user' } }];
+    const { html } = await open({
+      ...deskFiles,
+      'app.log': 'msg=sat user=node-1\nmsg=sat user=node-2\n',
+      'map.json': JSON.stringify({ map: 1, spec: 'Desk', format: 'logfmt', lines }),
+    });
+    expect(redRows(html)).toEqual([2]);
+  });
+
   it('may include a cfg file of any name, which applies to the module that no other extends', () => {
     const model = '---- MODULE Model ----\nEXTENDS Naturals, Desk\n====';
     expect(sourceOf({ 'Desk.tla': desk, 'Small.cfg': deskCfg })).toMatchObject({

@@ -4,7 +4,7 @@ import type { PageOptions } from './handler.js';
 export const addPage: CommandDefinition = defineCommand(
   `
 Open the web UI, which steps through a run alongside its specification and implementation. It works offline. The cfg file and the extended modules next to a specification are loaded with it.
-[file...]     traces, a specification, a saved schedule, or the name of a model or story to open
+[file...]     traces, a mapping, a specification, a cfg file, a saved schedule, or the name of a model or story to open
 --out <file>  write the page to this file instead of opening a browser
 synod page
 synod page synod/trace.ndjson synod/Tickets.tla
