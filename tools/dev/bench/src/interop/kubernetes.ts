@@ -13,7 +13,7 @@ import {
 import { SynodCluster } from './stores.js';
 import type { Trial } from './trial.js';
 
-/** Runs `kube-apiserver` on three members. */
+/** Runs `kube-apiserver` on three members, and then validates their traces. */
 export async function kubernetesTrial(trial: Trial): Promise<void> {
   const cluster = await SynodCluster.configure(trial, 'kubernetes');
   const api = new ApiServer(trial, makeCertificates(trial.folder));
@@ -41,7 +41,7 @@ export async function kubernetesTrial(trial: Trial): Promise<void> {
     return 'a list and a watch at a compacted resource version got 410 Gone';
   });
   await api.stop();
-  await cluster.stopAll();
+  await trial.step('trace validation', () => cluster.stopAndValidate());
 }
 
 const nameOf = ({ metadata }: Resource): string => metadata.name;

@@ -137,4 +137,6 @@ export async function kubernetesMigrationTrial(trial: Trial): Promise<void> {
     }
     return 'objects are unchanged, old watches get 410 Gone, and updates and new watches work';
   });
+  await api.stop();
+  await trial.step('trace validation', () => cluster.stopAndValidate());
 }

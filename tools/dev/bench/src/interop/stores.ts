@@ -133,13 +133,16 @@ export class SynodCluster {
   }
 
   start(id: Id): void {
-    const args = ['serve', '--config', this.#config(id), '--id', id];
+    const args = ['serve', '--config', this.#config(id), '--id', id, '--trace', this.#traces];
     this.#trial.start(id, process.execPath, cli, ...args);
   }
 
   /** Starts all members. @param isImported whether a1 has the data, so that the others must be added */
   async startAll(isImported = false): Promise<void> {
-    for (const id of ids) this.start(id);
+    this.start('a1');
+    // A node that reaches no member at startup acts as a founding member at first, and records a trace as one.
+    if (isImported) await this.#trial.eventually(async () => assert(await this.#isReady('a1')));
+    for (const id of ids.slice(1)) this.start(id);
     for (const id of isImported ? ids.slice(1) : [])
       await this.#trial.eventually(async () => {
         // An attempt with an unknown outcome may have added it.
@@ -167,6 +170,14 @@ export class SynodCluster {
     for (const id of ids) await this.#trial.stop(id, 'SIGTERM');
   }
 
+  /** Stops the members, and checks their traces against the specification. @returns the validator's report */
+  async stopAndValidate(): Promise<string> {
+    await this.stopAll();
+    const { status, stdout, stderr } = await this.synod(['validate', '--together', this.#traces]);
+    assert.equal(status, 0, `${stdout}${stderr}`);
+    return stdout.trim();
+  }
+
   leader(): Promise<Id> {
     return this.#trial.eventually(async () => {
       for (const id of ids) {
@@ -180,6 +191,10 @@ export class SynodCluster {
   async #isReady(id: Id): Promise<boolean> {
     const response = await fetch(`${this.urlOf(id)}/readyz`, { signal: AbortSignal.timeout(timeoutMs) });
     return (await response.text()) === 'ok\n';
+  }
+
+  get #traces(): string {
+    return join(this.#trial.folder, `${this.#name}-traces`);
   }
 
   #config(id: Id): string {
