@@ -147,11 +147,11 @@ export function eventSteps({ trace, search }: Validation, graph: StateGraph): Ev
       if (hiddenNames.size > 0) visitSteps(hiddenLabels, state, visit);
     },
     event(kind, state, visit) {
-      const { question, checks } = kinds[kind] as (typeof kinds)[number];
+      const { question, checks, repeats } = kinds[kind] as (typeof kinds)[number];
       const known = (observed[kind] ??= new Map<number, boolean>());
       const isObserved = (after: number): boolean =>
         madeOnce(known, after, () => isAsObserved(checks, after));
-      if (question === undefined && isObserved(state)) visit(-1, state);
+      if ((question === undefined || repeats === true) && isObserved(state)) visit(-1, state);
       visitSteps(
         (matchingLabels[kind] ??= labelsAnswering(graph, question ?? anyStep)),
         state,

@@ -4,6 +4,7 @@ import { eventCount, gapReason } from '../trace/events.js';
 import { explainTrace } from '../trace/explain/explain.js';
 import { beyondModel, damagedBefore, nearBound, stringKeysReason } from '../trace/explain/inconclusive.js';
 import type { ExplainGuards } from '../trace/explain/mismatch.js';
+import { repeatedStepAdvice } from '../trace/explain/repeated-step.js';
 import { shrinkTrace } from '../trace/explain/shrink.js';
 import { suggestHidden } from '../trace/explain/suggest.js';
 import { checkInvariants, type InvariantOptions, withInvariants } from '../trace/invariants.js';
@@ -32,6 +33,8 @@ export interface Judgement {
   readonly ballots?: number;
   /** Why the result is inconclusive. */
   readonly reason?: string;
+  /** Assumptions to report as warnings. Unlike other warnings, they do not mean that something went unchecked. */
+  readonly assumptions?: readonly string[];
 }
 
 /**
@@ -139,7 +142,7 @@ export function reportTrace(
     const { validation, ballots } = judgement;
     const { conforms } = validation.outcome;
     matched = validation.outcome.matched;
-    warnings.push(...model.warnings, ...validation.warnings);
+    warnings.push(...model.warnings, ...validation.warnings, ...(judgement.assumptions ?? []));
     const base = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
     // The engine `model` has no cfg file, and its invariants are theorems that are slow to evaluate with many ballots.
     const skipsInvariants =
@@ -224,14 +227,19 @@ export function divergenceOf(
       return undefined;
     }
   };
+  const onGiveUp = (attempt: string): void => warn(`--suggest-hidden gave up on ${attempt}: too many states`);
   const suggestions =
-    suggest === true ? unlessLimited('--suggest-hidden', () => suggestHidden(validation, search)) : undefined;
+    suggest === true
+      ? unlessLimited('--suggest-hidden', () => suggestHidden(validation, search, onGiveUp))
+      : undefined;
   const shrunk =
     shrink === true ? unlessLimited('--shrink', () => shrinkTrace(validation, guards, search)) : undefined;
   const explained = explainTrace(validation, guards, search);
   const bound = nearBound(explained, constants);
+  const repeated = repeatedStepAdvice(validation);
   return {
     ...explained,
+    ...(repeated === undefined ? {} : { repeated }),
     ...(bound === undefined ? {} : { bound }),
     ...(suggestions === undefined ? {} : { suggestions }),
     ...(shrunk === undefined ? {} : { shrunk }),

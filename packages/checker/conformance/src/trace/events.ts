@@ -20,7 +20,7 @@ export function asksForOperators(trace: Trace): boolean {
 
 /** Serializes a trace: the header, then one line per event. Undefined fields are omitted. */
 export function traceLines({ header, events }: Trace): readonly string[] {
-  const { spec, constants, model, init, hidden, order } = header;
+  const { spec, constants, model, init, hidden, repeatable, order } = header;
   const first = {
     trace: 1,
     spec,
@@ -28,6 +28,7 @@ export function traceLines({ header, events }: Trace): readonly string[] {
     model,
     init: init.size === 0 ? undefined : observationJson(init),
     hidden: hidden.length === 0 ? undefined : hidden,
+    repeatable,
     order: order === 'total' ? undefined : order,
   };
   return [JSON.stringify(first), ...events.map(eventText)];

@@ -74,6 +74,8 @@ export interface DivergenceReport {
   readonly lanes: readonly LaneReport[];
   /** A message that names a model bound that may be the cause, rather than a bug. */
   readonly bound?: string;
+  /** A message that says how to allow an unmatched event that repeats an earlier one. */
+  readonly repeated?: string;
   readonly suggestions?: readonly SuggestionReport[];
   readonly shrunk?: ShrunkReport;
 }

@@ -26,6 +26,8 @@ export interface TraceHeader {
   readonly init: Observation;
   /** The actions that may occur without being recorded. */
   readonly hidden: readonly string[];
+  /** The actions whose events may repeat an earlier step without taking another, as a retransmission does. */
+  readonly repeatable?: readonly string[] | undefined;
   readonly order: TraceOrder;
   /** Arbitrary metadata, unchanged. */
   readonly meta?: Json;

@@ -13,13 +13,14 @@ import { type Model, type Project, transcriptionOf } from '@synod/models/interna
 import { type Constants, instantiate } from '@synod/spec';
 import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
 import { guardsFor } from './explain-bundled.js';
+import { findMentions, inferConstants, inferredText } from './infer-constants.js';
 
 /** Limits the cost of the pairwise check that the set of ballots is downward closed. */
 const maxBallots = 5000;
 
 /**
  * Creates a validation target from the TypeScript specification. Constants come from each trace's header, or else from
- * the model. Ballots range up to the largest integer in the trace, unless the header or `--ballots` bounds them.
+ * the model, or are inferred. Ballots range up to the largest integer in the trace, unless the header or `--ballots` bounds them.
  *
  * @param model supplies default constants; undefined if the traces declare all of them
  */
@@ -39,32 +40,36 @@ export async function typeScriptTarget(
     const target = { space, guards: guardsWith(constants, space), constants: bounds };
     return judgementOf(trace, target, options, (name, value) => headerAdvice(module, bounds, name, value));
   };
+  const judge = (trace: Trace, options: SearchOptions, inferred: Constants): Judgement => {
+    const fromHeader = headerConstants(trace, constantNames);
+    const constants = { ...inferred, ...model?.constants, ...fromHeader };
+    if (!constantNames.includes('Ballot')) return validateWith(trace, constants, options);
+    const declared = fromHeader['Ballot'];
+    const largest = largestMentionedBallot(trace, constants);
+    const bound = declared === undefined ? (ballots ?? largest) : largestBallot(declared);
+    const withBallots = (maxBallot: number): Constants =>
+      maxBallot === bound && declared !== undefined
+        ? constants
+        : { ...constants, Ballot: ballotRange(maxBallot, trace) };
+    const result = { ...validateWith(trace, withBallots(bound), options), ballots: bound };
+    if (result.validation.outcome.conforms) return result;
+    // Declared ballots are intentional, so widen them only to a ballot that the trace itself mentions.
+    const wider = declared === undefined ? Math.max(bound, largest) + 1 : largest;
+    if (wider <= bound) return result;
+    const { validation } = validateWith(trace, withBallots(wider), options);
+    if (!matchesFurther(validation, result.validation)) return result;
+    return { ...result, reason: ballotBoundReason(result.validation, bound, wider, declared !== undefined) };
+  };
   return {
     name: model === undefined ? `${module} in TypeScript` : `${model.entry.name} in TypeScript`,
     warnings: [],
     judge(trace, options) {
-      const fromHeader = headerConstants(trace, constantNames);
-      const constants = { ...model?.constants, ...fromHeader };
-      assertConstantsDefined(constantNames, constants, module, trace);
-      if (!constantNames.includes('Ballot')) return validateWith(trace, constants, options);
-      const declared = fromHeader['Ballot'];
-      const largest = largestInteger(trace);
-      const bound = declared === undefined ? (ballots ?? largest) : largestBallot(declared);
-      const withBallots = (maxBallot: number): Constants =>
-        maxBallot === bound && declared !== undefined
-          ? constants
-          : { ...constants, Ballot: ballotRange(maxBallot, trace) };
-      const result = { ...validateWith(trace, withBallots(bound), options), ballots: bound };
-      if (result.validation.outcome.conforms) return result;
-      // Declared ballots are intentional, so widen them only to a ballot that the trace itself mentions.
-      const wider = declared === undefined ? Math.max(bound, largest) + 1 : largest;
-      if (wider <= bound) return result;
-      const { validation } = validateWith(trace, withBallots(wider), options);
-      if (!matchesFurther(validation, result.validation)) return result;
-      return {
-        ...result,
-        reason: ballotBoundReason(result.validation, bound, wider, declared !== undefined),
-      };
+      const given = { ...model?.constants, ...headerConstants(trace, constantNames) };
+      const missing = constantNames.filter((name) => name !== 'Ballot' && given[name] === undefined);
+      const inferred = missing.length === 0 ? undefined : inferConstants(trace, missing, module);
+      if (inferred === undefined) return judge(trace, options, {});
+      const constants = headerConstants({ header: { ...trace.header, constants: inferred } }, constantNames);
+      return { ...judge(trace, options, constants), assumptions: [inferredText(inferred)] };
     },
   };
 }
@@ -76,19 +81,6 @@ function headerAdvice(module: string, constants: Constants, incomplete: string, 
     return set instanceof TlaSet ? [`"${name}":[${name === incomplete ? `${key(value)},` : ''}...]`] : [];
   });
   return `Specify the run's constants in the trace header: {"trace":1,"spec":"${module}","constants":{${fields.join(',')}}}`;
-}
-
-/** Only `Ballot` can be inferred from the trace. */
-function assertConstantsDefined(
-  names: readonly string[],
-  constants: Constants,
-  module: string,
-  trace: Trace,
-): void {
-  const missing = names.filter((name) => name !== 'Ballot' && constants[name] === undefined);
-  if (missing.length === 0) return;
-  const message = `constants: missing values for ${missing.join(', ')}, which ${module} requires. Add them to the trace header, or specify a model with --model.`;
-  throw new InputError('no-constants', message, trace.header.place);
 }
 
 function ballotRange(maxBallot: number, trace: Trace): TlaValue {
@@ -120,6 +112,14 @@ function ballotBoundReason(
     ? 'list all ballots in constants.Ballot'
     : `raise the bound with --ballots ${wider}`;
   return `the trace cannot continue at ${location} with ballots 0..${bound}, but it can with 0..${wider}; ${advice}`;
+}
+
+/** If values or acceptors are numbers too, only the positions that hold ballots are examined. */
+function largestMentionedBallot(trace: Trace, { Acceptor, Value }: Constants): number {
+  const hasNumbers = [Acceptor, Value].some(
+    (set) => set instanceof TlaSet && set.elements.some((element) => typeof element === 'number'),
+  );
+  return hasNumbers ? largestInJson([...findMentions(trace).Ballot]) : largestInteger(trace);
 }
 
 /** Returns the largest integer in a trace, at least 0. It is an upper bound on the ballots that the trace mentions. */

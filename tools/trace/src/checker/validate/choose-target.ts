@@ -67,14 +67,8 @@ export function createTargetChooser(
       return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
     };
     if (name === undefined) {
-      const module = trace.header.spec;
-      if (
-        engine !== 'model' ||
-        module === undefined ||
-        !(await importTranscriptions()).transcribedModules.includes(module)
-      )
-        throw noSpecificationError('given for this trace', trace.header.place.file);
-      return { engine, target: await once(module, () => openTypeScript(module)) };
+      const module = await bundledModuleOf(trace, engine);
+      return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
     const cache = createModelCache(name, options.fresh === true);
@@ -101,6 +95,20 @@ export function createTargetChooser(
     );
     return { engine: chosen, target: withDisplayName(target, chosen) };
   };
+}
+
+/**
+ * Returns the module of a trace that names no model.
+ *
+ * @throws InputError unless it is a bundled specification and the `model` engine was requested
+ */
+async function bundledModuleOf({ header }: Trace, engine: ValidateOptions['engine']): Promise<string> {
+  const error = noSpecificationError('given for this trace', header.place.file);
+  const { transcribedModules } = await importTranscriptions();
+  if (header.spec === undefined || !transcribedModules.includes(header.spec)) throw error;
+  if (engine === 'model') return header.spec;
+  const message = `${error.message}, or --engine model for the bundled specification without bounds`;
+  throw new InputError(error.code, message, error.place);
 }
 
 /** Marks a compiled specification as such in its display name. */

@@ -69,13 +69,14 @@ export async function* eachExecution(
   const part = together === true;
   // Position counters carry over when a process's log continues in another file.
   const counts = new Map<string, number>();
+  const usedRules = new Set<string>();
   const read = async (file: string, rotated?: RotatedLog): Promise<Trace> => {
     const source = { chunks: graphBytes(file), file: file === '-' ? standardInput : file, part };
     if (mapping === undefined) return readExecution(source);
     const { readMappedLog } = await import('@synod/conformance');
     if (rotated === undefined) return readMappedLog(mapping, source);
     const archives = rotated.files.slice(0, -1).map((name) => ({ chunks: graphBytes(name), file: name }));
-    const trace = await readMappedLog(mapping, { ...source, counts, archives });
+    const trace = await readMappedLog(mapping, { ...source, counts, usedRules, archives });
     return rotated.warning === undefined
       ? trace
       : { ...trace, warnings: [...trace.warnings, rotated.warning] };
@@ -83,7 +84,7 @@ export async function* eachExecution(
   if (!part) {
     for (const file of files) {
       const result = await tryRead([file], () => read(file));
-      yield isNonTrace(result, uncertain) ? { ...result, isNonTrace: true } : result;
+      yield isNonTrace(result, uncertain) ? { ...result, isNonTrace: true } : withAdvice(result, false);
     }
     return;
   }
@@ -91,9 +92,8 @@ export async function* eachExecution(
   const parts: string[] = [];
   const joined = await tryRead(files, async () => {
     const traces: Trace[] = [];
-    for (const log of mapping === undefined
-      ? files.map((file) => ({ files: [file] }))
-      : groupRotatedLogs(files)) {
+    const logs = mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files);
+    for (const log of logs) {
       const result = await tryRead(log.files, () => read(log.files.at(-1) as string, log));
       if (isNonTrace(result, uncertain)) skipped.push({ ...result, isNonTrace: true });
       else if ('error' in result) throw result.error;
@@ -103,10 +103,32 @@ export async function* eachExecution(
       }
     }
     if (traces.length === 0 && skipped[0] !== undefined) throw skipped[0].error;
-    return joinTraces(traces);
+    return withUnusedRules(joinTraces(traces), mapping, usedRules);
   });
   yield* skipped;
-  yield 'error' in joined ? joined : { ...joined, files: parts };
+  yield 'error' in joined ? withAdvice(joined, files.length > 1) : { ...joined, files: parts };
+}
+
+/** A process usually takes only some of the actions, so a rule is unused only if it matches in none of the logs. */
+function withUnusedRules(trace: Trace, mapping: Mapping | undefined, used: ReadonlySet<string>): Trace {
+  const unused = mapping?.rules.filter(({ ignore, title }) => !ignore && !used.has(title)) ?? [];
+  if (unused.length === 0) return trace;
+  const warning = `${mapping?.file}: no line matches ${unused.map(({ title }) => title).join(', ')}`;
+  return { ...trace, warnings: [...trace.warnings, warning] };
+}
+
+/** Adds the remedy that the command line offers for a file without events. */
+function withAdvice(result: ReadResult, isOneOfSeveral: boolean): ReadResult {
+  if (!('error' in result)) return result;
+  const { code, message, place } = result.error;
+  const advise = (advice: string): ReadResult => ({
+    ...result,
+    error: new InputError(code, `${message} ${advice}`, place, { cause: result.error }),
+  });
+  if (message.startsWith('unrecognized format')) return advise('For a log in another format, pass --map.');
+  return code === 'mapping-fits-nothing' && isOneOfSeveral
+    ? advise('If that process took no step, omit its file.')
+    : result;
 }
 
 function isNonTrace(result: ReadResult, uncertain: ReadonlySet<string> | undefined): result is ReadFailure {

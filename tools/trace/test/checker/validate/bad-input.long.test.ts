@@ -151,12 +151,12 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'a file that is not a trace',
     ['# A README'],
-    ': unrecognized format; expected a trace that starts with {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace written by TLC with -dumpTrace json.',
+    ': unrecognized format; expected a trace that starts with {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace written by TLC with -dumpTrace json. For a log in another format, pass --map.',
   ],
   [
     'no specification',
     ['{"trace":1,"spec":"Paxos"}', step],
-    ': no specification given for this trace: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them)',
+    ': no specification given for this trace: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them), or --engine model for the bundled specification without bounds',
   ],
   [
     'an unknown model',

@@ -50,8 +50,8 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
   });
 
   it('need constants from the header or a model', () => {
-    expect(lineFor(run.stderr, 'none.ndjson')).toBe(
-      'synod: none.ndjson:1: constants: missing values for Value, Acceptor, Quorum, None, which Paxos requires. Add them to the trace header, or specify a model with --model.',
+    expect(lineFor(run.stderr, 'none.ndjson')).toContain(
+      'synod: none.ndjson:1: constants: cannot infer Acceptor, which Paxos requires. Add "constants":{"Acceptor":[',
     );
     expect(rows(run.stdout)).toContain(
       'own.ndjson Paxos Paxos in TypeScript 8 8 model, ballots 0..5 conforms',

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { appendFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { appendFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -80,6 +81,29 @@ describe('a growing trace', () => {
       'grow.ndjson:10: Paxos does not allow Phase2b(a2) here (8 of 9 events match)',
     );
     expect(rows(stdout)).toEqual([verdict]);
+  });
+
+  it('is followed into the new file after a rotation', slow, async () => {
+    const desk = join(import.meta.dirname, '../../cases/logfmt-lines');
+    write('Empty.tla', ['---- MODULE Empty ----', 'EXTENDS Desk', 'IsEmpty == seated = {}', '====']);
+    write('Empty.cfg', ['CONSTANT User = {"ann", "ben"}', 'INIT Init', 'NEXT Next', 'INVARIANT IsEmpty']);
+    const file = write('desk.log', ['msg=sat user=ann']);
+    const { child, ended } = follow([
+      file,
+      '--map',
+      join(desk, 'map.json'),
+      '--spec',
+      'Empty.tla',
+      '--library',
+      desk,
+    ]);
+    // The warning about the invariant shows that the first file has been read.
+    await once(child.stderr as NodeJS.ReadableStream, 'data');
+    renameSync(join(folder, file), join(folder, `${file}.1`));
+    write(file, ['msg=sat user=ben']);
+    const { status, stdout, stderr } = await ended;
+    expect(stdout, stderr).toContain('desk.log:1: Desk does not allow Sit(ben)');
+    expect(status).toBe(1);
   });
 
   it('gets a verdict on everything written so far when interrupted', slow, async () => {

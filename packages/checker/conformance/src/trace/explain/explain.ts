@@ -12,7 +12,7 @@ import type {
   PrefixReport,
   StateReport,
 } from '../report.js';
-import { type EventKind, isAsObserved } from '../search/bind.js';
+import { type EventKind, isAsObserved, mayStutter } from '../search/bind.js';
 import { sampleStep } from '../search/matcher.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
 import type { StateSpace, StepQuestion } from '../space/state-space.js';
@@ -148,20 +148,20 @@ function behaviourTo(
 }
 
 /**
- * The labels of a shortest path between two states: hidden steps, then the event's own step. `own` is undefined if an
- * event without an action matches by stuttering.
+ * The labels of a shortest path between two states: hidden steps, then the event's own step. `own` is undefined if the
+ * event matches by stuttering.
  */
 function stepsBetween(
   space: StateSpace,
   hidden: readonly StepQuestion[],
-  { question, steps, checks }: EventKind,
+  kind: EventKind,
   from: number,
   to: number,
 ): { readonly hidden: readonly string[]; readonly own: string | undefined } {
+  const { steps, checks } = kind;
   const labels = new Map<number, readonly string[]>([[from, []]]);
   for (const [state, path] of labels) {
-    if (question === undefined && state === to && isAsObserved(checks, to))
-      return { hidden: path, own: undefined };
+    if (mayStutter(kind) && state === to && isAsObserved(checks, to)) return { hidden: path, own: undefined };
     for (const step of space.steps(state, steps)) {
       if (step.to === to) return { hidden: path, own: step.label.key };
     }

@@ -1,7 +1,7 @@
 import type { Constants } from '@synod/spec';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { madeOnce } from '../../memoize.js';
-import { looseKey } from '../pattern/pattern.js';
+import { looseKey, matches } from '../pattern/pattern.js';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';
 import type { StateSpace } from '../space/state-space.js';
@@ -113,7 +113,9 @@ function outOfBoundsParameter(
     const values = domainOf(action, i);
     if (values.size === 0 || values.has(pattern.key)) continue;
     // No larger model would have a value of the wrong type.
-    if ([...values.values()].some((value) => typeMismatch(pattern, value, '') !== undefined)) continue;
+    const fits = (value: TlaValue): boolean =>
+      matches(pattern, value) || typeMismatch(pattern, value, '') !== undefined;
+    if ([...values.values()].some(fits)) continue;
     const domain = new Set(values.keys());
     const from =
       boundingSet(domain, pattern.key, constants) ?? exceededBound(domain, pattern.value, constants);
@@ -151,7 +153,7 @@ function unknownKey(
 
 /**
  * Explains why a divergence is inconclusive, if the first unmatched event has a JSON object where the specification has
- * a function on integers. Most languages serialize such a map that way, and its values were not compared.
+ * a function on Booleans. Most languages serialize such a map that way, and its values were not compared.
  *
  * @returns the message
  */

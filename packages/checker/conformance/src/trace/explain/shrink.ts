@@ -24,7 +24,8 @@ export function shrinkTrace(
   const { trace, order, outcome, space } = validation;
   const first = outcome.first as TraceEvent;
   const exact =
-    trace.header.order === 'total'
+    // Removing an event may change whether a later one is a repetition, so each subtrace must be validated anew.
+    trace.header.order === 'total' && trace.header.repeatable === undefined
       ? withLimitLocation(
           first.place,
           () => outcome.matched,

@@ -4,6 +4,7 @@ import type { SuggestionReport } from '../report.js';
 import { Matcher, sampleStep } from '../search/matcher.js';
 import { searchPartial } from '../search/partial-order.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
+import type { StateSpace } from '../space/state-space.js';
 import { nextEvents, searchTotal, type Validation } from '../validate.js';
 
 /** The maximum number of longest prefixes tried, and of suggestions. */
@@ -11,15 +12,44 @@ const maxPrefixes = 20;
 const maxSuggestions = 10;
 
 /**
+ * The number of transitions that one attempt may examine: a base, and more for a trace that was itself costly to
+ * validate. Counting work rather than time gives the same suggestions on every machine.
+ */
+const [baseBudget, budgetPerVisitedState] = [10_000, 20];
+
+class BudgetExhausted extends Error {}
+
+/**
  * Suggests unrecorded steps that would let a diverging trace continue: a single step before the first unmatched event,
  * or an action added to the hidden ones. Suggestions that match the most events come first.
+ *
+ * @param onGiveUp called with a description of each attempt that exceeded its budget
  */
 export function suggestHidden(
   validation: Validation,
   options: SearchOptions = {},
+  onGiveUp?: (attempt: string) => void,
 ): readonly SuggestionReport[] {
-  const { outcome } = validation;
-  const found = [...lostSteps(validation, options), ...hiddenActions(validation, options)];
+  const { outcome, space, trace } = validation;
+  const attempt = (name: string, find: (limited: Validation) => readonly SuggestionReport[]) => {
+    try {
+      return find({
+        ...validation,
+        space: withBudget(space, baseBudget + budgetPerVisitedState * outcome.visited),
+      });
+    } catch (error) {
+      if (!(error instanceof BudgetExhausted)) throw error;
+      onGiveUp?.(name);
+      return [];
+    }
+  };
+  const visible = [...space.actions.keys()].filter((action) => !trace.header.hidden.includes(action));
+  const found = [
+    ...attempt('inserting a single step', (limited) => lostSteps(limited, options)),
+    ...visible.flatMap((action) =>
+      attempt(`hiding ${action}`, (limited) => [hiddenAction(limited, action, options)]),
+    ),
+  ];
   return found
     .filter(({ matched }) => matched > outcome.matched)
     .toSorted((a, b) => b.matched - a.matched || Number(b.type === 'once') - Number(a.type === 'once'))
@@ -29,19 +59,20 @@ export function suggestHidden(
 /** Suggests each step that is enabled after a longest prefix and enables one of the next events. */
 function lostSteps(validation: Validation, options: SearchOptions): readonly SuggestionReport[] {
   const { outcome, order, search, space, trace } = validation;
+  const matcher = search.matcher.restricted(space);
   const best = new Map<string, SuggestionReport>();
   for (const { cut, states } of outcome.maximal.slice(0, maxPrefixes)) {
     const next = nextEvents(order, cut).map(({ process, index }) => search.kinds[process]?.[index] as number);
     const targets = new Map<string, Set<number>>();
-    for (const state of search.matcher.closures(states)) {
+    for (const state of matcher.closures(states)) {
       for (const { label, to } of space.steps(state, sampleStep)) {
         if (trace.header.hidden.includes(label.action)) continue;
-        if (!next.some((kind) => search.matcher.after(kind, to).length > 0)) continue;
+        if (!next.some((kind) => matcher.after(kind, to).length > 0)) continue;
         madeOnce(targets, label.key, () => new Set()).add(to);
       }
     }
     for (const [step, reached] of targets) {
-      const matched = furthest(validation, search.matcher, cut, [...reached], options);
+      const matched = furthest(validation, matcher, cut, [...reached], options);
       if (matched <= (best.get(step)?.matched ?? -1)) continue;
       best.set(step, { type: 'once', step, matched, conforms: matched === eventCount(trace) });
     }
@@ -49,24 +80,31 @@ function lostSteps(validation: Validation, options: SearchOptions): readonly Sug
   return [...best.values()];
 }
 
-/** Tries making each visible action hidden. */
-function hiddenActions(validation: Validation, options: SearchOptions): readonly SuggestionReport[] {
+/** Tries making an action hidden. */
+function hiddenAction(validation: Validation, action: string, options: SearchOptions): SuggestionReport {
   const { search, space, trace, order } = validation;
-  const { hidden } = trace.header;
-  return [...space.actions.keys()]
-    .filter((action) => !hidden.includes(action))
-    .map((action) => {
-      const queries = [...hidden, action].map((name) => ({ action: name, parameters: [], some: true }));
-      const matcher = new Matcher(space, search.binder.kinds, queries, options);
-      const matched = furthest(
-        validation,
-        matcher,
-        order.counts.map(() => 0),
-        search.starts,
-        options,
-      );
-      return { type: 'hidden', step: action, matched, conforms: matched === eventCount(trace) };
-    });
+  const queries = [...trace.header.hidden, action].map((name) => ({
+    action: name,
+    parameters: [],
+    some: true,
+  }));
+  const matcher = new Matcher(space, search.binder.kinds, queries, options);
+  const start = order.counts.map(() => 0);
+  const matched = furthest(validation, matcher, start, search.starts, options);
+  return { type: 'hidden', step: action, matched, conforms: matched === eventCount(trace) };
+}
+
+function withBudget(space: StateSpace, budget: number): StateSpace {
+  let remaining = budget;
+  return {
+    ...space,
+    steps(state, query) {
+      const steps = [...space.steps(state, query)];
+      remaining -= Math.max(1, steps.length);
+      if (remaining < 0) throw new BudgetExhausted();
+      return steps;
+    },
+  };
 }
 
 /** The maximum number of events that can be matched, starting from a cut and states. */

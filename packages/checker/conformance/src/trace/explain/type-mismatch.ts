@@ -1,5 +1,5 @@
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { looseKey, matches, type Pattern } from '../pattern/pattern.js';
+import { integerKey, looseKey, matches, type Pattern } from '../pattern/pattern.js';
 import type { EventKind } from '../search/bind.js';
 import type { SpaceStep, StateSpace, StepQuestion } from '../space/state-space.js';
 import type { Validation } from '../validate.js';
@@ -94,8 +94,11 @@ function compareEntry(
 ): TypeMismatch | undefined {
   const entries = entriesOf(value);
   const argumentKey = looseKey(argument);
-  const same = entries.find(([candidate]) => looseKey(candidate) === argumentKey);
-  if (same !== undefined) return compareValues(same[1], `${path}[${textOf(argument)}]`);
+  const same =
+    entries.find(([candidate]) => looseKey(candidate) === argumentKey) ??
+    entries.find(([candidate]) => candidate === integerKey(argument));
+  if (same === undefined && integerKey(argument) !== undefined) return undefined;
+  if (same !== undefined) return compareValues(same[1], `${path}[${textOf(same[0])}]`);
   if (typeof argument !== 'string') {
     return firstOf(entries, ([candidate]) => compareScalars(argument, candidate, `a key of ${path}`));
   }

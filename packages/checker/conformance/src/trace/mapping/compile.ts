@@ -47,8 +47,8 @@ export function readMapping(text: string, file: string): Mapping {
   parseJson(content, { file });
   const mapping = checkMapping(parseExactly(content), fail);
   const { tables = {}, let: values = {}, every = {}, lines, otherLines = 'count' } = mapping;
-  const { spec, constants, model, init, hidden, order } = mapping;
-  const headerEntries = Object.entries({ spec, constants, model, init, hidden, order });
+  const { spec, constants, model, init, hidden, repeatable, order } = mapping;
+  const headerEntries = Object.entries({ spec, constants, model, init, hidden, repeatable, order });
   const headerLine = {
     trace: 1,
     ...Object.fromEntries(headerEntries.filter(([, value]) => value !== undefined)),
@@ -182,7 +182,7 @@ function isDeeper(json: Json, levels: number): boolean {
 }
 
 const ruleFields = ['when', 'ignore', ...eventFields, 'comment'];
-const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'order'];
+const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'repeatable', 'order'];
 const shapeFields = [
   'format',
   'decode',

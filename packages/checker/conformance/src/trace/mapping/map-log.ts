@@ -14,6 +14,8 @@ import type { TemplateContext } from './template.js';
 export interface LogSource extends TraceSource {
   /** The number of events per process in earlier files of the same execution. Numbering continues from these counts. */
   readonly counts?: Map<string, number> | undefined;
+  /** Collects the titles of the rules that match. If it is given, the caller warns about unused rules, once for all files. */
+  readonly usedRules?: Set<string> | undefined;
   /** The files that were rotated out before this one, oldest first. */
   readonly archives?: readonly TraceSource[] | undefined;
 }
@@ -53,7 +55,7 @@ export function mapLog(mapping: Mapping, source: LogSource): MappedLog {
         tallies.push(tally);
         yield* mapFile(mapping, { file: source.file, chunks }, counts, tally);
       }
-      warnings.push(...finishLog(mapping, tallies));
+      warnings.push(...finishLog(mapping, tallies, source.usedRules));
     } finally {
       // A reader that stops at a divergence must still learn of a corrupt line that may have caused it.
       leftOut.push(...tallies.flatMap((tally) => tally.leftOut()));

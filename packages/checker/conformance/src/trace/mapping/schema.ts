@@ -14,6 +14,7 @@ export interface MappingFile {
   readonly model?: unknown;
   readonly init?: unknown;
   readonly hidden?: unknown;
+  readonly repeatable?: unknown;
   readonly order?: TraceOrder | undefined;
   readonly format?: unknown;
   readonly decode?: { readonly [path: string]: unknown } | undefined;
@@ -72,6 +73,12 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .array(z.string(), 'must be an array of action names')
         .optional()
         .describe('Actions that may occur without being logged.'),
+      repeatable: z
+        .array(z.string(), 'must be an array of action names')
+        .optional()
+        .describe(
+          'Actions whose events may repeat an earlier step without changing the state, as a retransmission does.',
+        ),
       order: z
         .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
         .optional()

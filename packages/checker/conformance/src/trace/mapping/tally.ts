@@ -115,9 +115,14 @@ export class LogTally {
  * Returns the warnings for a log that has been read to its end.
  *
  * @param tallies one for each file of the log; the last is the current file
+ * @param usedRules receives the rules that matched, instead of a warning about the others
  * @throws InputError if no line is an event
  */
-export function finishLog(mapping: Mapping, tallies: readonly LogTally[]): readonly string[] {
+export function finishLog(
+  mapping: Mapping,
+  tallies: readonly LogTally[],
+  usedRules?: Set<string>,
+): readonly string[] {
   const { file } = tallies.at(-1) as LogTally;
   const rules = mapping.rules.filter((rule) => !rule.ignore);
   const unused = rules.filter((rule) => !tallies.some(({ used }) => used.has(rule)));
@@ -131,7 +136,8 @@ export function finishLog(mapping: Mapping, tallies: readonly LogTally[]): reado
     throw new InputError('mapping-fits-nothing', oneLine(message), { file: mapping.file });
   }
   const warnings = tallies.flatMap((tally) => tally.warnings());
-  if (unused.length === 0) return warnings;
+  for (const rule of rules) if (!unused.includes(rule)) usedRules?.add(rule.title);
+  if (unused.length === 0 || usedRules !== undefined) return warnings;
   return [
     ...warnings,
     `${file}: no line matches ${unused.map(({ title }) => title).join(', ')} of ${mapping.file}`,

@@ -13,7 +13,14 @@ import {
 } from '@synod/tla';
 import type { Check, EventKind } from '../search/bind.js';
 import type { Observation, Said, Trace, TraceEvent } from '../trace.js';
-import { countEmptyObjects, entriesOf, isEmptyObject, type Pattern } from './pattern.js';
+import {
+  countEmptyObjects,
+  countIntegerKeyed,
+  entriesOf,
+  isEmptyObject,
+  type Pattern,
+  withIntegerKeys,
+} from './pattern.js';
 import { readWholePattern } from './read.js';
 
 /** Whether a pattern contains a `{}` that matches any function. */
@@ -111,21 +118,32 @@ export function wildcardText(fields: readonly string[], place: Place = {}): stri
   return formatError(new InputError('empty-object', message, place));
 }
 
-/** The number of interpretations doubles with each `{}`. */
-const maxEmptyObjects = 6;
+/** The number of interpretations doubles with each ambiguous object. */
+const maxAmbiguousObjects = 6;
 
-/** The values that a logged value may denote, with each `{}` as the empty function or set; undefined if there are too many. */
+/** The number of objects in a logged value that have two interpretations. */
+export function countAmbiguous(logged: TlaValue): number {
+  return countEmptyObjects(logged) + countIntegerKeyed(logged);
+}
+
+/**
+ * The values that a logged value may denote, with each `{}` as the empty function or set, and keys such as `"1"` as
+ * strings or integers. Undefined if there are too many.
+ */
 export function interpretations(logged: TlaValue): readonly TlaValue[] | undefined {
-  return countEmptyObjects(logged) > maxEmptyObjects ? undefined : expand(logged);
+  return countAmbiguous(logged) > maxAmbiguousObjects ? undefined : expand(logged);
 }
 
 function expand(logged: TlaValue): readonly TlaValue[] {
-  if (typeof logged !== 'object' || countEmptyObjects(logged) === 0) return [logged];
+  if (typeof logged !== 'object' || countAmbiguous(logged) === 0) return [logged];
   if (isEmptyObject(logged)) return [mapping([]), set([])];
   if (logged instanceof TlaSet)
     return Array.from(product(logged.elements.map(expand)), (parts) => set(parts));
   const { domain, values } = entriesOf(logged);
   return Array.from(product([...domain, ...values].map(expand)), (parts) =>
     mapping(domain.map((_, i) => [parts[i] as TlaValue, parts[domain.length + i] as TlaValue])),
-  );
+  ).flatMap((value) => {
+    const onIntegers = withIntegerKeys(value);
+    return onIntegers === undefined ? [value] : [value, onIntegers];
+  });
 }

@@ -25,6 +25,8 @@ export type Pattern =
       readonly untyped?: string;
       /** The JSON contains `{}`, which equals both the empty set and the empty function. */
       readonly hasEmptyObject?: true;
+      /** The JSON contains an object such as `{"1": …}`, which also equals a function on integers. */
+      readonly hasIntegerKeys?: true;
       readonly json: Json;
     }
   /** The value is a function or record that matches at these arguments. Without entries, the empty set matches too. */
@@ -59,7 +61,7 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
       return (
         looseKey(value) === pattern.key ||
         (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped) ||
-        (pattern.hasEmptyObject === true && equalsLogged(pattern.value, value))
+        ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true && equalsLogged(pattern.value, value))
       );
     case 'at':
       if (pattern.entries.length === 0)
@@ -116,15 +118,39 @@ export function isEmptyObject(logged: TlaValue): boolean {
 
 /** The number of times that `{}` occurs in a logged value. */
 export function countEmptyObjects(logged: TlaValue): number {
+  return countParts(logged, isEmptyObject);
+}
+
+/** The number of objects with integer keys in a logged value. */
+export function countIntegerKeyed(logged: TlaValue): number {
+  return countParts(logged, (part) => withIntegerKeys(part) !== undefined);
+}
+
+/** The integer that a key of a JSON object stands for, if any. JSON has no other way to write such a key. */
+export function integerKey(argument: TlaValue): number | undefined {
+  return typeof argument === 'string' && /^(?:0|-?[1-9]\d{0,14})$/.test(argument)
+    ? Number(argument)
+    : undefined;
+}
+
+/** The function on integers that a logged object may denote; undefined if it has no integer key. */
+export function withIntegerKeys(logged: TlaValue): TlaValue | undefined {
+  if (typeof logged !== 'object' || logged instanceof TlaSet || isTuple(logged)) return undefined;
+  const { domain, values } = entriesOf(logged);
+  const isObject = domain.every((argument) => typeof argument === 'string');
+  if (!isObject || domain.every((argument) => integerKey(argument) === undefined)) return undefined;
+  return mapping(domain.map((argument, i) => [integerKey(argument) ?? argument, values[i] as TlaValue]));
+}
+
+function countParts(logged: TlaValue, isCounted: (part: TlaValue) => boolean): number {
   if (typeof logged !== 'object') return 0;
-  if (isEmptyObject(logged)) return 1;
   const parts =
     logged instanceof TlaSet
       ? logged.elements
       : logged instanceof TlaFunction
         ? [...logged.domain, ...logged.values]
         : Object.values<TlaValue>(logged);
-  return parts.reduce((sum: number, part) => sum + countEmptyObjects(part), 0);
+  return parts.reduce((sum: number, part) => sum + countParts(part, isCounted), Number(isCounted(logged)));
 }
 
 function isEmpty(value: TlaValue): boolean {
@@ -132,7 +158,7 @@ function isEmpty(value: TlaValue): boolean {
   return (value instanceof TlaSet ? value.elements : entriesOf(value).domain).length === 0;
 }
 
-/** Structural equality in which each `{}` of the logged value equals the empty set and the empty function. */
+/** Structural equality in which each `{}` of the logged value equals the empty set and the empty function, and keys may be integers. */
 function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
   if (typeof logged !== 'object' || typeof value !== 'object') return looseKey(logged) === looseKey(value);
   if (isEmptyObject(logged)) return isEmpty(value);
@@ -150,8 +176,10 @@ function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
   }
   const { domain, values } = entriesOf(logged);
   if (domain.length !== entriesOf(value).domain.length) return false;
+  // A #map may have both 1 and "1", which must not match the same argument.
+  const lookUp = domain.every((argument) => typeof argument === 'string') ? valueAt : valueAtExactKey;
   return domain.every((argument, i) => {
-    const found = valueAt(value, { argument, key: looseKey(argument) });
+    const found = lookUp(value, { argument, key: looseKey(argument) });
     return found !== undefined && equalsLogged(values[i] as TlaValue, found);
   });
 }
@@ -168,8 +196,15 @@ export function entriesOf(value: Exclude<TlaValue, number | bigint | boolean | s
   return { domain: entries.map(([field]) => field), values: entries.map(([, inner]) => inner) };
 }
 
-/** The value of a function at a logged argument, which may contain `{}`. */
+/** The value of a function at a logged argument or, failing that, at the integer that it stands for. */
 function valueAt(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
+  const found = valueAtExactKey(value, entry);
+  const integer = found === undefined ? integerKey(entry.argument) : undefined;
+  return integer === undefined ? found : apply(value, key(integer));
+}
+
+/** The value of a function at a logged argument, which may contain `{}`. */
+function valueAtExactKey(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
   const found = apply(value, entry.key);
   if (found !== undefined || !(value instanceof TlaFunction) || countEmptyObjects(entry.argument) === 0)
     return found;

@@ -2,7 +2,7 @@ import { fromJson, InputError, type Json, key, type Place, type TlaValue } from 
 import { abbreviate, fieldStep, printable } from '../read/field-errors.js';
 import { isArray } from '../read/scan-json.js';
 import type { Observation } from '../trace.js';
-import { countEmptyObjects, type Pattern, type PatternEntry } from './pattern.js';
+import { countEmptyObjects, countIntegerKeyed, type Pattern, type PatternEntry } from './pattern.js';
 
 /** The same nesting limit as in every other reader of values. */
 const maxDepth = 500;
@@ -65,7 +65,8 @@ function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
 export function readWholePattern(json: Json, field: string, place: Place): Pattern {
   const value = readWhole(json, field, place);
   const pattern = { type: 'whole', value, key: key(value), json } as const;
-  return countEmptyObjects(value) === 0 ? pattern : { ...pattern, hasEmptyObject: true };
+  if (countEmptyObjects(value) > 0) return { ...pattern, hasEmptyObject: true };
+  return countIntegerKeyed(value) === 0 ? pattern : { ...pattern, hasIntegerKeys: true };
 }
 
 /**

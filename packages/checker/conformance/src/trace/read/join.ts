@@ -8,7 +8,7 @@ import { type FindPosition, logPositions } from './sequence-numbers.js';
 
 /**
  * Joins the traces of several files into one execution. Their headers must agree on `spec`, `constants` and `order`,
- * which must not be `"total"`. Hidden actions are united, and the constraints on the initial state are conjoined. A
+ * which must not be `"total"`. Hidden and repeatable actions are united, and the constraints on the initial state are conjoined. A
  * process may span several files; its events are joined by `seq`.
  *
  * @param traces traces that were read with `part: true`
@@ -30,6 +30,7 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   positions.finish();
   const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
+  const repeatable = [...new Set(traces.flatMap((trace) => trace.header.repeatable ?? []))];
   // If the files name different models, none is used.
   return {
     header: {
@@ -37,6 +38,7 @@ export function joinTraces(traces: readonly Trace[]): Trace {
       model: models.size === 1 ? [...models][0] : undefined,
       init: joinInit(traces),
       ...(gap && { gap }),
+      ...(repeatable.length > 0 && { repeatable }),
       hidden: [...new Set(traces.flatMap((trace) => trace.header.hidden))],
     },
     events,

@@ -11,6 +11,7 @@ export interface HeaderLine {
   readonly model?: string | undefined;
   readonly init?: Named | undefined;
   readonly hidden?: readonly string[] | undefined;
+  readonly repeatable?: readonly string[] | undefined;
   readonly order?: TraceOrder | undefined;
   readonly meta?: unknown;
 }
@@ -77,6 +78,12 @@ export function headerSchema(z: Zod, { whole, observed }: ValueSchemas): z.ZodTy
           .array(name, 'must be an array of action names')
           .optional()
           .describe('Actions that may occur without being logged, any number of times and at any point.'),
+        repeatable: z
+          .array(name, 'must be an array of action names')
+          .optional()
+          .describe(
+            'Actions whose events may repeat an earlier step without changing the state, as a retransmission does.',
+          ),
         order: z
           .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
           .optional()

@@ -26,6 +26,7 @@ const headerFields: { readonly [field: string]: Check } = {
   model: isName,
   init: isObject,
   hidden: (value) => Array.isArray(value) && value.every(isName),
+  repeatable: (value) => Array.isArray(value) && value.every(isName),
   order: (value) => value === 'total' || value === 'clock' || value === 'interval',
   meta: isAnything,
 };
@@ -94,6 +95,7 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     model: header.model,
     init: values.observation(header.init, 'init', place),
     hidden: [...new Set(header.hidden)],
+    ...(header.repeatable === undefined ? {} : { repeatable: [...new Set(header.repeatable)] }),
     order: header.order ?? 'total',
     ...(header.meta === undefined ? {} : { meta: header.meta as Json }),
     ...(isMidRun(header.meta) && { gap: place }),

@@ -1,5 +1,6 @@
 import type { Label } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
+import { madeOnce } from '../../memoize.js';
 import { didYouMean } from '../../spelling.js';
 import { matches, type Pattern } from '../pattern/pattern.js';
 import {
@@ -24,6 +25,18 @@ export interface EventKind {
   /** The query for candidate transitions: `question` or any action, narrowed by the observed state. */
   readonly steps: StepQuestion;
   readonly checks: readonly Check[];
+  /** Set if the event repeats an earlier step of a repeatable action, so that it also matches stuttering. */
+  readonly repeats?: true;
+}
+
+/** Whether an event may match without a step, if its checks hold in the current state. */
+export function mayStutter({ question, repeats }: Pick<EventKind, 'question' | 'repeats'>): boolean {
+  return question === undefined || repeats === true;
+}
+
+/** A text that is equal for events with the same action and parameters. */
+export function stepKey({ question }: EventKind): string {
+  return JSON.stringify([question?.action, question?.parameters.map((pattern) => pattern?.json)]);
 }
 
 /** The fields of an event that binding uses. */
@@ -91,6 +104,25 @@ export class Binder {
     };
     this.#ids.set(text, this.kinds.length);
     return this.kinds.push(kind) - 1;
+  }
+
+  /**
+   * Returns a function that takes the kinds of one process's events in order. It replaces the kind of an event that
+   * repeats an earlier step of a repeatable action.
+   */
+  markRepeats({ repeatable = [], place }: TraceHeader): (kind: number) => number {
+    if (repeatable.length === 0) return (kind) => kind;
+    const actions = new Set(repeatable.map((name, i) => this.action(name, `repeatable[${i}]`, place).action));
+    const seen = new Set<string>();
+    return (id) => {
+      const kind = this.kinds[id] as EventKind;
+      if (!actions.has(kind.question?.action)) return id;
+      const step = stepKey(kind);
+      if (seen.has(step))
+        return madeOnce(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
+      seen.add(step);
+      return id;
+    };
   }
 
   /** Converts observed variables to checks. */

@@ -1,6 +1,6 @@
 import { madeOnce } from '../../memoize.js';
 import type { StateSpace, StepQuestion } from '../space/state-space.js';
-import { type EventKind, isAsObserved } from './bind.js';
+import { type EventKind, isAsObserved, mayStutter } from './bind.js';
 import {
   defaultMaxFrontier,
   hiddenLimitError,
@@ -141,12 +141,13 @@ export class Matcher {
     return this.#find(this.#kinds[kind] as EventKind, [state]);
   }
 
-  #find({ question, steps, checks }: EventKind, states: Iterable<number>): ReadonlySet<number> {
+  #find(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {
+    const { steps, checks } = kind;
     const found = new Set<number>();
     let expanded = 0;
     for (const from of states) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
-      if (question === undefined && isAsObserved(checks, from)) found.add(from);
+      if (mayStutter(kind) && isAsObserved(checks, from)) found.add(from);
       for (const { to } of this.#space.steps(from, steps)) {
         if (!found.has(to) && isAsObserved(checks, to)) found.add(to);
       }

@@ -5,7 +5,7 @@ import type { Conjunct } from '../../conjunct.js';
 import { type EngineStates, engineStates, satisfiesConstraints } from '../../engine/state-graph.js';
 import { madeOnce } from '../../memoize.js';
 import { interpretations } from '../pattern/empty-objects.js';
-import { looseKey, matches, type Pattern, resolveModelValues } from '../pattern/pattern.js';
+import { integerKey, looseKey, matches, type Pattern, resolveModelValues } from '../pattern/pattern.js';
 import { matchesQuery } from '../search/bind.js';
 import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuestion } from './state-space.js';
 
@@ -277,7 +277,9 @@ function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValu
     values: values ?? [],
     partial: true,
     at(argument) {
-      const found = pattern.entries.find((entry) => entry.key === looseKey(argument));
+      const found =
+        pattern.entries.find((entry) => entry.key === looseKey(argument)) ??
+        pattern.entries.find((entry) => integerKey(entry.argument) === argument);
       return found && knownValueOf(found.pattern, modelValue);
     },
   };

@@ -49,7 +49,7 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
 const [maxSuggestions, maxEvents] = [6, 20];
 
 /**
- * Formats the possible remedies: a model bound, missing lines that would explain the divergence, and a shorter trace
+ * Formats the possible remedies: a model bound, a repeated step, missing lines that would explain the divergence, and a shorter trace
  * that diverges in the same way.
  */
 export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
@@ -58,6 +58,9 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
   if (divergence === undefined || contradictsInit(divergence)) return [];
   return [
     ...(divergence.bound === undefined ? [] : [`  ${colours.bold('model bound?')} ${divergence.bound}`]),
+    ...(divergence.repeated === undefined
+      ? []
+      : [`  ${colours.bold('repeated step?')} ${divergence.repeated}`]),
     ...suggestionsText(divergence, report.events, colours),
     ...(divergence.shrunk === undefined ? [] : shrunkText(divergence.shrunk, report.events, colours)),
   ];

@@ -71,9 +71,11 @@ export function createEventFormulas(
     kinds,
     hidden,
     initial,
-    kind: ({ question, checks }) => {
+    kind: ({ question, checks, repeats }) => {
       const observations = observed(checks, "'");
-      const step = stepName(steps.number(stepOf(question)));
+      const step = stepName(
+        steps.number(repeats === true ? `(${stepOf(question)}) \\/ ${stutter}` : stepOf(question)),
+      );
       return kinds.number(observations.length === 0 ? step : `(${step} /\\ ${asBoolean(observations)})`);
     },
     init: (checks) => initial.number(checks.length === 0 ? 'TRUE' : asBoolean(observed(checks, ''))),
@@ -153,17 +155,18 @@ export function buildEventTables(
     const actions = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
     const hidden = formulas.hide(actions.map(({ action }) => action as string));
     const kinds = new Map<number, number>();
-    const logs = order.logs.map((log, process) =>
-      tupleText(
+    const logs = order.logs.map((log, process) => {
+      const marked = binder.markRepeats(header);
+      return tupleText(
         log.map((event, index) => {
-          const id = binder.kind(event);
+          const id = marked(binder.kind(event));
           const kind = madeOnce(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
           const needed = order.needs(process, index);
           const isFree = needed.every((count, other) => other === process || count === 0);
           return events.number(tupleText([kind, isFree ? 0 : needs.number(tupleText(needed))]));
         }),
-      ),
-    );
+      );
+    });
     return { logs: tupleText(logs), header: tupleText([init, hidden]), warnings: binder.warnings };
   });
   return {

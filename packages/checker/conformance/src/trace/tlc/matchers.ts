@@ -1,6 +1,7 @@
 import { InputError, type Json, key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
 import { madeOnce } from '../../memoize.js';
-import { countEmptyObjects, entriesOf, isEmptyObject, type Pattern } from '../pattern/pattern.js';
+import { countAmbiguous } from '../pattern/empty-objects.js';
+import { entriesOf, integerKey, isEmptyObject, type Pattern, withIntegerKeys } from '../pattern/pattern.js';
 import { isArray } from '../read/scan-json.js';
 import { type Call, createDefinitions, type Names, type Test, typeTests } from './codegen.js';
 import { isBuildable, type ModelValueNames, namesModelValue, stringText, valueText } from './value-text.js';
@@ -22,15 +23,19 @@ export function createMatchers(names: Names, call: Call, modelValues: ModelValue
   const exact = exactTest(emitter);
   const resembling = resemblingTest(emitter, exact);
   const logged = loggedTest(emitter, exact);
+  const argumentTest = (argument: TlaValue): Test => {
+    const integer = integerKey(argument);
+    return integer === undefined ? logged(argument) : either([exact(argument), exact(integer)]);
+  };
   const of = (pattern: Pattern): Test => {
     switch (pattern.type) {
       case 'whole':
-        return (pattern.hasEmptyObject === true ? logged : exact)(pattern.value);
+        return ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true ? logged : exact)(pattern.value);
       case 'at': {
         if (pattern.entries.length === 0) return either([emitter.isFunction, exact(set([]))]);
         const sorted = pattern.entries.toSorted((a, b) => (a.key < b.key ? -1 : 1));
         const entries = sorted.map((entry) =>
-          emitter.someArgument({ argument: logged(entry.argument), value: of(entry.pattern) }),
+          emitter.someArgument({ argument: argumentTest(entry.argument), value: of(entry.pattern) }),
         );
         return emitter.define(all([emitter.isFunction, ...entries]));
       }
@@ -137,16 +142,15 @@ function exactTest(emitter: TestEmitter): ExactTest {
   return exact;
 }
 
-/** Like the exact test, but each `{}` in the value equals both the empty set and the empty function. */
+/** Like the exact test, but each `{}` in the value equals both the empty set and the empty function, and keys may be integers. */
 function loggedTest(emitter: TestEmitter, exact: ExactTest): ExactTest {
   const logged: ExactTest = (value) => {
-    if (countEmptyObjects(value) === 0 || emitter.expression(value) === undefined) return exact(value);
+    if (countAmbiguous(value) === 0 || emitter.expression(value) === undefined) return exact(value);
     if (isEmptyObject(value)) return either([exact(set([])), exact([])]);
-    return emitter.define(
-      value instanceof TlaSet
-        ? setParts(value, logged, emitter)
-        : functionParts(value as Structure, logged, emitter),
-    );
+    if (value instanceof TlaSet) return emitter.define(setParts(value, logged, emitter));
+    const asLogged = functionParts(value as Structure, logged, emitter);
+    const onIntegers = withIntegerKeys(value);
+    return emitter.define(onIntegers === undefined ? asLogged : either([asLogged, logged(onIntegers)]));
   };
   return logged;
 }

@@ -1,0 +1,128 @@
+import type { Trace } from '@synod/conformance/internal';
+import { InputError, type Json } from '@synod/tla';
+
+/** The values that a trace of Consensus, Voting or Paxos mentions, by the constant that they belong to. */
+export type Mentions = { readonly [constant in 'Acceptor' | 'Ballot' | 'Value']: Set<Json> };
+
+const formals: { readonly [action: string]: readonly string[] } = {
+  Phase1a: ['b'],
+  Phase1b: ['a'],
+  Phase2a: ['b', 'v'],
+  Phase2b: ['a'],
+  IncreaseMaxBal: ['a', 'b'],
+  VoteFor: ['a', 'b', 'v'],
+};
+
+/** The constant that each parameter and message field ranges over. */
+const ranges = new Map<string, keyof Mentions>([
+  ...['a', 'acc'].map((name) => [name, 'Acceptor'] as const),
+  ...['b', 'bal', 'mbal', 'maxBal', 'maxVBal'].map((name) => [name, 'Ballot'] as const),
+  ...['v', 'val', 'mval', 'maxVal'].map((name) => [name, 'Value'] as const),
+]);
+
+export function findMentions(trace: Trace): Mentions {
+  const found: Mentions = { Acceptor: new Set(), Ballot: new Set(), Value: new Set() };
+  const add = (name: string, json: Json): void => {
+    const constant = ranges.get(name);
+    if (constant !== undefined) found[constant].add(json);
+  };
+  const observe = (name: string, json: Json): void => {
+    if (name === 'chosen') for (const value of elements(json)) add('v', value);
+    else if (name === 'msgs')
+      for (const [field, value] of elements(json).flatMap(entries)) add(field as string, value);
+    else if (name === 'votes' || ranges.has(name)) {
+      for (const [acceptor, value] of entries(json)) {
+        add('a', acceptor);
+        add(name, value);
+        for (const vote of name === 'votes' ? elements(value) : [])
+          elements(vote).forEach((part, i) => add(i === 0 ? 'b' : 'v', part));
+      }
+    }
+  };
+  for (const [name, { json }] of trace.header.init) observe(name, json);
+  for (const { action = '', parameters, state, derived } of trace.log?.said ?? trace.events) {
+    for (const [name, { json }] of parameters?.values.entries() ?? [])
+      add(typeof name === 'string' ? name : (formals[action]?.[name] ?? ''), json);
+    for (const [name, { json }] of [...state, ...derived]) observe(name.replace(/^.*!/, ''), json);
+  }
+  return found;
+}
+
+/** The elements of an array, `#set`, `#contains`, `#tup` or `#map`. */
+function elements(json: Json): readonly Json[] {
+  if (typeof json !== 'object' || json === null) return [];
+  const content: unknown = Array.isArray(json)
+    ? json
+    : Object.entries(json).find(([name]) => name.startsWith('#'))?.[1];
+  return Array.isArray(content) ? (content as readonly Json[]) : [];
+}
+
+function entries(json: Json): readonly (readonly [Json, Json])[] {
+  if (typeof json !== 'object' || json === null) return [];
+  if (Array.isArray(json)) return json.map((value: Json, i) => [i + 1, value]);
+  return '#map' in json ? (elements(json) as readonly (readonly [Json, Json])[]) : Object.entries(json);
+}
+
+/** The number of majorities grows exponentially: 11 acceptors have 462. */
+const maxAcceptors = 11;
+
+/**
+ * Infers the constants that a trace's header omits. `Acceptor` is never inferred: an acceptor that logged nothing still
+ * counts towards the size of a majority, so a guess could accept a quorum that is too small.
+ *
+ * @throws InputError with the header to use, if a constant cannot be inferred
+ */
+export function inferConstants(
+  trace: Trace,
+  missing: readonly string[],
+  module: string,
+): ReadonlyMap<string, Json> {
+  const { constants, place } = trace.header;
+  const mentions = findMentions(trace);
+  const none = constants.get('None') ?? 'None';
+  const values = [...mentions.Value].filter((value) => value !== none);
+  const acceptors = elements(constants.get('Acceptor') ?? []);
+  const isSmall = acceptors.length > 0 && acceptors.length <= maxAcceptors;
+  const candidates: { readonly [name: string]: Json | undefined } = {
+    None: none,
+    // If no value is logged, any single one allows the same steps.
+    Value: values.some((value) => typeof value === 'object')
+      ? undefined
+      : values.length > 0
+        ? values
+        : ['v1'],
+    Quorum: isSmall ? subsets(acceptors, Math.floor(acceptors.length / 2) + 1) : undefined,
+  };
+  const unknown = missing.filter(
+    (name) => candidates[name] === undefined && !(name === 'Quorum' && missing.includes('Acceptor')),
+  );
+  if (unknown.length === 0) return new Map(missing.map((name) => [name, candidates[name] as Json]));
+  // A key of a JSON object is a string even if the acceptor is a number, so prefer the first spelling.
+  const seen = [...mentions.Acceptor].filter(
+    (name, i, all) => all.findIndex((other) => isSameName(other, name)) === i,
+  );
+  const fields = unknown.map(
+    (name) => `"${name}":${name === 'Acceptor' && seen.length > 0 ? JSON.stringify(seen) : '[...]'}`,
+  );
+  const note = unknown.includes('Acceptor') ? ' List every acceptor, including any that logged nothing.' : '';
+  const message = `constants: cannot infer ${unknown.join(', ')}, which ${module} requires. Add "constants":{${fields.join(',')}} to the trace header or mapping.${note}`;
+  throw new InputError('no-constants', message, place);
+}
+
+function isSameName(a: Json, b: Json): boolean {
+  return JSON.stringify(a).replaceAll('"', '') === JSON.stringify(b).replaceAll('"', '');
+}
+
+function subsets(items: readonly Json[], size: number): readonly (readonly Json[])[] {
+  if (size === 0) return [[]];
+  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
+}
+
+/** Lists inferred constants for the report. */
+export function inferredText(inferred: ReadonlyMap<string, Json>): string {
+  const texts = Array.from(inferred, ([name, json]) => {
+    if (name === 'Quorum') return 'Quorum = the majorities of Acceptor';
+    return `${name} = ${elements(json).length > 8 ? `the ${elements(json).length} logged values` : JSON.stringify(json)}`;
+  });
+  return `inferred constants: ${texts.join('; ')}`;
+}
