@@ -27,6 +27,7 @@ publicHoistPattern:
   - turbo
   - typescript
   - vitest
+  - z3-solver
 # Some tools depend on the types of a very old Node, and pnpm might hoist those.
 overrides:
   '@types/node': 20.19.25

@@ -5,7 +5,7 @@ import type { Plan, PlanLabel } from './plan.js';
 export type Name = Local | Definition;
 
 /** A child of a formula or a plan: another formula or plan, or a name that it uses or binds. */
-type Child = Formula | Plan | Name;
+export type Child = Formula | Plan | Name;
 
 /** Copies a formula or a plan, mapping each of its direct children. */
 export function mapChildren<Node extends Formula | Plan>(node: Node, change: (child: Child) => Child): Node {

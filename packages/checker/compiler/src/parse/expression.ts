@@ -232,7 +232,11 @@ function parseQuantifier(cursor: TokenCursor, { type, text }: Token): WithoutSpa
   }
   const construct = isTemporal ? `\`${text}\`` : `unbounded \`${text}\``;
   const names = cursor.commaList(() => cursor.name());
-  return { type: 'opaque', construct, quantified: { names, body: cursor.expressionAfter(':') } };
+  return {
+    type: 'opaque',
+    construct,
+    quantified: { quantifier: type, names, body: cursor.expressionAfter(':') },
+  };
 }
 
 /** `[a |-> e]` or `[a : S]` */

@@ -137,10 +137,10 @@ function parseStatement(cursor: TokenCursor): Statement {
   const name = cursor.peek(1).type === '==' ? cursor.name() : undefined;
   if (name !== undefined) cursor.take();
   const isProved = type === 'theorem' && first.type !== 'AXIOM';
-  const body = isProved ? parseStatementBody(cursor) : cursor.expression();
+  const content = isProved ? parseStatementBody(cursor) : { body: cursor.expression() };
   const span = cursor.span(first);
   if (isProved) skipProof(cursor);
-  return { type, name, body, span };
+  return { type, name, ...content, span };
 }
 
 /** `Op(a, F(_)) == e`, `f[x \in S] == e`, `a + b == e`, `-. a == e`, `a' == e` or `I(a) == INSTANCE M` */

@@ -1,31 +1,34 @@
 import { errorAt } from './errors.js';
 import { parseArgument, parseBoundNames, parseParameter } from './names.js';
 import { operators } from './operators.js';
-import type { Expression } from './syntax.js';
+import type { Expression, Sequent, Statement } from './syntax.js';
 import { TokenCursor } from './token-cursor.js';
 
 /** Parses the statement of a theorem: a formula, or `ASSUME … PROVE …`, which is opaque. */
-export function parseStatementBody(cursor: TokenCursor): Expression {
+export function parseStatementBody(cursor: TokenCursor): Pick<Statement, 'body' | 'sequent'> {
   const first = cursor.peek();
   const types = [0, 1, 2].map((count) => cursor.peek(count).type);
   const [before] = /^(?:name :: |\[\] )?(?=ASSUME\b)/.exec(types.join(' ')) ?? [];
-  if (before === undefined) return cursor.expression();
+  if (before === undefined) return { body: cursor.expression() };
   cursor.position += before.split(' ').length;
-  cursor.commaList(parseAssumption);
+  const assumptions = cursor.commaList(parseAssumption);
   if (before === '[] ') cursor.expect('[]');
-  cursor.expressionAfter('PROVE');
-  return { type: 'opaque', construct: 'ASSUME ... PROVE', span: cursor.span(first) };
+  const goal = cursor.expressionAfter('PROVE');
+  const body: Expression = { type: 'opaque', construct: 'ASSUME ... PROVE', span: cursor.span(first) };
+  const isFirstOrder = before !== '[] ' && assumptions.every((item) => item !== undefined);
+  return isFirstOrder ? { body, sequent: { assumptions, goal } } : { body };
 }
 
-/** A formula, or `NEW x \in S`, `NEW VARIABLE x`, `CONSTANT F(_)`. */
-function parseAssumption(cursor: TokenCursor): void {
-  const { position } = cursor;
-  while (/^(?:NEW|CONSTANT|VARIABLE|STATE|ACTION|TEMPORAL)$/.test(cursor.peekType())) cursor.take();
-  if (cursor.position === position) parseStatementBody(cursor);
-  else {
-    parseParameter(cursor);
-    if (cursor.skip('\\in')) cursor.expression();
-  }
+/** A formula, or `NEW x \in S`, `NEW VARIABLE x`, `CONSTANT F(_)`. Undefined if it declares anything but a constant value. */
+function parseAssumption(cursor: TokenCursor): Sequent['assumptions'][number] | undefined {
+  const keywords: string[] = [];
+  while (/^(?:NEW|CONSTANT|VARIABLE|STATE|ACTION|TEMPORAL)$/.test(cursor.peekType()))
+    keywords.push(cursor.take().type);
+  if (keywords.length === 0) return parseStatementBody(cursor).body;
+  const { name, arity } = parseParameter(cursor);
+  const set = cursor.skip('\\in') ? cursor.expression() : undefined;
+  const isValue = arity === 0 && keywords.every((keyword) => keyword === 'NEW' || keyword === 'CONSTANT');
+  return isValue ? { type: 'new', name, set } : undefined;
 }
 
 export function parseProof(cursor: TokenCursor, outer = -1): void {

@@ -115,7 +115,11 @@ export interface Opaque extends Spanned {
   readonly construct: string;
   readonly fairness?: { readonly subscript: Expression; readonly action: Expression };
   /** For an unbounded quantifier, `\EE` and `\AA`. */
-  readonly quantified?: { readonly names: readonly string[]; readonly body: Expression };
+  readonly quantified?: {
+    readonly quantifier: string;
+    readonly names: readonly string[];
+    readonly body: Expression;
+  };
 }
 
 export type Expression = Application | Opaque | (Readonly<Form> & Spanned);
@@ -187,6 +191,17 @@ export interface Statement {
   readonly span: Span;
   readonly name: string | undefined;
   readonly body: Expression;
+  /** The parts of `ASSUME … PROVE …`, whose `body` is opaque. Absent if it declares a variable or an operator. */
+  readonly sequent?: Sequent;
+}
+
+export interface Sequent {
+  /** Formulas, and declarations such as `NEW x \in S`. */
+  readonly assumptions: readonly (
+    | Expression
+    | { readonly type: 'new'; readonly name: string; readonly set: Expression | undefined }
+  )[];
+  readonly goal: Expression;
 }
 
 /** A top-level unit of a module. `documentation` is the text of the comments directly above it, without delimiters. */

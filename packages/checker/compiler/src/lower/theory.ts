@@ -1,0 +1,325 @@
+import { InputError, type TlaValue } from '@synod/tla';
+import { getOrCompute } from '../cache.js';
+import { tableRunner } from '../codegen/run.js';
+import { type CompiledQuery, compileQuery } from '../explain/query.js';
+import type { StaticAnalysis } from '../ir/analysis.js';
+import {
+  builtin,
+  call,
+  constant,
+  type Definition,
+  type Formula,
+  type Local,
+  localUse,
+  newDefinition,
+  newLocal,
+} from '../ir/formula.js';
+import type { Property } from '../ir/model.js';
+import { componentsOf } from '../ir/substitute.js';
+import { type Child, mapChildren } from '../ir/traverse.js';
+import { checkLevels } from '../level/check.js';
+import { catchStackOverflow } from '../parse/errors.js';
+import { parseModule } from '../parse/module.js';
+import {
+  type Expression,
+  isTemporalConstruct,
+  placeOf,
+  type Sequent,
+  type Span,
+  type Statement,
+} from '../parse/syntax.js';
+import { liftDefinition, link } from '../resolve/link.js';
+import type { Modules } from '../resolve/load-modules.js';
+import { type Constant, newDefinition as newSyntaxDefinition, type Scope } from '../resolve/scope.js';
+import { fromTla, toTla } from '../values/convert.js';
+import { InternTable } from '../values/intern-table.js';
+import {
+  createLowering,
+  type Environment,
+  type Lowering,
+  moduleEnvironment,
+  withLocals,
+} from './environment.js';
+import { lowerDefinition, lowerExpression } from './expression.js';
+import { splitProperty } from './specification.js';
+import { stringsInTlcOrder } from './string-order.js';
+
+/** A THEOREM, or an ASSUME of an instantiated module. */
+export interface Theorem {
+  readonly name: string | undefined;
+  readonly span: Span;
+  /** Whether it is written `ASSUME … PROVE …`. */
+  readonly isSequent: boolean;
+  /** @throws InputError if it is not supported */
+  readonly lower: () => Formula;
+}
+
+/**
+ * A module lowered without a cfg file, for reasoning about all values of its constants.
+ *
+ * A constant is lowered to a `variable` node whose index follows those of the variables, and a constant operator to the
+ * application of such a node. Formulas can therefore be evaluated for any constants without being lowered again.
+ */
+export interface Theory {
+  readonly variables: readonly string[];
+  /** Grows during lowering, because each `CHOOSE v : v \notin S` becomes a constant. */
+  readonly constants: readonly { readonly name: string; readonly isDeclared: boolean }[];
+  /** The ASSUMEs and AXIOMs, including those of extended modules. Grows with `constants`. */
+  readonly assumptions: readonly Formula[];
+  /** The theorems of the root module, in source order. */
+  readonly theorems: readonly Theorem[];
+  /** The names of the definitions without parameters, in source order. */
+  readonly definitions: readonly string[];
+  readonly facts: StaticAnalysis;
+  /** The ASSUMEs of an INSTANCE of this module, after substitution. `instance` is a number from `enters` of a call. */
+  assumptionsOf(instance: number): readonly Theorem[];
+  /** Lowers TLA+ text in the scope of the root module. @throws InputError if it is invalid or not supported */
+  parse(text: string): Promise<Formula>;
+  split(formula: Formula): Property;
+  /** The components of a tuple of variables, such as the subscript of `[Next]_vars`. */
+  components(formula: Formula): readonly Formula[];
+  /**
+   * Evaluates a formula with the explicit evaluator. A state lists the variables, and then the constants.
+   *
+   * @param naturals replaces the infinite sets `Nat` and `Int` with their elements in this range
+   * @throws EvaluationError if the formula has no value
+   */
+  evaluate(
+    formula: Formula,
+    now: readonly TlaValue[],
+    next: readonly TlaValue[],
+    naturals?: IntegerRange,
+  ): TlaValue;
+}
+
+type IntegerRange = readonly [min: number, max: number];
+
+const universeText = 'a quantifier without a set';
+
+/** The domain of an unbounded quantifier. Evaluating it fails. */
+const universe = (span: Span): Formula => builtin('unsupported', [constant(universeText, span)], span);
+
+export function isUniverse({ name, arguments: [first] }: Formula<'builtin'>): boolean {
+  return name === 'unsupported' && first?.op === 'constant' && first.value === universeText;
+}
+
+/** @throws InputError for unknown names and level errors */
+export function lowerTheory(modules: Modules, root: string): Theory {
+  const linked = link(modules, root);
+  const { scope, variables } = linked;
+  catchStackOverflow({ file: scope.module.file }, () => checkLevels(linked, undefined));
+  const table: ConstantTable = {
+    offset: variables.length,
+    constants: [],
+    assumptions: [],
+    outside: new Map(),
+  };
+  const lowering = createLowering(new Map(), scope, (expression, env) =>
+    lowerUnbounded(expression, env, table),
+  );
+  for (const entity of linked.constants) lowering.known.set(entity, declareConstant(entity, table, lowering));
+  const lower = (expression: Expression, owner: Scope): Formula =>
+    catchStackOverflow(placeOf(expression.span), () =>
+      lowering.lower(expression, moduleEnvironment(lowering, owner)),
+    );
+  for (const owner of scope.context.scopes.values()) {
+    for (const { body } of owner.statements.filter(isAssumption))
+      table.assumptions.push(orUnsupported(() => lower(body, owner), body.span));
+  }
+  return {
+    variables,
+    constants: table.constants,
+    assumptions: table.assumptions,
+    theorems: scope.statements
+      .filter((statement) => !isAssumption(statement))
+      .map(({ name, span, body, sequent }) => ({
+        name,
+        span,
+        isSequent: sequent !== undefined,
+        lower: () =>
+          sequent ? lowerSequent(sequent, body.span, moduleEnvironment(lowering, scope)) : lower(body, scope),
+      })),
+    definitions: [...scope.names].flatMap(([name, entity]) => {
+      if (entity.type !== 'definition' || entity.scope.module.isBuiltIn === true) return [];
+      return entity.definition.parameters.length === 0 ? [name] : [];
+    }),
+    facts: lowering.facts,
+    assumptionsOf: (instance) => instanceAssumptions(instance, scope, lowering),
+    parse: async (text) => {
+      const { units } = await parseModule(`---- MODULE Formula ----\nFormula ==\n${text}\n====`, 'formula');
+      return lower((units[0] as Statement).body, scope);
+    },
+    split: (body) => splitProperty({ name: 'the theorem', body }, lowering),
+    components: (formula) => componentsOf(formula, lowering),
+    evaluate: createEvaluator(variables, table, lowering, stringsInTlcOrder(modules, root, [])),
+  };
+}
+
+const isAssumption = ({ type, span }: Statement): boolean =>
+  type === 'assume' || span.text.startsWith('AXIOM');
+
+/** Defers the error for an unsupported construct until the formula is used. */
+function orUnsupported(lower: () => Formula, span: Span): Formula {
+  try {
+    return lower();
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'tla-unsupported') throw error;
+    return builtin('unsupported', [constant('this assumption', span)], span);
+  }
+}
+
+interface ConstantTable {
+  /** The index of the first constant. */
+  readonly offset: number;
+  readonly constants: Theory['constants'][number][];
+  readonly assumptions: Formula[];
+  /** The constant for `CHOOSE v : v \notin S`, by the definition of S. */
+  readonly outside: Map<Definition | Formula, Formula>;
+}
+
+function declareConstant(
+  { name, arity, span }: Constant,
+  table: ConstantTable,
+  lowering: Lowering,
+): Definition {
+  const index = table.offset + table.constants.push({ name, isDeclared: true }) - 1;
+  const value: Formula = { op: 'variable', index, span };
+  const parameters = Array.from({ length: arity }, () => newLocal(lowering, 'argument', 0));
+  const argument: Formula = { op: 'tuple', elements: parameters.map((local) => localUse(local, span)), span };
+  const body: Formula = arity === 0 ? value : { op: 'apply', function: value, argument, span };
+  return { ...newDefinition(lowering, name, body), parameters, inner: false };
+}
+
+/** Extends `lowerExpression` with the constructs that have no set to enumerate. */
+function lowerUnbounded(expression: Expression, env: Environment, table: ConstantTable): Formula {
+  const { span } = expression;
+  const { lowering } = env;
+  const bind = (names: readonly string[], body: Expression): [Local[], Formula] => {
+    const locals = names.map((name) => newLocal(lowering, name));
+    return [locals, lowering.lower(body, withLocals(env, locals))];
+  };
+  if (expression.type === 'opaque' && expression.quantified && !isTemporalConstruct(expression)) {
+    const [locals, body] = bind(expression.quantified.names, expression.quantified.body);
+    return quantify(expression.quantified.quantifier === '\\A' ? 'forall' : 'exists', locals, body, span);
+  }
+  if (expression.type !== 'choose' || expression.bound !== undefined || expression.names.length > 1)
+    return lowerExpression(expression, env);
+  const [locals, body] = bind(expression.names, expression.body);
+  const [element, set] = body.op === 'builtin' && body.name === '\\notin' ? body.arguments : [];
+  const isConstant = (formula: Formula): boolean =>
+    [...lowering.facts.reads(formula).now].every((index) => index >= table.offset) &&
+    lowering.facts.free(formula).size === 0;
+  if (element?.op !== 'local' || element.local !== locals[0] || set === undefined || !isConstant(set))
+    return { op: 'choose', bound: { locals, tuple: false, set: universe(span), span }, body, span };
+  // No set contains every value, so this CHOOSE always has one.
+  return getOrCompute(table.outside, definitionOf(set) ?? set, (): Formula => {
+    const [name = 'chosen'] =
+      [...env.scope.names].find(
+        ([, entity]) => 'definition' in entity && entity.definition.body === expression,
+      ) ?? [];
+    const index = table.offset + table.constants.push({ name, isDeclared: false }) - 1;
+    const value: Formula = { op: 'variable', index, span };
+    table.assumptions.push(builtin('\\notin', [value, set], span));
+    return value;
+  });
+}
+
+/** The definition that a name refers to, through any substitutions and aliases. */
+function definitionOf(formula: Formula): Definition | undefined {
+  if (formula.op !== 'call' || formula.arguments.length > 0) return undefined;
+  return definitionOf(formula.definition.body) ?? formula.definition;
+}
+
+function quantify(
+  op: 'forall' | 'exists',
+  locals: readonly Local[],
+  body: Formula,
+  span: Span,
+  set?: Formula,
+): Formula {
+  return { op, bounds: [{ locals, tuple: false, set: set ?? universe(span), span }], body, span };
+}
+
+/** `ASSUME NEW x \in S, P PROVE Q` as `\A x \in S : P => Q`, which is equivalent unless it is temporal. */
+function lowerSequent(
+  { assumptions: [first, ...assumptions], goal }: Sequent,
+  span: Span,
+  env: Environment,
+): Formula {
+  const { lower } = env.lowering;
+  if (first === undefined) return lower(goal, env);
+  if (first.type !== 'new')
+    return builtin('=>', [lower(first, env), lowerSequent({ assumptions, goal }, span, env)], span);
+  const locals = [newLocal(env.lowering, first.name)];
+  const body = lowerSequent({ assumptions, goal }, span, withLocals(env, locals));
+  return quantify('forall', locals, body, span, first.set && lower(first.set, env));
+}
+
+function instanceAssumptions(instance: number, root: Scope, lowering: Lowering): readonly Theorem[] {
+  const context = root.context.instances[instance];
+  if (context?.around.context !== root.context) return [];
+  return [...context.scopes.values()].flatMap((owner) =>
+    owner.statements.filter(isAssumption).map(({ name, span, body }) => ({
+      name: `${context.path}${name ?? `ASSUME on line ${span.line}`}`,
+      span,
+      isSequent: false,
+      lower: (): Formula => {
+        const definition = lowerDefinition(
+          liftDefinition(newSyntaxDefinition(name ?? 'ASSUME', body), owner),
+          lowering,
+        );
+        // An assumption of `I(x) == INSTANCE M` is claimed for every x.
+        const locals = definition.parameters.map((parameter) => newLocal(lowering, parameter.name));
+        const use = call(
+          definition,
+          body.span,
+          locals.map((local) => localUse(local, span)),
+        );
+        return locals.length === 0 ? use : quantify('forall', locals, use, body.span);
+      },
+    })),
+  );
+}
+
+function createEvaluator(
+  variables: readonly string[],
+  { constants }: ConstantTable,
+  lowering: Lowering,
+  texts: readonly string[],
+): Theory['evaluate'] {
+  const queries = new WeakMap<Formula, CompiledQuery>();
+  const withTable = tableRunner(new InternTable(texts));
+  return (formula, now, next, naturals) => {
+    const names = [...variables, ...constants.map(({ name }) => name)];
+    const compile = (of: Formula): CompiledQuery =>
+      compileQuery(of, { lowering, variables: names, texts, noNext: [] });
+    const query = naturals
+      ? compile(withBoundedIntegers(formula, naturals, lowering))
+      : getOrCompute(queries, formula, () => compile(formula));
+    return withTable(() => {
+      const [before, after] = [now.map((value) => fromTla(value)), next.map((value) => fromTla(value))];
+      return toTla(query.value([], before, after), formula.span);
+    });
+  };
+}
+
+/** Copies a formula and the definitions that it uses, with `Nat` and `Int` replaced by intervals. */
+function withBoundedIntegers(root: Formula, [min, max]: IntegerRange, { nextId }: Lowering): Formula {
+  const copies = new Map<Definition, Definition>();
+  const copy = (node: Child): Child => {
+    if ('op' in node && node.op === 'builtin' && (node.name === 'Nat' || node.name === 'Int')) {
+      const { span } = node;
+      return builtin('..', [constant(node.name === 'Nat' ? 0 : min, span), constant(max, span)], span);
+    }
+    if ('op' in node) return mapChildren(node, copy);
+    if (!('inner' in node)) return node;
+    const known = copies.get(node);
+    if (known !== undefined) return known;
+    // Registered before its body is copied, because it may be recursive.
+    const definition = { ...node, id: nextId() };
+    copies.set(node, definition);
+    definition.body = copy(node.body) as Formula;
+    return definition;
+  };
+  return copy(root) as Formula;
+}

@@ -1,0 +1,145 @@
+import type { Formula, Modules, Span } from '@synod/compiler';
+import type { Theory } from '@synod/compiler/internal';
+import { type EvaluationError, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
+import { exploreModel, type Visit } from './explore.js';
+import type { Claim } from './proof/claim.js';
+import { type Conjunct, distinctConjuncts } from './proof/conjuncts.js';
+import type { Refutation } from './proof/counterexample.js';
+import type { Obligation } from './proof/obligation.js';
+import type { Counterexample, CounterexampleState, TheoremResult } from './result.js';
+
+export type Diagnosis = Pick<TheoremResult, 'outcome' | 'reason' | 'at' | 'counterexample'>;
+
+export interface Source {
+  readonly modules: Modules;
+  readonly root: string;
+  readonly theory: Theory;
+}
+
+export const placeOf = ({ file, line, column }: Span): Place => ({ file, line, column });
+
+/** Describes an obligation that was neither proved nor refuted. */
+export function describeOpen({ kind, scenario, subject, conditions = [] }: Obligation): Diagnosis {
+  const { label, unassigned } = scenario.path;
+  const where = { constants: '', state: '', initial: ' in the initial states', step: ` across ${label}` }[
+    scenario.kind
+  ];
+  const descriptions = [...new Set(conditions.map(({ description }) => description))].slice(0, 3).join('; ');
+  const what =
+    kind === 'defined'
+      ? `that ${subject.name} is well defined${where} (${descriptions})`
+      : `${subject.name}${where}`;
+  const cause = unassigned.length === 0 ? '' : ` Nothing constrains ${unassigned.join(', ')} here.`;
+  const span = (conditions.length === 1 ? conditions[0]?.span : undefined) ?? subject.span;
+  return {
+    outcome: 'unknown',
+    reason: `Could not prove ${what}, and found no small counterexample.${cause}`,
+    at: placeOf(span),
+  };
+}
+
+/** Describes a counterexample. If it starts in an arbitrary state, a search decides whether a violation is reachable. */
+export function describeRefutation(source: Source, claim: Claim, refutation: Refutation): Diagnosis {
+  const { theory } = source;
+  const { obligation, now, next, error } = refutation;
+  const { scenario, subject } = obligation;
+  const constants = Object.fromEntries(
+    theory.constants.map(({ name }, index) => [name, refutation.constants[index] as TlaValue]),
+  );
+  const failed = (kind: Counterexample['kind'], found: Violation, reason: string): Diagnosis => ({
+    outcome: 'failed',
+    reason,
+    at: found.error?.place ?? placeOf(found.subject.span),
+    counterexample: {
+      kind,
+      violated: found.subject.name,
+      ...(found.error ? { error: found.error.message } : {}),
+      constants,
+      states: found.states,
+    },
+  });
+  const fails = ({ subject: { name }, error: cause }: Violation): string =>
+    cause ? `${name} cannot be evaluated` : `${name} is violated`;
+  const states = [
+    ...(now.length === 0 ? [] : [stateOf(theory, now)]),
+    ...(next ? [stateOf(theory, next, claim.kind === 'safety' ? scenario.path.label : undefined)] : []),
+  ];
+  const found = { subject, error, states };
+  if (claim.kind !== 'safety' || scenario.kind === 'constants')
+    return failed('state', found, `${fails(found)} for these values.`);
+  if (scenario.kind === 'initial') return failed('reachable', found, `${fails(found)} in an initial state.`);
+  const search = findViolation(source, claim, refutation);
+  if (typeof search === 'object')
+    return failed('reachable', search, `Reachable violation: ${fails(search)} at the end of this behaviour.`);
+  const searched =
+    search === 'none'
+      ? 'With these constants, no behaviour violates the theorem, so it may still be true.'
+      : 'It is not known whether a violation is reachable with these constants.';
+  const where = next ? `by a ${scenario.path.label} step from a state` : 'in a state';
+  const advice = 'Strengthen the invariant so that it excludes the first state';
+  return failed(
+    'induction',
+    found,
+    `Counterexample to induction: ${fails(found)} ${where} that satisfies the invariant. ${searched} ${advice}.`,
+  );
+}
+
+interface Violation {
+  readonly subject: Pick<Conjunct, 'name' | 'span'>;
+  readonly error: EvaluationError | undefined;
+  readonly states: readonly CounterexampleState[];
+}
+
+function stateOf({ variables }: Theory, values: readonly TlaValue[], action?: string): CounterexampleState {
+  const named = Object.fromEntries(variables.map((name, index) => [name, values[index] as TlaValue]));
+  return action === undefined ? { values: named } : { action, values: named };
+}
+
+/** Model-checks the claim with the constants of a counterexample. */
+function findViolation(
+  { modules, root, theory }: Source,
+  claim: Extract<Claim, { kind: 'safety' }>,
+  refutation: Refutation,
+): Violation | 'none' | 'unknown' {
+  const { system, safety } = claim;
+  if (system.name === undefined) return 'unknown';
+  const constants = theory.constants.flatMap(({ name, isDeclared }, index) =>
+    isDeclared || theory.definitions.includes(name)
+      ? [[name, refutation.constants[index] as TlaValue] as const]
+      : [],
+  );
+  const config = { ...parseConfig(''), specification: system.name, constants: Object.fromEntries(constants) };
+  const invariants = distinctConjuncts(safety.always, 'the invariant');
+  const steps = safety.steps.map((formula) => ({
+    name: refutation.obligation.subject.name,
+    formula,
+    span: formula.span,
+  }));
+  const behaviour = (last: Visit | undefined): CounterexampleState[] => {
+    const states: CounterexampleState[] = [];
+    for (let visit = last; visit !== undefined; visit = visit.parent)
+      states.push(stateOf(theory, visit.values, visit.parent && visit.action));
+    return states.reverse();
+  };
+  const evaluate = (formula: Formula, before: Visit, after: Visit): TlaValue =>
+    theory.evaluate(
+      formula,
+      [...before.values, ...refutation.constants],
+      [...after.values, ...refutation.constants],
+    );
+  let violation: Violation | undefined;
+  try {
+    const outcome = exploreModel(modules, root, config, (visit) => {
+      const { parent, isNew } = visit;
+      const subject =
+        (isNew ? invariants.find(({ formula }) => evaluate(formula, visit, visit) === false) : undefined) ??
+        (parent && steps.find(({ formula }) => evaluate(formula, parent, visit) === false));
+      violation = subject && { subject, error: undefined, states: behaviour(visit) };
+      return subject !== undefined;
+    });
+    return violation ?? (outcome === 'complete' ? 'none' : 'unknown');
+  } catch (error) {
+    if (error instanceof SynodError) return 'unknown';
+    throw error;
+  }
+}

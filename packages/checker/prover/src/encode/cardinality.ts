@@ -1,0 +1,174 @@
+import type { Domains } from '../smt/finite-model.js';
+import {
+  add,
+  allOf,
+  and,
+  anyOf,
+  atMost,
+  bindings,
+  copyVariable,
+  equals,
+  exists,
+  forall,
+  implies,
+  ite,
+  not,
+  or,
+  substitute,
+  type Term,
+  tuples,
+  type Variable,
+} from '../smt/term.js';
+import { abstractionOf } from './abstraction.js';
+import { equal, every, member } from './core.js';
+import type { Encoding } from './encoding.js';
+import { ifClosed, joinShapes, setKey, shapeKey } from './shape.js';
+import { genericBox, genericValue } from './symbolic.js';
+import type { SetValue, Value } from './value.js';
+
+/** Sets that differ only in the values of some parameters, with an uninterpreted function for their cardinality. */
+interface Family {
+  readonly owner: string;
+  readonly parameters: readonly Variable[];
+  readonly size: Term;
+  readonly isFinite: Term;
+  /** Equal for families whose elements can be compared. */
+  readonly elementKey: string;
+  readonly element: readonly Variable[];
+  /** Whether `element` is in the set. */
+  readonly contains: Term;
+  readonly superset: { readonly key: string; readonly size: Term; readonly isFinite: Term } | undefined;
+}
+
+const families = new WeakMap<Encoding, Family[]>();
+
+/** Requires a set to be finite. A constant set is assumed to be, as it is in every model. */
+export function requireFinite(encoding: Encoding, set: SetValue): void {
+  const constant = set.constant ?? (encoding.tracksFiniteness ? undefined : set.superset?.constant);
+  if (constant !== undefined && set.isFinite() !== true) encoding.learn('finite', constant);
+  encoding.require(set.isFinite(), 'the set is finite');
+}
+
+/** Whether a set has at most `count` elements, without arithmetic. */
+export function hasAtMost(
+  encoding: Encoding,
+  set: SetValue,
+  count: number,
+  seen: readonly Value[] = [],
+): Term {
+  return (
+    count >= 0 &&
+    every(encoding, set, (element) =>
+      or(
+        anyOf(seen.map((other) => equal(encoding, element, other))),
+        hasAtMost(encoding, set, count - 1, [...seen, element]),
+      ),
+    )
+  );
+}
+
+/** The cardinality of a finite set. The solver knows only the axioms of this file about it, which suffice for majorities. */
+export function cardinality(encoding: Encoding, set: SetValue): Term {
+  if (set.size !== undefined) return set.size((part) => cardinality(encoding, part));
+  const { name, isNew, args } = abstractionOf(encoding, 'size', set);
+  const size = encoding.apply(name, args, 'Int');
+  if (!isNew) return size;
+  const parameters = args.map(({ term }) => term as Variable);
+  const family = encoding.unchecked(() => describeFamily(encoding, set, { owner: name, parameters, size }));
+  const known = [...(families.get(encoding) ?? []), family];
+  families.set(encoding, known);
+  const axioms = forall(parameters, basicAxioms(family));
+  encoding.addAxiom({
+    owners: [name],
+    term: axioms,
+    inFiniteModel: (domains) => countElements(family, domains),
+  });
+  for (const other of known) {
+    if (other.elementKey !== family.elementKey || (other === family && parameters.length === 0)) continue;
+    const copy = rename(other, family.element);
+    const term = forall(
+      [...parameters, ...copy.parameters],
+      and(comparison(family, copy), comparison(copy, family), overlap(family, copy)),
+    );
+    encoding.addAxiom({ owners: [name, other.owner], term, inFiniteModel: () => true });
+  }
+  return size;
+}
+
+function describeFamily(
+  encoding: Encoding,
+  set: SetValue,
+  head: Pick<Family, 'owner' | 'parameters' | 'size'>,
+): Family {
+  const shapes = joinShapes(encoding, set.shapes());
+  const [only, second] = shapes;
+  const { variables, value } = only && !second ? genericValue(encoding, only) : genericBox(encoding, shapes);
+  const superset = set.superset && ifClosed(encoding, set.superset);
+  return {
+    ...head,
+    isFinite: set.isFinite(),
+    elementKey: shapeKey(encoding, shapes),
+    element: variables,
+    contains: member(encoding, value, set),
+    superset: superset && {
+      key: setKey(encoding, superset),
+      size: cardinality(encoding, superset),
+      isFinite: superset.isFinite(),
+    },
+  };
+}
+
+/** A copy of a family with new parameters, whose `contains` is about the given element. */
+function rename(family: Family, element: readonly Variable[]): Family {
+  const parameters = family.parameters.map(copyVariable);
+  const values = bindings([...family.parameters, ...family.element], [...parameters, ...element]);
+  const [size, isFinite, contains] = [family.size, family.isFinite, family.contains].map((term) =>
+    substitute(term, values),
+  ) as [Term, Term, Term];
+  return { ...family, parameters, element, size, isFinite, contains };
+}
+
+function basicAxioms({ size, isFinite, element, contains, superset }: Family): Term {
+  return and(
+    atMost(0, size),
+    implies(isFinite, forall(element, implies(contains, atMost(1, size)))),
+    implies(atMost(1, size), exists(element, contains)),
+    superset === undefined || implies(superset.isFinite, atMost(size, superset.size)),
+  );
+}
+
+/** A subset is no larger, a proper subset is smaller, and one additional element adds at most one. */
+function comparison(a: Family, b: Family): Term {
+  const { element } = a;
+  const onlyInA = and(a.contains, not(b.contains));
+  const second = element.map(copyVariable);
+  const isOther = not(allOf(element.map((variable, index) => equals(variable, second[index] as Term))));
+  const hasTwoMore = exists(
+    [...element, ...second],
+    and(onlyInA, substitute(onlyInA, bindings(element, second)), isOther),
+  );
+  const isSmaller = and(
+    atMost(a.size, b.size),
+    forall(element, implies(and(b.contains, not(a.contains)), atMost(add(a.size, 1), b.size))),
+  );
+  return implies(
+    b.isFinite,
+    and(or(exists(element, onlyInA), isSmaller), or(hasTwoMore, atMost(a.size, add(b.size, 1)))),
+  );
+}
+
+/** Two subsets of a finite set intersect if their sizes add up to more than its size. */
+function overlap(a: Family, b: Family): Term {
+  const { superset } = a;
+  if (superset === undefined || superset.key !== b.superset?.key) return true;
+  const intersect = exists(a.element, and(a.contains, b.contains));
+  return implies(superset.isFinite, or(atMost(add(a.size, b.size), superset.size), intersect));
+}
+
+function countElements({ parameters, size, element, contains }: Family, domains: Domains): Term {
+  const count = tuples(element.map(({ sort }) => domains(sort))).reduce<Term>(
+    (sum, values) => add(sum, ite(substitute(contains, bindings(element, values)), 1, 0)),
+    0,
+  );
+  return forall(parameters, equals(size, count));
+}

@@ -1,0 +1,223 @@
+import type { Span } from '@synod/compiler';
+import type { Domains } from '../smt/finite-model.js';
+import {
+  allOf,
+  apply,
+  conjuncts,
+  forall,
+  freeIn,
+  hasSubterm,
+  implies,
+  is,
+  isQuantifier,
+  newSymbol,
+  type SmtSymbol,
+  type Sort,
+  same,
+  sizeOf,
+  type Term,
+  type Variable,
+  walk,
+} from '../smt/term.js';
+import { opaqueSort } from './value.js';
+
+/** A construct that the encoding does not support. */
+export class UnsupportedError extends Error {
+  readonly span: Span | undefined;
+
+  constructor(message: string, span: Span | undefined) {
+    super(message);
+    this.span = span;
+  }
+}
+
+/** What has been inferred about a module's constants from how they are used. All of its proofs share it. */
+export interface ConstantUses {
+  readonly sets: Set<string>;
+  /** Assumed to be integers, or sets of integers, although no ASSUME says so. */
+  readonly integers: Set<string>;
+  /** Assumed to be finite, because their cardinality is used. */
+  readonly finite: Set<string>;
+}
+
+class Restart extends Error {}
+
+/** Runs `encode`, and runs it again whenever it learns something about the constants that invalidates its terms. */
+export function withEncoding<Result>(uses: ConstantUses, encode: (encoding: Encoding) => Result): Result {
+  const merged = new Map<Sort, Sort>();
+  for (;;) {
+    try {
+      return encode(new Encoding(uses, merged));
+    } catch (error) {
+      if (!(error instanceof Restart)) throw error;
+    }
+  }
+}
+
+/** A condition under which a partial operation has a value. Terms mean what their formulas do only if it holds. */
+export interface Condition {
+  readonly term: Term;
+  /** Implies `term`. It omits most of the context, so it is much smaller, and usually still provable. */
+  readonly stronger: Term;
+  readonly description: string;
+  readonly span: Span | undefined;
+}
+
+/** A fact about auxiliary symbols. A query includes it if it uses all of the owners' symbols. */
+interface Axiom {
+  readonly owners: readonly string[];
+  readonly term: Term;
+  /** A stronger fact for the search for finite models. */
+  readonly inFiniteModel?: (domains: Domains) => Term;
+}
+
+/** The symbols of a value are named after their owner, followed by a path: `msgs{0}.votes[]`. */
+export const ownerOf = ({ name }: SmtSymbol): string => name.split(/[.|[{#]/, 1)[0] as string;
+
+/** The symbols, axioms and well-definedness conditions that symbolic evaluation produces. */
+export class Encoding {
+  readonly uses: ConstantUses;
+  /** The formula that is being evaluated. */
+  span: Span | undefined;
+  /** Whether the specification itself states that a set of its state is finite. */
+  tracksFiniteness = false;
+  /** Union-find over sorts: atoms that are compared with each other must have one sort. */
+  readonly #merged: Map<Sort, Sort>;
+  readonly #symbols = new Map<string, SmtSymbol>();
+  readonly #owners = new Map<string, string>();
+  readonly #axioms: Axiom[] = [];
+  readonly #context: { readonly variables: readonly Variable[]; readonly guard: Term }[] = [];
+  #conditions: Condition[] | undefined;
+
+  constructor(uses: ConstantUses, merged: Map<Sort, Sort>) {
+    this.uses = uses;
+    this.#merged = merged;
+  }
+
+  unsupported(construct: string): never {
+    throw new UnsupportedError(`${construct} is not supported by the prover`, this.span);
+  }
+
+  /** Records how a constant is used, and restarts the encoding. */
+  learn(use: keyof ConstantUses, constant: string): never {
+    if (this.uses[use].has(constant)) this.unsupported(`this use of the constant ${constant}`);
+    this.uses[use].add(constant);
+    this.#merged.clear();
+    throw new Restart();
+  }
+
+  sortOf(sort: Sort): Sort {
+    const merged = this.#merged.get(sort);
+    return merged === undefined ? sort : this.sortOf(merged);
+  }
+
+  /** Makes two sorts of atoms one, and restarts the encoding. */
+  merge(a: Sort, b: Sort): never {
+    const keepsSecond = b === opaqueSort || (a.startsWith('atom:is:') && !b.startsWith('atom:is:'));
+    this.#merged.set(keepsSecond ? a : b, keepsSecond ? b : a);
+    throw new Restart();
+  }
+
+  /** Applies the symbol with this name and signature, which is declared on first use. */
+  apply(name: string, args: readonly { readonly sort: Sort; readonly term: Term }[], sort: Sort): Term {
+    const parameters = args.map((arg) => arg.sort);
+    const key = JSON.stringify([name, parameters, sort]);
+    const symbol = this.#symbols.get(key) ?? newSymbol(name, parameters, sort);
+    this.#symbols.set(key, symbol);
+    return apply(
+      symbol,
+      args.map(({ term }) => term),
+    );
+  }
+
+  /** A name for auxiliary symbols. It is the same for the same key, and new if there is no key. */
+  owner(
+    prefix: string,
+    key: string = `new ${this.#owners.size}`,
+  ): { readonly name: string; readonly isNew: boolean } {
+    const known = this.#owners.get(`${prefix} ${key}`);
+    const name = known ?? `${prefix}$${this.#owners.size}`;
+    this.#owners.set(`${prefix} ${key}`, name);
+    return { name, isNew: known === undefined };
+  }
+
+  addAxiom(axiom: Axiom): void {
+    this.#axioms.push(axiom);
+  }
+
+  /** The axioms about the symbols of these terms. @param domains asks for the axioms of a finite model */
+  axiomsFor(terms: readonly Term[], domains?: Domains): readonly Term[] {
+    const owners = new Set<string>();
+    const included = new Map<Axiom, Term>();
+    for (let added = terms; added.length > 0; ) {
+      walk(added, (term) => is('apply', term) && owners.add(ownerOf(term.symbol)));
+      added = this.#axioms
+        .filter((axiom) => !included.has(axiom) && axiom.owners.every((owner) => owners.has(owner)))
+        .map((axiom) => {
+          const term = domains && axiom.inFiniteModel ? axiom.inFiniteModel(domains) : axiom.term;
+          included.set(axiom, term);
+          return term;
+        });
+    }
+    return [...included.values()].filter((term) => term !== true);
+  }
+
+  /** Evaluates under a quantifier or a guard, which well-definedness conditions may assume. */
+  under<Result>(variables: readonly Variable[], guard: Term, evaluate: () => Result): Result {
+    this.#context.push({ variables, guard });
+    try {
+      return evaluate();
+    } finally {
+      this.#context.pop();
+    }
+  }
+
+  /** Adds a well-definedness condition. */
+  require(condition: Term, description: string): void {
+    if (this.#conditions === undefined || condition === true) return;
+    const known = this.#context.flatMap(({ guard }) => conjuncts(guard));
+    const open = allOf(conjuncts(condition).filter((part) => !known.some((fact) => same(fact, part))));
+    const close = (relevant: (guard: Term) => Term): Term =>
+      this.#context.reduceRight<Term>(
+        (body, { variables, guard }) =>
+          forall(variables, implies(variables.length > 0 ? guard : relevant(guard), body)),
+        open,
+      );
+    const term = close((guard) => guard);
+    if (term === true) return;
+    const stronger = close((guard) => allOf(conjuncts(guard).filter((fact) => isSmallFactAbout(fact, open))));
+    this.#conditions.push({ term, stronger, description, span: this.span });
+  }
+
+  /** Returns the result of an evaluation with its well-definedness conditions. If it throws, they are discarded. */
+  collect<Result>(evaluate: () => Result): readonly [Result, readonly Condition[]] {
+    const conditions: Condition[] = [];
+    return [this.#withConditions(conditions, evaluate), conditions];
+  }
+
+  /** Evaluates without well-definedness conditions, for results whose correctness does not depend on them. */
+  unchecked<Result>(evaluate: () => Result): Result {
+    return this.#withConditions(undefined, evaluate);
+  }
+
+  #withConditions<Result>(conditions: Condition[] | undefined, evaluate: () => Result): Result {
+    const outer = this.#conditions;
+    this.#conditions = conditions;
+    try {
+      return evaluate();
+    } finally {
+      this.#conditions = outer;
+    }
+  }
+}
+
+function isSmallFactAbout(fact: Term, subject: Term): boolean {
+  if (sizeOf(fact) > 16 || hasSubterm(fact, isQuantifier)) return false;
+  return (
+    freeIn(fact).some((variable) => freeIn(subject).includes(variable)) ||
+    hasSubterm(
+      fact,
+      (a) => is('apply', a) && hasSubterm(subject, (b) => is('apply', b) && a.symbol === b.symbol),
+    )
+  );
+}

@@ -1,0 +1,332 @@
+import type { Formula, Local } from '@synod/compiler';
+import { type FormulaBound, splitBounds, type Theory } from '@synod/compiler/internal';
+import { and, anyOf, not, sizeOf, type Term } from '../smt/term.js';
+import { evaluateBuiltin } from './builtins.js';
+import {
+  asBoolean,
+  asSet,
+  branch,
+  conjoin,
+  disjoin,
+  enumeratedSet,
+  equal,
+  every,
+  fail,
+  some,
+  string,
+} from './core.js';
+import type { Encoding } from './encoding.js';
+import { applyFunction, update } from './functions.js';
+import { choose, filter, flatMap, functionSet, recordSet } from './sets.js';
+import { boolean, integer, type SetValue, tuple, type Value } from './value.js';
+
+/** An argument, which is passed by name. */
+export interface Closure {
+  readonly formula: Formula;
+  readonly locals: Locals;
+}
+
+export type Locals = ReadonlyMap<Local, Value | Closure>;
+
+/** The values of the variables, by index. Undefined for a variable that has not been assigned. */
+export type State = readonly (Value | undefined)[];
+
+export interface Scope {
+  readonly locals: Locals;
+  readonly now: State;
+  readonly next: State;
+  readonly isPrimed: boolean;
+}
+
+export const scopeOf = (now: State, next: State = [], locals: Locals = new Map()): Scope => ({
+  locals,
+  now,
+  next,
+  isPrimed: false,
+});
+
+/** A variable was read before it had a value. */
+export class UnassignedError extends Error {
+  readonly index: number;
+  readonly isPrimed: boolean;
+
+  constructor(index: number, isPrimed: boolean) {
+    super('a variable is read before it is assigned');
+    this.index = index;
+    this.isPrimed = isPrimed;
+  }
+}
+
+/** Definitions are expanded, so a short specification can have a very large translation. */
+const maxEvaluations = 3_000_000;
+const maxTermSize = 500_000;
+
+/** Evaluates formulas symbolically. */
+export class Evaluator {
+  readonly encoding: Encoding;
+  readonly theory: Theory;
+  readonly #constant: (index: number) => Value;
+  #evaluations = 0;
+
+  /** @param constant gives the value of a constant by its position in `theory.constants` */
+  constructor(encoding: Encoding, theory: Theory, constant: (index: number) => Value) {
+    this.encoding = encoding;
+    this.theory = theory;
+    this.#constant = constant;
+  }
+
+  value(formula: Formula, scope: Scope): Value {
+    const { encoding } = this;
+    const outer = encoding.span;
+    encoding.span = formula.span;
+    try {
+      const value = this.#evaluate(formula, scope);
+      if (
+        ++this.#evaluations > maxEvaluations ||
+        (value.kind === 'scalar' && sizeOf(value.term) > maxTermSize)
+      )
+        encoding.unsupported('a formula this large');
+      return value;
+    } finally {
+      encoding.span = outer;
+    }
+  }
+
+  truth(formula: Formula, scope: Scope): Term {
+    return this.#at(formula, () => asBoolean(this.encoding, this.value(formula, scope)));
+  }
+
+  set(formula: Formula, scope: Scope): SetValue {
+    return this.#at(formula, () => asSet(this.encoding, this.value(formula, scope)));
+  }
+
+  /** Binds the name or the tuple pattern of a bound to an element. */
+  bind(scope: Scope, { locals, tuple: isPattern }: FormulaBound, element: Value): Scope {
+    const values = locals.map(
+      (local, index) =>
+        [local, isPattern ? applyFunction(this.encoding, element, integer(index + 1)) : element] as const,
+    );
+    return { ...scope, locals: new Map([...scope.locals, ...values]) };
+  }
+
+  /** The body that a call or a parameter stands for, with its scope. Undefined for other formulas. */
+  expand(formula: Formula, scope: Scope): readonly [Formula, Scope] | undefined {
+    const enter = (
+      body: Formula,
+      outer: Locals,
+      parameters: readonly Local[],
+      operands: readonly Formula[],
+    ): [Formula, Scope] => {
+      const closures = parameters.map(
+        (local, index) => [local, { formula: operands[index] as Formula, locals: scope.locals }] as const,
+      );
+      return [
+        body,
+        parameters.length === 0 && outer === scope.locals
+          ? scope
+          : { ...scope, locals: new Map([...outer, ...closures]) },
+      ];
+    };
+    if (formula.op === 'let') return [formula.body, scope];
+    if (formula.op === 'call') {
+      const { definition } = formula;
+      if (this.theory.facts.isRecursive(definition))
+        this.encoding.unsupported(`the recursive operator ${definition.name}`);
+      return enter(definition.body, scope.locals, definition.parameters, formula.arguments);
+    }
+    if (formula.op !== 'local' && formula.op !== 'operator') return undefined;
+    const bound =
+      scope.locals.get(formula.local) ??
+      this.encoding.unsupported(`the recursive function ${formula.local.name}`);
+    if (!('formula' in bound)) return undefined;
+    const { formula: argument, locals } = bound;
+    if (formula.op === 'operator' && argument.op === 'lambda')
+      return enter(argument.body, locals, argument.parameters, formula.arguments);
+    return [argument, { ...scope, locals }];
+  }
+
+  #at<Result>({ span }: Formula, evaluate: () => Result): Result {
+    const outer = this.encoding.span;
+    this.encoding.span = span;
+    try {
+      return evaluate();
+    } finally {
+      this.encoding.span = outer;
+    }
+  }
+
+  #evaluate(formula: Formula, scope: Scope): Value {
+    const { encoding } = this;
+    const expanded = this.expand(formula, scope);
+    if (expanded !== undefined) return this.value(...expanded);
+    const value = (inner: Formula): Value => this.value(inner, scope);
+    const truth = (inner: Formula): Term => this.truth(inner, scope);
+    const primed = (inner: Formula): Value => this.value(inner, { ...scope, isPrimed: true });
+    switch (formula.op) {
+      case 'constant':
+        return this.#literal(formula);
+      case 'variable':
+        return this.#variable(formula, scope);
+      case 'local':
+        return scope.locals.get(formula.local) as Value;
+      case 'and':
+        return boolean(conjoin(encoding, formula.items, truth));
+      case 'or':
+        return boolean(disjoin(encoding, formula.items, truth));
+      case 'if':
+        return branch(
+          encoding,
+          truth(formula.condition),
+          () => value(formula.consequent),
+          () => value(formula.alternative),
+        );
+      case 'case':
+        return this.#case(formula, scope);
+      case 'apply':
+        return applyFunction(encoding, value(formula.function), value(formula.argument));
+      case 'except':
+        return formula.updates.reduce(
+          (f, { path, old, value: result }) =>
+            update(encoding, f, path.map(value), (previous) =>
+              this.value(result, { ...scope, locals: new Map([...scope.locals, [old, previous]]) }),
+            ),
+          value(formula.function),
+        );
+      case 'prime':
+        return primed(formula.of);
+      case 'unchanged':
+        return boolean(equal(encoding, primed(formula.of), value(formula.of)));
+      case 'builtin':
+        return evaluateBuiltin(encoding, formula, value);
+      default:
+        return 'bounds' in formula || 'bound' in formula
+          ? this.#binder(formula, scope)
+          : this.#collection(formula, scope);
+    }
+  }
+
+  #literal({ value }: Formula<'constant'>): Value {
+    if (typeof value === 'boolean') return boolean(value);
+    if (typeof value === 'string') return string(value);
+    return typeof value === 'number' && Math.abs(value) < 2 ** 48
+      ? integer(value)
+      : this.encoding.unsupported('this literal');
+  }
+
+  #variable({ index }: Formula<'variable'>, { now, next, isPrimed }: Scope): Value {
+    const count = this.theory.variables.length;
+    const value = index >= count ? this.#constant(index - count) : (isPrimed ? next : now)[index];
+    if (value === undefined) throw new UnassignedError(index, isPrimed);
+    return value;
+  }
+
+  /** The conditions of a CASE. TLA+ does not say which of two true arms is taken, so they must be exclusive. */
+  caseConditions({ arms }: Formula<'case'>, scope: Scope): readonly Term[] {
+    const conditions = arms.map(({ condition }) => this.truth(condition, scope));
+    conditions.forEach((condition, index) =>
+      this.encoding.require(
+        not(and(condition, anyOf(conditions.slice(0, index)))),
+        'at most one arm of the CASE applies',
+      ),
+    );
+    return conditions;
+  }
+
+  #case(formula: Formula<'case'>, scope: Scope): Value {
+    const { encoding } = this;
+    const conditions = this.caseConditions(formula, scope);
+    const from = (index: number): Value => {
+      const arm = formula.arms[index];
+      if (arm === undefined)
+        return formula.other
+          ? this.value(formula.other, scope)
+          : fail(encoding, 'an arm of the CASE applies');
+      return branch(
+        encoding,
+        conditions[index] as Term,
+        () => this.value(arm.value, scope),
+        () => from(index + 1),
+      );
+    };
+    return from(0);
+  }
+
+  #binder(
+    formula: Formula<'forall' | 'exists' | 'map' | 'filter' | 'choose' | 'function'>,
+    scope: Scope,
+  ): Value {
+    const { encoding } = this;
+    const { body } = formula;
+    const bounds = 'bounds' in formula ? splitBounds(formula.bounds) : [formula.bound];
+    const sets = bounds.map(({ set }) => this.set(set, scope));
+    const [bound, set] = [bounds[0] as FormulaBound, sets[0] as SetValue];
+    const nest = <T>(
+      over: (encoding: Encoding, set: SetValue, body: (element: Value) => T) => T,
+      leaf: (inner: Scope) => T,
+    ): T => {
+      const from = (index: number, outer: Scope): T =>
+        index === bounds.length
+          ? leaf(outer)
+          : over(encoding, sets[index] as SetValue, (element) =>
+              from(index + 1, this.bind(outer, bounds[index] as FormulaBound, element)),
+            );
+      return from(0, scope);
+    };
+    if (formula.op === 'forall' || formula.op === 'exists')
+      return boolean(nest<Term>(formula.op === 'forall' ? every : some, (inner) => this.truth(body, inner)));
+    if (formula.op === 'map')
+      return nest(flatMap, (inner) => enumeratedSet(encoding, [this.value(body, inner)]));
+    if (formula.op !== 'function') {
+      const matches = filter(encoding, set, (element) => this.truth(body, this.bind(scope, bound, element)));
+      return formula.op === 'filter' ? matches : choose(encoding, matches, 'CHOOSE has a value to choose');
+    }
+    if (bounds.length === 1)
+      return { kind: 'function', domain: set, at: (key) => this.value(body, this.bind(scope, bound, key)) };
+    const bindAll = (key: Value): Scope =>
+      bounds.reduce(
+        (inner, item, index) => this.bind(inner, item, applyFunction(encoding, key, integer(index + 1))),
+        scope,
+      );
+    return { kind: 'function', domain: product(encoding, sets), at: (key) => this.value(body, bindAll(key)) };
+  }
+
+  #collection(formula: Formula, scope: Scope): Value {
+    const { encoding } = this;
+    const value = (inner: Formula): Value => this.value(inner, scope);
+    const set = (inner: Formula): SetValue => this.set(inner, scope);
+    switch (formula.op) {
+      case 'set':
+        return enumeratedSet(encoding, formula.elements.map(value));
+      case 'tuple':
+        return tuple(formula.elements.map(value));
+      case 'product':
+        return product(encoding, formula.elements.map(set));
+      case 'record':
+        return {
+          kind: 'record',
+          isTuple: false,
+          fields: new Map(formula.fields.map((field) => [field.name, value(field.value)])),
+        };
+      case 'recordSet':
+        return recordSet(
+          encoding,
+          false,
+          new Map(formula.fields.map((field) => [field.name, set(field.value)])),
+        );
+      case 'functionSet':
+        return functionSet(encoding, set(formula.domain), set(formula.range));
+      default:
+        return encoding.unsupported(
+          formula.op === 'enabled'
+            ? 'ENABLED'
+            : formula.op === 'compose'
+              ? '\\cdot'
+              : 'this temporal formula',
+        );
+    }
+  }
+}
+
+function product(encoding: Encoding, sets: readonly SetValue[]): SetValue {
+  return recordSet(encoding, true, new Map(sets.map((set, index) => [String(index + 1), set])));
+}

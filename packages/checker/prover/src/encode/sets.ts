@@ -1,0 +1,260 @@
+import {
+  add,
+  allOf,
+  and,
+  atMost,
+  forall,
+  implies,
+  ite,
+  not,
+  or,
+  subtract,
+  type Term,
+  tuples,
+  type Variable,
+} from '../smt/term.js';
+import { abstractionOf, uninterpreted } from './abstraction.js';
+import {
+  andThen,
+  asFunction,
+  asInteger,
+  asSet,
+  conjoin,
+  disjoin,
+  equal,
+  every,
+  forEachGenerator,
+  interval,
+  isSubset,
+  makeSet,
+  member,
+  mixedEquality,
+  setOfSort,
+  some,
+  unknownFiniteness,
+} from './core.js';
+import type { Encoding } from './encoding.js';
+import { functionShape, ifClosed, joinShapes, recordShapes } from './shape.js';
+import { genericValue, symbolic } from './symbolic.js';
+import { type FunctionValue, haveSameFields, isAtom, mapFields, type SetValue, type Value } from './value.js';
+
+export function filter(encoding: Encoding, set: SetValue, test: (element: Value) => Term): SetValue {
+  const result = makeSet(encoding, {
+    generators: () =>
+      forEachGenerator(encoding, set, (element, generator) => ({
+        ...generator,
+        guard: and(generator.guard, test(element)),
+      })),
+    has: (value) => andThen(encoding, member(encoding, value, set), () => test(value)),
+    shapes: set.shapes,
+    isFinite: (): Term => orUnknown(encoding, set.isFinite(), result),
+    superset: set.superset ?? set,
+  });
+  return result;
+}
+
+/** Finiteness, given a sufficient condition for it. */
+function orUnknown(encoding: Encoding, sufficient: Term, set: SetValue): Term {
+  return sufficient === true || or(sufficient, unknownFiniteness(encoding, set));
+}
+
+/** The union of the sets that the elements are mapped to. */
+export function flatMap(encoding: Encoding, set: SetValue, image: (element: Value) => SetValue): SetValue {
+  const result = makeSet(encoding, {
+    generators: () =>
+      forEachGenerator(encoding, set, (element, outer) =>
+        image(element)
+          .generators()
+          .map(({ variables, guard, value }) => ({
+            variables: [...outer.variables, ...variables],
+            guard: and(outer.guard, guard),
+            value,
+          })),
+      ).flat(),
+    isFinite: (): Term =>
+      orUnknown(
+        encoding,
+        and(
+          set.isFinite(),
+          every(encoding, set, (element) => image(element).isFinite()),
+        ),
+        result,
+      ),
+  });
+  return result;
+}
+
+export function unionOfElements(encoding: Encoding, sets: SetValue): SetValue {
+  return {
+    ...flatMap(encoding, sets, (element) => asSet(encoding, element)),
+    has: (value) => some(encoding, sets, (element) => member(encoding, value, asSet(encoding, element))),
+  };
+}
+
+/** The only element of a set that is written `{e}`. */
+function onlyElement(encoding: Encoding, set: SetValue): Value | undefined {
+  const [first, second] = encoding.unchecked(set.generators);
+  return second === undefined && first?.guard === true && first.variables.length === 0
+    ? first.value
+    : undefined;
+}
+
+export function union(encoding: Encoding, a: SetValue, b: SetValue): SetValue {
+  return makeSet(encoding, {
+    generators: () => [...a.generators(), ...b.generators()],
+    has: (value) => disjoin(encoding, [a, b], (set) => member(encoding, value, set)),
+    shapes: () => [...a.shapes(), ...b.shapes()],
+    isFinite: () => and(a.isFinite(), b.isFinite()),
+    size: (sizeOf): Term => {
+      const added = onlyElement(encoding, b);
+      if (added !== undefined) return add(sizeOf(a), ite(member(encoding, added, a), 0, 1));
+      return add(sizeOf(a), sizeOf(difference(encoding, b, a)));
+    },
+  });
+}
+
+export function difference(encoding: Encoding, a: SetValue, b: SetValue): SetValue {
+  const result = filter(encoding, a, (element) => not(member(encoding, element, b)));
+  // If the difference is finite and `b` has one element, `a` is finite too.
+  const size: SetValue['size'] = (sizeOf) => {
+    const removed = onlyElement(encoding, b);
+    return removed === undefined
+      ? sizeOf(result)
+      : subtract(sizeOf(a), ite(member(encoding, removed, a), 1, 0));
+  };
+  return { ...result, size };
+}
+
+/** `[a : S, b : T]` or `S \X T`. */
+export function recordSet(
+  encoding: Encoding,
+  isTuple: boolean,
+  sets: ReadonlyMap<string, SetValue>,
+): SetValue {
+  const names = [...sets.keys()];
+  const factors = [...sets.values()];
+  const result = makeSet(encoding, {
+    generators: () =>
+      tuples(factors.map((set) => set.generators())).map((parts) => ({
+        variables: parts.flatMap(({ variables }) => variables),
+        guard: allOf(parts.map(({ guard }) => guard)),
+        value: {
+          kind: 'record',
+          isTuple,
+          fields: new Map(parts.map(({ value }, index) => [names[index] as string, value])),
+        },
+      })),
+    has: (value): Term => {
+      if (value.kind !== 'record')
+        return some(encoding, result, (element) => equal(encoding, element, value));
+      return (
+        haveSameFields(value, { isTuple, fields: sets }) &&
+        conjoin(encoding, sets, ([name, set]) => member(encoding, value.fields.get(name) as Value, set))
+      );
+    },
+    shapes: () =>
+      recordShapes(
+        encoding,
+        isTuple,
+        mapFields(sets, (set) => set.shapes()),
+      ),
+    isFinite: (): Term => orUnknown(encoding, allOf(factors.map((set) => set.isFinite())), result),
+  });
+  return result;
+}
+
+/** A set of sets or of functions, which is defined by a test. A quantifier over it ranges over boxes. */
+function higherOrderSet(
+  encoding: Encoding,
+  { shapes, has }: Pick<SetValue, 'shapes' | 'has'>,
+  isFinite: () => Term,
+): SetValue {
+  const result = makeSet(encoding, {
+    generators: () =>
+      shapes().map((shape) => {
+        const { variables, value } = genericValue(encoding, shape);
+        return { variables, guard: encoding.under(variables, true, () => has(value)), value };
+      }),
+    // An atom is in the set only if it equals one of the elements.
+    has: (value): Term =>
+      isAtom(value)
+        ? uninterpreted(encoding, `${mixedEquality}.element`, [value, result], 'Bool')
+        : has(value),
+    shapes,
+    isFinite: (): Term => orUnknown(encoding, isFinite(), result),
+  });
+  return result;
+}
+
+export function powerSet(encoding: Encoding, set: SetValue): SetValue {
+  const shapes: SetValue['shapes'] = () => [
+    { kind: 'set', elements: joinShapes(encoding, set.shapes()), superset: ifClosed(encoding, set) },
+  ];
+  return higherOrderSet(
+    encoding,
+    { shapes, has: (value) => isSubset(encoding, asSet(encoding, value), set) },
+    set.isFinite,
+  );
+}
+
+function testFunction(encoding: Encoding, value: Value, test: (f: FunctionValue) => Term): Term {
+  if (value.kind === 'function' || value.kind === 'record') return test(asFunction(encoding, value));
+  encoding.require(false, 'the value is a function');
+  return false;
+}
+
+export function functionSet(encoding: Encoding, domain: SetValue, range: SetValue): SetValue {
+  const has = (value: Value): Term =>
+    testFunction(encoding, value, (f) =>
+      andThen(encoding, and(hasValidLength(f), equal(encoding, f.domain, domain)), () =>
+        every(encoding, domain, (key) => member(encoding, f.at(key), range)),
+      ),
+    );
+  const shapes: SetValue['shapes'] = () => [
+    functionShape(encoding, domain, joinShapes(encoding, range.shapes())),
+  ];
+  return higherOrderSet(encoding, { shapes, has }, () => and(domain.isFinite(), range.isFinite()));
+}
+
+/** The solver does not know that the length of a symbolic sequence is a natural number. */
+const hasValidLength = ({ length }: FunctionValue): Term => length === undefined || atMost(0, length);
+
+export function sequenceSet(encoding: Encoding, range: SetValue): SetValue {
+  const has = (value: Value): Term =>
+    testFunction(encoding, value, (f) => {
+      const isSequence = f.length === undefined ? lengthsOf(encoding, f).isNonEmpty : hasValidLength(f);
+      return andThen(encoding, isSequence, () =>
+        every(encoding, f.domain, (key) => member(encoding, f.at(key), range)),
+      );
+    });
+  const shapes: SetValue['shapes'] = () => [
+    { kind: 'sequence', range: joinShapes(encoding, range.shapes()) },
+  ];
+  return higherOrderSet(encoding, { shapes, has }, () => false);
+}
+
+/** The set of the n for which a function's domain is `1..n`. It has at most one element. */
+export function lengthsOf(
+  encoding: Encoding,
+  f: FunctionValue,
+): { readonly set: SetValue; readonly isNonEmpty: Term } {
+  const naturals = setOfSort(encoding, 'Int', (term) => atMost(0, term), {});
+  const set = filter(encoding, naturals, (n) =>
+    equal(encoding, f.domain, interval(encoding, 1, asInteger(encoding, n))),
+  );
+  return { set, isNonEmpty: f.domain.interval?.[0] === 1 || some(encoding, set, () => true) };
+}
+
+/** CHOOSE: a Skolem function of the set's free variables, with an axiom that it is an element if there is one. */
+export function choose(encoding: Encoding, set: SetValue, description: string): Value {
+  const isNonEmpty = some(encoding, set, () => true);
+  encoding.require(isNonEmpty, description);
+  const { name, isNew, args } = abstractionOf(encoding, 'choose', set);
+  const value = symbolic(encoding, joinShapes(encoding, set.shapes()), name, args);
+  if (isNew) {
+    const isElement = encoding.unchecked(() => member(encoding, value, set));
+    const variables = args.map(({ term }) => term as Variable);
+    encoding.addAxiom({ owners: [name], term: forall(variables, implies(isNonEmpty, isElement)) });
+  }
+  return value;
+}

@@ -1,0 +1,176 @@
+import { freeIn, is, keyOf, tuples } from '../smt/term.js';
+import { describe } from './abstraction.js';
+import type { Encoding } from './encoding.js';
+import { haveSameFields, isAtomSort, mapFields, type SetValue, type Shape, type Value } from './value.js';
+
+/** Records with several fields of mixed type have exponentially many shapes. */
+const maxShapes = 256;
+
+/** The shapes that a value can have. */
+export function shapesOf(encoding: Encoding, value: Value): readonly Shape[] {
+  switch (value.kind) {
+    case 'scalar':
+      return [
+        { kind: 'scalar', sort: value.sort, text: is('literal', value.term) ? value.term.text : undefined },
+      ];
+    case 'record':
+      return recordShapes(
+        encoding,
+        value.isTuple,
+        mapFields(value.fields, (field) => shapesOf(encoding, field)),
+      );
+    case 'set':
+      return [{ kind: 'set', elements: joinShapes(encoding, value.shapes()) }];
+    case 'function': {
+      const results = encoding.unchecked(() =>
+        value.domain.generators().flatMap(({ value: key }) => shapesOf(encoding, value.at(key))),
+      );
+      const range = joinShapes(encoding, results);
+      return [
+        value.length === undefined
+          ? functionShape(encoding, value.domain, range)
+          : { kind: 'sequence', range },
+      ];
+    }
+    case 'union':
+      return joinShapes(
+        encoding,
+        value.cases.flatMap(([, item]) => shapesOf(encoding, item)),
+      );
+    default:
+      return [];
+  }
+}
+
+export function recordShapes(
+  encoding: Encoding,
+  isTuple: boolean,
+  fields: ReadonlyMap<string, readonly Shape[]>,
+): readonly Shape[] {
+  const names = [...fields.keys()];
+  const lists = [...fields.values()].map((shapes) => joinShapes(encoding, shapes));
+  if (lists.reduce((count, { length }) => count * length, 1) > maxShapes)
+    encoding.unsupported('a record with this many fields of mixed type');
+  return tuples(lists).map((shapes) => ({
+    kind: 'record',
+    isTuple,
+    fields: new Map(shapes.map((shape, index) => [names[index] as string, shape])),
+  }));
+}
+
+export function functionShape(encoding: Encoding, domain: SetValue, range: readonly Shape[]): Shape {
+  const fixed = ifClosed(encoding, domain);
+  if (fixed === undefined && domain.interval?.[0] === 1) return { kind: 'sequence', range };
+  return { kind: 'function', domain: fixed, keys: joinShapes(encoding, domain.shapes()), range };
+}
+
+/** A shape outlives the quantifiers around it, so it can only refer to a set that has no free variables. */
+export function ifClosed(encoding: Encoding, set: SetValue): SetValue | undefined {
+  return freeIn(encoding.unchecked(() => describe(encoding, set))).length === 0 ? set : undefined;
+}
+
+/** A text that is equal for sets that were built in the same way. */
+export function setKey(encoding: Encoding, set: SetValue | undefined): string {
+  return set === undefined ? '' : keyOf(encoding.unchecked(() => describe(encoding, set)));
+}
+
+/** A text that is equal for equal shapes. */
+export function shapeKey(encoding: Encoding, shapes: readonly Shape[]): string {
+  const write = (shape: Shape): unknown => {
+    if (shape.kind === 'scalar') return [shape.sort, shape.text];
+    if (shape.kind === 'record') return [shape.isTuple, ...mapFields(shape.fields, write)];
+    if (shape.kind === 'set') return ['set', setKey(encoding, shape.superset), shape.elements.map(write)];
+    if (shape.kind === 'sequence') return ['sequence', shape.range.map(write)];
+    return ['function', setKey(encoding, shape.domain), shape.keys.map(write), shape.range.map(write)];
+  };
+  return JSON.stringify(shapes.map(write));
+}
+
+/** Merges the shapes that can share a representation. The result covers every value that the input does. */
+export function joinShapes(encoding: Encoding, shapes: readonly Shape[]): readonly Shape[] {
+  let joined: readonly Shape[] = [];
+  for (const shape of shapes) {
+    let [merged, position] = [shape, joined.length];
+    const others = joined.filter((other, index) => {
+      const both = join(encoding, other, merged);
+      if (both !== undefined) [merged, position] = [both, Math.min(position, index)];
+      return both === undefined;
+    });
+    joined = others.toSpliced(position, 0, merged);
+  }
+  return joined;
+}
+
+function join(encoding: Encoding, a: Shape, b: Shape): Shape | undefined {
+  const both = (x: readonly Shape[], y: readonly Shape[]): readonly Shape[] =>
+    joinShapes(encoding, [...x, ...y]);
+  const common = (x: SetValue | undefined, y: SetValue | undefined): SetValue | undefined =>
+    x === y || setKey(encoding, x) === setKey(encoding, y) ? x : undefined;
+  if (a.kind === 'scalar' && b.kind === 'scalar') {
+    if (a.sort === b.sort) return { ...a, text: a.text === b.text ? a.text : undefined };
+    return isAtomSort(a.sort) && isAtomSort(b.sort) ? encoding.merge(a.sort, b.sort) : undefined;
+  }
+  if (a.kind === 'record' && b.kind === 'record') return joinRecords(encoding, a, b);
+  if (a.kind === 'set' && b.kind === 'set')
+    return { kind: 'set', elements: both(a.elements, b.elements), superset: common(a.superset, b.superset) };
+  if (a.kind === 'function' && b.kind === 'function')
+    return {
+      ...a,
+      domain: common(a.domain, b.domain),
+      keys: both(a.keys, b.keys),
+      range: both(a.range, b.range),
+    };
+  if (b.kind === 'record') return join(encoding, b, a);
+  if (b.kind === 'sequence' && a.kind === 'sequence') return { ...b, range: both(a.range, b.range) };
+  if (a.kind !== 'record' || !a.isTuple) return undefined;
+  if (b.kind === 'sequence') return { ...b, range: both([...a.fields.values()], b.range) };
+  return b.kind === 'function' && a.fields.size === 0 ? { ...b, domain: undefined } : undefined;
+}
+
+type RecordShape = Extract<Shape, { kind: 'record' }>;
+
+/** Records that differ in a string, such as the type of a message, stay apart: each gets its own relation. */
+function joinRecords(encoding: Encoding, a: RecordShape, b: RecordShape): Shape | undefined {
+  if (!haveSameFields(a, b)) return undefined;
+  const tagOf = (shape: Shape | undefined): string | undefined =>
+    shape?.kind === 'scalar' ? shape.text : undefined;
+  const differsInTag = [...a.fields].some(([name, field]) => {
+    const [x, y] = [tagOf(field), tagOf(b.fields.get(name))];
+    return x !== undefined && y !== undefined && x !== y;
+  });
+  if (differsInTag) return undefined;
+  const fields = mapFields(a.fields, (field, name) => join(encoding, field, b.fields.get(name) as Shape));
+  return [...fields.values()].includes(undefined)
+    ? undefined
+    : { ...a, fields: fields as RecordShape['fields'] };
+}
+
+/**
+ * Makes the shapes of one state fit for all states. It forgets domains and supersets that are not constant, and the
+ * values of strings outside sets.
+ */
+export function generalize(
+  encoding: Encoding,
+  shapes: readonly Shape[],
+  isConstant: (set: SetValue) => boolean,
+): readonly Shape[] {
+  const keep = (set: SetValue | undefined): SetValue | undefined =>
+    set && isConstant(set) ? set : undefined;
+  const all = (list: readonly Shape[], keepsTags: boolean): readonly Shape[] =>
+    joinShapes(
+      encoding,
+      list.map((shape) => one(shape, keepsTags)),
+    );
+  const one = (shape: Shape, keepsTags: boolean): Shape => {
+    if (shape.kind === 'scalar') return keepsTags ? shape : { ...shape, text: undefined };
+    if (shape.kind === 'record')
+      return { ...shape, fields: mapFields(shape.fields, (field) => one(field, keepsTags)) };
+    if (shape.kind === 'set')
+      return { ...shape, elements: all(shape.elements, true), superset: keep(shape.superset) };
+    const range = all(shape.range, false);
+    return shape.kind === 'sequence'
+      ? { ...shape, range }
+      : { ...shape, domain: keep(shape.domain), keys: all(shape.keys, true), range };
+  };
+  return all(shapes, false);
+}

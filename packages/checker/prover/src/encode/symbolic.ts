@@ -1,0 +1,210 @@
+import {
+  allOf,
+  and,
+  anyOf,
+  atMost,
+  exists,
+  forall,
+  iff,
+  newVariable,
+  not,
+  or,
+  type Sort,
+  type Term,
+} from '../smt/term.js';
+import { flatten } from './abstraction.js';
+import {
+  andThen,
+  asFunction,
+  choice,
+  equal,
+  every,
+  isSubset,
+  makeSet,
+  mapCases,
+  member,
+  sequence,
+  string,
+  testCases,
+} from './core.js';
+import type { Encoding } from './encoding.js';
+import { shapeKey } from './shape.js';
+import {
+  type FunctionValue,
+  type Generator,
+  haveSameFields,
+  isAtom,
+  isAtomSort,
+  mapFields,
+  type Scalar,
+  type SetValue,
+  type Shape,
+  scalar,
+  undefinedValue,
+  type Value,
+} from './value.js';
+
+/**
+ * An arbitrary value of one of these shapes, made of uninterpreted symbols. The same name gives the same value.
+ *
+ * @param args the scalars that the value depends on
+ */
+export function symbolic(
+  encoding: Encoding,
+  shapes: readonly Shape[],
+  name: string,
+  args: readonly Scalar[] = [],
+): Value {
+  return shapes.reduceRight<Value>((rest, shape, index) => {
+    const value = symbolicOfShape(encoding, shape, shapes.length === 1 ? name : `${name}|${index}`, args);
+    return choice(encoding, encoding.apply(`${name}#is${index}`, args, 'Bool'), value, rest);
+  }, undefinedValue);
+}
+
+function symbolicOfShape(encoding: Encoding, shape: Shape, name: string, args: readonly Scalar[]): Value {
+  if (shape.kind === 'scalar')
+    return shape.text === undefined
+      ? scalar(shape.sort, encoding.apply(name, args, shape.sort))
+      : string(shape.text);
+  if (shape.kind === 'record') {
+    const fields = mapFields(shape.fields, (field, key) =>
+      symbolicOfShape(encoding, field, `${name}.${key}`, args),
+    );
+    return { kind: 'record', isTuple: shape.isTuple, fields };
+  }
+  if (shape.kind === 'set') return symbolicSet(encoding, shape, name, args);
+  // Each layout of the argument has its own symbols, and each of them can be read as a part of the true function.
+  const at = (argument: Value): Value =>
+    mapCases(encoding, argument, (key) => {
+      const { layout, leaves } = flatten(encoding, [key]);
+      return symbolic(encoding, shape.range, `${name}${layout}`, [...args, ...leaves]);
+    });
+  if (shape.kind === 'sequence') return sequence(encoding, encoding.apply(`${name}#length`, args, 'Int'), at);
+  const domain =
+    shape.domain ?? symbolicSet(encoding, { kind: 'set', elements: shape.keys }, `${name}#domain`, args);
+  return { kind: 'function', domain, at };
+}
+
+/** A set is one relation for each shape of its elements, and thus one for each type of message. */
+function symbolicSet(
+  encoding: Encoding,
+  { elements, superset }: Extract<Shape, { kind: 'set' }>,
+  name: string,
+  args: readonly Scalar[],
+): SetValue {
+  return makeSet(encoding, {
+    generators: () =>
+      elements.map((shape, index) => {
+        const relation = `${name}{${index}}`;
+        const { variables, value } = genericValue(encoding, shape, relation);
+        const columns = variables.map((variable) => scalar(variable.sort, variable));
+        return { variables, guard: encoding.apply(relation, [...args, ...columns], 'Bool'), value };
+      }),
+    shapes: () => elements,
+    isFinite: () => or(superset?.isFinite() ?? false, encoding.apply(`${name}#finite`, args, 'Bool')),
+    superset,
+  });
+}
+
+export type GenericValue = Omit<Generator, 'guard'>;
+
+/**
+ * A value of a shape as a row of new variables. A set or a function in it is a box: an index in an uninterpreted sort,
+ * which is meant to range over all values of that shape.
+ *
+ * @param path names the sorts of the boxes. Without it, equal shapes share a sort.
+ */
+export function genericValue(encoding: Encoding, shape: Shape, path?: string): GenericValue {
+  if (shape.kind === 'scalar') {
+    if (shape.text !== undefined) return { variables: [], value: string(shape.text) };
+    const variable = newVariable(shape.sort.replace(/^atom:\w+:/, '').slice(0, 3), shape.sort);
+    return { variables: [variable], value: scalar(shape.sort, variable) };
+  }
+  if (shape.kind === 'record') {
+    const parts = mapFields(shape.fields, (field, name) =>
+      genericValue(encoding, field, path && `${path}.${name}`),
+    );
+    const variables = [...parts.values()].flatMap((part) => part.variables);
+    return {
+      variables,
+      value: { kind: 'record', isTuple: shape.isTuple, fields: mapFields(parts, ({ value }) => value) },
+    };
+  }
+  return genericBox(encoding, [shape], path);
+}
+
+export const sharedBoxSort = 'shared:';
+
+export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: string): GenericValue {
+  const owner =
+    path === undefined ? encoding.owner('box', shapeKey(encoding, shapes)) : { name: path, isNew: false };
+  const sort: Sort = `${path === undefined ? sharedBoxSort : 'box:'}${owner.name}`;
+  const unbox = (index: Term): Value => {
+    const value = symbolic(encoding, shapes, `${owner.name}#content`, [scalar(sort, index)]);
+    return value.kind === 'set' || value.kind === 'function' ? { ...value, box: { sort, index } } : value;
+  };
+  if (owner.isNew && shapes.length === 1 && shapes[0]?.kind === 'set') {
+    const term = encoding.unchecked(() => comprehension(encoding, sort, unbox));
+    encoding.addAxiom({ owners: [owner.name], term: true, inFiniteModel: () => term });
+  }
+  const variable = newVariable('box', sort);
+  return { variables: [variable], value: unbox(variable) };
+}
+
+/** States that the boxes of a sort are all subsets of their superset. Only a finite model needs to know this. */
+function comprehension(encoding: Encoding, sort: Sort, unbox: (index: Term) => Value): Term {
+  const [i, j] = [newVariable('box', sort), newVariable('box', sort)];
+  const [a, b] = [unbox(i) as SetValue, unbox(j) as SetValue];
+  const { superset } = a;
+  if (superset === undefined) return true;
+  const canToggle = every(encoding, superset, (x) => {
+    const differsOnlyInX = every(encoding, superset, (y) =>
+      iff(equal(encoding, x, y), not(iff(member(encoding, y, a), member(encoding, y, b)))),
+    );
+    return exists([j], differsOnlyInX);
+  });
+  return forall([i], and(isSubset(encoding, a, superset), canToggle));
+}
+
+/** Whether a value can be represented by {@link symbolic} with these shapes. It may be false although it can. */
+export function conforms(encoding: Encoding, value: Value, shapes: readonly Shape[]): Term {
+  return testCases(encoding, value, (item) =>
+    anyOf(shapes.map((shape) => conformsToShape(encoding, item, shape))),
+  );
+}
+
+function conformsToShape(encoding: Encoding, value: Value, shape: Shape): Term {
+  if (shape.kind === 'scalar') {
+    if (isAtom(value) && isAtomSort(shape.sort) && value.sort !== shape.sort)
+      encoding.merge(value.sort, shape.sort);
+    if (value.kind !== 'scalar' || value.sort !== shape.sort) return false;
+    return shape.text === undefined || equal(encoding, value, string(shape.text));
+  }
+  if (shape.kind === 'record') {
+    if (value.kind !== 'record' || !haveSameFields(value, shape)) return false;
+    return allOf(
+      [...shape.fields].map(([name, field]) => conforms(encoding, value.fields.get(name) as Value, [field])),
+    );
+  }
+  if (shape.kind === 'set') {
+    if (value.kind !== 'set') return false;
+    const elementsConform = every(encoding, value, (element) => conforms(encoding, element, shape.elements));
+    return and(elementsConform, shape.superset === undefined || isSubset(encoding, value, shape.superset));
+  }
+  if (value.kind !== 'function' && value.kind !== 'record') return false;
+  const f = asFunction(encoding, value);
+  return andThen(encoding, domainConforms(encoding, f, shape), () =>
+    every(encoding, f.domain, (key) => conforms(encoding, f.at(key), shape.range)),
+  );
+}
+
+function domainConforms(
+  encoding: Encoding,
+  f: FunctionValue,
+  shape: Extract<Shape, { range: unknown }>,
+): Term {
+  if (shape.kind === 'sequence')
+    return f.length === undefined ? f.domain.interval?.[0] === 1 : atMost(0, f.length);
+  if (shape.domain !== undefined) return equal(encoding, f.domain, shape.domain);
+  return every(encoding, f.domain, (key) => conforms(encoding, key, shape.keys));
+}

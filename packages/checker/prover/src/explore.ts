@@ -1,0 +1,64 @@
+import { compileModel, type Modules } from '@synod/compiler';
+import type { Config, TlaValue } from '@synod/tla';
+
+/** A reachable state, with the step by which a breadth-first search found it. */
+export interface Visit {
+  readonly values: readonly TlaValue[];
+  readonly action: string | undefined;
+  readonly parent: Visit | undefined;
+  /** False if the state has been visited before, by another step. */
+  readonly isNew: boolean;
+}
+
+/** The search checks facts that the solver suggested, so it has to be quick rather than complete. */
+const maxStates = 20_000;
+const maxTransitions = 200_000;
+
+/**
+ * Visits the initial states and the transitions of a model, breadth first, until `visit` returns true.
+ *
+ * @throws the errors of `compileModel`, and EvaluationError
+ */
+export function exploreModel(
+  modules: Modules,
+  root: string,
+  config: Config,
+  visit: (found: Visit) => boolean,
+): 'stopped' | 'complete' | 'incomplete' {
+  const { engine } = compileModel({ modules, root, config, labels: true });
+  const seen = new Map<string, { readonly words: Int32Array; readonly visit: Visit }>();
+  let transitions = 0;
+  const add = (parent: Visit | undefined, label: number): void => {
+    if (++transitions > maxTransitions || seen.size > maxStates) throw new Stop('incomplete');
+    const words = engine.successor.slice();
+    const known = seen.get(words.join());
+    const action = label < 0 ? undefined : engine.label(label).action;
+    const found = {
+      values: known?.visit.values ?? engine.decode(words, 0),
+      action,
+      parent,
+      isNew: known === undefined,
+    };
+    if (visit(found)) throw new Stop('stopped');
+    if (known === undefined && engine.constraints.every(({ holds }) => holds(words, 0)))
+      seen.set(words.join(), { words, visit: found });
+  };
+  try {
+    engine.init((label) => add(undefined, label));
+    for (const { words, visit: parent } of seen.values())
+      engine.next(words, 0, (label) => add(parent, label));
+    return 'complete';
+  } catch (error) {
+    if (error instanceof Stop) return error.outcome;
+    throw error;
+  }
+}
+
+class Stop extends Error {
+  readonly outcome: 'stopped' | 'incomplete';
+
+  constructor(outcome: 'stopped' | 'incomplete') {
+    super(outcome);
+    this.outcome = outcome;
+  }
+}

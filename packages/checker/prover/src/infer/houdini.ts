@@ -1,0 +1,127 @@
+import type { Formula } from '@synod/compiler';
+import { type State, scopeOf } from '../encode/evaluate.js';
+import type { System } from '../proof/claim.js';
+import { distinctConjuncts } from '../proof/conjuncts.js';
+import type { Background } from '../proof/constants.js';
+import { encodeSystem } from '../proof/transition-system.js';
+import { scriptOf } from '../smt/script.js';
+import type { Solver } from '../smt/solver.js';
+import { anyOf, implies, keyOf, newVariable, not, type Term } from '../smt/term.js';
+
+/** A formula that may be part of an inductive invariant, in the state before a step and at the end of each branch. */
+interface Candidate {
+  readonly before: Term;
+  readonly after: readonly Term[];
+}
+
+export interface HoudiniProblem {
+  readonly background: Background;
+  readonly known: readonly Term[];
+  readonly branches: readonly { readonly isInitial: boolean; readonly guards: readonly Term[] }[];
+  /** The goals come first. */
+  readonly candidates: readonly Candidate[];
+  readonly goalCount: number;
+}
+
+/** Well-definedness is ignored here, because the result is proved again from its text. */
+export function encodeHoudini(
+  background: Background,
+  system: System,
+  known: readonly Formula[],
+  goals: readonly Formula[],
+  candidates: readonly Formula[],
+): HoudiniProblem {
+  const { evaluator } = background;
+  const { now, init, next } = encodeSystem(background, system, distinctConjuncts([...known, ...goals], ''));
+  const truth = (formula: Formula, state: State): Term =>
+    evaluator.encoding.unchecked(() => evaluator.truth(formula, scopeOf(state)));
+  const ends = [...init.paths.map((path) => path.now), ...next.paths.map((path) => path.next)];
+  return {
+    background,
+    known: known.map((formula) => truth(formula, now)),
+    branches: [...init.paths, ...next.paths].map(({ guards }, index) => ({
+      guards,
+      isInitial: index < init.paths.length,
+    })),
+    candidates: [...goals, ...candidates].map((formula) => ({
+      before: truth(formula, now),
+      after: ends.map((state) => truth(formula, state)),
+    })),
+    goalCount: goals.length,
+  };
+}
+
+/** The indices of a small set of candidates that makes the goals inductive. Undefined if the candidates contain none. */
+export async function houdini(
+  problem: HoudiniProblem,
+  solver: Solver,
+): Promise<readonly number[] | undefined> {
+  const { goalCount, candidates } = problem;
+  let kept = await largestInductive(
+    problem,
+    candidates.map((_, index) => index),
+    solver,
+  );
+  if (kept === undefined) return undefined;
+  // Delta debugging: drop ever smaller chunks, starting with the longest clauses, until no single one can be dropped.
+  for (let chunk = Math.ceil(kept.length / 4); chunk >= 1; chunk = chunk === 1 ? 0 : Math.ceil(chunk / 4)) {
+    const order: readonly number[] = kept.slice(goalCount).reverse();
+    for (let start = 0; start < order.length; start += chunk) {
+      const dropped = order.slice(start, start + chunk);
+      const rest: readonly number[] = kept.filter((index) => !dropped.includes(index));
+      if (rest.length < kept.length) kept = (await largestInductive(problem, rest, solver)) ?? kept;
+    }
+  }
+  return kept.slice(goalCount).map((index) => index - goalCount);
+}
+
+/** Removes the candidates that some step violates, until none does. Undefined if that removes a goal. */
+async function largestInductive(
+  problem: HoudiniProblem,
+  start: readonly number[],
+  solver: Solver,
+): Promise<readonly number[] | undefined> {
+  let alive = start;
+  for (let branch = 0, stable = 0; stable < problem.branches.length; ) {
+    const violated = await violatedBy(problem, branch, alive, solver);
+    if (violated === undefined || violated.some((index) => index < problem.goalCount)) return undefined;
+    alive = alive.filter((index) => !violated.includes(index));
+    stable = violated.length === 0 ? stable + 1 : 0;
+    if (violated.length === 0) branch = (branch + 1) % problem.branches.length;
+  }
+  return alive;
+}
+
+/** Some candidates that one step of a branch violates: none if it preserves them all, and undefined if that is unknown. */
+async function violatedBy(
+  { background, known, branches, candidates }: HoudiniProblem,
+  branch: number,
+  alive: readonly number[],
+  solver: Solver,
+): Promise<readonly number[] | undefined> {
+  const { isInitial, guards } = branches[branch] as HoudiniProblem['branches'][number];
+  const live = alive.map((index) => ({
+    index,
+    ...(candidates[index] as Candidate),
+    isViolated: newVariable('violated', 'Bool'),
+  }));
+  const changed = live.filter(
+    ({ before, after }) => isInitial || keyOf(before) !== keyOf(after[branch] as Term),
+  );
+  if (changed.length === 0) return [];
+  const terms = [
+    ...background.assumptions.map(({ term }) => term),
+    ...(isInitial ? [] : [...known, ...live.map(({ before }) => before)]),
+    ...guards,
+    ...changed.map(({ isViolated, after }) => implies(isViolated, not(after[branch] as Term))),
+    anyOf(changed.map(({ isViolated }) => isViolated)),
+  ];
+  const script = scriptOf([...background.evaluator.encoding.axiomsFor(terms), ...terms]);
+  const values = changed.map(({ isViolated }) => script.print(isViolated));
+  const answer = await solver.check({ text: script.text(), effort: 10, values });
+  if (answer.status === 'unsat') return [];
+  const violated = changed
+    .filter((_, position) => answer.values[position] === 'true')
+    .map(({ index }) => index);
+  return violated.length > 0 ? violated : undefined;
+}

@@ -1,0 +1,88 @@
+import { inspect } from 'node:util';
+import { unknownName } from '@synod/options';
+import { InputError } from '@synod/tla';
+import type { TheoremResult } from './result.js';
+
+/** The options of `prove`. Unknown options are rejected. */
+export interface ProveOptions {
+  /** Proves these invariants of the specification, in this order, instead of the module's theorems. */
+  readonly invariants?: readonly string[] | undefined;
+  /** The specification that `invariants` refers to. Default: `Spec`, or else the first definition whose name ends in `Spec`. */
+  readonly specification?: string | undefined;
+  /** Proves only these theorems. The others are then not available as lemmas. */
+  readonly theorems?: readonly string[] | undefined;
+  /** Tries to strengthen an invariant that is not inductive. This explores the model of the cfg file. */
+  readonly infer?: boolean | undefined;
+  /** The cfg file for `infer`. Default: `NAME.cfg` next to `NAME.tla`. */
+  readonly cfg?: string | URL | undefined;
+  /** Directories or jar files to search for modules that are not next to the specification. */
+  readonly libraries?: readonly (string | URL)[] | undefined;
+  /** How many times all strategies are tried on an obligation, from 1 to 5. Each round has four times the resources. Default: 2. */
+  readonly rounds?: number | undefined;
+  /** Writes the strategies that succeeded to `NAME.proof.json` next to `NAME.tla`. Later runs try them first. */
+  readonly record?: boolean | undefined;
+  /** Stops the solver after this time. The remaining theorems are `unknown`. Default: no limit. */
+  readonly timeoutMs?: number | undefined;
+  /** Stops the solver in the same way. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called before each attempt to prove a goal. */
+  readonly onProgress?: ((progress: ProofProgress) => void) | undefined;
+  /** Called as soon as a theorem has a result. */
+  readonly onResult?: ((result: TheoremResult) => void) | undefined;
+}
+
+export interface ProofProgress {
+  readonly theorem: string;
+  /** The number of proved goals, and of all goals, in the current part of its proof. */
+  readonly done: number;
+  readonly total: number;
+}
+
+type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
+
+const isPath = (value: unknown): boolean => typeof value === 'string' || value instanceof URL;
+const isName = (value: unknown): boolean => typeof value === 'string' && /^\w+(?:!\w+)*$/.test(value);
+const boolean: Rule = ['true or false', (value) => typeof value === 'boolean'];
+const callback: Rule = ['a function', (value) => typeof value === 'function'];
+
+const rules: Readonly<Record<keyof ProveOptions, Rule>> = {
+  invariants: [
+    'a non-empty array of definition names',
+    (value) => Array.isArray(value) && value.length > 0 && value.every(isName),
+  ],
+  specification: ['the name of a definition', isName],
+  theorems: [
+    'a non-empty array of theorem names',
+    (value) => Array.isArray(value) && value.length > 0 && value.every((name) => typeof name === 'string'),
+  ],
+  infer: boolean,
+  cfg: ['a path or a file URL', isPath],
+  libraries: ['an array of paths or file URLs', (value) => Array.isArray(value) && value.every(isPath)],
+  rounds: ['an integer from 1 to 5', (value) => [1, 2, 3, 4, 5].includes(value as number)],
+  record: boolean,
+  timeoutMs: [
+    'a positive number below 2^31',
+    (value) => typeof value === 'number' && value > 0 && value < 2 ** 31,
+  ],
+  signal: ['an AbortSignal', (value) => value instanceof AbortSignal],
+  onProgress: callback,
+  onResult: callback,
+};
+
+/** @throws InputError `unknown-option` for an unknown option, `options` for an invalid value or combination */
+export function validateOptions(options: ProveOptions): void {
+  const unknown = unknownName(options, rules, 'prove');
+  if (unknown !== undefined) throw new InputError('unknown-option', unknown);
+  for (const [name, [expected, accepts]] of Object.entries(rules)) {
+    const value = options[name as keyof ProveOptions];
+    if (value !== undefined && !accepts(value))
+      throw new InputError('options', `${name} must be ${expected}, not ${inspect(value)}`);
+  }
+  if (options.invariants !== undefined && options.theorems !== undefined)
+    throw new InputError('options', 'select either invariants or theorems, not both');
+  if (options.specification !== undefined && options.invariants === undefined)
+    throw new InputError(
+      'options',
+      'a specification can be selected only for invariants; a theorem names its own',
+    );
+}

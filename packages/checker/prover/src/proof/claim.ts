@@ -1,0 +1,128 @@
+import type { Formula } from '@synod/compiler';
+import { contains, type Theory } from '@synod/compiler/internal';
+import { UnsupportedError } from '../encode/encoding.js';
+import { isBuiltin, unfold } from './conjuncts.js';
+
+/** The safety part of a specification, `Init /\ [][Next]_vars`. */
+export interface System {
+  /** The definition that a cfg file would name as SPECIFICATION, if there is one. */
+  readonly name: string | undefined;
+  /** Constant formulas that are assumed in addition to the ASSUMEs. */
+  readonly premises: readonly Formula[];
+  readonly init: readonly Formula[];
+  readonly next: Formula;
+  /** Identifies the conjuncts. What is proved for a system holds for every system that has at least the same ones. */
+  readonly conjuncts: ReadonlySet<Formula>;
+}
+
+/** The parts of a safety property. */
+export interface Safety {
+  readonly initial: readonly Formula[];
+  readonly always: readonly Formula[];
+  /** Each is of the form `[A]_v`. */
+  readonly steps: readonly Formula[];
+}
+
+/** What a theorem states. */
+export type Claim =
+  /** A constant, state or action formula. */
+  | { readonly kind: 'formula'; readonly formula: Formula }
+  | {
+      readonly kind: 'safety';
+      readonly system: System;
+      readonly safety: Safety;
+      readonly hasLiveness: boolean /** The instances whose actions or specifications the conclusion uses. */;
+      readonly refined: readonly number[];
+    }
+  | { readonly kind: 'liveness' };
+
+const isLiveness = (formula: Formula): boolean =>
+  contains(formula, ({ op }) => op === 'eventually' || op === 'fair');
+
+function unsupported(what: string, { span }: Formula): never {
+  throw new UnsupportedError(`${what} is not supported by the prover`, span);
+}
+
+/** @throws UnsupportedError for a temporal formula that is neither `Spec => Property` nor a liveness property */
+export function classify(theory: Theory, theorem: Formula): Claim {
+  if (!theory.facts.isTemporal(theorem)) return { kind: 'formula', formula: theorem };
+  const premises: Formula[] = [];
+  let [written, isQuantified] = [theorem, false];
+  for (;;) {
+    const formula = unfold(written);
+    if (isBuiltin(formula, '=>')) {
+      premises.push(formula.arguments[0]);
+      written = formula.arguments[1];
+    } else if (formula.op === 'forall' && !premises.some((premise) => theory.facts.isTemporal(premise))) {
+      [written, isQuantified] = [formula.body, true];
+    } else break;
+  }
+  const { initial, always, steps, temporal } = theory.split(written);
+  const nested = temporal.find((part) => !isLiveness(part));
+  if (nested !== undefined) unsupported('a temporal formula that is not of the form []P or [][A]_v', nested);
+  if (initial.length + always.length + steps.length === 0) return { kind: 'liveness' };
+  if (isQuantified) unsupported('a quantifier around a specification', theorem);
+  const actions = steps.map(
+    ({ action, unchanged, span }): Formula => ({ op: 'or', items: [action, unchanged], span }),
+  );
+  const safety = { initial, always, steps: actions };
+  return {
+    kind: 'safety',
+    system: systemOf(theory, premises, theorem),
+    safety,
+    hasLiveness: temporal.length > 0,
+    refined: refinedInstances(theory, written),
+  };
+}
+
+function refinedInstances({ facts }: Theory, conclusion: Formula): readonly number[] {
+  const instances = new Set<number>();
+  contains(conclusion, (part) => {
+    if (part.op === 'call' && (facts.isTemporal(part) || facts.reads(part).next.size > 0))
+      for (const instance of part.enters ?? []) instances.add(instance);
+    return false;
+  });
+  return [...instances];
+}
+
+function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula): System {
+  const { facts, variables } = theory;
+  const { initial, always, steps } = theory.split({ op: 'and', items: premises, span: theorem.span });
+  const [step, second] = steps;
+  if (step === undefined || second !== undefined || always.length > 0 || step.unchanged.op !== 'unchanged')
+    unsupported('a premise that is not of the form Init /\\ [][Next]_vars', premises.at(-1) ?? theorem);
+  const subscript = theory.components(step.unchanged.of);
+  const missing = variables.find(
+    (_, index) => !subscript.some((part) => part.op === 'variable' && part.index === index),
+  );
+  if (missing !== undefined) {
+    const message = `the subscript of [Next]_vars omits the variable ${missing}, so a stuttering step may change it`;
+    throw new UnsupportedError(message, step.unchanged.span);
+  }
+  const isConstant = (formula: Formula): boolean =>
+    [...facts.reads(formula).now].every((index) => index >= variables.length);
+  const leaves = (formula: Formula): readonly Formula[] => {
+    const body = unfold(formula);
+    return body.op === 'and'
+      ? body.items.flatMap(leaves)
+      : isLiveness(body) && !hasSafety(theory, body)
+        ? []
+        : [body];
+  };
+  const [named, ...others] = premises.filter((premise) => !isConstant(premise));
+  return {
+    name:
+      named?.op === 'call' && named.arguments.length === 0 && others.length === 0
+        ? named.definition.name
+        : undefined,
+    premises: initial.filter(isConstant),
+    init: initial.filter((formula) => !isConstant(formula)),
+    next: step.action,
+    conjuncts: new Set(premises.flatMap(leaves)),
+  };
+}
+
+function hasSafety(theory: Theory, formula: Formula): boolean {
+  const { initial, always, steps } = theory.split(formula);
+  return initial.length + always.length + steps.length > 0;
+}

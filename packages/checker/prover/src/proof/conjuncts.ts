@@ -1,0 +1,61 @@
+import type { Formula } from '@synod/compiler';
+import { builtin, contains } from '@synod/compiler/internal';
+
+export interface Conjunct {
+  /** The nearest enclosing definition, and the position within it: `Inv.2`. */
+  readonly name: string;
+  readonly formula: Formula;
+  /** The conjunct as it is written, without the quantifiers and premises around it. */
+  readonly span: Formula['span'];
+}
+
+/** Whether a formula names a definition that has no parameters and can be expanded. */
+function isName(formula: Formula): formula is Formula<'call'> & { arguments: [] } {
+  if (formula.op !== 'call' || formula.arguments.length > 0) return false;
+  return !contains(
+    formula.definition.body,
+    (part) => part.op === 'call' && part.definition === formula.definition,
+  );
+}
+
+/** Expands a definition without parameters. */
+export function unfold(formula: Formula): Formula {
+  return isName(formula) ? unfold(formula.definition.body) : formula;
+}
+
+export function isBuiltin(
+  formula: Formula,
+  name: string,
+): formula is Formula<'builtin'> & { arguments: [Formula, Formula] } {
+  return formula.op === 'builtin' && formula.name === name;
+}
+
+/** A definition is split only once, so that its conjuncts can be compared by identity. */
+const conjunctsOfDefinition = new WeakMap<object, readonly Conjunct[]>();
+
+/** Splits a formula into conjuncts, through definitions, LET, `\A` and the right-hand side of `=>`. */
+export function splitConjuncts(formula: Formula, name: string): readonly Conjunct[] {
+  const within = (inner: Formula, wrap: (part: Formula) => Formula): readonly Conjunct[] =>
+    splitConjuncts(inner, name).map((conjunct) => ({ ...conjunct, formula: wrap(conjunct.formula) }));
+  if (isName(formula)) {
+    const { definition } = formula;
+    const found = conjunctsOfDefinition.get(definition) ?? splitConjuncts(definition.body, definition.name);
+    conjunctsOfDefinition.set(definition, found);
+    return found;
+  }
+  if (formula.op === 'and')
+    return formula.items.flatMap((item, index) => splitConjuncts(item, `${name}.${index + 1}`));
+  if (formula.op === 'forall' || formula.op === 'let')
+    return within(formula.body, (body) => ({ ...formula, body }));
+  if (!isBuiltin(formula, '=>')) return [{ name, formula, span: formula.span }];
+  const [premise, conclusion] = formula.arguments;
+  return within(conclusion, (part) => builtin('=>', [premise, part], formula.span));
+}
+
+/** The conjuncts of several formulas, without those that occur twice. */
+export function distinctConjuncts(formulas: readonly Formula[], name: string): readonly Conjunct[] {
+  const all = formulas.flatMap((formula) => splitConjuncts(formula, name));
+  return all.filter(({ formula }, index) => all.findIndex((other) => other.formula === formula) === index);
+}
+
+export const primed = (formula: Formula): Formula => ({ op: 'prime', of: formula, span: formula.span });

@@ -1,0 +1,137 @@
+import type { Formula } from '@synod/compiler';
+import type { Theory } from '@synod/compiler/internal';
+import { EvaluationError, key, nameOf, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import type { Condition } from '../encode/encoding.js';
+import type { State } from '../encode/evaluate.js';
+import {
+  holdsForAllIntegers,
+  interpret,
+  type Model,
+  shrinkModel,
+  TooLargeError,
+} from '../smt/finite-model.js';
+import type { Solver } from '../smt/solver.js';
+import { not } from '../smt/term.js';
+import type { Background } from './constants.js';
+import type { Obligation } from './obligation.js';
+import { NotRepresentableError, reify } from './reify.js';
+import { findSmallModel, type ModelSize } from './small-models.js';
+
+/** Values for which an obligation fails, according to the explicit evaluator. */
+export interface Refutation {
+  readonly obligation: Obligation;
+  readonly constants: readonly TlaValue[];
+  /** Empty if the obligation is about the constants alone. */
+  readonly now: readonly TlaValue[];
+  readonly next: readonly TlaValue[] | undefined;
+  /** The evaluation error, if the formula has no value. */
+  readonly error: EvaluationError | undefined;
+}
+
+type Values = Pick<Refutation, 'constants' | 'now' | 'next'>;
+type IntegerRange = Parameters<Theory['evaluate']>[3];
+
+/** Searches finite instances for a counterexample. One that the explicit evaluator does not confirm is discarded. */
+export async function findRefutation(
+  background: Background,
+  obligation: Obligation,
+  sizes: readonly ModelSize[],
+  solver: Solver,
+): Promise<Refutation | undefined> {
+  if (obligation.kind === 'shape') return undefined;
+  const { scenario, extra = [], goal } = obligation;
+  const terms = [
+    ...scenario.assumptions,
+    ...scenario.hypotheses,
+    ...extra,
+    ...scenario.path.guards,
+    not(goal),
+  ];
+  const { theory } = background.evaluator;
+  for (const size of sizes) {
+    const found = await findSmallModel(background, terms, size, solver);
+    if (found === undefined) continue;
+    const { model } = found;
+    try {
+      shrinkModel(model, found.terms);
+      const values = valuesIn(background, obligation, model);
+      const failed = obligation.conditions?.filter(({ term }) => interpret(term, model) === false) ?? [];
+      const integers = model.domains('Int') as readonly number[];
+      const exact = confirm(theory, obligation, values, failed, undefined);
+      // The evaluator cannot enumerate Nat. It then checks a range, and the solver checks that the rest changes nothing.
+      const bounded =
+        exact === 'cannot evaluate' &&
+        confirm(theory, obligation, values, failed, [integers[0] ?? 0, Math.min(integers.at(-1) ?? 0, 20)]);
+      if (typeof exact === 'object') return exact;
+      if (typeof bounded === 'object' && (await holdsForAllIntegers(model, terms, solver))) return bounded;
+    } catch (error) {
+      if (!(error instanceof NotRepresentableError || error instanceof TooLargeError)) throw error;
+    }
+  }
+  return undefined;
+}
+
+function valuesIn(
+  { constants, evaluator: { encoding, theory } }: Background,
+  { scenario }: Obligation,
+  model: Model,
+): Values {
+  return encoding.unchecked(() => {
+    // A model value that is a constant's value, and is in no constant set, is named after that constant.
+    const plain = constants.map((value) => reify(value, model));
+    const names = new Map<string, string>();
+    plain.forEach((value, index) => {
+      const isElement = plain.some(
+        (other) => other instanceof TlaSet && [...other].some((element) => key(element) === key(value)),
+      );
+      if (typeof value === 'symbol' && !isElement)
+        names.set(nameOf(value), theory.constants[index]?.name ?? nameOf(value));
+    });
+    const state = (values: State): TlaValue[] =>
+      values.map((value) => reify(value ?? { kind: 'undefined' }, model, names));
+    return {
+      constants: state(constants),
+      now: scenario.kind === 'constants' ? [] : state(scenario.path.now),
+      next: scenario.kind === 'step' && scenario.path.next.length > 0 ? state(scenario.path.next) : undefined,
+    };
+  });
+}
+
+function confirm(
+  theory: Theory,
+  obligation: Obligation,
+  values: Values,
+  failed: readonly Condition[],
+  range: IntegerRange,
+): Refutation | 'spurious' | 'cannot evaluate' {
+  const { constants, now, next = now } = values;
+  const state = (variables: readonly TlaValue[]): TlaValue[] => [
+    ...theory.variables.map((_, index) => variables[index] ?? false),
+    ...constants,
+  ];
+  const evaluate = (formula: Formula): TlaValue => theory.evaluate(formula, state(now), state(next), range);
+  let isSubject = false;
+  try {
+    for (const premise of obligation.scenario.premises) {
+      isSubject = premise === obligation.subject.formula;
+      if (evaluate(premise) !== true) return 'spurious';
+    }
+    isSubject = true;
+    const value = evaluate(obligation.subject.formula);
+    return obligation.kind === 'holds' && value === false
+      ? { obligation, ...values, error: undefined }
+      : 'spurious';
+  } catch (error) {
+    if (!(error instanceof SynodError)) throw error;
+    const isPredicted =
+      isSubject && error instanceof EvaluationError && failed.some((condition) => isAt(error, condition));
+    return isPredicted ? { obligation, ...values, error } : 'cannot evaluate';
+  }
+}
+
+/** Whether the evaluator failed in the expression for which the model violates a condition. */
+function isAt({ place: { file, line = 0, column = 0 } }: EvaluationError, { span }: Condition): boolean {
+  if (span === undefined || span.file !== file) return false;
+  const isAfterStart = line > span.line || (line === span.line && column >= span.column);
+  return isAfterStart && (line < span.endLine || (line === span.endLine && column < span.endColumn));
+}

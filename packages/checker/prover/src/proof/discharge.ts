@@ -1,0 +1,187 @@
+import type { Solver } from '../smt/solver.js';
+import { allOf, keyOf, not, type Term } from '../smt/term.js';
+import { alternates } from '../smt/witnesses.js';
+import { findRefutation, type Refutation } from './counterexample.js';
+import type { Lemma, Obligation, Problem } from './obligation.js';
+import { largerSizes, type ModelSize, smallSizes } from './small-models.js';
+import { queryText, quickStrategy, type Strategy, splitGoal, strategiesFor } from './strategies.js';
+
+export type Outcome =
+  | { readonly kind: 'proved' }
+  | { readonly kind: 'refuted'; readonly refutation: Refutation }
+  | { readonly kind: 'open'; readonly obligation: Obligation };
+
+/** The strategy and the round that proved a goal, by the goal's name. Hints only change the order of attempts. */
+export type Hints = Map<string, string>;
+
+export interface DischargeOptions {
+  readonly solver: Solver;
+  /** Names the proof in hints. */
+  readonly name: string;
+  /** The number of rounds through the strategies. Each has a new seed and a higher resource limit. */
+  readonly rounds: number;
+  readonly hints: ReadonlyMap<string, string>;
+  /** Receives the hints for this proof, if it succeeds. */
+  readonly recorded: Hints;
+  readonly onProgress: (done: number, total: number) => void;
+}
+
+/** One part of an obligation's goal. */
+interface Goal {
+  readonly name: string;
+  readonly obligation: Obligation;
+  readonly term: Term;
+  /** The queries that were satisfiable, and need not be repeated with a higher limit. */
+  readonly hopeless: Set<string>;
+}
+
+const effortOf = (round: number): number => 1.5 * 4 ** round;
+
+/**
+ * Proves all obligations, or stops at the first that is refuted or stays open. Cheap attempts on every obligation come
+ * first, so that a counterexample is found before time is spent on hard proofs.
+ */
+export async function discharge(problem: Problem, options: DischargeOptions): Promise<Outcome> {
+  const prover = new GoalProver(problem, options);
+  const goals = goalsOf(options.name, await prover.withoutEasy(problem.obligations));
+  const total = goals.length;
+  let done = 0;
+  const remaining = async (
+    list: readonly Goal[],
+    prove: (goal: Goal) => Promise<boolean>,
+  ): Promise<readonly Goal[]> => {
+    const open: Goal[] = [];
+    for (const goal of list) {
+      options.onProgress(done, total);
+      if (await prove(goal)) done += 1;
+      else open.push(goal);
+    }
+    return open;
+  };
+  const refute = async (list: readonly Goal[], sizes: readonly ModelSize[]): Promise<Outcome | undefined> => {
+    for (const { obligation, term } of list) {
+      const refutation = await findRefutation(
+        problem.background,
+        { ...obligation, goal: term },
+        sizes,
+        options.solver,
+      );
+      if (refutation !== undefined) return { kind: 'refuted', refutation };
+    }
+    return undefined;
+  };
+  let refuted: Outcome | undefined;
+  const hard = await remaining(goals, async (goal) => {
+    if (refuted !== undefined) return false;
+    if ((await prover.followHint(goal)) || (await prover.attempt(goal, quickStrategy, 0))) return true;
+    refuted = await refute([goal], smallSizes);
+    return false;
+  });
+  if (refuted !== undefined) return refuted;
+  for (const goal of hard) {
+    let isProved = false;
+    for (let round = 0; round < options.rounds && !isProved; round++) {
+      isProved = (await remaining([goal], (item) => prover.attemptAll(item, round))).length === 0;
+      refuted = isProved || round > 0 ? undefined : await refute([goal], largerSizes);
+      if (refuted !== undefined) return refuted;
+    }
+    if (!isProved) return { kind: 'open', obligation: goal.obligation };
+  }
+  for (const [name, hint] of prover.hints) options.recorded.set(name, hint);
+  return { kind: 'proved' };
+}
+
+function goalsOf(proof: string, obligations: readonly Obligation[]): readonly Goal[] {
+  const counts = new Map<string, number>();
+  return obligations.flatMap((obligation) =>
+    splitGoal(obligation.goal).map((term) => {
+      const { kind, scenario, subject } = obligation;
+      const name = `${proof}: ${scenario.path.label}: ${subject.name}${kind === 'holds' ? '' : ` ${kind}`}`;
+      const count = (counts.get(name) ?? 0) + 1;
+      counts.set(name, count);
+      return { name: count === 1 ? name : `${name} (${count})`, obligation, term, hopeless: new Set() };
+    }),
+  );
+}
+
+class GoalProver {
+  readonly hints: Hints = new Map();
+  readonly #problem: Problem;
+  readonly #options: DischargeOptions;
+  readonly #usable = new Map<Obligation, boolean>();
+
+  constructor(problem: Problem, options: DischargeOptions) {
+    this.#problem = problem;
+    this.#options = options;
+  }
+
+  /** Proves the obligations without quantifier alternation in one query per scenario, and returns the others. */
+  async withoutEasy(obligations: readonly Obligation[]): Promise<readonly Obligation[]> {
+    const proved = new Set<Obligation>();
+    for (const scenario of new Set(obligations.map((obligation) => obligation.scenario))) {
+      const easy = obligations.filter(
+        (item) => item.scenario === scenario && !alternates(not(strongerGoal(item))),
+      );
+      const [first] = easy;
+      if (first === undefined || (easy.length === 1 && first.kind !== 'defined')) continue;
+      const goal = allOf(easy.map(strongerGoal));
+      if (await this.#isProved({ kind: 'holds', scenario, subject: first.subject, goal }, goal))
+        for (const item of easy) proved.add(item);
+    }
+    const open: Obligation[] = [];
+    for (const obligation of obligations.filter((item) => !proved.has(item))) {
+      if (obligation.kind !== 'defined' || !(await this.#isProved(obligation, strongerGoal(obligation))))
+        open.push(obligation);
+    }
+    return open;
+  }
+
+  async #isProved(
+    obligation: Obligation,
+    goal: Term,
+    strategy: Strategy = { name: 'easy', keeps: 'none' },
+  ): Promise<boolean> {
+    const text = queryText(this.#problem.background.evaluator.encoding, obligation, goal, strategy);
+    return (await this.#options.solver.check({ text, effort: effortOf(0) })).status === 'unsat';
+  }
+
+  async followHint(goal: Goal): Promise<boolean> {
+    const [, name, round] = /^(.+), round (\d)$/.exec(this.#options.hints.get(goal.name) ?? '') ?? [];
+    const strategy = strategiesFor(goal.obligation).find((candidate) => candidate.name === name);
+    return strategy !== undefined && this.attempt(goal, strategy, Number(round) - 1);
+  }
+
+  async attemptAll(goal: Goal, round: number): Promise<boolean> {
+    for (const strategy of strategiesFor(goal.obligation))
+      if (await this.attempt(goal, strategy, round)) return true;
+    return false;
+  }
+
+  async attempt(goal: Goal, strategy: Strategy, round: number): Promise<boolean> {
+    if (strategy.lemma !== undefined && !(await this.#isUsable(strategy.lemma))) return false;
+    const text = queryText(this.#problem.background.evaluator.encoding, goal.obligation, goal.term, strategy);
+    if (goal.hopeless.has(text)) return false;
+    const { status } = await this.#options.solver.check({ text, effort: effortOf(round), seed: round });
+    if (status === 'sat') goal.hopeless.add(text);
+    if (status === 'unsat' && (strategy !== quickStrategy || round > 0))
+      this.hints.set(goal.name, `${strategy.name}, round ${round + 1}`);
+    return status === 'unsat';
+  }
+
+  async #isUsable({ condition }: Lemma): Promise<boolean> {
+    if (condition === undefined) return true;
+    const isUsable =
+      this.#usable.get(condition) ??
+      ((await this.#isProved(condition, strongerGoal(condition))) ||
+        (await this.#isProved(condition, condition.goal, quickStrategy)));
+    this.#usable.set(condition, isUsable);
+    return isUsable;
+  }
+}
+
+/** A goal that implies the obligation's, and is smaller. */
+function strongerGoal({ goal, conditions }: Obligation): Term {
+  return conditions
+    ? allOf([...new Map(conditions.map(({ stronger }) => [keyOf(stronger), stronger])).values()])
+    : goal;
+}

@@ -1,0 +1,117 @@
+import type { Formula } from '@synod/compiler';
+import type { Condition } from '../encode/encoding.js';
+import type { Scope } from '../encode/evaluate.js';
+import { allOf, conjuncts, keyOf, type Term } from '../smt/term.js';
+import type { Conjunct } from './conjuncts.js';
+import type { Background, Fact } from './constants.js';
+import type { Path } from './paths.js';
+
+/** A symbolic state or step, with everything that is known about it. */
+export interface Scenario {
+  /** `state` is any state that satisfies the hypotheses, and `step` is a step from such a state. */
+  readonly kind: 'constants' | 'initial' | 'state' | 'step';
+  readonly path: Path;
+  readonly assumptions: readonly Term[];
+  readonly hypotheses: readonly Term[];
+  /** The formulas that the hypotheses and guards were translated from. A counterexample must satisfy them. */
+  readonly premises: readonly Formula[];
+}
+
+/** A first-order formula to prove. */
+export interface Obligation {
+  /** `defined` states well-definedness, and `shape` that a variable without a type invariant keeps its inferred type. */
+  readonly kind: 'holds' | 'defined' | 'shape';
+  readonly scenario: Scenario;
+  /** In a counterexample its formula is FALSE, or has no value. */
+  readonly subject: Conjunct;
+  readonly goal: Term;
+  readonly conditions?: readonly Condition[];
+  /** Further hypotheses. */
+  readonly extra?: readonly Term[];
+  /** For a step, the hypothesis that is to be preserved. */
+  readonly own?: Term | undefined;
+  /** Facts that only some strategies use: conjuncts that were already proved for the next state. */
+  readonly earlier?: readonly Term[];
+  /** Likewise, instances of earlier theorems. */
+  readonly lemmas?: readonly Lemma[];
+}
+
+/** An instance of a proved formula. It can be used if its well-definedness is proved, which `condition` states. */
+export interface Lemma {
+  readonly name: string;
+  readonly term: Term;
+  readonly condition: Obligation | undefined;
+}
+
+/** The obligations of one proof. */
+export interface Problem {
+  readonly background: Background;
+  readonly obligations: readonly Obligation[];
+  /** Holds if there is an initial state. Undefined if the proof has none. */
+  readonly hasInitialState?: Term;
+}
+
+export function translate(
+  { evaluator }: Background,
+  parts: readonly Conjunct[],
+  scope: Scope,
+): readonly Fact[] {
+  return parts.map((conjunct) => {
+    const [term, conditions] = evaluator.encoding.collect(() => evaluator.truth(conjunct.formula, scope));
+    return { ...conjunct, term, conditions };
+  });
+}
+
+export const keysOf = (terms: readonly Term[]): ReadonlySet<string> =>
+  new Set(terms.flatMap(conjuncts).map(keyOf));
+
+const knownKeys = new WeakMap<Scenario, ReadonlySet<string>>();
+
+/** The conjuncts of a term that are not literally among the facts of a scenario. */
+export function newConjuncts(scenario: Scenario, term: Term): readonly Term[] {
+  const known =
+    knownKeys.get(scenario) ??
+    keysOf([...scenario.assumptions, ...scenario.hypotheses, ...scenario.path.guards]);
+  knownKeys.set(scenario, known);
+  return conjuncts(term).filter((part) => part !== true && !known.has(keyOf(part)));
+}
+
+/** The obligation that a fact holds, unless it trivially does. */
+export function holds(scenario: Scenario, fact: Fact, more: Partial<Obligation> = {}): readonly Obligation[] {
+  const goal = allOf(newConjuncts(scenario, fact.term));
+  return goal === true ? [] : [{ kind: 'holds', scenario, subject: fact, goal, ...more }];
+}
+
+/** The obligation that a fact is well defined. @param known the keys of conditions that are known to hold */
+export function defined(
+  scenario: Scenario,
+  fact: Conjunct & Pick<Fact, 'conditions'>,
+  extra: readonly Term[] = [],
+  known: ReadonlySet<string> = new Set(),
+): readonly Obligation[] {
+  const byKey = new Map(fact.conditions.map((condition) => [keyOf(condition.term), condition]));
+  const conditions = [...byKey].flatMap(([key, condition]) => (known.has(key) ? [] : [condition]));
+  if (conditions.length === 0) return [];
+  return [
+    {
+      kind: 'defined',
+      scenario,
+      subject: fact,
+      goal: allOf(conditions.map(({ term }) => term)),
+      conditions,
+      extra,
+    },
+  ];
+}
+
+/** Each assumption must be well defined, given the ones before it. */
+export function assumptionObligations({ assumptions }: Background, path: Path): readonly Obligation[] {
+  return assumptions.flatMap((fact, index) => {
+    const earlier = assumptions.slice(0, index);
+    const premises = earlier.map(({ formula }) => formula);
+    return defined(
+      { kind: 'constants', path, assumptions: earlier.map(({ term }) => term), hypotheses: [], premises },
+      fact,
+    );
+  });
+}

@@ -1,0 +1,253 @@
+import type { Formula } from '@synod/compiler';
+import { type State, scopeOf } from '../encode/evaluate.js';
+import { conforms } from '../encode/symbolic.js';
+import type { Value } from '../encode/value.js';
+import { allOf, anyOf, keyOf, not } from '../smt/term.js';
+import { alternates } from '../smt/witnesses.js';
+import type { System } from './claim.js';
+import { type Conjunct, distinctConjuncts, primed } from './conjuncts.js';
+import type { Background, Fact } from './constants.js';
+import { type ProvedFormula, prepareLemmas } from './lemmas.js';
+import {
+  assumptionObligations,
+  defined,
+  holds,
+  newConjuncts,
+  type Obligation,
+  type Problem,
+  type Scenario,
+  translate,
+} from './obligation.js';
+import { type Path, startPath } from './paths.js';
+import { encodeSystem, type TransitionSystem } from './transition-system.js';
+
+/** What to prove about a system. */
+export interface SafetyGoals {
+  /** Invariants that have already been proved. */
+  readonly known: readonly Formula[];
+  readonly lemmas: readonly ProvedFormula[];
+  /** Invariants to prove by induction, together. */
+  readonly inductive?: readonly Formula[];
+  /** Invariants to derive from the others, without induction. */
+  readonly implied?: readonly Formula[];
+  readonly initial?: readonly Formula[];
+  readonly steps?: readonly Formula[];
+}
+
+interface Context {
+  readonly background: Background;
+  readonly system: System;
+  readonly goals: SafetyGoals;
+  readonly encoded: TransitionSystem;
+  /** The known conjuncts, followed by those that are proved by induction. */
+  readonly invariant: readonly Conjunct[];
+  readonly knownCount: number;
+  /** The invariant in the state before a step. */
+  readonly before: readonly Fact[];
+  /** Its well-definedness, which is part of the induction hypothesis. */
+  readonly knownConditions: ReadonlySet<string>;
+  readonly state: Scenario;
+  readonly lemmasIn: ReturnType<typeof prepareLemmas>;
+}
+
+export function safetyObligations(background: Background, system: System, goals: SafetyGoals): Problem {
+  const invariant = distinctConjuncts([...goals.known, ...(goals.inductive ?? [])], 'invariant');
+  const encoded = encodeSystem(background, system, invariant);
+  const { now, init, next } = encoded;
+  const before = translate(background, invariant, scopeOf(now));
+  const assumptions = background.assumptions.map(({ term }) => term);
+  const state: Scenario = {
+    kind: 'state',
+    path: startPath('Next', now, true),
+    assumptions,
+    hypotheses: [...shapeFacts(background, system, encoded, now), ...before]
+      .map(({ term }) => term)
+      .filter((term) => term !== true),
+    premises: [...background.formulas, ...invariant.map(({ formula }) => formula)],
+  };
+  const context: Context = {
+    ...{ background, system, goals, encoded, invariant, before, state },
+    knownCount: distinctConjuncts(goals.known, 'invariant').length,
+    knownConditions: new Set(before.flatMap(({ conditions }) => conditions.map(({ term }) => keyOf(term)))),
+    lemmasIn: prepareLemmas(background, goals.lemmas, state),
+  };
+  const constants: Scenario = {
+    kind: 'constants',
+    path: startPath('Init', [], true),
+    assumptions,
+    hypotheses: [],
+    premises: background.formulas,
+  };
+  const whole = (name: string, formula: Formula): Conjunct => ({ name, formula, span: formula.span });
+  const initFormula: Formula = {
+    op: 'and',
+    items: system.init,
+    span: system.init[0]?.span ?? system.next.span,
+  };
+  const usesSteps = goals.inductive !== undefined || goals.steps !== undefined || encoded.inferred.size > 0;
+  const obligations = [
+    ...assumptionObligations(background, constants.path),
+    ...defined(constants, { ...whole('Init', initFormula), conditions: init.conditions }),
+    ...init.paths.flatMap((path) => initialObligations(context, path)),
+    ...impliedObligations(context),
+    ...(usesSteps
+      ? defined(
+          state,
+          { ...whole('Next', system.next), conditions: next.conditions },
+          [],
+          context.knownConditions,
+        )
+      : []),
+    ...(usesSteps ? next.paths : []).flatMap((path) => stepObligations(context, path)),
+    ...stutteringObligations(context),
+  ];
+  return { background, obligations, hasInitialState: anyOf(init.paths.map(({ guards }) => allOf(guards))) };
+}
+
+function shapeFacts(
+  { evaluator }: Background,
+  { next }: System,
+  { inferred }: TransitionSystem,
+  state: State,
+): readonly Fact[] {
+  const { encoding, theory } = evaluator;
+  return [...inferred].map(([index, shapes]) => {
+    const [term, conditions] = encoding.collect(() => conforms(encoding, state[index] as Value, shapes));
+    const formula: Formula = { op: 'variable', index, span: next.span };
+    return {
+      name: `the inferred type of ${theory.variables[index]}`,
+      formula,
+      span: next.span,
+      term,
+      conditions,
+    };
+  });
+}
+
+function shapeObligations(
+  { background, system, encoded, knownConditions }: Context,
+  scenario: Scenario,
+  state: State,
+): readonly Obligation[] {
+  const isStep = scenario.kind === 'step';
+  const subject: Formula = isStep ? system.next : { op: 'and', items: system.init, span: system.next.span };
+  return shapeFacts(background, system, encoded, state).flatMap((fact) => [
+    ...defined(scenario, { ...fact, formula: subject }, [], isStep ? knownConditions : undefined),
+    ...holds(scenario, fact, { kind: 'shape' }),
+  ]);
+}
+
+function initialObligations(context: Context, path: Path): readonly Obligation[] {
+  const { background, system, goals, invariant, knownCount, state } = context;
+  const premises = [...background.formulas, ...system.init];
+  const scenario: Scenario = {
+    kind: 'initial',
+    path,
+    assumptions: state.assumptions,
+    hypotheses: [],
+    premises,
+  };
+  const parts = [...invariant.slice(knownCount), ...distinctConjuncts(goals.initial ?? [], 'Init')];
+  const facts = translate(background, parts, scopeOf(path.now));
+  return [
+    ...shapeObligations(context, scenario, path.now),
+    ...facts.flatMap((fact, index) => [
+      ...defined(
+        scenario,
+        fact,
+        facts.slice(0, index).map(({ term }) => term),
+      ),
+      ...holds(scenario, fact),
+    ]),
+  ];
+}
+
+function impliedObligations({
+  background,
+  goals,
+  state,
+  knownConditions,
+  lemmasIn,
+}: Context): readonly Obligation[] {
+  if (goals.implied === undefined) return [];
+  const facts = translate(background, distinctConjuncts(goals.implied, 'invariant'), scopeOf(state.path.now));
+  const lemmas = lemmasIn(state.path.now, state.hypotheses);
+  return facts.flatMap((fact, index) => [
+    ...defined(
+      state,
+      fact,
+      facts.slice(0, index).map(({ term }) => term),
+      knownConditions,
+    ),
+    ...holds(state, fact, { lemmas }),
+  ]);
+}
+
+function stepObligations(context: Context, path: Path): readonly Obligation[] {
+  const { background, system, goals, invariant, knownCount, before, knownConditions, state, lemmasIn } =
+    context;
+  const scenario: Scenario = { ...state, kind: 'step', path, premises: [...state.premises, system.next] };
+  const after = translate(background, invariant, scopeOf(path.next)).map((fact) => ({
+    ...fact,
+    formula: primed(fact.formula),
+  }));
+  const changed = after.map(({ term }) => newConjuncts(scenario, term));
+  const lemmasBefore = after.length > knownCount ? lemmasIn(path.now, state.hypotheses) : [];
+  const induction = after.flatMap((fact, index) => {
+    if (index < knownCount) return [];
+    // The conjuncts before this one are known or proved for the next state.
+    const earlier = changed.slice(0, index).flat();
+    const more = {
+      own: before[index]?.term,
+      earlier: earlier.filter((term) => alternates(not(term))),
+      lemmas: lemmasBefore,
+    };
+    return [...defined(scenario, fact, earlier, knownConditions), ...holds(scenario, fact, more)];
+  });
+  const steps = translate(background, stepGoals(goals), scopeOf(path.now, path.next));
+  const lemmas =
+    steps.length === 0
+      ? []
+      : lemmasIn(
+          path.next,
+          after.map(({ term }) => term),
+        );
+  const refinement = steps.flatMap((fact) => [
+    ...defined(scenario, fact, changed.flat(), knownConditions),
+    ...holds(scenario, fact, { lemmas, earlier: changed.flat() }),
+  ]);
+  return [...shapeObligations(context, scenario, path.next), ...induction, ...refinement];
+}
+
+function stepGoals({ steps = [] }: SafetyGoals): readonly Conjunct[] {
+  return steps.map((formula) => ({
+    name: formula.span.text.replaceAll(/\s+/g, ' ').slice(0, 60),
+    formula,
+    span: formula.span,
+  }));
+}
+
+/** A stuttering step of the system must be allowed too. */
+function stutteringObligations({
+  background,
+  goals,
+  state,
+  knownConditions,
+}: Context): readonly Obligation[] {
+  const { now } = state.path;
+  const scenario: Scenario = {
+    ...state,
+    kind: 'step',
+    path: { ...state.path, label: 'stuttering', next: now },
+  };
+  // With the subscript first, the action is usually not evaluated at all.
+  const reversed = stepGoals(goals).map((goal) =>
+    goal.formula.op === 'or'
+      ? { ...goal, formula: { ...goal.formula, items: goal.formula.items.toReversed() } }
+      : goal,
+  );
+  return translate(background, reversed, scopeOf(now, now)).flatMap((fact) => [
+    ...defined(scenario, fact, [], knownConditions),
+    ...holds(scenario, fact),
+  ]);
+}

@@ -1,0 +1,117 @@
+import { mixedEquality } from '../encode/core.js';
+import { ownerOf } from '../encode/encoding.js';
+import { sharedBoxSort } from '../encode/symbolic.js';
+import { isAtomSort } from '../encode/value.js';
+import { type Domains, findModel, type Model } from '../smt/finite-model.js';
+import type { Solver } from '../smt/solver.js';
+import {
+  apply,
+  forall,
+  is,
+  literal,
+  newVariable,
+  not,
+  type SmtSymbol,
+  type Sort,
+  type Term,
+  walk,
+} from '../smt/term.js';
+import type { Background } from './constants.js';
+
+/** The number of elements of each constant set, and the largest integer unless the formulas mention larger ones. */
+export interface ModelSize {
+  readonly elements: number;
+  readonly maxInteger: number;
+}
+
+export const smallSizes: readonly ModelSize[] = [
+  { elements: 1, maxInteger: 1 },
+  { elements: 2, maxInteger: 1 },
+  { elements: 2, maxInteger: 2 },
+];
+
+export const largerSizes: readonly ModelSize[] = [
+  { elements: 3, maxInteger: 3 },
+  { elements: 2, maxInteger: 6 },
+  { elements: 4, maxInteger: 4 },
+];
+
+/** Numerals up to this one extend the range of integers. Larger ones are only sampled, with their neighbours. */
+const maxContiguous = 8;
+
+export function domainsFor(
+  { constants }: Background,
+  terms: readonly Term[],
+  { elements, maxInteger }: ModelSize,
+): Domains {
+  const strings = new Map<string, Term>();
+  const integers = new Set<number>();
+  const upTo = (max: number): void => {
+    for (let value = -1; value <= max; value++) integers.add(value);
+  };
+  upTo(maxInteger);
+  walk(terms, (term) => {
+    if (is('literal', term)) strings.set(term.text, term);
+    if (typeof term !== 'number' || (term >= -1 && term <= 1)) return;
+    if (term <= maxContiguous) upTo(term);
+    for (const value of [term - 1, term, term + 1]) integers.add(value);
+  });
+  strings.set('other', literal('String', 'other'));
+  const known = new Map<Sort, readonly Term[]>([
+    ['Bool', [false, true]],
+    ['Int', [...integers].sort((a, b) => a - b)],
+    ['String', [...strings.values()]],
+  ]);
+  const prefixes = new Set<string>();
+  return (sort) => {
+    const found = known.get(sort);
+    if (found !== undefined) return found;
+    // Constants such as None need elements of their own.
+    const named = constants.filter((value) => value.kind === 'scalar' && value.sort === sort).length;
+    const count = sort.startsWith(sharedBoxSort)
+      ? 2 ** elements
+      : sort.startsWith('atom:is:')
+        ? Math.max(1, named)
+        : elements + named;
+    const name = isAtomSort(sort) ? (sort.split(':').at(-1) as string).toLowerCase() : sort;
+    let prefix = name.slice(0, isAtomSort(sort) ? 1 : undefined);
+    while (prefixes.has(prefix) || /\d$/.test(prefix)) prefix += name[prefix.length] ?? '_';
+    prefixes.add(prefix);
+    known.set(
+      sort,
+      Array.from({ length: count }, (_, index) => literal(sort, `${prefix}${index + 1}`)),
+    );
+    return known.get(sort) as readonly Term[];
+  };
+}
+
+/** The terms with the axioms that they need, for a model in which atoms are model values and sets are finite. */
+export function withFiniteAxioms(
+  { evaluator }: Background,
+  terms: readonly Term[],
+  domains: Domains,
+): readonly Term[] {
+  const all = [...evaluator.encoding.axiomsFor(terms, domains), ...terms];
+  const symbols = new Set<SmtSymbol>();
+  walk(all, (term) => is('apply', term) && symbols.add(term.symbol));
+  const fixed = [...symbols].flatMap((symbol) => {
+    const isFiniteness = symbol.name.endsWith('#finite') || ownerOf(symbol) === 'finite$';
+    if (!isFiniteness && ownerOf(symbol) !== mixedEquality) return [];
+    const variables = symbol.parameters.map((sort) => newVariable('x', sort));
+    return [forall(variables, isFiniteness ? apply(symbol, variables) : not(apply(symbol, variables)))];
+  });
+  return [...all, ...fixed];
+}
+
+/** Searches for a model of one size. */
+export async function findSmallModel(
+  background: Background,
+  terms: readonly Term[],
+  size: ModelSize,
+  solver: Solver,
+): Promise<{ readonly model: Model; readonly terms: readonly Term[] } | undefined> {
+  const domains = domainsFor(background, [...terms, ...background.evaluator.encoding.axiomsFor(terms)], size);
+  const all = withFiniteAxioms(background, terms, domains);
+  const model = await findModel(all, domains, solver);
+  return model && { model, terms: all };
+}

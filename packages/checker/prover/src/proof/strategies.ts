@@ -1,0 +1,117 @@
+// Ways to put an obligation to the solver. Each only drops hypotheses or instantiates them, so `unsat` is always a proof.
+import type { Encoding } from '../encode/encoding.js';
+import { toClauses } from '../smt/clauses.js';
+import { scriptOf } from '../smt/script.js';
+import {
+  allOf,
+  anyOf,
+  apply,
+  conjuncts,
+  disjuncts,
+  freeIn,
+  newSymbol,
+  not,
+  substitute,
+  type Term,
+  tuples,
+} from '../smt/term.js';
+import { alternates, guessWitnesses, type WitnessSource } from '../smt/witnesses.js';
+import type { Lemma, Obligation } from './obligation.js';
+
+export interface Strategy {
+  readonly name: string;
+  /**
+   * Which hypotheses with `\A … \E` are kept: none, the one that is to be preserved, the assumptions, those that were
+   * proved for the next state, or all.
+   */
+  readonly keeps: 'none' | 'own' | 'assumptions' | 'earlier' | 'all';
+  readonly witnesses?: WitnessSource;
+  readonly usesClauses?: boolean;
+  readonly lemma?: Lemma;
+}
+
+export const quickStrategy: Strategy = { name: 'flat', keeps: 'none', witnesses: 'goal' };
+export const plainStrategy: Strategy = { name: 'all', keeps: 'all' };
+
+/** The strategies for an obligation, the most promising first. */
+export function strategiesFor({ lemmas = [], earlier = [] }: Obligation): readonly Strategy[] {
+  const withEarlier: Strategy = { name: 'earlier', keeps: 'earlier', witnesses: 'goal', usesClauses: true };
+  return [
+    quickStrategy,
+    ...lemmas.map(
+      (lemma): Strategy => ({ name: `lemma ${lemma.name}`, keeps: 'none', witnesses: 'goal', lemma }),
+    ),
+    { name: 'own', keeps: 'own', witnesses: 'goal and hypotheses' },
+    { name: 'step witnesses', keeps: 'all', witnesses: 'step and hypotheses' },
+    ...(earlier.length > 0 ? [withEarlier] : []),
+    { name: 'all clauses', keeps: 'all', usesClauses: true },
+    { name: 'assumptions', keeps: 'assumptions', witnesses: 'goal' },
+    { name: 'goal witnesses clauses', keeps: 'all', witnesses: 'goal', usesClauses: true },
+    { name: 'goal witnesses', keeps: 'all', witnesses: 'goal' },
+    plainStrategy,
+  ];
+}
+
+const withoutAlternation = (terms: readonly Term[]): readonly Term[] =>
+  terms.flatMap(conjuncts).filter((term) => !alternates(term));
+
+/** The SMT-LIB text of a query that is unsatisfiable only if the goal follows. */
+export function queryText(
+  encoding: Encoding,
+  obligation: Obligation,
+  goal: Term,
+  strategy: Strategy,
+): string {
+  const { scenario, extra = [], own, earlier = [] } = obligation;
+  const { keeps, lemma } = strategy;
+  const keep = (terms: readonly Term[], isKept: boolean): readonly Term[] =>
+    isKept ? terms : withoutAlternation(terms);
+  const keepsOwn = keeps === 'own' || keeps === 'earlier';
+  const hypotheses = [
+    ...keep(scenario.assumptions, keeps !== 'none' && keeps !== 'own'),
+    ...[...scenario.hypotheses, ...extra].flatMap((term) =>
+      keep([term], keeps === 'all' || (keepsOwn && term === own)),
+    ),
+    ...(keeps === 'earlier' ? earlier : []),
+    ...(lemma ? [lemma.term] : []),
+  ];
+  const dropsGuards = keeps === 'earlier' || (lemma !== undefined && own === undefined);
+  const guards = keep(scenario.path.guards, !dropsGuards);
+  const axioms = encoding.axiomsFor([...hypotheses, ...guards, goal]);
+  const close = closer([...hypotheses, ...guards, goal]);
+  const query = {
+    hypotheses: [...axioms, ...hypotheses].map(close),
+    guards: guards.map(close),
+    negatedGoal: close(not(goal)),
+  };
+  const terms = strategy.witnesses
+    ? guessWitnesses(query, strategy.witnesses)
+    : [...query.hypotheses, ...query.guards, query.negatedGoal];
+  return scriptOf(strategy.usesClauses ? toClauses(terms) : terms).text();
+}
+
+/** Returns a function that replaces the free variables of these terms with constants. */
+function closer(terms: readonly Term[]): (term: Term) => Term {
+  const variables = [...new Set(terms.flatMap(freeIn))];
+  const constants = new Map(
+    variables.map((variable) => [variable, apply(newSymbol(variable.name, [], variable.sort))]),
+  );
+  return (term) => substitute(term, constants);
+}
+
+const maxPieces = 8;
+
+/** Splits a goal into parts that are easier to prove. `(A /\ B) \/ C` becomes `A \/ C` and `B \/ C`. */
+export function splitGoal(goal: Term): readonly Term[] {
+  const isHard = (term: Term): boolean => alternates(not(term));
+  const distribute = (term: Term): readonly Term[] => {
+    const choices = disjuncts(term).map(conjuncts);
+    return choices.reduce((count, { length }) => count * length, 1) > maxPieces
+      ? [term]
+      : tuples(choices).map(anyOf);
+  };
+  const parts = conjuncts(goal);
+  return [allOf(parts.filter((part) => !isHard(part))), ...parts.filter(isHard).flatMap(distribute)].filter(
+    (part) => part !== true,
+  );
+}

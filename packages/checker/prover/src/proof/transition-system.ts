@@ -1,0 +1,109 @@
+import { describe } from '../encode/abstraction.js';
+import { type Condition, UnsupportedError } from '../encode/encoding.js';
+import { type State, scopeOf } from '../encode/evaluate.js';
+import { generalize, shapeKey, shapesOf } from '../encode/shape.js';
+import { symbolic } from '../encode/symbolic.js';
+import { opaqueSort, type SetValue, type Shape, type Value } from '../encode/value.js';
+import { hasSubterm, is } from '../smt/term.js';
+import type { System } from './claim.js';
+import type { Conjunct } from './conjuncts.js';
+import { type Background, constantPrefix } from './constants.js';
+import { type Path, PathFinder, startPath } from './paths.js';
+import { typeVariables } from './typing.js';
+
+/** The branches of Init or Next, with the conditions for their evaluation. */
+export interface Branches {
+  readonly paths: readonly Path[];
+  readonly conditions: readonly Condition[];
+}
+
+export interface TransitionSystem {
+  /** An arbitrary state that can satisfy the invariant. */
+  readonly now: State;
+  /** The shapes of the variables that the invariant does not type. That they keep them has to be proved. */
+  readonly inferred: ReadonlyMap<number, readonly Shape[]>;
+  readonly init: Branches;
+  readonly next: Branches;
+}
+
+/** The shape of a variable that is still growing after this many steps is probably recursive. */
+const maxInferenceRounds = 12;
+
+const opaqueShapes: readonly Shape[] = [{ kind: 'scalar', sort: opaqueSort }];
+
+/** Encodes a specification for the states that satisfy an invariant. */
+export function encodeSystem(
+  background: Background,
+  system: System,
+  invariant: readonly Conjunct[],
+): TransitionSystem {
+  const { evaluator } = background;
+  const { encoding, theory } = evaluator;
+  const init = branchesOf(background, (finder) =>
+    system.init
+      .reduce<readonly Path[]>(
+        (paths, formula) => finder.extend(paths, formula),
+        [startPath('Init', [], true)],
+      )
+      .map((path) => finder.complete(path, false)),
+  );
+  const typed = typeVariables(evaluator, invariant, scopeOf([]));
+  const untyped = theory.variables.flatMap((_, index) => (typed[index] === undefined ? [index] : []));
+  const widen = (index: number, shapes: readonly Shape[], states: readonly State[]): readonly Shape[] => {
+    if (shapes === opaqueShapes) return shapes;
+    const taken = encoding.unchecked(() =>
+      states.flatMap((state) => shapesOf(encoding, state[index] as Value)),
+    );
+    if (taken.some((shape) => shape.kind === 'scalar' && shape.sort === opaqueSort)) return opaqueShapes;
+    return generalize(encoding, [...shapes, ...taken], (set) => isConstant(background, set));
+  };
+  let shapes = new Map(
+    untyped.map((index) => [
+      index,
+      widen(
+        index,
+        [],
+        init.paths.map(({ now }) => now),
+      ),
+    ]),
+  );
+  for (let round = 1; ; round++) {
+    const current = shapes;
+    const now = theory.variables.map(
+      (name, index) => typed[index] ?? symbolic(encoding, current.get(index) ?? [], name),
+    );
+    const next = branchesOf(background, (finder) =>
+      finder.extend([startPath('Next', now, false)], system.next).map((path) => finder.complete(path, true)),
+    );
+    const successors = next.paths.map((path) => path.next);
+    shapes = new Map([...current].map(([index, old]) => [index, widen(index, old, successors)]));
+    const growing = untyped.find(
+      (index) => shapeKey(encoding, shapes.get(index) ?? []) !== shapeKey(encoding, current.get(index) ?? []),
+    );
+    if (growing === undefined)
+      return { now, inferred: new Map([...current].filter(([, old]) => old !== opaqueShapes)), init, next };
+    if (round === maxInferenceRounds) {
+      const name = theory.variables[growing];
+      throw new UnsupportedError(
+        `cannot infer the type of ${name}; add a conjunct "${name} \\in S" to the invariant`,
+        system.next.span,
+      );
+    }
+  }
+}
+
+function branchesOf({ evaluator }: Background, find: (finder: PathFinder) => readonly Path[]): Branches {
+  const finder = new PathFinder(evaluator);
+  return { paths: find(finder), conditions: finder.conditions };
+}
+
+/** Whether a set is built from the constants alone. */
+function isConstant({ evaluator: { encoding } }: Background, set: SetValue): boolean {
+  return !hasSubterm(
+    encoding.unchecked(() => describe(encoding, set)),
+    (term) =>
+      is('apply', term) &&
+      !term.symbol.name.startsWith(constantPrefix) &&
+      !term.symbol.name.startsWith('marker '),
+  );
+}

@@ -1,0 +1,64 @@
+import type { Place, TlaValue } from '@synod/tla';
+
+/** The result of `prove`. */
+export interface ProofResult {
+  /**
+   * `proved` if at least one theorem was attempted, and all that were attempted are proved. Otherwise `failed` if one
+   * has a counterexample, and `unknown` if none has.
+   */
+  readonly verdict: 'proved' | 'failed' | 'unknown';
+  /** One sentence that summarizes the result. */
+  readonly message: string;
+  readonly module: string;
+  readonly theorems: readonly TheoremResult[];
+  readonly warnings: readonly string[];
+}
+
+/** The result for a theorem, a requested invariant, or an assumption of a module that is refined. */
+export interface TheoremResult {
+  /** The theorem's name, or `line N` if it has none. */
+  readonly name: string;
+  /** The formula, on one line. */
+  readonly statement: string;
+  readonly place: Place;
+  /** `not attempted` is for liveness properties. */
+  readonly outcome: 'proved' | 'failed' | 'unknown' | 'not attempted';
+  /** Unless the theorem is proved: what happened, and what to do about it. */
+  readonly reason?: string;
+  /** The location of the failed or open obligation, or of the unsupported construct. */
+  readonly at?: Place;
+  /** Present if and only if the outcome is `failed`. */
+  readonly counterexample?: Counterexample;
+  /** Whether the theorem also has a liveness part, which was not attempted. */
+  readonly hasLiveness: boolean;
+  /** The invariants that were proved earlier, and were available to this proof. */
+  readonly using: readonly string[];
+  /** What the proof assumes in addition to the ASSUMEs, such as `N \in Int`, as TLA+. */
+  readonly assuming: readonly string[];
+  /** With `infer`: the conjuncts that make the invariant inductive, as TLA+. */
+  readonly inferred?: readonly string[];
+  readonly seconds: number;
+}
+
+/** Values that the explicit evaluator has confirmed. */
+export interface Counterexample {
+  /**
+   * - `reachable`: `states` is a behaviour of the specification, so the theorem is false.
+   * - `state`: the theorem is false for these constants and states.
+   * - `induction`: `states` starts in a state that satisfies the invariants, but that may not be reachable. The theorem
+   *   may be true, and need a stronger invariant.
+   */
+  readonly kind: 'reachable' | 'state' | 'induction';
+  /** The conjunct or the action that is false or has no value. */
+  readonly violated: string;
+  /** The evaluation error, if it has no value. */
+  readonly error?: string;
+  readonly constants: { readonly [name: string]: TlaValue };
+  readonly states: readonly CounterexampleState[];
+}
+
+export interface CounterexampleState {
+  /** The action that leads to this state. Absent for the first one. */
+  readonly action?: string;
+  readonly values: { readonly [variable: string]: TlaValue };
+}

@@ -1,0 +1,73 @@
+import type { Formula } from '@synod/compiler';
+import { builtin, type Theorem } from '@synod/compiler/internal';
+import { InputError } from '@synod/tla';
+import type { Source } from './diagnose.js';
+import type { ProveOptions } from './options.js';
+
+export interface Task extends Omit<Theorem, 'name'> {
+  readonly name: string;
+  readonly statement: string;
+}
+
+export function taskOf(theorem: Theorem): Task {
+  const statement = theorem.span.text
+    .replaceAll(/\(\*[^]*?\*\)|\\\*.*/g, '')
+    .replace(/^\w+\s+(?:\w+\s*==)?/, '')
+    .replaceAll(/\s+/g, ' ')
+    .trim();
+  return { ...theorem, name: theorem.name ?? `line ${theorem.span.line}`, statement };
+}
+
+/** The theorems that the options select, or one for each requested invariant. @throws InputError for an unknown name */
+export async function selectTasks(
+  { theory, root, modules }: Source,
+  options: ProveOptions,
+): Promise<readonly Task[]> {
+  const place = { file: modules.get(root)?.file };
+  const { invariants, theorems: names } = options;
+  if (invariants === undefined) {
+    const all = theory.theorems.map(taskOf);
+    const unknown = names?.find((name) => !all.some((task) => task.name === name));
+    if (unknown !== undefined) {
+      const known = all.map(({ name }) => name).join(', ') || 'none';
+      throw new InputError(
+        'tla-unknown-name',
+        `${root} has no theorem ${unknown}; its theorems are: ${known}`,
+        place,
+      );
+    }
+    return all.filter(({ name }) => names?.includes(name) ?? true);
+  }
+  const lookUp = async (name: string): Promise<Formula> => {
+    if (!name.includes('!') && !theory.definitions.includes(name))
+      throw new InputError('tla-unknown-name', `${root} has no definition ${name} without parameters`, place);
+    const formula = await theory.parse(name);
+    return formula.op === 'call'
+      ? { ...formula, span: { ...formula.definition.body.span, text: name } }
+      : formula;
+  };
+  const { definitions } = theory;
+  const specification =
+    options.specification ??
+    (definitions.includes('Spec') ? 'Spec' : (definitions.find((name) => name.endsWith('Spec')) ?? 'Spec'));
+  const premise = await lookUp(specification);
+  const tasks: Task[] = [];
+  for (const name of invariants) {
+    const invariant = await lookUp(name);
+    const { span } = invariant;
+    if (theory.facts.isTemporal(invariant) || theory.facts.reads(invariant).next.size > 0)
+      throw new InputError('tla-level', `${name} is not a state predicate; state it as a THEOREM instead`, {
+        file: span.file,
+        line: span.line,
+      });
+    const formula = builtin('=>', [premise, { op: 'always', of: invariant, span }], span);
+    tasks.push({
+      name,
+      span,
+      statement: `${specification} => []${name}`,
+      isSequent: false,
+      lower: () => formula,
+    });
+  }
+  return tasks;
+}

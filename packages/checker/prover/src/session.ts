@@ -1,0 +1,191 @@
+import type { Formula } from '@synod/compiler';
+import { InputError } from '@synod/tla';
+import { type Diagnosis, describeOpen, describeRefutation, placeOf, type Source } from './diagnose.js';
+import { type ConstantUses, UnsupportedError, withEncoding } from './encode/encoding.js';
+import { UnassignedError } from './encode/evaluate.js';
+import type { Claim, System } from './proof/claim.js';
+import { distinctConjuncts } from './proof/conjuncts.js';
+import { type Background, encodeConstants } from './proof/constants.js';
+import { type DischargeOptions, discharge, type Outcome } from './proof/discharge.js';
+import { formulaObligations } from './proof/formula-obligations.js';
+import type { ProvedFormula } from './proof/lemmas.js';
+import type { Problem } from './proof/obligation.js';
+import { type SafetyGoals, safetyObligations } from './proof/safety-obligations.js';
+import { checkVacuity } from './proof/vacuity.js';
+
+export type SafetyClaim = Extract<Claim, { kind: 'safety' }>;
+
+export interface Invariant {
+  readonly name: string;
+  readonly formulas: readonly Formula[];
+}
+
+type Attempt = Outcome | { readonly kind: 'rejected'; readonly diagnosis: Diagnosis };
+
+const proved: Diagnosis = { outcome: 'proved' };
+
+const vacuityReasons = {
+  assumptions:
+    'The assumptions are contradictory, so every formula would follow from them. Correct the ASSUMEs.',
+  init: 'No state satisfies the initial predicate, so every property would hold vacuously. Correct Init.',
+};
+
+/** Proves claims about one module, and keeps what it has proved for use in later proofs. */
+export class Session {
+  readonly source: Source;
+  readonly options: Omit<DischargeOptions, 'name'>;
+  readonly uses: ConstantUses = { sets: new Set(), integers: new Set(), finite: new Set() };
+  readonly warnings: Set<string> = new Set();
+  readonly #lemmas: ProvedFormula[] = [];
+  readonly #invariants: (Invariant & { readonly system: System })[] = [];
+  /** The auxiliary invariants that could not be proved, with the number of invariants that were known then. */
+  readonly #failures: { readonly name: string; readonly known: number; readonly system: System }[] = [];
+
+  constructor(source: Source, options: Omit<DischargeOptions, 'name'>) {
+    this.source = source;
+    this.options = options;
+  }
+
+  /** The invariants that have been proved for a system. */
+  invariantsOf({ conjuncts }: System): readonly Invariant[] {
+    return this.#invariants.filter(({ system }) =>
+      [...system.conjuncts].every((conjunct) => conjuncts.has(conjunct)),
+    );
+  }
+
+  /** Whether each conjunct of these formulas is literally one of a proved invariant. */
+  isKnown(system: System, formulas: readonly Formula[]): boolean {
+    return includesConjuncts(
+      this.invariantsOf(system).flatMap((invariant) => invariant.formulas),
+      formulas,
+    );
+  }
+
+  /** Proves a formula without temporal operators. A state formula becomes a lemma. */
+  async proveFormula(name: string, formula: Formula): Promise<Diagnosis> {
+    const build = (background: Background): Problem =>
+      formulaObligations(background, name, formula, this.#lemmas);
+    const attempt = await this.#run(name, [], build, this.options.rounds);
+    // The assumptions of a refined module usually repeat this module's own.
+    const isLemma = !name.includes('!') && this.source.theory.facts.reads(formula).next.size === 0;
+    if (attempt.kind === 'proved' && isLemma) this.#lemmas.push({ name, formula });
+    return this.#diagnose({ kind: 'formula', formula }, attempt);
+  }
+
+  /** Proves an invariant from the known ones if possible, and otherwise by induction. */
+  async proveInvariant(claim: SafetyClaim, invariant: Invariant): Promise<Diagnosis> {
+    return this.#diagnose(claim, await this.#proveInvariant(claim.system, invariant, this.options.rounds));
+  }
+
+  /** Tries an auxiliary invariant, with less effort. */
+  async tryInvariant({ system }: SafetyClaim, invariant: Invariant): Promise<boolean> {
+    const known = this.invariantsOf(system).length;
+    const isRepeated = this.#failures.some(
+      (other) => other.name === invariant.name && other.known === known && other.system.next === system.next,
+    );
+    if (!isRepeated && (await this.#proveInvariant(system, invariant, 1)).kind === 'proved') return true;
+    this.#failures.push({ name: invariant.name, known, system });
+    return false;
+  }
+
+  async #proveInvariant(system: System, invariant: Invariant, rounds: number): Promise<Attempt> {
+    const { name, formulas } = invariant;
+    if (this.isKnown(system, formulas)) return { kind: 'proved' };
+    const implied =
+      this.invariantsOf(system).length > 0 &&
+      (await this.#runSafety(`${name} implied`, system, { implied: formulas }, 1));
+    const attempt =
+      implied && implied.kind === 'proved'
+        ? implied
+        : await this.#runSafety(name, system, { inductive: formulas }, rounds);
+    if (attempt.kind === 'proved') this.#invariants.push({ ...invariant, system });
+    return attempt;
+  }
+
+  /** Proves the initial condition and the action properties of a claim from the known invariants. */
+  async proveSteps(name: string, claim: SafetyClaim): Promise<Diagnosis> {
+    const { initial, steps } = claim.safety;
+    if (initial.length + steps.length === 0) return proved;
+    const goals = steps.length === 0 ? { initial } : { initial, steps };
+    return this.#diagnose(claim, await this.#runSafety(name, claim.system, goals, this.options.rounds));
+  }
+
+  /** Translates a problem. @throws UnsupportedError */
+  encode<Result>(premises: readonly Formula[], build: (background: Background) => Result): Result {
+    const { theory } = this.source;
+    return withEncoding(this.uses, (encoding) => {
+      try {
+        return build(encodeConstants(encoding, theory, premises));
+      } catch (error) {
+        if (error instanceof UnassignedError)
+          encoding.unsupported(
+            `a set or function that reads ${theory.variables[error.index]} before it is assigned`,
+          );
+        throw error;
+      }
+    });
+  }
+
+  #diagnose(claim: Claim, attempt: Attempt): Diagnosis {
+    if (attempt.kind === 'proved') return proved;
+    if (attempt.kind === 'refuted') return describeRefutation(this.source, claim, attempt.refutation);
+    return attempt.kind === 'open' ? describeOpen(attempt.obligation) : attempt.diagnosis;
+  }
+
+  #runSafety(
+    name: string,
+    system: System,
+    goals: Omit<SafetyGoals, 'known' | 'lemmas'>,
+    rounds: number,
+  ): Promise<Attempt> {
+    const known = this.invariantsOf(system).flatMap(({ formulas }) => formulas);
+    const build = (background: Background): Problem =>
+      safetyObligations(background, system, { known, lemmas: this.#lemmas, ...goals });
+    return this.#run(name, system.premises, build, rounds);
+  }
+
+  async #run(
+    name: string,
+    premises: readonly Formula[],
+    build: (background: Background) => Problem,
+    rounds: number,
+  ): Promise<Attempt> {
+    let problem: Problem;
+    try {
+      problem = this.encode(premises, build);
+    } catch (error) {
+      return { kind: 'rejected', diagnosis: describeUnsupported(error) };
+    }
+    for (const warning of problem.background.warnings) this.warnings.add(warning);
+    const vacuity = await checkVacuity(problem, this.options.solver);
+    if (vacuity === 'assumptions' || vacuity === 'init')
+      return { kind: 'rejected', diagnosis: { outcome: 'unknown', reason: vacuityReasons[vacuity] } };
+    if (vacuity === 'unknown')
+      this.warnings.add(
+        'could not confirm that the assumptions and the initial predicate are satisfiable; if they are not, the proofs are vacuous',
+      );
+    return discharge(problem, { ...this.options, name, rounds });
+  }
+}
+
+/** Whether each conjunct of `parts` is literally a conjunct of `whole`. */
+export function includesConjuncts(whole: readonly Formula[], parts: readonly Formula[]): boolean {
+  const known = distinctConjuncts(whole, '');
+  return distinctConjuncts(parts, '').every((part) => known.some((other) => other.formula === part.formula));
+}
+
+/** @throws the error unless it reports an unsupported construct */
+export function describeUnsupported(error: unknown): Diagnosis {
+  const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+  if (error instanceof UnsupportedError)
+    return {
+      outcome: 'unknown',
+      reason: sentence(error.message),
+      ...(error.span ? { at: placeOf(error.span) } : {}),
+    };
+  if (error instanceof InputError && /^tla-(?:unsupported|too-large|level)$/.test(error.code))
+    return { outcome: 'unknown', reason: sentence(error.message), at: error.place };
+  if (error instanceof RangeError && /call stack/.test(error.message))
+    return { outcome: 'unknown', reason: 'The formula is nested too deeply for the prover.' };
+  throw error;
+}

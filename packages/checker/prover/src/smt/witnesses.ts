@@ -1,0 +1,123 @@
+import {
+  type Application,
+  allOf,
+  apply,
+  bindings,
+  childrenOf,
+  disjuncts,
+  hasSubterm,
+  is,
+  isQuantifier,
+  keyOf,
+  newSymbol,
+  type Quantifier,
+  rebuild,
+  type Sort,
+  sameLists,
+  substitute,
+  type Term,
+  tuples,
+  walk,
+} from './term.js';
+
+const alternations = new WeakMap<object, boolean>();
+
+/** Whether a formula has an `\E` within an `\A`, which takes it out of the fragment that Z3 can decide. */
+export function alternates(term: Term): boolean {
+  if (typeof term !== 'object') return false;
+  const result =
+    alternations.get(term) ??
+    (is('forall', term)
+      ? hasSubterm(term.body, (inner) => is('exists', inner))
+      : childrenOf(term).some(alternates));
+  alternations.set(term, result);
+  return result;
+}
+
+/** Where the candidates for witnesses come from. With `hypotheses`, those are instantiated first, and add their own. */
+export type WitnessSource = 'goal' | 'goal and hypotheses' | 'step and hypotheses';
+
+/** Closed formulas whose conjunction is to be refuted. */
+interface Refutation {
+  readonly hypotheses: readonly Term[];
+  readonly guards: readonly Term[];
+  readonly negatedGoal: Term;
+}
+
+const maxInstances = 400;
+
+/**
+ * Replaces alternating formulas by their instances for the terms that the step and the goal mention. This guesses the
+ * witnesses of the goal's `\E`, as WITNESS supplies them in a TLAPS proof. The result follows from the input.
+ */
+export function guessWitnesses(
+  { hypotheses, guards, negatedGoal }: Refutation,
+  source: WitnessSource,
+): readonly Term[] {
+  const candidates = new Map<Sort, Map<string, Term>>();
+  const atoms: Application[] = [];
+  const collect = (terms: readonly Term[], includesCompound: boolean): void =>
+    walk(terms, (term) => {
+      const isGround = is('apply', term) && term.free.length === 0;
+      if (isGround && term.symbol.sort === 'Bool') atoms.push(term);
+      else if (
+        typeof term === 'number' ? includesCompound : isGround && (includesCompound || term.args.length === 0)
+      ) {
+        const sort = isGround ? term.symbol.sort : 'Int';
+        candidates.set(sort, (candidates.get(sort) ?? new Map<string, Term>()).set(keyOf(term), term));
+      }
+    });
+  let budget = maxInstances;
+  const instantiate = (term: Term, isHypothesis: boolean): Term => {
+    if (is('and', term) || is('or', term))
+      return rebuild(
+        term,
+        term.args.map((arg) => instantiate(arg, isHypothesis)),
+      );
+    if (is('exists', term)) return instantiate(skolemize(term), isHypothesis);
+    if (!isQuantifier(term) || !alternates(term)) return term;
+    const lists = term.variables.map(({ sort }) => [...(candidates.get(sort)?.values() ?? [])]);
+    const matches = isHypothesis ? matchingAtoms(term, atoms) : undefined;
+    const count = matches?.length ?? lists.reduce((product, { length }) => product * length, 1);
+    budget -= count;
+    if (count === 0 || budget < 0) return isHypothesis || term;
+    const choices = matches ?? tuples(lists);
+    return allOf(
+      choices.map((values) =>
+        instantiate(substitute(term.body, bindings(term.variables, values)), isHypothesis),
+      ),
+    );
+  };
+  const [given, goal] = [guards.map(skolemize), skolemize(negatedGoal)];
+  collect(source === 'step and hypotheses' ? given : [...given, goal], source === 'goal');
+  const known = source === 'goal' ? hypotheses : hypotheses.map((term) => instantiate(term, true));
+  if (source !== 'goal')
+    collect(
+      known.filter((_, index) => alternates(hypotheses[index] as Term)),
+      false,
+    );
+  return [...known, ...given, instantiate(goal, false)];
+}
+
+/** Replaces the existential quantifiers that are outside all universal ones with new constants. */
+function skolemize(term: Term): Term {
+  if (is('and', term) || is('or', term)) return rebuild(term, term.args.map(skolemize));
+  if (!is('exists', term)) return term;
+  const constants = term.variables.map(({ name, sort }) => apply(newSymbol(name, [], sort)));
+  return skolemize(substitute(term.body, bindings(term.variables, constants)));
+}
+
+/** For `\A m \in msgs : …`, the messages that are mentioned. Undefined if there are none. */
+function matchingAtoms(
+  { variables, body }: Quantifier,
+  atoms: readonly Application[],
+): readonly (readonly Term[])[] | undefined {
+  const guard = disjuncts(body)
+    .flatMap((part) => (is('not', part) ? part.args : []))
+    .find((atom): atom is Application => is('apply', atom) && sameLists(atom.args, variables));
+  if (guard === undefined || variables.length < 2) return undefined;
+  const matches = new Map(
+    atoms.filter(({ symbol }) => symbol === guard.symbol).map((atom) => [keyOf(atom), atom.args]),
+  );
+  return matches.size > 0 ? [...matches.values()] : undefined;
+}
