@@ -38,6 +38,9 @@ export function describeOpen({ kind, scenario, subject, conditions = [] }: Oblig
   };
 }
 
+const fails = ({ subject: { name }, error: cause }: Violation): string =>
+  cause ? `${name} cannot be evaluated` : `${name} is violated`;
+
 /** Describes a counterexample. If it starts in an arbitrary state, a search decides whether a violation is reachable. */
 export function describeRefutation(source: Source, claim: Claim, refutation: Refutation): Diagnosis {
   const { theory } = source;
@@ -58,8 +61,6 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
       states: found.states,
     },
   });
-  const fails = ({ subject: { name }, error: cause }: Violation): string =>
-    cause ? `${name} cannot be evaluated` : `${name} is violated`;
   const states = [
     ...(now.length === 0 ? [] : [stateOf(theory, now)]),
     ...(next ? [stateOf(theory, next, claim.kind === 'safety' ? scenario.path.label : undefined)] : []),
@@ -119,7 +120,7 @@ function findViolation(
     const states: CounterexampleState[] = [];
     for (let visit = last; visit !== undefined; visit = visit.parent)
       states.push(stateOf(theory, visit.values, visit.parent && visit.action));
-    return states.reverse();
+    return states.toReversed();
   };
   const evaluate = (formula: Formula, before: Visit, after: Visit): TlaValue =>
     theory.evaluate(

@@ -174,9 +174,10 @@ export function includesConjuncts(whole: readonly Formula[], parts: readonly For
   return distinctConjuncts(parts, '').every((part) => known.some((other) => other.formula === part.formula));
 }
 
+const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
 /** @throws the error unless it reports an unsupported construct */
 export function describeUnsupported(error: unknown): Diagnosis {
-  const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
   if (error instanceof UnsupportedError)
     return {
       outcome: 'unknown',

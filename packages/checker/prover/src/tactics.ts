@@ -2,6 +2,7 @@ import type { Formula } from '@synod/compiler';
 import { builtin } from '@synod/compiler/internal';
 import { InputError } from '@synod/tla';
 import type { Diagnosis } from './diagnose.js';
+import { isConstantLevel } from './proof/conjuncts.js';
 import { type Invariant, includesConjuncts, type SafetyClaim, type Session } from './session.js';
 
 const typeInvariantName = /Type_?(?:OK|Ok|Inv\w*|Correct\w*)$/;
@@ -27,8 +28,7 @@ export async function proveFormula(session: Session, name: string, formula: Form
   const diagnosis = await session.proveFormula(name, formula);
   const [types] = await candidates(session, typeInvariantName);
   const [premise] = types?.formulas ?? [];
-  const { variables, facts } = session.source.theory;
-  const readsState = [...facts.reads(formula).now].some((index) => index < variables.length);
+  const readsState = !isConstantLevel(session.source.theory, formula);
   if (diagnosis.outcome !== 'unknown' || premise === undefined || !readsState) return diagnosis;
   const typed = await session.proveFormula(name, builtin('=>', [premise, formula], formula.span));
   if (typed.outcome !== 'proved') return typed.outcome === 'failed' ? typed : diagnosis;

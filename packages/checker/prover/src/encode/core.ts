@@ -90,6 +90,12 @@ export function branch(encoding: Encoding, condition: Term, a: () => Value, b: (
   return choice(encoding, condition, encoding.under([], condition, a), encoding.under([], not(condition), b));
 }
 
+const isFunction = (value: Value): value is FunctionValue | RecordValue =>
+  value.kind === 'function' || (value.kind === 'record' && value.isTuple);
+
+const casesOf = (guard: Term, value: Value): (readonly [Term, Value])[] =>
+  value.kind === 'union' ? value.cases.map(([inner, item]) => [and(guard, inner), item]) : [[guard, value]];
+
 /** `a` if the condition holds, and `b` otherwise. */
 export function choice(encoding: Encoding, condition: Term, a: Value, b: Value): Value {
   if (condition === true || b.kind === 'undefined' || a === b) return a;
@@ -106,8 +112,6 @@ export function choice(encoding: Encoding, condition: Term, a: Value, b: Value):
     );
     return { ...a, fields };
   }
-  const isFunction = (value: Value): value is FunctionValue | RecordValue =>
-    value.kind === 'function' || (value.kind === 'record' && value.isTuple);
   if (isFunction(a) && isFunction(b) && (a.kind === 'function' || b.kind === 'function')) {
     const [f, g] = [asFunction(encoding, a), asFunction(encoding, b)];
     const at = (x: Value): Value =>
@@ -121,8 +125,6 @@ export function choice(encoding: Encoding, condition: Term, a: Value, b: Value):
       return sequence(encoding, ite(condition, f.length, g.length), at);
     return { kind: 'function', domain: choice(encoding, condition, f.domain, g.domain) as SetValue, at };
   }
-  const casesOf = (guard: Term, value: Value): (readonly [Term, Value])[] =>
-    value.kind === 'union' ? value.cases.map(([inner, item]) => [and(guard, inner), item]) : [[guard, value]];
   const cases = [...casesOf(condition, a), ...casesOf(not(condition), b)];
   return { kind: 'union', cases: cases.filter(([guard]) => guard !== false) };
 }
@@ -145,6 +147,10 @@ function choiceOfSets(encoding: Encoding, condition: Term, a: SetValue, b: SetVa
   };
 }
 
+// Tags come first, because records with different tags may have fields that cannot be compared.
+const isTag = ([, field]: readonly [string, Value]): number =>
+  Number(field.kind === 'scalar' && is('literal', field.term));
+
 export function equal(encoding: Encoding, a: Value, b: Value): Term {
   if (a.kind === 'union' || a.kind === 'undefined')
     return testCases(encoding, a, (item) => equal(encoding, item, b));
@@ -157,9 +163,6 @@ export function equal(encoding: Encoding, a: Value, b: Value): Term {
   if (isAtom(b)) return equalToAtom(encoding, b, a);
   if (a.kind === 'set' && b.kind === 'set') return and(isSubset(encoding, a, b), isSubset(encoding, b, a));
   if (a.kind === 'record' && b.kind === 'record') {
-    // Tags come first, because records with different tags may have fields that cannot be compared.
-    const isTag = ([, field]: readonly [string, Value]): number =>
-      Number(field.kind === 'scalar' && is('literal', field.term));
     const fields = [...a.fields].sort((x, y) => isTag(y) - isTag(x) || (x[0] < y[0] ? -1 : 1));
     return (
       haveSameFields(a, b) &&

@@ -129,11 +129,12 @@ function join(encoding: Encoding, a: Shape, b: Shape): Shape | undefined {
 
 type RecordShape = Extract<Shape, { kind: 'record' }>;
 
+const tagOf = (shape: Shape | undefined): string | undefined =>
+  shape?.kind === 'scalar' ? shape.text : undefined;
+
 /** Records that differ in a string, such as the type of a message, stay apart: each gets its own relation. */
 function joinRecords(encoding: Encoding, a: RecordShape, b: RecordShape): Shape | undefined {
   if (!haveSameFields(a, b)) return undefined;
-  const tagOf = (shape: Shape | undefined): string | undefined =>
-    shape?.kind === 'scalar' ? shape.text : undefined;
   const differsInTag = [...a.fields].some(([name, field]) => {
     const [x, y] = [tagOf(field), tagOf(b.fields.get(name))];
     return x !== undefined && y !== undefined && x !== y;

@@ -20,13 +20,14 @@ const maxAtoms = 70;
 const maxSampledStates = 3000;
 const maxCandidates = 1500;
 
+const bounds = (used: readonly Binder[]): string =>
+  used.map(({ name, set }) => `${name} \\in ${set}`).join(', ');
+
 /** The universally quantified clauses of up to three literals that hold in all sampled states, shortest first, as TLA+. */
 export async function findCandidates(theory: Theory, sample: Sample): Promise<readonly string[]> {
   const stride = Math.ceil(sample.states.length / maxSampledStates);
   const states = sample.states.filter((_, index) => index % stride === 0);
   const binders = await bindersFor(theory, { ...sample, states });
-  const bounds = (used: readonly Binder[]): string =>
-    used.map(({ name, set }) => `${name} \\in ${set}`).join(', ');
   const columns = new Map<string, string>();
   for (const atom of atomsFor(theory, { ...sample, states }, binders)) {
     if (columns.size === maxAtoms) break;
@@ -126,10 +127,7 @@ function negate(atom: string): string {
 function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] | undefined {
   if (typeof value !== 'object' || value instanceof TlaSet) return undefined;
   if (value instanceof TlaFunction)
-    return (value as TlaFunction).domain.map((argument, index) => [
-      argument,
-      (value as TlaFunction).valueAt(index),
-    ]);
+    return value.domain.map((argument, index) => [argument, value.valueAt(index)]);
   return isTuple(value) ? value.map((item, index) => [index + 1, item]) : Object.entries(value);
 }
 

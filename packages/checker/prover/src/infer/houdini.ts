@@ -65,10 +65,10 @@ export async function houdini(
   if (kept === undefined) return undefined;
   // Delta debugging: drop ever smaller chunks, starting with the longest clauses, until no single one can be dropped.
   for (let chunk = Math.ceil(kept.length / 4); chunk >= 1; chunk = chunk === 1 ? 0 : Math.ceil(chunk / 4)) {
-    const order: readonly number[] = kept.slice(goalCount).reverse();
+    const order: readonly number[] = kept.slice(goalCount).toReversed();
     for (let start = 0; start < order.length; start += chunk) {
-      const dropped = order.slice(start, start + chunk);
-      const rest: readonly number[] = kept.filter((index) => !dropped.includes(index));
+      const dropped = new Set(order.slice(start, start + chunk));
+      const rest: readonly number[] = kept.filter((index) => !dropped.has(index));
       if (rest.length < kept.length) kept = (await largestInductive(problem, rest, solver)) ?? kept;
     }
   }

@@ -1,7 +1,7 @@
 import type { Formula } from '@synod/compiler';
 import { contains, type Theory } from '@synod/compiler/internal';
 import { UnsupportedError } from '../encode/encoding.js';
-import { isBuiltin, unfold } from './conjuncts.js';
+import { isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
 
 /** The safety part of a specification, `Init /\ [][Next]_vars`. */
 export interface System {
@@ -86,7 +86,7 @@ function refinedInstances({ facts }: Theory, conclusion: Formula): readonly numb
 }
 
 function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula): System {
-  const { facts, variables } = theory;
+  const { variables } = theory;
   const { initial, always, steps } = theory.split({ op: 'and', items: premises, span: theorem.span });
   const [step, second] = steps;
   if (step === undefined || second !== undefined || always.length > 0 || step.unchanged.op !== 'unchanged')
@@ -99,8 +99,7 @@ function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula
     const message = `the subscript of [Next]_vars omits the variable ${missing}, so a stuttering step may change it`;
     throw new UnsupportedError(message, step.unchanged.span);
   }
-  const isConstant = (formula: Formula): boolean =>
-    [...facts.reads(formula).now].every((index) => index >= variables.length);
+  const isConstant = (formula: Formula): boolean => isConstantLevel(theory, formula);
   const leaves = (formula: Formula): readonly Formula[] => {
     const body = unfold(formula);
     return body.op === 'and'

@@ -1,5 +1,5 @@
 import type { Formula } from '@synod/compiler';
-import { builtin, contains } from '@synod/compiler/internal';
+import { builtin, contains, type Theory } from '@synod/compiler/internal';
 
 export interface Conjunct {
   /** The nearest enclosing definition, and the position within it: `Inv.2`. */
@@ -59,3 +59,9 @@ export function distinctConjuncts(formulas: readonly Formula[], name: string): r
 }
 
 export const primed = (formula: Formula): Formula => ({ op: 'prime', of: formula, span: formula.span });
+
+/** Whether a formula reads no variable. */
+export function isConstantLevel({ facts, variables }: Theory, formula: Formula): boolean {
+  const { now, next } = facts.reads(formula);
+  return [...now, ...next].every((index) => index >= variables.length);
+}

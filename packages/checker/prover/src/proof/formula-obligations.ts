@@ -1,8 +1,14 @@
 import type { Formula } from '@synod/compiler';
 import { splitBounds } from '@synod/compiler/internal';
 import { type Locals, scopeOf } from '../encode/evaluate.js';
-import type { Term } from '../smt/term.js';
-import { type Conjunct, distinctConjuncts, isBuiltin, splitConjuncts, unfold } from './conjuncts.js';
+import {
+  type Conjunct,
+  distinctConjuncts,
+  isBuiltin,
+  isConstantLevel,
+  splitConjuncts,
+  unfold,
+} from './conjuncts.js';
 import type { Background } from './constants.js';
 import { type ProvedFormula, prepareLemmas } from './lemmas.js';
 import {
@@ -27,91 +33,92 @@ export function formulaObligations(
   theorem: Formula,
   lemmas: readonly ProvedFormula[],
 ): Problem {
-  const { evaluator } = background;
-  const { encoding, theory } = evaluator;
-  const assumptions = background.assumptions.map(({ term }) => term);
   const start = startPath(name, [], true);
-  const whole: Conjunct = { name, formula: theorem, span: theorem.span };
-  const scenarioOf = (path: Path, hypotheses: readonly Term[]): Scenario => ({
-    kind: isAction(theorem) ? 'step' : 'state',
-    path,
-    assumptions,
-    hypotheses,
-    premises: background.formulas,
-  });
-  const isAction = (formula: Formula): boolean => theory.facts.reads(formula).next.size > 0;
-
-  /** Moves quantifiers and premises to the left, as long as a premise may assign a variable. */
-  const visit = (written: Formula, path: Path, locals: Locals): readonly Obligation[] => {
-    const formula = unfold(written);
-    if (formula.op === 'let') return visit(formula.body, path, locals);
-    const [bound, ...bounds] =
-      formula.op === 'forall' && hasPremise(formula) ? splitBounds(formula.bounds) : [];
-    if (formula.op === 'forall' && bound && readsOnlyConstants(bound.set)) {
-      const scope = scopeOf(path.now, path.next, locals);
-      const [generators, conditions] = encoding.collect(() =>
-        evaluator
-          .set(bound.set, scope)
-          .generators()
-          .map(({ guard, value }) => ({
-            guard,
-            inner: encoding.under([], guard, () => evaluator.bind(scope, bound, value)).locals,
-          })),
-      );
-      const rest = bounds.length === 0 ? formula.body : { ...formula, bounds };
-      return [
-        ...defined(scenarioOf(path, []), { ...whole, conditions }),
-        ...generators.flatMap(({ guard, inner }) =>
-          visit(rest, { ...path, guards: [...path.guards, guard] }, inner),
-        ),
-      ];
-    }
-    if (!isBuiltin(formula, '=>')) return conclude(written, path, locals);
-    const [premise, conclusion] = formula.arguments;
-    const facts = distinctConjuncts([premise], name);
-    const typed = { ...path, now: typeVariables(evaluator, facts, scopeOf(path.now, path.next, locals)) };
-    const finder = new PathFinder(evaluator);
-    const paths = facts.reduce<readonly Path[]>(
-      (found, fact) => finder.extend(found, fact.formula, locals),
-      [typed],
-    );
-    const { conditions } = finder;
-    return [
-      ...defined(scenarioOf(finder.complete(finder.complete(typed, false), true), []), {
-        ...whole,
-        conditions,
-      }),
-      ...paths.flatMap((inner) => visit(conclusion, inner, locals)),
-    ];
-  };
-
-  const readsOnlyConstants = (formula: Formula): boolean =>
-    !isAction(formula) &&
-    [...theory.facts.reads(formula).now].every((index) => index >= theory.variables.length);
-
-  const conclude = (conclusion: Formula, open: Path, locals: Locals): readonly Obligation[] => {
-    const finder = new PathFinder(evaluator);
-    const complete = isAction(theorem)
-      ? finder.complete(finder.complete(open, false), true)
-      : finder.complete(open, false);
-    const scenario = scenarioOf({ ...complete, guards: [] }, complete.guards);
-    const instances = prepareLemmas(background, lemmas, scenario)(complete.now, complete.guards);
-    const facts = translate(
-      background,
-      splitPrimed(conclusion, name),
-      scopeOf(complete.now, complete.next, locals),
-    );
-    return facts.flatMap((part, index) => {
-      const fact = { ...part, formula: theorem };
-      const earlier = facts.slice(0, index).map(({ term }) => term);
-      return [...defined(scenario, fact, earlier), ...holds(scenario, fact, { lemmas: instances })];
-    });
-  };
-
+  const context = { background, lemmas, theorem: { name, formula: theorem, span: theorem.span } };
   return {
     background,
-    obligations: [...assumptionObligations(background, start), ...visit(theorem, start, new Map())],
+    obligations: [...assumptionObligations(background, start), ...visit(context, theorem, start, new Map())],
   };
+}
+
+interface Context {
+  readonly background: Background;
+  readonly theorem: Conjunct;
+  readonly lemmas: readonly ProvedFormula[];
+}
+
+/** The scenario at the end of a path, in which the unassigned variables have arbitrary values. */
+function scenarioOf({ background, theorem }: Context, path: Path): Scenario {
+  const { evaluator, assumptions, formulas } = background;
+  const finder = new PathFinder(evaluator);
+  const isAction = evaluator.theory.facts.reads(theorem.formula).next.size > 0;
+  const state = finder.complete(path, false);
+  return {
+    kind: isAction ? 'step' : 'state',
+    path: { ...(isAction ? finder.complete(state, true) : state), guards: [] },
+    assumptions: assumptions.map(({ term }) => term),
+    hypotheses: path.guards,
+    premises: formulas,
+  };
+}
+
+/** Turns outer quantifiers and premises into hypotheses, because a premise may type or assign a variable. */
+function visit(context: Context, written: Formula, path: Path, locals: Locals): readonly Obligation[] {
+  const { background, theorem } = context;
+  const { evaluator } = background;
+  const { encoding, theory } = evaluator;
+  const formula = unfold(written);
+  if (formula.op === 'let') return visit(context, formula.body, path, locals);
+  const scope = scopeOf(path.now, path.next, locals);
+  const [bound, ...bounds] =
+    formula.op === 'forall' && hasPremise(formula) ? splitBounds(formula.bounds) : [];
+  if (formula.op === 'forall' && bound && isConstantLevel(theory, bound.set)) {
+    const [generators, conditions] = encoding.collect(() =>
+      evaluator
+        .set(bound.set, scope)
+        .generators()
+        .map(({ guard, value }) => ({
+          guard,
+          inner: encoding.under([], guard, () => evaluator.bind(scope, bound, value)).locals,
+        })),
+    );
+    const rest = bounds.length === 0 ? formula.body : { ...formula, bounds };
+    return [
+      ...defined(scenarioOf(context, path), { ...theorem, conditions }),
+      ...generators.flatMap(({ guard, inner }) =>
+        visit(context, rest, { ...path, guards: [...path.guards, guard] }, inner),
+      ),
+    ];
+  }
+  if (!isBuiltin(formula, '=>')) return conclude(context, written, scenarioOf(context, path), locals);
+  const [premise, conclusion] = formula.arguments;
+  const facts = distinctConjuncts([premise], theorem.name);
+  const typed = { ...path, now: typeVariables(evaluator, facts, scope) };
+  const finder = new PathFinder(evaluator);
+  const paths = facts.reduce<readonly Path[]>(
+    (found, fact) => finder.extend(found, fact.formula, locals),
+    [typed],
+  );
+  return [
+    ...defined(scenarioOf(context, typed), { ...theorem, conditions: finder.conditions }),
+    ...paths.flatMap((inner) => visit(context, conclusion, inner, locals)),
+  ];
+}
+
+function conclude(
+  { background, theorem, lemmas }: Context,
+  conclusion: Formula,
+  scenario: Scenario,
+  locals: Locals,
+): readonly Obligation[] {
+  const { now, next } = scenario.path;
+  const instances = prepareLemmas(background, lemmas, scenario)(now, scenario.hypotheses);
+  const facts = translate(background, splitPrimed(conclusion, theorem.name), scopeOf(now, next, locals));
+  return facts.flatMap((part, index) => {
+    const fact = { ...part, formula: theorem.formula };
+    const earlier = facts.slice(0, index).map(({ term }) => term);
+    return [...defined(scenario, fact, earlier), ...holds(scenario, fact, { lemmas: instances })];
+  });
 }
 
 function hasPremise(written: Formula): boolean {

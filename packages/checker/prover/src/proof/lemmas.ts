@@ -46,6 +46,6 @@ export function prepareLemmas(
         })),
       )
       .filter(({ term }) => term !== true)
-      .reverse();
+      .toReversed();
   };
 }

@@ -50,6 +50,8 @@ interface Context {
   readonly lemmasIn: ReturnType<typeof prepareLemmas>;
 }
 
+const whole = (name: string, formula: Formula): Conjunct => ({ name, formula, span: formula.span });
+
 export function safetyObligations(background: Background, system: System, goals: SafetyGoals): Problem {
   const invariant = distinctConjuncts([...goals.known, ...(goals.inductive ?? [])], 'invariant');
   const encoded = encodeSystem(background, system, invariant);
@@ -66,7 +68,13 @@ export function safetyObligations(background: Background, system: System, goals:
     premises: [...background.formulas, ...invariant.map(({ formula }) => formula)],
   };
   const context: Context = {
-    ...{ background, system, goals, encoded, invariant, before, state },
+    background,
+    system,
+    goals,
+    encoded,
+    invariant,
+    before,
+    state,
     knownCount: distinctConjuncts(goals.known, 'invariant').length,
     knownConditions: new Set(before.flatMap(({ conditions }) => conditions.map(({ term }) => keyOf(term)))),
     lemmasIn: prepareLemmas(background, goals.lemmas, state),
@@ -78,7 +86,6 @@ export function safetyObligations(background: Background, system: System, goals:
     hypotheses: [],
     premises: background.formulas,
   };
-  const whole = (name: string, formula: Formula): Conjunct => ({ name, formula, span: formula.span });
   const initFormula: Formula = {
     op: 'and',
     items: system.init,

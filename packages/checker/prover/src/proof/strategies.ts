@@ -55,6 +55,9 @@ export function strategiesFor({ lemmas = [], earlier = [] }: Obligation): readon
 const withoutAlternation = (terms: readonly Term[]): readonly Term[] =>
   terms.flatMap(conjuncts).filter((term) => !alternates(term));
 
+const keep = (terms: readonly Term[], isKept: boolean): readonly Term[] =>
+  isKept ? terms : withoutAlternation(terms);
+
 /** The SMT-LIB text of a query that is unsatisfiable only if the goal follows. */
 export function queryText(
   encoding: Encoding,
@@ -64,8 +67,6 @@ export function queryText(
 ): string {
   const { scenario, extra = [], own, earlier = [] } = obligation;
   const { keeps, lemma } = strategy;
-  const keep = (terms: readonly Term[], isKept: boolean): readonly Term[] =>
-    isKept ? terms : withoutAlternation(terms);
   const keepsOwn = keeps === 'own' || keeps === 'earlier';
   const hypotheses = [
     ...keep(scenario.assumptions, keeps !== 'none' && keeps !== 'own'),
@@ -101,15 +102,17 @@ function closer(terms: readonly Term[]): (term: Term) => Term {
 
 const maxPieces = 8;
 
+const isHard = (term: Term): boolean => alternates(not(term));
+
+const distribute = (term: Term): readonly Term[] => {
+  const choices = disjuncts(term).map(conjuncts);
+  return choices.reduce((count, { length }) => count * length, 1) > maxPieces
+    ? [term]
+    : tuples(choices).map(anyOf);
+};
+
 /** Splits a goal into parts that are easier to prove. `(A /\ B) \/ C` becomes `A \/ C` and `B \/ C`. */
 export function splitGoal(goal: Term): readonly Term[] {
-  const isHard = (term: Term): boolean => alternates(not(term));
-  const distribute = (term: Term): readonly Term[] => {
-    const choices = disjuncts(term).map(conjuncts);
-    return choices.reduce((count, { length }) => count * length, 1) > maxPieces
-      ? [term]
-      : tuples(choices).map(anyOf);
-  };
   const parts = conjuncts(goal);
   return [allOf(parts.filter((part) => !isHard(part))), ...parts.filter(isHard).flatMap(distribute)].filter(
     (part) => part !== true,

@@ -6,6 +6,8 @@ import { symbolic } from '../encode/symbolic.js';
 import type { Shape, Value } from '../encode/value.js';
 import { type Conjunct, isBuiltin, unfold } from './conjuncts.js';
 
+const isEquation = ({ formula }: Conjunct): number => Number(isBuiltin(formula, '='));
+
 /**
  * The shapes that facts give to a variable or a constant: `x \in S`, `x \subseteq S`, `\A y \in x : …` with such a fact
  * about y, or `x = e`. Every value that satisfies the facts has one of them.
@@ -17,7 +19,6 @@ export function shapesFromFacts(
   scope: Scope,
 ): readonly Shape[] | undefined {
   const isSubject = (formula: Formula): boolean => formula.op === 'variable' && formula.index === index;
-  const isEquation = ({ formula }: Conjunct): number => Number(isBuiltin(formula, '='));
   for (const { formula } of facts.toSorted((a, b) => isEquation(a) - isEquation(b))) {
     try {
       const shapes = evaluator.encoding.unchecked(() => shapesFromFact(evaluator, formula, isSubject, scope));

@@ -42,6 +42,12 @@ const maxCells = 5000;
 /** The instance is too large to expand. */
 export class TooLargeError extends Error {}
 
+const junction = <T>(isAnd: boolean, items: readonly T[], expand: (item: T) => Term): Term => {
+  const terms: Term[] = [];
+  for (const item of items) if (terms[terms.push(expand(item)) - 1] === !isAnd) return !isAnd;
+  return isAnd ? allOf(terms) : anyOf(terms);
+};
+
 /**
  * Expands quantifiers over finite domains, and simplifies. This is not sound for proofs.
  *
@@ -55,11 +61,6 @@ function ground(
   lookUp: (term: Term, sort: Sort) => Term = (term) => term,
 ): Term {
   let budget = maxGroundNodes;
-  const junction = <T>(isAnd: boolean, items: readonly T[], expand: (item: T) => Term): Term => {
-    const terms: Term[] = [];
-    for (const item of items) if (terms[terms.push(expand(item)) - 1] === !isAnd) return !isAnd;
-    return isAnd ? allOf(terms) : anyOf(terms);
-  };
   const visit = (term: Term, environment: Environment): Term => {
     if (typeof term !== 'object' || term.op === 'literal') return term;
     if (--budget < 0) throw new TooLargeError();
