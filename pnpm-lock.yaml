@@ -718,6 +718,9 @@ importers:
       '@synod/paxos':
         specifier: workspace:*
         version: link:../../packages/paxos
+      '@synod/prover':
+        specifier: workspace:*
+        version: link:../../packages/checker/prover
       '@synod/roles':
         specifier: workspace:*
         version: link:../../packages/cluster/roles

@@ -1,7 +1,7 @@
 // Installs and builds a clone that has nothing but Node and npm. Each step is skipped when it is up to date.
 // Plain JavaScript without dependencies, because it runs before any are installed.
 import { spawnSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { removeStaleOutputs } from './stale-outputs.mjs';
 import { beginBuild, isBuilt, isInstalled, markInstalled } from './stamps.mjs';
@@ -26,6 +26,26 @@ export function install(scope) {
   rmSync(join(root, 'node_modules/.pnpm/lock.yaml'), { force: true });
   runQuietly('the installation', 'npm', [...pnpm, 'install', ...options]);
   markInstalled(root);
+}
+
+/**
+ * Installs Z3 for `synod prove`, unless the whole workspace is installed. Z3 is too large for the `cli` scope, and pnpm cannot
+ * add a single dependency to a filtered installation, so it gets a folder of its own.
+ *
+ * @returns the environment variables with which the prover finds it
+ */
+export function installSolver() {
+  if (existsSync(join(root, 'node_modules/z3-solver'))) return {};
+  const manifest = JSON.parse(readFileSync(join(root, 'packages/checker/prover/package.json'), 'utf8'));
+  const version = manifest.peerDependencies['z3-solver'];
+  const folder = join(root, 'node_modules/.synod', `z3-solver-${version}`);
+  // npm writes its hidden lockfile last, so an interrupted installation is repeated.
+  if (!existsSync(join(folder, 'node_modules/.package-lock.json'))) {
+    console.error('synod: installing the Z3 solver …');
+    const options = ['--prefix', folder, '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
+    runQuietly('the installation of Z3', 'npm', ['install', ...options, `z3-solver@${version}`]);
+  }
+  return { NODE_PATH: join(folder, 'node_modules') };
 }
 
 /** @param {import('./stamps.mjs').Scope} scope */

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 /** The entry points that the API reference covers. All others are low-level or internal, as docs/api.md explains. */
 export const recommendedEntryPoints = [
   'synod/explorer',
+  'synod/prover',
   'synod/conformance',
   'synod/conformance/vitest',
   'synod/conformance/fast-check',

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { assemble } from './assemble.mjs';
-import { BootstrapError, build, install, root } from './bootstrap.mjs';
+import { BootstrapError, build, install, installSolver, root } from './bootstrap.mjs';
 import { removeStaleOutputs } from './stale-outputs.mjs';
 
 const cli = 'tools/trace/dist/bundle/main.js';
@@ -24,7 +24,7 @@ const tasks = {
   prepare: () => (process.env.npm_config_user_agent?.startsWith('pnpm') ? 0 : tasks.assemble()),
   synod(args) {
     build('cli');
-    return runScript(cli, args, process.env.INIT_CWD);
+    return runScript(cli, args, process.env.INIT_CWD, needsSolver(args) ? installSolver() : {});
   },
   bench(args) {
     build('workspace');
@@ -32,6 +32,14 @@ const tasks = {
   },
   conform,
 };
+
+/** Whether the arguments run `synod prove`. `--project` is the only global option that takes a value. */
+function needsSolver(args) {
+  const command = args.find(
+    (argument, index) => !argument.startsWith('-') && args[index - 1] !== '--project',
+  );
+  return command === 'prove' && !args.includes('--help') && !args.includes('-h');
+}
 
 /** The limit includes at least one model of every specification in TypeScript. MCVoting is larger, but it is Voting's main model. */
 const isQuick = ({ name, distinct, byName }) => name === 'MCVoting' || (distinct <= 4000 && !byName);
@@ -56,8 +64,9 @@ async function conform(args) {
 }
 
 /** Runs a script with Node and resolves to its exit code. Signals are forwarded, so stopping `./synod serve` stops the server. */
-function runScript(script, args, cwd = root) {
-  const child = spawn(process.execPath, [join(root, script), ...args], { cwd, stdio: 'inherit' });
+function runScript(script, args, cwd = root, variables = {}) {
+  const env = { ...process.env, ...variables };
+  const child = spawn(process.execPath, [join(root, script), ...args], { cwd, env, stdio: 'inherit' });
   for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
   // The terminal sends Ctrl-C to both processes.
   process.on('SIGINT', () => {});

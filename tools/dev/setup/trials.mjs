@@ -55,6 +55,7 @@ const rows = (seed) => {
     ],
     ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],
     ['explore MCPaxosLarge', `${synod} explore MCPaxosLarge`],
+    ['proofs', `${synod} prove`],
     ['liveness, with TLC', `${synod} live --tlc`],
     ['certificates', `${synod} certificate --tlc`],
     ['exports', `${synod} export --compare`],

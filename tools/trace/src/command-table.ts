@@ -5,6 +5,7 @@ export const summaries = {
   'Your specifications and programs:': {
     init: 'create a small example in your repository',
     explore: 'model-check a TLA+ specification',
+    prove: 'prove safety theorems for all sizes (requires Z3)',
     validate: 'validate traces against a specification',
     history: 'check client histories for linearizability',
     drive: 'run model-based tests against a program',
@@ -64,6 +65,7 @@ type Name = { [Group in keyof Summaries]: keyof Summaries[Group] }[keyof Summari
 export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
   init: async () => (await import('./checker/init/command.js')).addInit,
   explore: async () => (await import('./checker/explore/command.js')).addExplore,
+  prove: async () => (await import('./checker/prove/command.js')).addProve,
   validate: async () => (await import('./checker/validate/command.js')).addValidate,
   history: async () => (await import('./checker/history/command.js')).addHistory,
   drive: async () => (await import('./checker/drive/command.js')).addDrive,
@@ -115,5 +117,5 @@ export const advancedCommands: Names = nameSet(
 
 /** Commands whose memory use grows with their input. They run in a worker thread. */
 export const memoryIntensiveCommands: Names = nameSet(
-  'certificate check coverage drive explore export generate graph history live show study types valence validate',
+  'certificate check coverage drive explore export generate graph history live prove show study types valence validate',
 );

@@ -56,6 +56,17 @@ describe('the CLI bundle', () => {
     ).toEqual([]);
   });
 
+  it('loads the prover only for synod prove', () => {
+    const loadsProver = (file: string): boolean =>
+      [...staticImports(chunkContaining(file))].some(
+        (name) =>
+          name.startsWith('./') &&
+          readFileSync(join(folder, name), 'utf8').includes('// packages/checker/prover/'),
+      );
+    const files = ['run', 'checker/explore/handler', 'checker/prove/command', 'checker/prove/handler'];
+    expect(files.filter(loadsProver)).toEqual(['checker/prove/handler']);
+  });
+
   it('contains no path of the build machine', () => {
     for (const name of readdirSync(folder)) {
       expect(readFileSync(join(folder, name), 'utf8').includes(root), name).toBe(false);

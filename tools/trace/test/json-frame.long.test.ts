@@ -42,6 +42,7 @@ const calls: readonly (readonly [call: string, exitCode: number, verdict: string
   ['mutants --protocol --list', 0, 'done'],
   ['explore MCConsensus', 0, 'conforms'],
   ['explore MCPaxosTiny --limit 5', 2, 'could not tell'],
+  [`prove ${join(root, 'specs/Consensus.tla')}`, 0, 'proved'],
   [`validate ${good} --model MCConsensus`, 0, 'conforms'],
   [`validate ${bad} --model MCConsensus`, 1, 'diverges'],
   [`validate ${empty} --model MCConsensus`, 2, 'could not tell'],

@@ -3,6 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { checkModel } from '@synod/explorer';
 import { catalogue } from '@synod/mutants';
+import { prove } from '@synod/prover';
 import { memorySink, recorder } from '@synod/recorder';
 import { clusterOf } from '@synod/roles';
 import { memoryDisk, memoryNetwork, openLedger, startNode } from '@synod/runtime';
@@ -30,6 +31,7 @@ console.log(`voting: ${voting()}`);
 console.log(`liveness: ${liveness()}`);
 console.log(`compiler: ${await compiler()}`);
 console.log(`explorer: ${await explorer()}`);
+console.log(`prover: ${await prover()}`);
 console.log(`conformance: ${await conformance()}`);
 console.log(`roles: ${roles()}`);
 console.log(`simulator: ${simulator()}`);
@@ -62,6 +64,13 @@ async function explorer(): Promise<string> {
   await writeFile('Ring.cfg', 'SPECIFICATION Spec PROPERTY Passes');
   const { violation, stats } = await checkModel('Ring.tla', { workers: 2 });
   return `${violation?.kind} ${violation?.name}, ${stats.states} states, ${stats.workers} workers`;
+}
+
+/** Starts the solver's process, which the package finds by its own URL. */
+async function prover(): Promise<string> {
+  const theorem = 'THEOREM \\A n \\in Nat : n + n >= n';
+  await writeFile('Sum.tla', `---- MODULE Sum ----\nEXTENDS Naturals\n${theorem}\n====`);
+  return (await prove('Sum.tla')).verdict;
 }
 
 function messages(output: string): string {

@@ -19,6 +19,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/compiler': 'tla spec',
   'packages/checker/liveness': 'tla spec',
   'packages/checker/explorer': 'options tla spec compiler liveness conformance',
+  'packages/checker/prover': 'options tla compiler',
   'packages/checker/conformance': 'tla spec compiler',
   'packages/checker/linearizable': 'options',
   'packages/checker/tlc': 'signals tla',

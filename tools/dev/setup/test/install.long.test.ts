@@ -134,6 +134,16 @@ describe('from the tarball, with npm,', () => {
     },
   );
 
+  it('synod prove says how to install the solver, and works once it is installed', slow, async () => {
+    const args = ['prove', 'node_modules/synod/specs/Consensus.tla'];
+    const missing = await synod(...args);
+    expect(missing.output).toMatch(/^synod: [^\n]*npm install [^\n]*z3-solver@[^\n]*\n$/);
+    expect(missing.status).toBe(2);
+    symlinkSync(join(root, 'node_modules/z3-solver'), join(project, 'node_modules/z3-solver'), 'dir');
+    const { status, output } = await synod(...args);
+    expect(status, output).toBe(0);
+  });
+
   it('has the exports, commands and options of every release', slow, async () => {
     expect(await missingIn(project)).toEqual([]);
   });

@@ -109,6 +109,7 @@ describe('in an empty project', () => {
       'liveness: holds, refuted',
       "compiler: x' = 1 - x; 2 states of 3 generated",
       'explorer: liveness Passes, 400 states, 2 workers',
+      'prover: proved',
       'conformance: true, step step',
       'roles: persist, action, send',
       'simulator: 1 value chosen, 0 violations',
@@ -141,6 +142,11 @@ describe('in an empty project', () => {
     expect(checked.status).toBe(0);
   });
 
+  it('synod prove finds the solver', slow, async () => {
+    const { status, output } = await synod('prove', join(root, 'specs/Consensus.tla'));
+    expect(status, output).toBe(0);
+  });
+
   it('synod says in one line that it needs --project', slow, async () => {
     const { status, output } = await synod('check');
     expect(output).toMatch(/^synod: [^\n]*--project[^\n]*\n$/);
@@ -149,7 +155,7 @@ describe('in an empty project', () => {
 });
 
 /** The project's own development dependencies. */
-const tools = ['@types/node', 'fast-check', 'vitest'];
+const tools = ['@types/node', 'fast-check', 'vitest', 'z3-solver'];
 
 /** Imitates npm: unpacks the tarballs into node_modules, and links the external dependencies that they declare. */
 async function install(project: string): Promise<void> {

@@ -6,6 +6,7 @@ testPages([
   ['docs/validate-your-program.md', undefined, 'TLC'],
   ['docs/drive-protocol.md', undefined, 'python3'],
   ['docs/simulator.md'],
+  ['docs/proofs.md'],
   ['docs/raft.md'],
   ['docs/stories.md'],
   ['docs/why-paxos.md'],

@@ -1,0 +1,37 @@
+import { InvalidArgumentError, type Option } from 'commander';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import type { ProveFlags } from './flags.js';
+
+const repeatable = (option: Option): Option =>
+  option.argParser((name: string, previous: readonly string[] = []) => [...previous, name]);
+
+export const addProve: CommandDefinition = defineCommand(
+  `
+Prove the safety theorems of a TLA+ specification for all values of its constants, with the Z3 solver. Liveness theorems are not attempted. Exit codes: 0 proved, 1 a proof fails (a counterexample is printed), 2 unknown or error.
+[file]               a TLA+ module (NAME.tla) (default: the bundled Consensus, Voting and Paxos modules and their variants)
+--invariant <name>   prove this invariant instead of the module's theorems; can be repeated, and each proof can use the earlier ones
+--spec <name>        with --invariant: the definition of the specification (default: Spec)
+--theorem <name>     prove only this theorem; can be repeated
+--infer              search for conjuncts that make an invariant inductive, and print them
+--cfg <file>         with --infer: cfg file with a small instance (default: NAME.cfg next to NAME.tla)
+--library <path>     additional directory or jar to search for modules; can be repeated
+--rounds <n>         rounds of solver strategies, from 1 to 5; each has four times the resource limit of the previous one (default: 2)
+--record             write the successful strategies to NAME.proof.json, so that later runs try them first
+--timeout <seconds>  stop after this many seconds
+--json               print the result as JSON
+synod prove
+synod prove --timeout 600 --json`,
+  async ({ project, color }, file: string | undefined, options: ParsedFlags) => {
+    const { proveCommand } = await import('./handler.js');
+    const { cfgOf } = await import('../open/specification.js');
+    return proveCommand(project, file, { ...options, cfg: cfgOf(options), color });
+  },
+  { invariant: repeatable, theorem: repeatable, rounds: (option) => option.argParser(parseRounds) },
+);
+
+type ParsedFlags = Omit<ProveFlags, 'color' | 'cfg'> & { readonly cfg?: string; readonly config?: string };
+
+function parseRounds(text: string): number {
+  if (/^[1-5]$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Expected an integer from 1 to 5.');
+}

@@ -1,0 +1,52 @@
+import type { ProveOptions } from '@synod/prover';
+import { InputError } from '@synod/tla';
+
+/** The parsed flags of `synod prove`. */
+export interface ProveFlags {
+  readonly invariant?: readonly string[];
+  readonly spec?: string;
+  readonly theorem?: readonly string[];
+  readonly infer?: boolean;
+  readonly cfg?: string | undefined;
+  readonly library?: readonly string[];
+  readonly rounds?: number;
+  readonly record?: boolean;
+  /** In seconds, for all modules together. */
+  readonly timeout?: number;
+  readonly json?: boolean;
+  readonly color: boolean;
+}
+
+const moduleFlags = ['invariant', 'spec', 'theorem', 'infer', 'cfg', 'library'] as const;
+
+/** @throws InputError `options` for a flag that would have no effect, or a name that is not an identifier */
+export function toOptions(file: string | undefined, flags: ProveFlags): ProveOptions {
+  const { invariant, spec, theorem, infer, cfg, library, rounds, record } = flags;
+  const stray = file === undefined ? moduleFlags.find((name) => flags[name] !== undefined) : undefined;
+  if (stray !== undefined) reject(`--${stray} requires a file: synod prove FILE.tla --${stray} …`);
+  if (invariant !== undefined && theorem !== undefined)
+    reject('use either --invariant or --theorem, not both');
+  if (spec !== undefined && invariant === undefined) reject('--spec requires --invariant');
+  if (cfg !== undefined && infer !== true)
+    reject('--cfg requires --infer; a proof covers all values of the constants, so it needs no cfg file');
+  for (const name of invariant ?? []) requireName('--invariant', name);
+  if (spec !== undefined) requireName('--spec', spec);
+  return {
+    invariants: invariant,
+    specification: spec,
+    theorems: theorem,
+    infer,
+    cfg,
+    libraries: library,
+    rounds,
+    record,
+  };
+}
+
+function requireName(flag: string, text: string): void {
+  if (!/^\w+(?:!\w+)*$/.test(text)) reject(`${flag} expects the name of a definition, not "${text}"`);
+}
+
+function reject(message: string): never {
+  throw new InputError('options', message);
+}

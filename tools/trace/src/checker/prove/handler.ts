@@ -1,0 +1,84 @@
+import { basename, join } from 'node:path';
+import type { Project } from '@synod/models/internal';
+import { type ProveOptions, prove } from '@synod/prover';
+import { colours, terminalProgress } from '../../terminal/display.js';
+import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
+import { bundledModules, type OpenTheorem } from './bundled.js';
+import { type ProveFlags, toOptions } from './flags.js';
+import { reportJson } from './json.js';
+import { countsText, type ModuleReport, openRow, type Row, toReport } from './report.js';
+import { findingsText, rowText } from './text.js';
+
+interface Target {
+  readonly file: string;
+  readonly theorems?: readonly string[] | undefined;
+  readonly open?: readonly OpenTheorem[];
+}
+
+/** The longest delay that a timer accepts. */
+const maxTimeoutMs = 2 ** 31 - 1;
+
+/** Runs `synod prove [FILE.tla]` and returns its exit code. Ctrl-C stops the solver, and a second Ctrl-C terminates the process. */
+export async function proveCommand(
+  openProject: () => Promise<Project>,
+  file: string | undefined,
+  flags: ProveFlags,
+): Promise<number> {
+  prestartSigintWatcher();
+  const options = toOptions(file, flags);
+  const targets =
+    file === undefined ? bundledTargets(await openProject()) : [{ file, theorems: options.theorems }];
+  const deadline = flags.timeout === undefined ? undefined : performance.now() + flags.timeout * 1000;
+  const controller = new AbortController();
+  const { signal } = controller;
+  const removeHandler = await onceSigint(() => controller.abort());
+  const modules: ModuleReport[] = [];
+  try {
+    for (const target of targets) {
+      const timeoutMs = deadline && Math.min(Math.max(1, deadline - performance.now()), maxTimeoutMs);
+      modules.push(await proveModule(target, { ...options, signal, timeoutMs }, flags));
+    }
+  } finally {
+    removeHandler();
+  }
+  const report = toReport(modules, signal.aborted);
+  console.log(flags.json === true ? reportJson(report) : countsText(modules));
+  if (report.verdict === 'unknown') console.error(`synod: ${report.message}`);
+  return report.exitCode;
+}
+
+function bundledTargets({ specs }: Project): readonly Target[] {
+  return bundledModules.map(({ module, ...selection }) => ({
+    ...selection,
+    file: join(specs, `${module}.tla`),
+  }));
+}
+
+/** Proves one module, and prints each row as soon as it is known. */
+async function proveModule(
+  { file, theorems, open = [] }: Target,
+  options: ProveOptions,
+  flags: ProveFlags,
+): Promise<ModuleReport> {
+  const paint = colours(flags.color);
+  const print = flags.json === true ? (): void => {} : console.log;
+  const progress = terminalProgress();
+  const module = basename(file, '.tla');
+  const rows: Row[] = [];
+  const onResult = (row: Row): void => {
+    progress.done();
+    if (rows.length === 0) print(paint.bold(module));
+    rows.push(row);
+    print(rowText(row, paint));
+  };
+  const onProgress: ProveOptions['onProgress'] = ({ theorem, done, total }) =>
+    progress(`${module}, ${theorem}${total === 0 ? ' …' : `: ${done} of ${total} goals proved`}`);
+  const result = await prove(file, { ...options, theorems, onProgress, onResult }).finally(() =>
+    progress.done(),
+  );
+  for (const theorem of open) onResult(openRow(theorem));
+  for (const warning of result.warnings) print(`  ${paint.yellow('warning:')} ${warning}`);
+  for (const text of findingsText(rows, paint)) print(`\n${text}`);
+  if (rows.length > 0) print('');
+  return { ...result, file, theorems: rows };
+}

@@ -1,0 +1,35 @@
+import type { Counterexample, ProofResult } from '@synod/prover';
+import { stateJson } from '../../terminal/divergence-json.js';
+import { resultJson } from '../../terminal/json-frame.js';
+import type { Report } from './report.js';
+
+/** The output of `--json`. TLA+ values appear as canonical text. */
+export function reportJson({ exitCode, verdict, message, modules }: Report): string {
+  return resultJson(exitCode, {
+    verdict: verdictJson(verdict),
+    message,
+    modules: modules.map((report) => ({
+      module: report.module,
+      file: report.file,
+      verdict: verdictJson(report.verdict),
+      theorems: report.theorems.map(({ counterexample, ...theorem }) => ({
+        ...theorem,
+        counterexample: counterexample && counterexampleJson(counterexample),
+      })),
+      warnings: report.warnings,
+    })),
+  });
+}
+
+/** All commands use the same verdict for an inconclusive result. */
+const verdictJson = (verdict: ProofResult['verdict']): string =>
+  verdict === 'unknown' ? 'could not tell' : verdict;
+
+/** `path` has the same format as in the output of `synod explore`. */
+function counterexampleJson({ constants, states, ...others }: Counterexample): object {
+  return {
+    ...others,
+    constants: stateJson(constants),
+    path: states.map(({ action, values }) => ({ step: action, state: stateJson(values) })),
+  };
+}

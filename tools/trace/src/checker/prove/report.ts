@@ -1,0 +1,39 @@
+import type { ProofResult, TheoremResult } from '@synod/prover';
+import { counted } from '@synod/tla';
+import type { OpenTheorem } from './bundled.js';
+
+/** The result for a theorem. A theorem that was not passed to the prover has no location. */
+export type Row = Omit<TheoremResult, 'place'> & Partial<Pick<TheoremResult, 'place'>>;
+
+export interface ModuleReport extends Omit<ProofResult, 'theorems'> {
+  readonly file: string;
+  readonly theorems: readonly Row[];
+}
+
+export interface Report extends Pick<ProofResult, 'verdict' | 'message'> {
+  readonly exitCode: number;
+  readonly modules: readonly ModuleReport[];
+}
+
+export function openRow(theorem: OpenTheorem): Row {
+  return { ...theorem, outcome: 'not attempted', hasLiveness: false, using: [], assuming: [], seconds: 0 };
+}
+
+export function toReport(modules: readonly ModuleReport[], isInterrupted: boolean): Report {
+  const worst =
+    modules.find(({ verdict }) => verdict === 'failed') ??
+    modules.find(({ verdict }) => verdict !== 'proved');
+  const verdict = worst?.verdict ?? 'proved';
+  const exitCode = { proved: 0, failed: 1, unknown: isInterrupted ? 130 : 2 }[verdict];
+  return { verdict, message: worst?.message ?? countsText(modules), exitCode, modules };
+}
+
+/** Counts the outcomes: `12 theorems proved, 1 failed, 2 not attempted`. */
+export function countsText(modules: readonly ModuleReport[]): string {
+  const rows = modules.flatMap(({ theorems }) => theorems);
+  const count = (outcome: Row['outcome']): number => rows.filter((row) => row.outcome === outcome).length;
+  const others = (['failed', 'unknown', 'not attempted'] as const)
+    .filter((outcome) => count(outcome) > 0)
+    .map((outcome) => `${count(outcome)} ${outcome}`);
+  return [`${counted(count('proved'), 'theorem')} proved`, ...others].join(', ');
+}

@@ -1,0 +1,101 @@
+import { relative } from 'node:path';
+import { changesText, stateText } from '@synod/conformance/text';
+import type { Counterexample } from '@synod/prover';
+import type { Place } from '@synod/tla';
+import { type Colours, terminalColumns, wrapToTerminal } from '../../terminal/display.js';
+import type { Row } from './report.js';
+
+const partlyProved = 'proved (safety part)';
+const timeWidth = 7;
+
+/** A theorem's row, followed by what its proof depends on, or why it has none. */
+export function rowText(row: Row, paint: Colours): string {
+  const { outcome, name, statement, using, assuming } = row;
+  const label = outcome === 'proved' && row.hasLiveness ? partlyProved : outcome;
+  const colour = {
+    proved: paint.green,
+    failed: paint.red,
+    unknown: paint.yellow,
+    'not attempted': paint.dim,
+  };
+  const time = outcome === 'not attempted' ? '' : `${row.seconds.toFixed(1)} s`;
+  const columns = `${label.padEnd(partlyProved.length)} ${time.padStart(timeWidth)}  `;
+  // Rows are printed as they arrive, so the name, whose width is not known in advance, comes last.
+  const room = Math.max(name.length, terminalColumns() - columns.length - 2);
+  const title = statement.endsWith(`[]${name}`) ? statement : `${name}: ${statement}`;
+  const shown = title.length <= room ? title : name;
+  const details = [
+    ...(using.length === 0 ? [] : [`using ${using.join(', ')}`]),
+    ...(assuming.length === 0 ? [] : [`assuming ${assuming.join(', ')}`]),
+    ...(outcome === 'failed'
+      ? []
+      : [...sentences(row.reason), ...(row.at ? [`at ${placeText(row.at)}`] : [])]),
+  ];
+  return [
+    `  ${colour[outcome](label)}${columns.slice(label.length)}${shown}`,
+    ...details.map((line) => wrapToTerminal(`      ${line}`)),
+  ].join('\n');
+}
+
+/** The counterexamples and the inferred invariants of a module, which follow its rows. */
+export function findingsText(rows: readonly Row[], paint: Colours): readonly string[] {
+  const inferred = rows.filter((row) => row.outcome === 'proved' && (row.inferred?.length ?? 0) > 0);
+  return [
+    ...rows.flatMap((row) =>
+      row.counterexample ? [counterexampleLines(row, row.counterexample, paint)] : [],
+    ),
+    ...inferred.map((row, index) => inferredLines(row, `InferredInv${index === 0 ? '' : index + 1}`, paint)),
+  ].map((lines) => lines.join('\n'));
+}
+
+function counterexampleLines(row: Row, counterexample: Counterexample, paint: Colours): readonly string[] {
+  const { kind, constants, states, violated, error } = counterexample;
+  const [headline, ...advice] = sentences(row.reason);
+  const start = {
+    reachable: 'initial state',
+    induction: 'a state that may be unreachable',
+    state: 'state',
+  }[kind];
+  const where = row.at === undefined ? '' : `  at ${placeText(row.at)}`;
+  return [
+    paint.bold(wrapToTerminal(`${row.name}: ${headline}`)),
+    ...(Object.keys(constants).length === 0 ? [] : ['  constants', ...stateText(constants)]),
+    ...states.flatMap(({ action = 'next state', values }, index) => {
+      const previous = states[index - 1];
+      return previous === undefined
+        ? [`  1. ${start}`, ...stateText(values)]
+        : [`  ${index + 1}. ${action}`, ...changesText(previous.values, values)];
+    }),
+    error === undefined
+      ? `  ${paint.bold('false:')} ${violated}${where}`
+      : `  ${paint.bold('error:')} ${error}${where}`,
+    ...advice.map((line) => wrapToTerminal(line)),
+  ];
+}
+
+/** The prover tries definitions whose names end in `Inv`, so the pasted text needs no theorem of its own. */
+function inferredLines(
+  { name, statement, inferred = [] }: Row,
+  definition: string,
+  paint: Colours,
+): readonly string[] {
+  const goal = /^[^[]*=> ?\[\] ?([\w!]+)$/.exec(statement)?.[1];
+  const advice =
+    goal === undefined
+      ? `To prove ${name} without --infer, add this definition to the module, and add the invariant of ${name} as a conjunct:`
+      : `To prove ${name} without --infer, add this definition to the module:`;
+  const conjuncts = goal === undefined ? inferred : [goal, ...inferred];
+  return [
+    paint.bold(wrapToTerminal(advice)),
+    '',
+    `${definition} ==`,
+    ...conjuncts.map((text) => `  /\\ ${text}`),
+  ];
+}
+
+const sentences = (text: string | undefined): readonly string[] => text?.split(/(?<=\.) (?=[A-Z])/) ?? [];
+
+function placeText({ file = '', line }: Place): string {
+  const nearby = relative('.', file);
+  return [nearby.startsWith('..') ? file : nearby, line].filter((part) => part !== undefined).join(':');
+}

@@ -1,0 +1,112 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { bundledModules } from '../../src/checker/prove/bundled.js';
+import { expectOneLine, main, type Run, root, synod } from '../synod.js';
+
+const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-prove-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+function writeModule(name: string, units: string): string {
+  writeFileSync(join(folder, `${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Integers\n${units}\n====\n`);
+  return `${name}.tla`;
+}
+
+const prove = (...args: string[]): Promise<Run> => synod(['prove', ...args], { cwd: folder });
+
+const counter = writeModule(
+  'Counter',
+  `CONSTANT N
+VARIABLE x
+TypeOK == x \\in Nat
+Spec == x = 0 /\\ [][x < N /\\ x' = x + 2]_x
+Small == x < 2
+THEOREM Safe == Spec => [](x >= 0) /\\ <>(x >= N)
+THEOREM Live == Spec => <>(x >= N)`,
+);
+
+// No strategy proves the second theorem, so the solver is busy until it is stopped.
+const fermat = writeModule(
+  'Fermat',
+  `THEOREM Easy == \\A a \\in Nat : a + 1 > a
+THEOREM Hard == \\A a, b, c \\in Nat \\ {0} : a * a * a + b * b * b # c * c * c`,
+);
+
+describe('synod prove', { timeout: 120_000 }, () => {
+  it('prints a row per theorem, with what was assumed and what was not attempted', async () => {
+    const { status, stdout } = await prove(counter, '--record');
+    expect(stdout).toMatch(
+      /^ {2}proved \(safety part\) +[\d.]+ s {2}Safe: .*\n +using TypeOK\n +assuming N \\in Int$/m,
+    );
+    expect(stdout).toMatch(/^ {2}not attempted +Live: /m);
+    expect(stdout).toMatch(/^1 theorem proved, 1 not attempted$/m);
+    expect(status).toBe(0);
+    expect(existsSync(join(folder, 'Counter.proof.json'))).toBe(true);
+  });
+
+  it('exits with 1 if one of several invariants fails, and prints its counterexample as JSON', async () => {
+    const { status, stdout } = await prove(
+      counter,
+      '--invariant',
+      'TypeOK',
+      '--invariant',
+      'Small',
+      '--json',
+    );
+    const path = [{ state: { x: '0' } }, { state: { x: '2' } }];
+    const counterexample = { kind: 'reachable', constants: { N: expect.stringMatching(/^\d+$/) }, path };
+    const theorems = [
+      { name: 'TypeOK', outcome: 'proved' },
+      { name: 'Small', outcome: 'failed', counterexample },
+    ];
+    expect(JSON.parse(stdout)).toMatchObject({ exitCode: 1, verdict: 'failed', modules: [{ theorems }] });
+    expect(status).toBe(1);
+  });
+
+  it('does not pass if nothing was attempted', async () => {
+    expectOneLine(await prove(counter, '--theorem', 'Live'), /no safety theorem/);
+  });
+
+  it('does not pass after a timeout', async () => {
+    expectOneLine(await prove(fermat, '--rounds', '5', '--timeout', '0.05'), /timed out/);
+  });
+
+  it('prints the results so far after Ctrl-C', async () => {
+    const child = spawn(process.execPath, [main, 'prove', fermat, '--rounds', '5'], { cwd: folder });
+    let stdout = '';
+    child.stdout.on('data', (chunk: Buffer) => {
+      stdout += chunk.toString();
+      if (!child.killed && stdout.includes('Easy')) child.kill('SIGINT');
+    });
+    const [status] = await once(child, 'close');
+    expect(stdout).toMatch(/proved .* Easy.*\n {2}unknown .* Hard.*\n +The proof was interrupted/);
+    expect(status).toBe(130);
+  });
+
+  it.each([
+    ['--invariant Inv', /--invariant requires a file/],
+    [`${counter} --spec Spec`, /--spec requires --invariant/],
+    [`${counter} --cfg Counter.cfg`, /--cfg requires --infer/],
+    [`${counter} --invariant Small --theorem Safe`, /not both/],
+    [`${counter} --invariant x<2`, /--invariant expects the name of a definition/],
+    [`${counter} --rounds 6`, /from 1 to 5/],
+    [`${counter} --theorem Save`, /no theorem Save/],
+    ['Missing.tla', /Missing\.tla: cannot read/],
+  ])('rejects %s', async (args, message) => {
+    expectOneLine(await prove(...args.split(' ')), message);
+  });
+
+  it.each(bundledModules.filter(({ theorems }) => theorems !== undefined))(
+    'proves or lists every theorem of $module',
+    ({ module, theorems = [], open = [] }) => {
+      const text = readFileSync(join(root, 'specs', `${module}.tla`), 'utf8');
+      const names = Array.from(text.matchAll(/^THEOREM (\w+)/gm), ([, name]) => name);
+      expect(new Set([...theorems, ...open.map(({ name }) => name)])).toEqual(new Set(names));
+      for (const { name, statement } of open)
+        expect(text.replaceAll(/\s+/g, ' ')).toContain(`THEOREM ${name} == ${statement}`);
+    },
+  );
+});
