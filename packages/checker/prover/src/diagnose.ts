@@ -3,7 +3,7 @@ import type { Theory } from '@synod/compiler/internal';
 import { type EvaluationError, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
 import { exploreModel, type Visit } from './explore.js';
 import type { Claim } from './proof/claim.js';
-import { type Conjunct, distinctConjuncts } from './proof/conjuncts.js';
+import { actionName, type Conjunct, distinctConjuncts } from './proof/conjuncts.js';
 import type { Refutation } from './proof/counterexample.js';
 import type { Obligation } from './proof/obligation.js';
 import type { Counterexample, CounterexampleState, TheoremResult } from './result.js';
@@ -17,6 +17,8 @@ export interface Source {
 }
 
 export const placeOf = ({ file, line, column }: Span): Place => ({ file, line, column });
+
+export const openReason = 'Could not prove';
 
 /** Describes an obligation that was neither proved nor refuted. */
 export function describeOpen({ kind, scenario, subject, conditions = [] }: Obligation): Diagnosis {
@@ -33,7 +35,7 @@ export function describeOpen({ kind, scenario, subject, conditions = [] }: Oblig
   const span = (conditions.length === 1 ? conditions[0]?.span : undefined) ?? subject.span;
   return {
     outcome: 'unknown',
-    reason: `Could not prove ${what}, and found no small counterexample.${cause}`,
+    reason: `${openReason} ${what}, and found no small counterexample.${cause}`,
     at: placeOf(span),
   };
 }
@@ -61,10 +63,12 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
       states: found.states,
     },
   });
+  // A formula's counterexample has arbitrary values for the variables that it does not read.
+  const reads = claim.kind === 'formula' ? theory.facts.reads(claim.formula) : undefined;
   const states = [
-    ...(now.length === 0 ? [] : [stateOf(theory, now)]),
-    ...(next ? [stateOf(theory, next, claim.kind === 'safety' ? scenario.path.label : undefined)] : []),
-  ];
+    stateOf(theory, now, undefined, reads?.now),
+    ...(next ? [stateOf(theory, next, reads ? undefined : scenario.path.label, reads?.next)] : []),
+  ].filter(({ values }) => next !== undefined || Object.keys(values).length > 0);
   const found = { subject, error, states };
   if (claim.kind !== 'safety' || scenario.kind === 'constants')
     return failed('state', found, `${fails(found)} for these values.`);
@@ -91,8 +95,17 @@ interface Violation {
   readonly states: readonly CounterexampleState[];
 }
 
-function stateOf({ variables }: Theory, values: readonly TlaValue[], action?: string): CounterexampleState {
-  const named = Object.fromEntries(variables.map((name, index) => [name, values[index] as TlaValue]));
+function stateOf(
+  { variables }: Theory,
+  values: readonly TlaValue[],
+  action?: string,
+  shown?: ReadonlySet<number>,
+): CounterexampleState {
+  const named = Object.fromEntries(
+    values.flatMap((value, index) =>
+      shown?.has(index) === false ? [] : [[variables[index] as string, value]],
+    ),
+  );
   return action === undefined ? { values: named } : { action, values: named };
 }
 
@@ -111,8 +124,9 @@ function findViolation(
   );
   const config = { ...parseConfig(''), specification: system.name, constants: Object.fromEntries(constants) };
   const invariants = distinctConjuncts(safety.always, 'the invariant');
+  const initial = [...distinctConjuncts(safety.initial, 'Init'), ...invariants];
   const steps = safety.steps.map((formula) => ({
-    name: refutation.obligation.subject.name,
+    name: actionName(formula),
     formula,
     span: formula.span,
   }));
@@ -133,7 +147,9 @@ function findViolation(
     const outcome = exploreModel(modules, root, config, (visit) => {
       const { parent, isNew } = visit;
       const subject =
-        (isNew ? invariants.find(({ formula }) => evaluate(formula, visit, visit) === false) : undefined) ??
+        (isNew
+          ? (parent ? invariants : initial).find(({ formula }) => evaluate(formula, visit, visit) === false)
+          : undefined) ??
         (parent && steps.find(({ formula }) => evaluate(formula, parent, visit) === false));
       violation = subject && { subject, error: undefined, states: behaviour(visit) };
       return subject !== undefined;

@@ -1,6 +1,6 @@
 import type { Formula } from '@synod/compiler';
 import { type Config, counted } from '@synod/tla';
-import { type Diagnosis, placeOf } from './diagnose.js';
+import { type Diagnosis, openReason, placeOf } from './diagnose.js';
 import { loadConfig, loadHints, loadSource, saveHints, toPath } from './files.js';
 import { proveByInference } from './infer/infer.js';
 import { type ProveOptions, validateOptions } from './options.js';
@@ -117,8 +117,10 @@ async function proveClaim(
     return { outcome: 'not attempted', reason: 'Liveness properties are not proved.' };
   if (claim.kind === 'formula') return proveFormula(session, name, claim.formula);
   let found: Findings = await proveSafety(session, name, claim);
-  const mayBeTrue = found.outcome === 'unknown' || found.counterexample?.kind === 'induction';
-  if (config !== undefined && mayBeTrue && !session.isKnown(claim.system, claim.safety.always)) {
+  const mayBeTrue =
+    (found.outcome === 'unknown' && found.reason?.startsWith(openReason) === true) ||
+    found.counterexample?.kind === 'induction';
+  if (config !== undefined && mayBeTrue) {
     const inference = await proveByInference(session, name, claim, config);
     found = typeof inference === 'string' ? { ...found, reason: `${found.reason} ${inference}` } : inference;
   }
@@ -162,5 +164,9 @@ function summarize(
       verdict: 'unknown',
       message: `${module} has no safety theorem. Add a THEOREM, or name an invariant to prove.`,
     };
-  return { verdict: 'proved', message: `Proved ${counted(attempted.length, 'theorem')} of ${module}.` };
+  const assumed = [...new Set(attempted.flatMap(({ assuming }) => assuming))].join(' and ');
+  return {
+    verdict: 'proved',
+    message: `Proved ${counted(attempted.length, 'theorem')} of ${module}${assumed && `, assuming ${assumed}`}.`,
+  };
 }

@@ -63,7 +63,11 @@ export interface Theorem {
 export interface Theory {
   readonly variables: readonly string[];
   /** Grows during lowering, because each `CHOOSE v : v \notin S` becomes a constant. */
-  readonly constants: readonly { readonly name: string; readonly isDeclared: boolean }[];
+  readonly constants: readonly {
+    readonly name: string;
+    readonly arity: number;
+    readonly isDeclared: boolean;
+  }[];
   /** The ASSUMEs and AXIOMs, including those of extended modules. Grows with `constants`. */
   readonly assumptions: readonly Formula[];
   /** The theorems of the root module, in source order. */
@@ -182,7 +186,7 @@ function declareConstant(
   table: ConstantTable,
   lowering: Lowering,
 ): Definition {
-  const index = table.offset + table.constants.push({ name, isDeclared: true }) - 1;
+  const index = table.offset + table.constants.push({ name, arity, isDeclared: true }) - 1;
   const value: Formula = { op: 'variable', index, span };
   const parameters = Array.from({ length: arity }, () => newLocal(lowering, 'argument', 0));
   const argument: Formula = { op: 'tuple', elements: parameters.map((local) => localUse(local, span)), span };
@@ -208,6 +212,7 @@ function lowerUnbounded(expression: Expression, env: Environment, table: Constan
   const [element, set] = body.op === 'builtin' && body.name === '\\notin' ? body.arguments : [];
   const isConstant = (formula: Formula): boolean =>
     [...lowering.facts.reads(formula).now].every((index) => index >= table.offset) &&
+    lowering.facts.reads(formula).next.size === 0 &&
     lowering.facts.free(formula).size === 0;
   if (element?.op !== 'local' || element.local !== locals[0] || set === undefined || !isConstant(set))
     return { op: 'choose', bound: { locals, tuple: false, set: universe(span), span }, body, span };
@@ -217,7 +222,7 @@ function lowerUnbounded(expression: Expression, env: Environment, table: Constan
       [...env.scope.names].find(
         ([, entity]) => 'definition' in entity && entity.definition.body === expression,
       ) ?? [];
-    const index = table.offset + table.constants.push({ name, isDeclared: false }) - 1;
+    const index = table.offset + table.constants.push({ name, arity: 0, isDeclared: false }) - 1;
     const value: Formula = { op: 'variable', index, span };
     table.assumptions.push(builtin('\\notin', [value, set], span));
     return value;

@@ -49,15 +49,16 @@ export function describe(encoding: Encoding, value: Value): Term {
   }
 }
 
-/** A name for a value as a function of its free variables. Values that differ only in those variables share it. */
+/** A name for a value as a function of its free variables. Values that differ only in those variables share it, unless `variant` differs. */
 export function abstractionOf(
   encoding: Encoding,
   prefix: string,
   value: Value,
+  variant = '',
 ): { readonly name: string; readonly isNew: boolean; readonly args: readonly Scalar[] } {
   const description = describe(encoding, value);
   const variables = freeIn(description);
-  const owner = encoding.owner(prefix, keyOf(quantifier('forall', variables, description)));
+  const owner = encoding.owner(prefix, variant + keyOf(quantifier('forall', variables, description)));
   return { ...owner, args: variables.map((variable) => scalar(variable.sort, variable)) };
 }
 

@@ -151,7 +151,8 @@ export function evaluateBuiltin(
   evaluate: (operand: Formula) => Value,
 ): Value {
   const { name, arguments: operands } = formula;
-  if (isUniverse(formula)) return setOfSort(encoding, opaqueSort, () => true, infinite);
+  if (isUniverse(formula))
+    return setOfSort(encoding, opaqueSort, () => true, { ...infinite, has: () => true });
   const count = compareSmallCardinality(encoding, formula, evaluate);
   if (count !== undefined) return boolean(count);
   const [compare, calculate, operate] = [

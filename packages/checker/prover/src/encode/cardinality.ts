@@ -24,7 +24,7 @@ import { equal, every, member } from './core.js';
 import type { Encoding } from './encoding.js';
 import { ifClosed, joinShapes, setKey, shapeKey } from './shape.js';
 import { genericBox, genericValue } from './symbolic.js';
-import type { SetValue, Value } from './value.js';
+import { isAtomSort, type SetValue, type Value } from './value.js';
 
 /** Sets that differ only in the values of some parameters, with an uninterpreted function for their cardinality. */
 interface Family {
@@ -45,7 +45,10 @@ const families = new WeakMap<Encoding, Family[]>();
 /** Requires a set to be finite. A constant set is assumed to be, as it is in every model. */
 export function requireFinite(encoding: Encoding, set: SetValue): void {
   const constant = set.constant ?? (encoding.tracksFiniteness ? undefined : set.superset?.constant);
-  if (constant !== undefined && set.isFinite() !== true) encoding.learn('finite', constant);
+  // An ASSUME could make a set of numbers or strings infinite.
+  const hasAtoms = (): boolean =>
+    set.shapes().every((shape) => shape.kind === 'scalar' && isAtomSort(shape.sort));
+  if (constant !== undefined && hasAtoms() && set.isFinite() !== true) encoding.learn('finite', constant);
   encoding.require(set.isFinite(), 'the set is finite');
 }
 

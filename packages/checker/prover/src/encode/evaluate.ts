@@ -16,17 +16,23 @@ import {
   string,
 } from './core.js';
 import type { Encoding } from './encoding.js';
-import { applyFunction, update } from './functions.js';
-import { choose, filter, flatMap, functionSet, recordSet } from './sets.js';
+import { applyFunction, isTupleOf, update } from './functions.js';
+import { checkElements, choose, filter, flatMap, functionSet, product, recordSet } from './sets.js';
 import { boolean, integer, type SetValue, tuple, type Value } from './value.js';
 
 /** An argument, which is passed by name. */
-export interface Closure {
+interface Closure {
   readonly formula: Formula;
   readonly locals: Locals;
 }
 
-export type Locals = ReadonlyMap<Local, Value | Closure>;
+/** The `@` of an EXCEPT, which was evaluated in one of the two states. */
+interface OldValue {
+  readonly old: Value;
+  readonly isPrimed: boolean;
+}
+
+export type Locals = ReadonlyMap<Local, Value | Closure | OldValue>;
 
 /** The values of the variables, by index. Undefined for a variable that has not been assigned. */
 export type State = readonly (Value | undefined)[];
@@ -102,6 +108,11 @@ export class Evaluator {
 
   /** Binds the name or the tuple pattern of a bound to an element. */
   bind(scope: Scope, { locals, tuple: isPattern }: FormulaBound, element: Value): Scope {
+    if (isPattern)
+      this.encoding.require(
+        isTupleOf(this.encoding, element, locals.length),
+        'the element matches the tuple pattern',
+      );
     const values = locals.map(
       (local, index) =>
         [local, isPattern ? applyFunction(this.encoding, element, integer(index + 1)) : element] as const,
@@ -168,7 +179,7 @@ export class Evaluator {
       case 'variable':
         return this.#variable(formula, scope);
       case 'local':
-        return scope.locals.get(formula.local) as Value;
+        return this.#local(formula, scope);
       case 'and':
         return boolean(conjoin(encoding, formula.items, truth));
       case 'or':
@@ -188,7 +199,10 @@ export class Evaluator {
         return formula.updates.reduce(
           (f, { path, old, value: result }) =>
             update(encoding, f, path.map(value), (previous) =>
-              this.value(result, { ...scope, locals: new Map([...scope.locals, [old, previous]]) }),
+              this.value(result, {
+                ...scope,
+                locals: new Map([...scope.locals, [old, { old: previous, isPrimed: scope.isPrimed }]]),
+              }),
             ),
           value(formula.function),
         );
@@ -211,6 +225,12 @@ export class Evaluator {
     return typeof value === 'number' && Math.abs(value) < 2 ** 48
       ? integer(value)
       : this.encoding.unsupported('this literal');
+  }
+
+  #local({ local }: Formula<'local'>, { locals, isPrimed }: Scope): Value {
+    const bound = locals.get(local) as Value | OldValue;
+    if (!('old' in bound)) return bound;
+    return bound.isPrimed === isPrimed ? bound.old : this.encoding.unsupported('a primed @');
   }
 
   #variable({ index }: Formula<'variable'>, { now, next, isPrimed }: Scope): Value {
@@ -275,7 +295,7 @@ export class Evaluator {
     if (formula.op === 'forall' || formula.op === 'exists')
       return boolean(nest<Term>(formula.op === 'forall' ? every : some, (inner) => this.truth(body, inner)));
     if (formula.op === 'map')
-      return nest(flatMap, (inner) => enumeratedSet(encoding, [this.value(body, inner)]));
+      return checkElements(nest(flatMap, (inner) => enumeratedSet(encoding, [this.value(body, inner)])));
     if (formula.op !== 'function') {
       const matches = filter(encoding, set, (element) => this.truth(body, this.bind(scope, bound, element)));
       return formula.op === 'filter' ? matches : choose(encoding, matches, 'CHOOSE has a value to choose');
@@ -325,8 +345,4 @@ export class Evaluator {
         );
     }
   }
-}
-
-function product(encoding: Encoding, sets: readonly SetValue[]): SetValue {
-  return recordSet(encoding, true, new Map(sets.map((set, index) => [String(index + 1), set])));
 }

@@ -1,6 +1,18 @@
 import { add, and, atMost, ite, not, or, subtract, type Term } from '../smt/term.js';
 import { opaque } from './abstraction.js';
-import { asFunction, asInteger, branch, equal, fail, fieldKey, mapCases, member, sequence } from './core.js';
+import {
+  asFunction,
+  asInteger,
+  branch,
+  equal,
+  fail,
+  fieldKey,
+  interval,
+  mapCases,
+  member,
+  sequence,
+  testCases,
+} from './core.js';
 import type { Encoding } from './encoding.js';
 import { choose, lengthsOf, union } from './sets.js';
 import {
@@ -49,6 +61,13 @@ export function domainOf(encoding: Encoding, value: Value): Value {
     (f) => asFunction(encoding, f).domain,
     (atom) => opaque(encoding, 'domain$', [atom]),
   );
+}
+
+export function isTupleOf(encoding: Encoding, value: Value, length: number): Term {
+  return testCases(encoding, value, (item) => {
+    if (item.kind === 'record') return item.isTuple && item.fields.size === length;
+    return item.kind === 'function' && equal(encoding, item.domain, interval(encoding, 1, length));
+  });
 }
 
 /** EXCEPT, which changes nothing outside the domain. */

@@ -34,8 +34,8 @@ import {
   unknownFiniteness,
 } from './core.js';
 import type { Encoding } from './encoding.js';
-import { functionShape, ifClosed, joinShapes, recordShapes } from './shape.js';
-import { genericValue, symbolic } from './symbolic.js';
+import { functionShape, ifClosed, joinShapes, recordShapes, shapeKey } from './shape.js';
+import { conforms, genericValue, symbolic } from './symbolic.js';
 import { type FunctionValue, haveSameFields, isAtom, mapFields, type SetValue, type Value } from './value.js';
 
 export function filter(encoding: Encoding, set: SetValue, test: (element: Value) => Term): SetValue {
@@ -84,16 +84,25 @@ export function flatMap(encoding: Encoding, set: SetValue, image: (element: Valu
   return result;
 }
 
+/**
+ * Generates the well-definedness conditions of a set's elements now. An undefined element has no shape, so it would
+ * otherwise be dropped silently wherever only the set's shapes are used.
+ */
+export function checkElements(set: SetValue): SetValue {
+  set.generators();
+  return set;
+}
+
 export function unionOfElements(encoding: Encoding, sets: SetValue): SetValue {
   return {
-    ...flatMap(encoding, sets, (element) => asSet(encoding, element)),
+    ...checkElements(flatMap(encoding, sets, (element) => asSet(encoding, element))),
     has: (value) => some(encoding, sets, (element) => member(encoding, value, asSet(encoding, element))),
   };
 }
 
 /** The only element of a set that is written `{e}`. */
-function onlyElement(encoding: Encoding, set: SetValue): Value | undefined {
-  const [first, second] = encoding.unchecked(set.generators);
+function onlyElement(set: SetValue): Value | undefined {
+  const [first, second] = set.generators();
   return second === undefined && first?.guard === true && first.variables.length === 0
     ? first.value
     : undefined;
@@ -106,7 +115,7 @@ export function union(encoding: Encoding, a: SetValue, b: SetValue): SetValue {
     shapes: () => [...a.shapes(), ...b.shapes()],
     isFinite: () => and(a.isFinite(), b.isFinite()),
     size: (sizeOf): Term => {
-      const added = onlyElement(encoding, b);
+      const added = onlyElement(b);
       if (added !== undefined) return add(sizeOf(a), ite(member(encoding, added, a), 0, 1));
       return add(sizeOf(a), sizeOf(difference(encoding, b, a)));
     },
@@ -117,7 +126,7 @@ export function difference(encoding: Encoding, a: SetValue, b: SetValue): SetVal
   const result = filter(encoding, a, (element) => not(member(encoding, element, b)));
   // If the difference is finite and `b` has one element, `a` is finite too.
   const size: SetValue['size'] = (sizeOf) => {
-    const removed = onlyElement(encoding, b);
+    const removed = onlyElement(b);
     return removed === undefined
       ? sizeOf(result)
       : subtract(sizeOf(a), ite(member(encoding, removed, a), 1, 0));
@@ -247,14 +256,36 @@ export function lengthsOf(
 
 /** CHOOSE: a Skolem function of the set's free variables, with an axiom that it is an element if there is one. */
 export function choose(encoding: Encoding, set: SetValue, description: string): Value {
-  const isNonEmpty = some(encoding, set, () => true);
-  encoding.require(isNonEmpty, description);
-  const { name, isNew, args } = abstractionOf(encoding, 'choose', set);
-  const value = symbolic(encoding, joinShapes(encoding, set.shapes()), name, args);
+  encoding.require(
+    some(encoding, set, () => true),
+    description,
+  );
+  const shapes = joinShapes(encoding, set.shapes());
+  const { name, isNew, args } = abstractionOf(encoding, 'choose', set, shapeKey(encoding, shapes));
+  const value = symbolic(encoding, shapes, name, args);
   if (isNew) {
-    const isElement = encoding.unchecked(() => member(encoding, value, set));
-    const variables = args.map(({ term }) => term as Variable);
-    encoding.addAxiom({ owners: [name], term: forall(variables, implies(isNonEmpty, isElement)) });
+    // The axiom must be satisfiable even where the set is undefined, so its premise is an element that `value` can equal.
+    const axiom = encoding.unchecked(() =>
+      implies(
+        some(encoding, set, (element, guard) =>
+          element.kind === 'scalar'
+            ? guard
+            : and(conforms(encoding, element, shapes), member(encoding, element, set)),
+        ),
+        member(encoding, value, set),
+      ),
+    );
+    encoding.addAxiom({
+      owners: [name],
+      term: forall(
+        args.map(({ term }) => term as Variable),
+        axiom,
+      ),
+    });
   }
   return value;
+}
+
+export function product(encoding: Encoding, sets: readonly SetValue[]): SetValue {
+  return recordSet(encoding, true, new Map(sets.map((set, index) => [String(index + 1), set])));
 }

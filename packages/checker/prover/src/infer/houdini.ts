@@ -1,6 +1,6 @@
 import type { Formula } from '@synod/compiler';
 import { type State, scopeOf } from '../encode/evaluate.js';
-import type { System } from '../proof/claim.js';
+import type { Safety, System } from '../proof/claim.js';
 import { distinctConjuncts } from '../proof/conjuncts.js';
 import type { Background } from '../proof/constants.js';
 import { encodeSystem } from '../proof/transition-system.js';
@@ -28,13 +28,21 @@ export function encodeHoudini(
   background: Background,
   system: System,
   known: readonly Formula[],
-  goals: readonly Formula[],
+  { always: goals, steps }: Safety,
   candidates: readonly Formula[],
 ): HoudiniProblem {
   const { evaluator } = background;
   const { now, init, next } = encodeSystem(background, system, distinctConjuncts([...known, ...goals], ''));
-  const truth = (formula: Formula, state: State): Term =>
-    evaluator.encoding.unchecked(() => evaluator.truth(formula, scopeOf(state)));
+  const truth = (formula: Formula, state: State, after?: State): Term =>
+    evaluator.encoding.unchecked(() => evaluator.truth(formula, scopeOf(state, after)));
+  const invariant = (formula: Formula): Candidate => ({
+    before: truth(formula, now),
+    after: ends.map((state) => truth(formula, state)),
+  });
+  const stepGoal = (formula: Formula): Candidate => ({
+    before: true,
+    after: ends.map((state, index) => index < init.paths.length || truth(formula, now, state)),
+  });
   const ends = [...init.paths.map((path) => path.now), ...next.paths.map((path) => path.next)];
   return {
     background,
@@ -43,11 +51,8 @@ export function encodeHoudini(
       guards,
       isInitial: index < init.paths.length,
     })),
-    candidates: [...goals, ...candidates].map((formula) => ({
-      before: truth(formula, now),
-      after: ends.map((state) => truth(formula, state)),
-    })),
-    goalCount: goals.length,
+    candidates: [...steps.map(stepGoal), ...[...goals, ...candidates].map(invariant)],
+    goalCount: steps.length + goals.length,
   };
 }
 

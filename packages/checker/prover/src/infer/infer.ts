@@ -23,7 +23,7 @@ export async function proveByInference(
   let indices: readonly number[] | undefined;
   try {
     const problem = session.encode(system.premises, (background) =>
-      encodeHoudini(background, system, known, safety.always, candidates),
+      encodeHoudini(background, system, known, safety, candidates),
     );
     indices = await houdini(problem, session.options.solver);
   } catch (error) {

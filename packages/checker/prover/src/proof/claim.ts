@@ -36,8 +36,19 @@ export type Claim =
     }
   | { readonly kind: 'liveness' };
 
-const isLiveness = (formula: Formula): boolean =>
-  contains(formula, ({ op }) => op === 'eventually' || op === 'fair');
+/** Whether a formula requires that something happens eventually. `~<>P` does not, and `~[]P` does. */
+function isLiveness(formula: Formula, isPositive = true): boolean {
+  const [first, second] = formula.op === 'builtin' ? formula.arguments : [];
+  if (first && formula.op === 'builtin' && (formula.name === '~' || formula.name === '=>'))
+    return isLiveness(first, !isPositive) || (second !== undefined && isLiveness(second, isPositive));
+  if (formula.op === 'always' || formula.op === 'eventually')
+    return (formula.op === 'eventually') === isPositive || isLiveness(formula.of, isPositive);
+  if ('items' in formula) return formula.items.some((item) => isLiveness(item, isPositive));
+  if ('body' in formula) return isLiveness(formula.body, isPositive);
+  const unfolded = unfold(formula);
+  if (unfolded !== formula) return isLiveness(unfolded, isPositive);
+  return isPositive && contains(formula, ({ op }) => op === 'eventually' || op === 'fair');
+}
 
 function unsupported(what: string, { span }: Formula): never {
   throw new UnsupportedError(`${what} is not supported by the prover`, span);

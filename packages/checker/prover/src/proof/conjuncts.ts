@@ -65,3 +65,6 @@ export function isConstantLevel({ facts, variables }: Theory, formula: Formula):
   const { now, next } = facts.reads(formula);
   return [...now, ...next].every((index) => index >= variables.length);
 }
+
+/** Names an action property by the start of its text. */
+export const actionName = ({ span }: Formula): string => span.text.replaceAll(/\s+/g, ' ').slice(0, 60);

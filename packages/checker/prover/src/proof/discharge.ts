@@ -146,7 +146,7 @@ class GoalProver {
   }
 
   async followHint(goal: Goal): Promise<boolean> {
-    const [, name, round] = /^(.+), round (\d)$/.exec(this.#options.hints.get(goal.name) ?? '') ?? [];
+    const [, name, round] = /^(.+), round ([1-5])$/.exec(this.#options.hints.get(goal.name) ?? '') ?? [];
     const strategy = strategiesFor(goal.obligation).find((candidate) => candidate.name === name);
     return strategy !== undefined && this.attempt(goal, strategy, Number(round) - 1);
   }

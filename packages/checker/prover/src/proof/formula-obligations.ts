@@ -10,7 +10,7 @@ import {
   unfold,
 } from './conjuncts.js';
 import type { Background } from './constants.js';
-import { type ProvedFormula, prepareLemmas } from './lemmas.js';
+import { instantiateLemmas, type ProvedFormula } from './lemmas.js';
 import {
   assumptionObligations,
   defined,
@@ -51,11 +51,16 @@ interface Context {
 function scenarioOf({ background, theorem }: Context, path: Path): Scenario {
   const { evaluator, assumptions, formulas } = background;
   const finder = new PathFinder(evaluator);
-  const isAction = evaluator.theory.facts.reads(theorem.formula).next.size > 0;
+  const { facts, variables } = evaluator.theory;
+  const { now, next } = facts.reads(theorem.formula);
+  const isAction = next.size > 0;
+  const isRead = (name: string): boolean =>
+    (name.endsWith("'") ? next : now).has(variables.indexOf(name.replace("'", '')));
   const state = finder.complete(path, false);
+  const complete = isAction ? finder.complete(state, true) : state;
   return {
     kind: isAction ? 'step' : 'state',
-    path: { ...(isAction ? finder.complete(state, true) : state), guards: [] },
+    path: { ...complete, guards: [], unassigned: complete.unassigned.filter(isRead) },
     assumptions: assumptions.map(({ term }) => term),
     hypotheses: path.guards,
     premises: formulas,
@@ -112,7 +117,7 @@ function conclude(
   locals: Locals,
 ): readonly Obligation[] {
   const { now, next } = scenario.path;
-  const instances = prepareLemmas(background, lemmas, scenario)(now, scenario.hypotheses);
+  const instances = instantiateLemmas(background, lemmas, scenario, now, scenario.hypotheses);
   const facts = translate(background, splitPrimed(conclusion, theorem.name), scopeOf(now, next, locals));
   return facts.flatMap((part, index) => {
     const fact = { ...part, formula: theorem.formula };

@@ -3,7 +3,7 @@ import { UnsupportedError } from '../encode/encoding.js';
 import { type State, scopeOf } from '../encode/evaluate.js';
 import { anyOf, disjuncts, keyOf, not, type Term } from '../smt/term.js';
 import type { Background } from './constants.js';
-import { defined, keysOf, type Lemma, type Obligation, type Scenario, translate } from './obligation.js';
+import { defined, keysOf, type Lemma, type Scenario, translate } from './obligation.js';
 
 /** A state formula that has been proved for every state. */
 export interface ProvedFormula {
@@ -11,41 +11,38 @@ export interface ProvedFormula {
   readonly formula: Formula;
 }
 
-/** Each lemma adds strategies to try, so only the most recent ones are used. */
+/** Each lemma adds a strategy to try, so only the most recent ones are used. */
 const maxLemmas = 6;
 
 /**
- * Prepares proved formulas for use in a scenario's state, and in any other state that satisfies its hypotheses. They may
- * have been proved for untyped variables, so their well-definedness is proved again.
+ * Instantiates proved formulas in a state of a scenario, the most recent first. They may have been proved for untyped
+ * variables, so the well-definedness of an instance has to be proved before it is used.
  *
- * @returns a function that instantiates them in a state, and omits their premises that are among the given facts
+ * @param facts what is known about that state. Premises that are among them are omitted.
  */
-export function prepareLemmas(
+export function instantiateLemmas(
   background: Background,
   proved: readonly ProvedFormula[],
   scenario: Scenario,
-): (state: State, facts: readonly Term[]) => readonly Lemma[] {
-  const instantiate = ({ name, formula }: ProvedFormula, state: State): ReturnType<typeof translate> =>
-    translate(background, [{ name, formula, span: formula.span }], scopeOf(state));
-  const usable = proved.slice(-maxLemmas).flatMap((lemma): [ProvedFormula, Obligation | undefined][] => {
-    try {
-      return instantiate(lemma, scenario.path.now).map((fact) => [lemma, defined(scenario, fact)[0]]);
-    } catch (error) {
-      if (error instanceof UnsupportedError) return [];
-      throw error;
-    }
-  });
-  return (state, facts) => {
-    const known = usable.length === 0 ? new Set() : keysOf(facts);
-    return usable
-      .flatMap(([lemma, condition]) =>
-        instantiate(lemma, state).map(({ name, term }) => ({
-          name,
-          term: anyOf(disjuncts(term).filter((part) => !known.has(keyOf(not(part))))),
-          condition,
-        })),
-      )
-      .filter(({ term }) => term !== true)
-      .toReversed();
-  };
+  state: State,
+  facts: readonly Term[],
+): readonly Lemma[] {
+  const known = keysOf(proved.length === 0 ? [] : facts);
+  const extra = facts === scenario.hypotheses ? [] : facts;
+  return proved
+    .slice(-maxLemmas)
+    .toReversed()
+    .flatMap(({ name, formula }) => {
+      try {
+        return translate(background, [{ name, formula, span: formula.span }], scopeOf(state)).flatMap(
+          (fact) => {
+            const term = anyOf(disjuncts(fact.term).filter((part) => !known.has(keyOf(not(part)))));
+            return term === true ? [] : [{ name, term, condition: defined(scenario, fact, extra)[0] }];
+          },
+        );
+      } catch (error) {
+        if (error instanceof UnsupportedError) return [];
+        throw error;
+      }
+    });
 }

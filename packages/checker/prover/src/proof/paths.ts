@@ -197,8 +197,6 @@ export class PathFinder {
       const set =
         name === '\\in' ? evaluator.set(right, scope) : powerSet(encoding, evaluator.set(right, scope));
       const value = symbolic(encoding, joinShapes(encoding, set.shapes()), encoding.owner('chosen').name);
-      // This also generates the conditions of the set's elements, even if none of them has a shape.
-      if (value.kind === 'undefined') set.generators();
       return guarded(assign(path, target, value), member(encoding, value, set));
     });
   }

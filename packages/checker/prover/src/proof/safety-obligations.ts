@@ -5,13 +5,14 @@ import type { Value } from '../encode/value.js';
 import { allOf, anyOf, keyOf, not } from '../smt/term.js';
 import { alternates } from '../smt/witnesses.js';
 import type { System } from './claim.js';
-import { type Conjunct, distinctConjuncts, primed } from './conjuncts.js';
+import { actionName, type Conjunct, distinctConjuncts, primed } from './conjuncts.js';
 import type { Background, Fact } from './constants.js';
-import { type ProvedFormula, prepareLemmas } from './lemmas.js';
+import { instantiateLemmas, type ProvedFormula } from './lemmas.js';
 import {
   assumptionObligations,
   defined,
   holds,
+  type Lemma,
   newConjuncts,
   type Obligation,
   type Problem,
@@ -20,6 +21,7 @@ import {
 } from './obligation.js';
 import { type Path, startPath } from './paths.js';
 import { encodeSystem, type TransitionSystem } from './transition-system.js';
+import { isTypeFact } from './typing.js';
 
 /** What to prove about a system. */
 export interface SafetyGoals {
@@ -44,16 +46,22 @@ interface Context {
   readonly knownCount: number;
   /** The invariant in the state before a step. */
   readonly before: readonly Fact[];
-  /** Its well-definedness, which is part of the induction hypothesis. */
+  /** Its well-definedness conditions, which `hypothesisObligations` covers. */
   readonly knownConditions: ReadonlySet<string>;
   readonly state: Scenario;
-  readonly lemmasIn: ReturnType<typeof prepareLemmas>;
+  /** The lemmas in that state. */
+  readonly lemmas: readonly Lemma[];
 }
 
 const whole = (name: string, formula: Formula): Conjunct => ({ name, formula, span: formula.span });
 
 export function safetyObligations(background: Background, system: System, goals: SafetyGoals): Problem {
-  const invariant = distinctConjuncts([...goals.known, ...(goals.inductive ?? [])], 'invariant');
+  const { theory } = background.evaluator;
+  const knownCount = distinctConjuncts(goals.known, 'invariant').length;
+  const written = distinctConjuncts([...goals.known, ...(goals.inductive ?? [])], 'invariant');
+  const invariant = [written.slice(0, knownCount), written.slice(knownCount)].flatMap((parts) =>
+    parts.toSorted((a, b) => Number(isTypeFact(theory, b)) - Number(isTypeFact(theory, a))),
+  );
   const encoded = encodeSystem(background, system, invariant);
   const { now, init, next } = encoded;
   const before = translate(background, invariant, scopeOf(now));
@@ -75,9 +83,9 @@ export function safetyObligations(background: Background, system: System, goals:
     invariant,
     before,
     state,
-    knownCount: distinctConjuncts(goals.known, 'invariant').length,
+    knownCount,
     knownConditions: new Set(before.flatMap(({ conditions }) => conditions.map(({ term }) => keyOf(term)))),
-    lemmasIn: prepareLemmas(background, goals.lemmas, state),
+    lemmas: instantiateLemmas(background, goals.lemmas, state, now, state.hypotheses),
   };
   const constants: Scenario = {
     kind: 'constants',
@@ -96,6 +104,7 @@ export function safetyObligations(background: Background, system: System, goals:
     ...assumptionObligations(background, constants.path),
     ...defined(constants, { ...whole('Init', initFormula), conditions: init.conditions }),
     ...init.paths.flatMap((path) => initialObligations(context, path)),
+    ...hypothesisObligations(context),
     ...impliedObligations(context),
     ...(usesSteps
       ? defined(
@@ -169,16 +178,46 @@ function initialObligations(context: Context, path: Path): readonly Obligation[]
   ];
 }
 
+/**
+ * Each conjunct of the invariant must be well defined in every state that satisfies the ones before it. Its
+ * well-definedness in the next state is not enough: an untyped value there permits every operation.
+ */
+function hypothesisObligations({
+  background,
+  system,
+  encoded,
+  before,
+  state,
+}: Context): readonly Obligation[] {
+  const { theory } = background.evaluator;
+  const types = before.filter((fact) => isTypeFact(theory, fact));
+  const shapes = shapeFacts(background, system, encoded, encoded.now);
+  const given = (facts: readonly Fact[]): Scenario => ({
+    ...state,
+    hypotheses: [...shapes, ...facts].map(({ term }) => term),
+    premises: [...background.formulas, ...facts.map(({ formula }) => formula)],
+  });
+  const [untyped, typed] = [given([]), given(types)];
+  return before.flatMap((fact, index) =>
+    types.includes(fact)
+      ? defined(untyped, fact)
+      : defined(
+          typed,
+          fact,
+          before.slice(0, index).map(({ term }) => term),
+        ),
+  );
+}
+
 function impliedObligations({
   background,
   goals,
   state,
   knownConditions,
-  lemmasIn,
+  lemmas,
 }: Context): readonly Obligation[] {
   if (goals.implied === undefined) return [];
   const facts = translate(background, distinctConjuncts(goals.implied, 'invariant'), scopeOf(state.path.now));
-  const lemmas = lemmasIn(state.path.now, state.hypotheses);
   return facts.flatMap((fact, index) => [
     ...defined(
       state,
@@ -191,23 +230,21 @@ function impliedObligations({
 }
 
 function stepObligations(context: Context, path: Path): readonly Obligation[] {
-  const { background, system, goals, invariant, knownCount, before, knownConditions, state, lemmasIn } =
-    context;
+  const { background, system, goals, invariant, knownCount, before, knownConditions, state } = context;
   const scenario: Scenario = { ...state, kind: 'step', path, premises: [...state.premises, system.next] };
   const after = translate(background, invariant, scopeOf(path.next)).map((fact) => ({
     ...fact,
     formula: primed(fact.formula),
   }));
   const changed = after.map(({ term }) => newConjuncts(scenario, term));
-  const lemmasBefore = after.length > knownCount ? lemmasIn(path.now, state.hypotheses) : [];
   const induction = after.flatMap((fact, index) => {
-    if (index < knownCount) return [];
     // The conjuncts before this one are known or proved for the next state.
     const earlier = changed.slice(0, index).flat();
+    if (index < knownCount) return defined(scenario, fact, earlier, knownConditions);
     const more = {
       own: before[index]?.term,
       earlier: earlier.filter((term) => alternates(not(term))),
-      lemmas: lemmasBefore,
+      lemmas: context.lemmas,
     };
     return [...defined(scenario, fact, earlier, knownConditions), ...holds(scenario, fact, more)];
   });
@@ -215,7 +252,10 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
   const lemmas =
     steps.length === 0
       ? []
-      : lemmasIn(
+      : instantiateLemmas(
+          background,
+          goals.lemmas,
+          scenario,
           path.next,
           after.map(({ term }) => term),
         );
@@ -228,7 +268,7 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
 
 function stepGoals({ steps = [] }: SafetyGoals): readonly Conjunct[] {
   return steps.map((formula) => ({
-    name: formula.span.text.replaceAll(/\s+/g, ' ').slice(0, 60),
+    name: actionName(formula),
     formula,
     span: formula.span,
   }));

@@ -69,8 +69,10 @@ export function encodeSystem(
   );
   for (let round = 1; ; round++) {
     const current = shapes;
+    // Each round has new symbols, because the axioms of earlier rounds rely on narrower shapes.
     const now = theory.variables.map(
-      (name, index) => typed[index] ?? symbolic(encoding, current.get(index) ?? [], name),
+      (name, index) =>
+        typed[index] ?? symbolic(encoding, current.get(index) ?? [], encoding.owner(name).name),
     );
     const next = branchesOf(background, (finder) =>
       finder.extend([startPath('Next', now, false)], system.next).map((path) => finder.complete(path, true)),

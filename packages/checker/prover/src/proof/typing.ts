@@ -1,10 +1,12 @@
 import type { Formula } from '@synod/compiler';
+import { splitBounds, type Theory } from '@synod/compiler/internal';
 import { UnsupportedError } from '../encode/encoding.js';
 import { type Evaluator, type Scope, UnassignedError } from '../encode/evaluate.js';
+import { product } from '../encode/sets.js';
 import { ifClosed, joinShapes, shapesOf } from '../encode/shape.js';
 import { symbolic } from '../encode/symbolic.js';
 import type { Shape, Value } from '../encode/value.js';
-import { type Conjunct, isBuiltin, unfold } from './conjuncts.js';
+import { type Conjunct, isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
 
 const isEquation = ({ formula }: Conjunct): number => Number(isBuiltin(formula, '='));
 
@@ -39,6 +41,8 @@ function shapesFromFact(
   const { encoding } = evaluator;
   if (fact.op === 'let') return shapesFromFact(evaluator, fact.body, isSubject, scope);
   if (fact.op === 'forall') {
+    const signature = operatorShapes(evaluator, fact, isSubject, scope);
+    if (signature !== undefined) return signature;
     const includesSubject = (set: Formula): boolean =>
       isSubject(set) || (isBuiltin(set, '\\cup') && set.arguments.map(unfold).some(includesSubject));
     const [bound, second] = fact.bounds;
@@ -58,6 +62,39 @@ function shapesFromFact(
   return fact.name === '\\in' ? elements : [{ kind: 'set', elements, superset: ifClosed(encoding, set) }];
 }
 
+/** `\A a \in S, b \in T : F(a, b) \in R` makes the constant operator F a function on `S \X T`. */
+function operatorShapes(
+  evaluator: Evaluator,
+  fact: Formula<'forall' | 'exists'>,
+  isSubject: (formula: Formula) => boolean,
+  scope: Scope,
+): readonly Shape[] | undefined {
+  const { encoding } = evaluator;
+  const bounds = splitBounds(fact.bounds);
+  if (!isBuiltin(fact.body, '\\in')) return undefined;
+  const [use, range] = fact.body.arguments;
+  if (use.op !== 'call' || use.arguments.length !== bounds.length) return undefined;
+  const { body } = use.definition;
+  const operator =
+    body.op === 'apply' && body.function.op === 'variable' && isSubject(body.function)
+      ? body.function
+      : undefined;
+  const isOperator =
+    operator !== undefined &&
+    (evaluator.theory.constants[operator.index - evaluator.theory.variables.length]?.arity ?? 0) > 0;
+  const usesBounds = use.arguments.every(
+    (argument, index) =>
+      argument.op === 'local' && bounds[index]?.tuple === false && argument.local === bounds[index].locals[0],
+  );
+  if (!isOperator || !usesBounds) return undefined;
+  const domain = product(
+    encoding,
+    bounds.map(({ set }) => evaluator.set(set, scope)),
+  );
+  const results = joinShapes(encoding, evaluator.set(range, scope).shapes());
+  return [{ kind: 'function', domain, keys: joinShapes(encoding, domain.shapes()), range: results }];
+}
+
 /** Gives an arbitrary value to each unassigned variable that the facts type. A type may mention other variables. */
 export function typeVariables(
   evaluator: Evaluator,
@@ -72,9 +109,16 @@ export function typeVariables(
       const shapes =
         now[index] === undefined ? shapesFromFacts(evaluator, facts, index, { ...scope, now }) : undefined;
       if (shapes === undefined) continue;
-      now[index] = symbolic(evaluator.encoding, shapes, name);
+      now[index] = symbolic(evaluator.encoding, shapes, evaluator.encoding.owner(name).name);
       hasChanged = true;
     }
   }
   return now;
+}
+
+/** Whether a conjunct is `x \in S` or `x \subseteq S` for a variable x and a constant S. */
+export function isTypeFact(theory: Theory, { formula }: Conjunct): boolean {
+  if (formula.op !== 'builtin' || (formula.name !== '\\in' && formula.name !== '\\subseteq')) return false;
+  const [left, right] = formula.arguments as [Formula, Formula];
+  return unfold(left).op === 'variable' && isConstantLevel(theory, right);
 }
