@@ -3,7 +3,7 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 import type { ProveFlags } from './flags.js';
 
 const repeatable = (option: Option): Option =>
-  option.argParser((name: string, previous: readonly string[] = []) => [...previous, name]);
+  option.argParser<readonly string[] | undefined>((name, previous = []) => [...previous, name]);
 
 export const addProve: CommandDefinition = defineCommand(
   `

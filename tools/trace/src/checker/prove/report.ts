@@ -25,7 +25,8 @@ export function toReport(modules: readonly ModuleReport[], isInterrupted: boolea
     modules.find(({ verdict }) => verdict !== 'proved');
   const verdict = worst?.verdict ?? 'proved';
   const exitCode = { proved: 0, failed: 1, unknown: isInterrupted ? 130 : 2 }[verdict];
-  return { verdict, message: worst?.message ?? countsText(modules), exitCode, modules };
+  const message = (worst === undefined ? modules : [worst]).map((module) => module.message).join(' ');
+  return { verdict, message, exitCode, modules };
 }
 
 /** Counts the outcomes: `12 theorems proved, 1 failed, 2 not attempted`. */

@@ -82,7 +82,7 @@ function inferredLines(
   const goal = /^[^[]*=> ?\[\] ?([\w!]+)$/.exec(statement)?.[1];
   const advice =
     goal === undefined
-      ? `To prove ${name} without --infer, add this definition to the module, and add the invariant of ${name} as a conjunct:`
+      ? `To prove ${name} without --infer, add this definition to the module, and conjoin any invariant that the theorem states:`
       : `To prove ${name} without --infer, add this definition to the module:`;
   const conjuncts = goal === undefined ? inferred : [goal, ...inferred];
   return [
