@@ -1,12 +1,15 @@
 import type { Formula, Modules, Span } from '@synod/compiler';
 import type { Theory } from '@synod/compiler/internal';
-import { type EvaluationError, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
+import { type EvaluationError, key, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
+import { mixedEquality } from './encode/core.js';
+import { ownerOf } from './encode/encoding.js';
 import { exploreModel, type Visit } from './explore.js';
 import type { Claim } from './proof/claim.js';
 import { actionName, type Conjunct, distinctConjuncts } from './proof/conjuncts.js';
 import type { Refutation } from './proof/counterexample.js';
 import type { Obligation } from './proof/obligation.js';
 import type { Counterexample, CounterexampleState, TheoremResult } from './result.js';
+import { hasSubterm, is, walk } from './smt/term.js';
 
 export type Diagnosis = Pick<TheoremResult, 'outcome' | 'reason' | 'at' | 'counterexample'>;
 
@@ -18,10 +21,15 @@ export interface Source {
 
 export const placeOf = ({ file, line, column }: Span): Place => ({ file, line, column });
 
+/** Names of definitions keep their case. */
+export const sentence = (text: string): string =>
+  `${text.replace(/^(?:the|a|this|cannot) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
+
 export const openReason = 'Could not prove';
 
 /** Describes an obligation that was neither proved nor refuted. */
-export function describeOpen({ kind, scenario, subject, conditions = [] }: Obligation): Diagnosis {
+export function describeOpen(obligation: Obligation): Diagnosis {
+  const { kind, scenario, subject, conditions = [] } = obligation;
   const { label, unassigned } = scenario.path;
   const where = { constants: '', state: '', initial: ' in the initial states', step: ` across ${label}` }[
     scenario.kind
@@ -31,7 +39,8 @@ export function describeOpen({ kind, scenario, subject, conditions = [] }: Oblig
     kind === 'defined'
       ? `that ${subject.name} is well defined${where} (${descriptions})`
       : `${subject.name}${where}`;
-  const cause = unassigned.length === 0 ? '' : ` Nothing constrains ${unassigned.join(', ')} here.`;
+  const cause =
+    unassigned.length === 0 ? overlapHint(obligation) : ` Nothing constrains ${unassigned.join(', ')} here.`;
   const span = (conditions.length === 1 ? conditions[0]?.span : undefined) ?? subject.span;
   return {
     outcome: 'unknown',
@@ -42,6 +51,27 @@ export function describeOpen({ kind, scenario, subject, conditions = [] }: Oblig
 
 const fails = ({ subject: { name }, error: cause }: Violation): string =>
   cause ? `${name} cannot be evaluated` : `${name} is violated`;
+
+/** In a model, a constant set consists of model values. In a proof it may contain a string that the specification uses. */
+function overlapHint({ scenario, goal }: Obligation): string {
+  let hint = '';
+  walk([goal, ...scenario.path.guards, ...scenario.hypotheses], (term) => {
+    if (!is('apply', term) || ownerOf(term.symbol) !== mixedEquality || hint !== '') return;
+    const set = /^atom:in:(.+)/.exec(term.symbol.parameters[0] ?? '')?.[1];
+    const [, other = false] = term.args;
+    const text = is('literal', other)
+      ? key(other.text)
+      : typeof other === 'number'
+        ? String(other)
+        : undefined;
+    const isExcluded = scenario.assumptions.some((fact) =>
+      hasSubterm(fact, (part) => is('apply', part) && part.symbol === term.symbol),
+    );
+    if (set && text && !isExcluded)
+      hint = ` ${set} may contain ${text}; if it cannot, add ASSUME ${text} \\notin ${set}.`;
+  });
+  return hint;
+}
 
 /** Describes a counterexample. If it starts in an arbitrary state, a search decides whether a violation is reachable. */
 export function describeRefutation(source: Source, claim: Claim, refutation: Refutation): Diagnosis {
@@ -71,8 +101,13 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
   ].filter(({ values }) => next !== undefined || Object.keys(values).length > 0);
   const found = { subject, error, states };
   if (claim.kind !== 'safety' || scenario.kind === 'constants')
-    return failed('state', found, `${fails(found)} for these values.`);
-  if (scenario.kind === 'initial') return failed('reachable', found, `${fails(found)} in an initial state.`);
+    return failed(
+      'state',
+      found,
+      sentence(`${fails(found)}${states.length + theory.constants.length > 0 ? ' for these values' : ''}`),
+    );
+  if (scenario.kind === 'initial')
+    return failed('reachable', found, sentence(`${fails(found)} in an initial state`));
   const search = findViolation(source, claim, refutation);
   if (typeof search === 'object')
     return failed('reachable', search, `Reachable violation: ${fails(search)} at the end of this behaviour.`);
@@ -116,13 +151,13 @@ function findViolation(
   refutation: Refutation,
 ): Violation | 'none' | 'unknown' {
   const { system, safety } = claim;
-  if (system.name === undefined) return 'unknown';
+  if (system.cfg === undefined) return 'unknown';
   const constants = theory.constants.flatMap(({ name, isDeclared }, index) =>
     isDeclared || theory.definitions.includes(name)
       ? [[name, refutation.constants[index] as TlaValue] as const]
       : [],
   );
-  const config = { ...parseConfig(''), specification: system.name, constants: Object.fromEntries(constants) };
+  const config = { ...parseConfig(system.cfg), constants: Object.fromEntries(constants) };
   const invariants = distinctConjuncts(safety.always, 'the invariant');
   const initial = [...distinctConjuncts(safety.initial, 'Init'), ...invariants];
   const steps = safety.steps.map((formula) => ({

@@ -7,7 +7,7 @@ import type { TheoremResult } from './result.js';
 export interface ProveOptions {
   /** Proves these invariants of the specification, in this order, instead of the module's theorems. */
   readonly invariants?: readonly string[] | undefined;
-  /** The specification that `invariants` refers to. Default: `Spec`, or else the first definition whose name ends in `Spec`. */
+  /** The specification that `invariants` refers to. Default: `Spec`, or else the first definition whose name ends in `Spec`, or else `Init` and `Next`. */
   readonly specification?: string | undefined;
   /** Proves only these theorems. The others are then not available as lemmas. */
   readonly theorems?: readonly string[] | undefined;

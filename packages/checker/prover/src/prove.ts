@@ -55,6 +55,7 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
       for (const assumption of source.theory.assumptionsOf(instance)) await run(taskOf(assumption));
     }
     theorem = task.name;
+    onProgress(0, 0);
     const start = performance.now();
     const found =
       'outcome' in claim

@@ -47,10 +47,12 @@ export async function selectTasks(
       : formula;
   };
   const { definitions } = theory;
-  const specification =
+  const named =
     options.specification ??
-    (definitions.includes('Spec') ? 'Spec' : (definitions.find((name) => name.endsWith('Spec')) ?? 'Spec'));
-  const premise = await lookUp(specification);
+    (definitions.includes('Spec') ? 'Spec' : definitions.find((name) => name.endsWith('Spec')));
+  const hasParts = named === undefined && definitions.includes('Init') && definitions.includes('Next');
+  const specification = hasParts ? `Init /\\ [][Next]_<<${theory.variables.join(', ')}>>` : (named ?? 'Spec');
+  const premise = hasParts ? await theory.parse(specification) : await lookUp(specification);
   const tasks: Task[] = [];
   for (const name of invariants) {
     const invariant = await lookUp(name);

@@ -1,6 +1,13 @@
 import type { Formula } from '@synod/compiler';
 import { InputError } from '@synod/tla';
-import { type Diagnosis, describeOpen, describeRefutation, placeOf, type Source } from './diagnose.js';
+import {
+  type Diagnosis,
+  describeOpen,
+  describeRefutation,
+  placeOf,
+  type Source,
+  sentence,
+} from './diagnose.js';
 import { type ConstantUses, UnsupportedError, withEncoding } from './encode/encoding.js';
 import { UnassignedError } from './encode/evaluate.js';
 import type { Claim, System } from './proof/claim.js';
@@ -173,8 +180,6 @@ export function includesConjuncts(whole: readonly Formula[], parts: readonly For
   const known = distinctConjuncts(whole, '');
   return distinctConjuncts(parts, '').every((part) => known.some((other) => other.formula === part.formula));
 }
-
-const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
 /** @throws the error unless it reports an unsupported construct */
 export function describeUnsupported(error: unknown): Diagnosis {

@@ -66,6 +66,7 @@ export interface Theory {
   readonly constants: readonly {
     readonly name: string;
     readonly arity: number;
+    readonly span: Span;
     readonly isDeclared: boolean;
   }[];
   /** The ASSUMEs and AXIOMs, including those of extended modules. Grows with `constants`. */
@@ -186,7 +187,7 @@ function declareConstant(
   table: ConstantTable,
   lowering: Lowering,
 ): Definition {
-  const index = table.offset + table.constants.push({ name, arity, isDeclared: true }) - 1;
+  const index = table.offset + table.constants.push({ name, arity, span, isDeclared: true }) - 1;
   const value: Formula = { op: 'variable', index, span };
   const parameters = Array.from({ length: arity }, () => newLocal(lowering, 'argument', 0));
   const argument: Formula = { op: 'tuple', elements: parameters.map((local) => localUse(local, span)), span };
@@ -222,7 +223,7 @@ function lowerUnbounded(expression: Expression, env: Environment, table: Constan
       [...env.scope.names].find(
         ([, entity]) => 'definition' in entity && entity.definition.body === expression,
       ) ?? [];
-    const index = table.offset + table.constants.push({ name, arity: 0, isDeclared: false }) - 1;
+    const index = table.offset + table.constants.push({ name, arity: 0, span, isDeclared: false }) - 1;
     const value: Formula = { op: 'variable', index, span };
     table.assumptions.push(builtin('\\notin', [value, set], span));
     return value;

@@ -20,7 +20,7 @@ import {
   type Variable,
 } from '../smt/term.js';
 import { abstractionOf } from './abstraction.js';
-import { equal, every, member } from './core.js';
+import { equal, every, isGenerated } from './core.js';
 import type { Encoding } from './encoding.js';
 import { ifClosed, joinShapes, setKey, shapeKey } from './shape.js';
 import { genericBox, genericValue } from './symbolic.js';
@@ -107,17 +107,21 @@ function describeFamily(
   const [only, second] = shapes;
   const { variables, value } = only && !second ? genericValue(encoding, only) : genericBox(encoding, shapes);
   const superset = set.superset && ifClosed(encoding, set.superset);
+  const [bound, isDefined] = encoding.isolated(
+    () =>
+      superset && {
+        key: setKey(encoding, superset),
+        size: cardinality(encoding, superset),
+        isFinite: superset.isFinite(),
+      },
+  );
   return {
     ...head,
     isFinite: set.isFinite(),
     elementKey: shapeKey(encoding, shapes),
     element: variables,
-    contains: member(encoding, value, set),
-    superset: superset && {
-      key: setKey(encoding, superset),
-      size: cardinality(encoding, superset),
-      isFinite: superset.isFinite(),
-    },
+    contains: isGenerated(encoding, value, set),
+    superset: isDefined === true ? bound : undefined,
   };
 }
 

@@ -204,7 +204,7 @@ export function makeSet(
 ): SetValue {
   const set: SetValue = {
     kind: 'set',
-    has: (value) => some(encoding, set, (element) => equal(encoding, element, value)),
+    has: (value) => isGenerated(encoding, value, set),
     shapes: () =>
       encoding.unchecked(() => set.generators().flatMap(({ value }) => shapesOf(encoding, value))),
     isFinite: () => unknownFiniteness(encoding, set),
@@ -252,6 +252,14 @@ export function member(encoding: Encoding, value: Value, set: SetValue): Term {
   return testCases(encoding, value, set.has);
 }
 
+/**
+ * Membership according to the generators. Where a set is undefined, `has` may disagree with them, so an axiom, which
+ * must hold even there, uses this.
+ */
+export function isGenerated(encoding: Encoding, value: Value, set: SetValue): Term {
+  return some(encoding, set, (element) => equal(encoding, element, value));
+}
+
 export function isSubset(encoding: Encoding, a: SetValue, b: SetValue): Term {
   return a === b || every(encoding, a, (element) => member(encoding, element, b));
 }
@@ -291,7 +299,7 @@ export function interval(encoding: Encoding, from: Term, to: Term): SetValue {
 }
 
 /** In TLA+ every value is a set, but nothing is known about the elements of this one. */
-export function opaqueSet(encoding: Encoding, atom: Value): SetValue {
+function opaqueSet(encoding: Encoding, atom: Value): SetValue {
   const has = (value: Value): Term => uninterpreted(encoding, 'in$', [value, atom], 'Bool');
   return setOfSort(encoding, opaqueSort, (term) => has(scalar(opaqueSort, term)), { has });
 }

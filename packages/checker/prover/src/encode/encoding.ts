@@ -195,6 +195,17 @@ export class Encoding {
     return [this.#withConditions(conditions, evaluate), conditions];
   }
 
+  /** Evaluates outside all quantifiers and guards. Returns the result, and the condition under which it is meaningful. */
+  isolated<Result>(evaluate: () => Result): readonly [Result, Term] {
+    const context = this.#context.splice(0);
+    try {
+      const [result, conditions] = this.collect(evaluate);
+      return [result, allOf(conditions.map(({ term }) => term))];
+    } finally {
+      this.#context.push(...context);
+    }
+  }
+
   /** Evaluates without well-definedness conditions, for results whose correctness does not depend on them. */
   unchecked<Result>(evaluate: () => Result): Result {
     return this.#withConditions(undefined, evaluate);

@@ -25,6 +25,7 @@ import {
   every,
   forEachGenerator,
   interval,
+  isGenerated,
   isSubset,
   makeSet,
   member,
@@ -36,7 +37,15 @@ import {
 import type { Encoding } from './encoding.js';
 import { functionShape, ifClosed, joinShapes, recordShapes, shapeKey } from './shape.js';
 import { conforms, genericValue, symbolic } from './symbolic.js';
-import { type FunctionValue, haveSameFields, isAtom, mapFields, type SetValue, type Value } from './value.js';
+import {
+  type FunctionValue,
+  haveSameFields,
+  isAtom,
+  mapFields,
+  type SetValue,
+  type Shape,
+  type Value,
+} from './value.js';
 
 export function filter(encoding: Encoding, set: SetValue, test: (element: Value) => Term): SetValue {
   const result = makeSet(encoding, {
@@ -154,8 +163,7 @@ export function recordSet(
         },
       })),
     has: (value): Term => {
-      if (value.kind !== 'record')
-        return some(encoding, result, (element) => equal(encoding, element, value));
+      if (value.kind !== 'record') return isGenerated(encoding, value, result);
       return (
         haveSameFields(value, { isTuple, fields: sets }) &&
         conjoin(encoding, sets, ([name, set]) => member(encoding, value.fields.get(name) as Value, set))
@@ -254,6 +262,9 @@ export function lengthsOf(
   return { set, isNonEmpty: f.domain.interval?.[0] === 1 || some(encoding, set, () => true) };
 }
 
+const isFlat = (shape: Shape): boolean =>
+  shape.kind === 'scalar' || (shape.kind === 'record' && [...shape.fields.values()].every(isFlat));
+
 /** CHOOSE: a Skolem function of the set's free variables, with an axiom that it is an element if there is one. */
 export function choose(encoding: Encoding, set: SetValue, description: string): Value {
   encoding.require(
@@ -265,16 +276,15 @@ export function choose(encoding: Encoding, set: SetValue, description: string): 
   const value = symbolic(encoding, shapes, name, args);
   if (isNew) {
     // The axiom must be satisfiable even where the set is undefined, so its premise is an element that `value` can equal.
-    const axiom = encoding.unchecked(() =>
+    const [statement, isDefined] = encoding.isolated(() =>
       implies(
         some(encoding, set, (element, guard) =>
-          element.kind === 'scalar'
-            ? guard
-            : and(conforms(encoding, element, shapes), member(encoding, element, set)),
+          element.kind === 'scalar' ? guard : conforms(encoding, element, shapes),
         ),
-        member(encoding, value, set),
+        isGenerated(encoding, value, set),
       ),
     );
+    const axiom = shapes.every(isFlat) ? statement : implies(isDefined, statement);
     encoding.addAxiom({
       owners: [name],
       term: forall(

@@ -5,8 +5,8 @@ import { isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
 
 /** The safety part of a specification, `Init /\ [][Next]_vars`. */
 export interface System {
-  /** The definition that a cfg file would name as SPECIFICATION, if there is one. */
-  readonly name: string | undefined;
+  /** How a cfg file would name it, if it can. */
+  readonly cfg: string | undefined;
   /** Constant formulas that are assumed in addition to the ASSUMEs. */
   readonly premises: readonly Formula[];
   readonly init: readonly Formula[];
@@ -119,17 +119,25 @@ function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula
         ? []
         : [body];
   };
-  const [named, ...others] = premises.filter((premise) => !isConstant(premise));
+  const init = initial.filter((formula) => !isConstant(formula));
+  const specification = onlyName(premises.filter((premise) => !isConstant(premise)));
+  const [initName, nextName] = [onlyName(init), onlyName([step.action])];
   return {
-    name:
-      named?.op === 'call' && named.arguments.length === 0 && others.length === 0
-        ? named.definition.name
-        : undefined,
+    cfg: specification
+      ? `SPECIFICATION ${specification}`
+      : initName && nextName && `INIT ${initName} NEXT ${nextName}`,
     premises: initial.filter(isConstant),
-    init: initial.filter((formula) => !isConstant(formula)),
+    init,
     next: step.action,
     conjuncts: new Set(premises.flatMap(leaves)),
   };
+}
+
+/** The name of the definition, if the list consists of one that a cfg file can refer to. */
+function onlyName([first, second]: readonly Formula[]): string | undefined {
+  const name =
+    first?.op === 'call' && first.arguments.length === 0 && second === undefined ? first.definition.name : '';
+  return /^\w+$/.test(name) ? name : undefined;
 }
 
 function hasSafety(theory: Theory, formula: Formula): boolean {

@@ -55,7 +55,10 @@ export async function findRefutation(
     try {
       shrinkModel(model, found.terms);
       const values = valuesIn(background, obligation, model);
-      const failed = obligation.conditions?.filter(({ term }) => interpret(term, model) === false) ?? [];
+      const failed =
+        obligation.conditions?.filter(
+          ({ term, span }) => !isOperatorDomain(theory, span) && interpret(term, model) === false,
+        ) ?? [];
       const integers = model.domains('Int') as readonly number[];
       const exact = confirm(theory, obligation, values, failed, undefined);
       // The evaluator cannot enumerate Nat. It then checks a range, and the solver checks that the rest changes nothing.
@@ -69,6 +72,11 @@ export async function findRefutation(
     }
   }
   return undefined;
+}
+
+/** A constant operator is evaluated as a finite function, but has a value outside that function's domain too. */
+function isOperatorDomain({ constants }: Theory, span: Condition['span']): boolean {
+  return constants.some((constant) => constant.arity > 0 && constant.span === span);
 }
 
 function valuesIn(

@@ -34,7 +34,11 @@ export function formulaObligations(
   lemmas: readonly ProvedFormula[],
 ): Problem {
   const start = startPath(name, [], true);
-  const context = { background, lemmas, theorem: { name, formula: theorem, span: theorem.span } };
+  const context = {
+    background,
+    lemmas,
+    theorem: { name: name.startsWith('line ') ? 'the formula' : name, formula: theorem, span: theorem.span },
+  };
   return {
     background,
     obligations: [...assumptionObligations(background, start), ...visit(context, theorem, start, new Map())],

@@ -57,8 +57,8 @@ const whole = (name: string, formula: Formula): Conjunct => ({ name, formula, sp
 
 export function safetyObligations(background: Background, system: System, goals: SafetyGoals): Problem {
   const { theory } = background.evaluator;
-  const knownCount = distinctConjuncts(goals.known, 'invariant').length;
-  const written = distinctConjuncts([...goals.known, ...(goals.inductive ?? [])], 'invariant');
+  const knownCount = distinctConjuncts(goals.known, 'the invariant').length;
+  const written = distinctConjuncts([...goals.known, ...(goals.inductive ?? [])], 'the invariant');
   const invariant = [written.slice(0, knownCount), written.slice(knownCount)].flatMap((parts) =>
     parts.toSorted((a, b) => Number(isTypeFact(theory, b)) - Number(isTypeFact(theory, a))),
   );
@@ -217,7 +217,11 @@ function impliedObligations({
   lemmas,
 }: Context): readonly Obligation[] {
   if (goals.implied === undefined) return [];
-  const facts = translate(background, distinctConjuncts(goals.implied, 'invariant'), scopeOf(state.path.now));
+  const facts = translate(
+    background,
+    distinctConjuncts(goals.implied, 'the invariant'),
+    scopeOf(state.path.now),
+  );
   return facts.flatMap((fact, index) => [
     ...defined(
       state,

@@ -31,7 +31,7 @@ export interface Strategy {
 }
 
 export const quickStrategy: Strategy = { name: 'flat', keeps: 'none', witnesses: 'goal' };
-export const plainStrategy: Strategy = { name: 'all', keeps: 'all' };
+const plainStrategy: Strategy = { name: 'all', keeps: 'all' };
 
 /** The strategies for an obligation, the most promising first. */
 export function strategiesFor({ lemmas = [], earlier = [] }: Obligation): readonly Strategy[] {

@@ -25,6 +25,9 @@ interface Z3Module {
   };
 }
 
+// Ctrl-C reaches the whole process group. The parent decides when to stop.
+process.on('SIGINT', () => {});
+
 const { init } = (await import(process.argv[2] ?? '')) as { init: () => Promise<Z3Module> };
 const { Z3, em } = await init();
 

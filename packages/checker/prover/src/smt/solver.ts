@@ -37,7 +37,7 @@ const maxCpuMs = (effort: number): number => 5000 + effort * 5000;
  *
  * @throws InputError `no-solver` if it is not installed
  */
-export function findZ3(): string {
+function findZ3(): string {
   for (const from of [import.meta.url, join(process.cwd(), 'package.json')]) {
     try {
       return pathToFileURL(createRequire(from).resolve('z3-solver')).href;

@@ -219,7 +219,7 @@ export function ite(condition: Term, a: Term, b: Term): Term {
   return condition === false ? b : operation('ite', [condition, a, b]);
 }
 
-export const isValue = (term: Term): boolean => typeof term !== 'object' || term.op === 'literal';
+const isValue = (term: Term): boolean => typeof term !== 'object' || term.op === 'literal';
 
 export function equals(a: Term, b: Term): Term {
   return same(a, b) || (!(isValue(a) && isValue(b)) && operation('=', [a, b]));
