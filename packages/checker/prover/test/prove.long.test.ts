@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { prove } from '../dist/index.js';
-import { type Files, moduleFile, proveFiles, theoremOf, withFiles } from './support.js';
+import { type Files, moduleFile, proveFiles, runs, theoremOf, withFiles } from './support.js';
 
 const lockServer = (extra = ''): Files =>
   moduleFile(
@@ -151,7 +151,8 @@ describe('infer', () => {
     expect((await proveFiles(strengthened, { invariants: ['Strong'] })).verdict).toBe('proved');
   });
 
-  test('proves the two-phase commit example', async () => {
+  // This takes half a minute, so it runs only when SYNOD_RUNS is raised, as in the trials.
+  test.runIf(runs(1) > 1)('proves the two-phase commit example', async () => {
     const example = (name: string): URL =>
       new URL(`../../../../examples/two-phase-commit/${name}`, import.meta.url);
     const options = { invariants: ['Consistent'], infer: true, cfg: example('MCTwoPhase.cfg') };
