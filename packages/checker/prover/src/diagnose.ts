@@ -1,6 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Formula, Modules, Span } from '@synod/compiler';
 import type { Theory } from '@synod/compiler/internal';
-import { type EvaluationError, key, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
+import { EvaluationError, key, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
 import { mixedEquality } from './encode/core.js';
 import { ownerOf } from './encode/encoding.js';
 import { exploreModel, type Visit } from './explore.js';
@@ -115,7 +116,7 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
     search === 'none'
       ? 'With these constants, no behaviour violates the theorem, so it may still be true.'
       : 'It is not known whether a violation is reachable with these constants.';
-  const where = next ? `by a ${scenario.path.label} step from a state` : 'in a state';
+  const where = next ? `by a step of ${scenario.path.label} from a state` : 'in a state';
   const advice = 'Strengthen the invariant so that it excludes the first state';
   return failed(
     'induction',
@@ -178,19 +179,32 @@ function findViolation(
       [...after.values, ...refutation.constants],
     );
   let violation: Violation | undefined;
+  /** The state in which something is being evaluated. */
+  let current: Visit | undefined;
   try {
-    const outcome = exploreModel(modules, root, config, (visit) => {
-      const { parent, isNew } = visit;
-      const subject =
-        (isNew
-          ? (parent ? invariants : initial).find(({ formula }) => evaluate(formula, visit, visit) === false)
-          : undefined) ??
-        (parent && steps.find(({ formula }) => evaluate(formula, parent, visit) === false));
-      violation = subject && { subject, error: undefined, states: behaviour(visit) };
-      return subject !== undefined;
-    });
+    const outcome = exploreModel(
+      modules,
+      root,
+      config,
+      (visit) => {
+        const { parent, isNew } = visit;
+        current = visit;
+        const subject =
+          (isNew
+            ? (parent ? invariants : initial).find(({ formula }) => evaluate(formula, visit, visit) === false)
+            : undefined) ??
+          (parent && steps.find(({ formula }) => evaluate(formula, parent, visit) === false));
+        violation = subject && { subject, error: undefined, states: behaviour(visit) };
+        current = parent;
+        return subject !== undefined;
+      },
+      (state) => (current = state),
+    );
     return violation ?? (outcome === 'complete' ? 'none' : 'unknown');
   } catch (error) {
+    const isSameError =
+      error instanceof EvaluationError && isDeepStrictEqual(error.place, refutation.error?.place);
+    if (isSameError) return { subject: refutation.obligation.subject, error, states: behaviour(current) };
     if (error instanceof SynodError) return 'unknown';
     throw error;
   }

@@ -24,6 +24,7 @@ export function exploreModel(
   root: string,
   config: Config,
   visit: (found: Visit) => boolean,
+  onExpand?: (state: Visit) => void,
 ): 'stopped' | 'complete' | 'incomplete' {
   const { engine } = compileModel({ modules, root, config, labels: true });
   const seen = new Map<string, { readonly words: Int32Array; readonly visit: Visit }>();
@@ -45,8 +46,10 @@ export function exploreModel(
   };
   try {
     engine.init((label) => add(undefined, label));
-    for (const { words, visit: parent } of seen.values())
+    for (const { words, visit: parent } of seen.values()) {
+      onExpand?.(parent);
       engine.next(words, 0, (label) => add(parent, label));
+    }
     return 'complete';
   } catch (error) {
     if (error instanceof Stop) return error.outcome;

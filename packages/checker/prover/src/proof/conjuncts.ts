@@ -44,7 +44,12 @@ export function splitConjuncts(formula: Formula, name: string): readonly Conjunc
     return found;
   }
   if (formula.op === 'and')
-    return formula.items.flatMap((item, index) => splitConjuncts(item, `${name}.${index + 1}`));
+    return formula.items.flatMap((item, index) =>
+      splitConjuncts(
+        item,
+        name.startsWith('the ') ? `conjunct ${index + 1} of ${name}` : `${name}.${index + 1}`,
+      ),
+    );
   if (formula.op === 'forall' || formula.op === 'let')
     return within(formula.body, (body) => ({ ...formula, body }));
   if (!isBuiltin(formula, '=>')) return [{ name, formula, span: formula.span }];

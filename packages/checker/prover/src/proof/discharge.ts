@@ -80,7 +80,10 @@ export async function discharge(problem: Problem, options: DischargeOptions): Pr
   if (refuted !== undefined) return refuted;
   for (const goal of hard) {
     let isProved = false;
-    for (let round = 0; round < options.rounds && !isProved; round++) {
+    // A step that leaves a variable unconstrained is almost always a bug, which more effort cannot prove away.
+    const { kind, path } = goal.obligation.scenario;
+    const rounds = kind === 'step' && path.unassigned.length > 0 ? 1 : options.rounds;
+    for (let round = 0; round < rounds && !isProved; round++) {
       isProved = (await remaining([goal], (item) => prover.attemptAll(item, round))).length === 0;
       refuted = isProved || round > 0 ? undefined : await refute([goal], largerSizes);
       if (refuted !== undefined) return refuted;

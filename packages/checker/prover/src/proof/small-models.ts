@@ -39,7 +39,7 @@ export const largerSizes: readonly ModelSize[] = [
 /** Numerals up to this one extend the range of integers. Larger ones are only sampled, with their neighbours. */
 const maxContiguous = 8;
 
-export function domainsFor(
+function domainsFor(
   { constants }: Background,
   terms: readonly Term[],
   { elements, maxInteger }: ModelSize,
@@ -86,7 +86,7 @@ export function domainsFor(
 }
 
 /** The terms with the axioms that they need, for a model in which atoms are model values and sets are finite. */
-export function withFiniteAxioms(
+function withFiniteAxioms(
   { evaluator }: Background,
   terms: readonly Term[],
   domains: Domains,
