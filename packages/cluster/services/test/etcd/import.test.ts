@@ -158,7 +158,9 @@ describe('the copy', () => {
     const client = openClient(url);
     const call: Source['call'] = async (name, request) => {
       const response = await client.call(name, request);
-      return 'kvs' in response ? { ...response, kvs: response.kvs.slice(1) } : response;
+      return 'kvs' in response && Array.isArray(response.kvs)
+        ? { ...response, kvs: response.kvs.slice(1) }
+        : response;
     };
     await expect(copyStore({ url, call }, 1e9)).rejects.toMatchObject({ code: 'etcd-inconsistent' });
   });
