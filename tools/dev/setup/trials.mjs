@@ -34,6 +34,7 @@ const rows = (seed) => {
       `${synod} cluster --lifecycle 10 --upgrade-from "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`,
     ],
     ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
+    ['production traces', 'SYNOD_SERVED_TRACES=1 npx vitest run --mode all served-traces.long'],
     ['ledger', `${synod} ledger --crash-test --every-value`],
     ['import from etcd', `${interop} etcd-import`],
     ['Kubernetes', `${interop} kubernetes`],

@@ -21,6 +21,15 @@ export interface RotatingTraceOptions {
   readonly directory: string;
   /** The size limit of this member's segments (default 256 MiB, at least 64 KiB). The oldest ones are deleted. */
   readonly maxBytes?: number | undefined;
+  /**
+   * Returns the application's digests, which must be equal on all members. It is called after each slot. `results`
+   * covers all commands so far. `state` is the latest digest of the whole state, taken after command `index`.
+   * Digests are non-negative integers. `replicate` provides them itself.
+   */
+  readonly digests?: () => {
+    readonly results: number;
+    readonly state?: { readonly index: number; readonly digest: number } | undefined;
+  };
 }
 
 /** Options for opening a log. Only `id` and `members` are required. */
@@ -126,7 +135,11 @@ const minTraceBytes = 65_536;
 
 function checkRotatingTrace({ trace, rotatingTrace }: LogOptions): void {
   if (rotatingTrace === undefined) return;
-  refuseUnknown(rotatingTrace, namesOf<RotatingTraceOptions>()('directory maxBytes'), '"rotatingTrace"');
+  refuseUnknown(
+    rotatingTrace,
+    namesOf<RotatingTraceOptions>()('directory maxBytes digests'),
+    '"rotatingTrace"',
+  );
   const { directory, maxBytes = minTraceBytes } = rotatingTrace;
   if (trace !== undefined)
     throw new RuntimeError('bad-option', 'Set either "trace" or "rotatingTrace", not both.');

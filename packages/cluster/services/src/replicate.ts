@@ -14,6 +14,7 @@ import type { AdditionalMetrics } from './server/metrics.js';
 import { type ReplicateOptions, type ServiceEvents, toLogOptions } from './server/options.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service } from './server/service.js';
+import { traceDigests } from './server/trace-digests.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine } from './state/machine.js';
@@ -91,9 +92,11 @@ export async function openMember<Command, Result, Query, Reply>(
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
+  const tracing = traceDigests(options, state);
   const log = await openLog({
     log: warnIfJoining,
     ...logOptions,
+    ...tracing.logOptions,
     metrics: monitor.wrapMetrics(healthServer?.log),
     snapshot: () => state.snapshot(),
     snapshotAside: true,
@@ -112,13 +115,10 @@ export async function openMember<Command, Result, Query, Reply>(
     throw error;
   });
   monitor.start(log);
-  const plain = createService(state, log, {
-    ...options,
-    different: () => reporter.divergence,
-    condition: monitor.condition,
-  });
+  const different = (): EventReporter['divergence'] => reporter.divergence;
+  const plain = createService(state, log, { ...options, different, condition: monitor.condition });
   // Internal entries bypass the metrics. They have no result, and would count as failed requests.
-  const applyLoop = startApplyLoop({ state, log, reporter, send: plain.send, options });
+  const applyLoop = startApplyLoop({ state, log, reporter, send: plain.send, options, ...tracing });
   const extended = extend(plain, applyLoop.stopped);
   const instrumented = healthServer?.instrument(extended) ?? extended;
   service = instrumented;

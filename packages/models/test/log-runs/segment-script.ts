@@ -72,7 +72,7 @@ export class Script {
   }
 
   commit(leader: string, follower: string, b: number, s: number): this {
-    return this.choose(leader, follower, b, s).event(leader, 'Execute', { s, v: `${b}.${s}`, index: s });
+    return this.choose(leader, follower, b, s).event(leader, 'Execute', { s, v: `${b}.${s}` });
   }
 
   async validate(options: Partial<SegmentOptions> = {}): Promise<TraceReport> {
@@ -85,8 +85,10 @@ export class Script {
   /** The verdict, or the member, the line and the condition of the divergence. */
   async outcome(): Promise<string> {
     const { verdict, divergence } = await this.validate();
-    const { event, conjuncts = [] } = divergence?.prefixes[0]?.next[0] ?? {};
-    return event === undefined ? verdict : `${event.process}:${event.line} ${conjuncts[0]?.text}`;
+    const { event, conjuncts = [], message = '' } = divergence?.prefixes[0]?.next[0] ?? {};
+    return event === undefined
+      ? verdict
+      : `${event.process}:${event.line} ${conjuncts[0]?.text ?? message.split(' ')[0]}`;
   }
 
   #clock(member: string): number[] {

@@ -154,3 +154,88 @@ test('--follow reads new files, and stops at a divergence', async () => {
     divergence: { first: { process: 'a3', line: 3 } },
   });
 });
+
+describe('a read', () => {
+  /** Returns the fields of the answer. */
+  const ask = (script: Script, member = 'a1', b = 0): object => ({
+    b,
+    asked: script.event(member, 'Ask', {}).count(member),
+    seen: 1,
+    index: 1,
+  });
+  const confirm = (script: Script, leader: string, follower: string, b: number): Script =>
+    script.send(leader, follower).event(follower, 'Confirm', { b }).send(follower, leader);
+
+  test('conforms if a quorum confirms the leader between its arrival and the response', async () => {
+    const script = fromStart();
+    const answer = ask(script);
+    const { covered } = await confirm(script, 'a1', 'a3', 0).event('a1', 'Answer', answer).validate();
+    expect(covered).toMatchObject({ checked: { reads: 1 }, assumedEvents: 0, gaps: [] });
+  });
+
+  test('needs a confirmation that is neither earlier nor still in transit', async () => {
+    const early = confirm(fromStart(), 'a1', 'a3', 0);
+    expect(await early.event('a1', 'Answer', ask(early)).outcome()).toBe('a1:8 Confirmed');
+    const late = fromStart();
+    const answer = ask(late);
+    expect(
+      await late.send('a1', 'a3').event('a3', 'Confirm', { b: 0 }).event('a1', 'Answer', answer).outcome(),
+    ).toBe('a1:8 Confirmed');
+  });
+
+  test('needs a confirmation after trusted checkpoints too', async () => {
+    const script = fromCheckpoints();
+    expect(await script.event('a1', 'Answer', ask(script, 'a1', 3)).outcome()).toBe('a1:3 Confirmed');
+  });
+
+  test('cannot be confirmed by a member that has promised a higher ballot', async () => {
+    expect(await confirm(fromStart().elect('a2', 'a3', 1), 'a1', 'a3', 0).outcome()).toBe(
+      'a3:3 maxBal[a] <= read.bal',
+    );
+  });
+
+  test.each<[string, (script: Script) => Script, object, string]>([
+    ['a leader', (s) => s, {}, 'a2:5 Leads(read.bal)'],
+    [
+      'a leader that has executed the reported slots',
+      (s) => s.elect('a2', 'a3', 1),
+      {},
+      'a2:7 CaughtUp(read.bal)',
+    ],
+    [
+      'the current state',
+      (s) => s.event('a2', 'Execute', { s: 1, v: '0.1' }).elect('a2', 'a3', 1),
+      { index: 0 },
+      'a2:8 run[read.bal]',
+    ],
+  ])('needs %s', async (_, prepare, fields, outcome) => {
+    const script = prepare(fromStart().send('a1', 'a2'));
+    const answer = { ...ask(script, 'a2', 1), ...fields };
+    expect(await confirm(script, 'a2', 'a3', 1).event('a2', 'Answer', answer).outcome()).toBe(outcome);
+  });
+});
+
+test('a vote counts only if it was durable before the execution', async () => {
+  const vote = { b: 0, s: 2, v: '0.2' };
+  const script = fromStart().event('a1', 'Phase2a', vote).event('a1', 'Phase2b', vote);
+  script.send('a1', 'a2').send('a2', 'a1').event('a2', 'Phase2b', vote);
+  expect(await script.event('a1', 'Execute', { s: 2, v: '0.2' }).outcome()).toBe('a1:9 v \\in Chosen(s)');
+});
+
+test.each([
+  ['Execute', { s: 2, v: '0.2' }, 'SameCommands'],
+  ['Applied', { s: 1 }, 'SameResults'],
+  ['State', { index: 1 }, 'SameState'],
+])('members must agree in the digest of %s', async (action, fields, condition) => {
+  const run = (digest: number): Promise<string> => {
+    const script = fromStart()
+      .choose('a1', 'a2', 0, 2)
+      .event('a1', action, { ...fields, digest: 7 })
+      .send('a1', 'a2');
+    return script
+      .event('a2', 'Execute', { s: 1, v: '0.1' })
+      .event('a2', action, { ...fields, digest })
+      .outcome();
+  };
+  expect([await run(7), await run(8)]).toEqual(['conforms', `a2:6 ${condition}`]);
+});

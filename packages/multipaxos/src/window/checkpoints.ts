@@ -8,6 +8,7 @@ import {
   type Unseen,
   type WindowState,
 } from './state.js';
+import { possibleQuorums } from './unseen.js';
 import {
   addVote,
   apply,
@@ -38,6 +39,14 @@ export interface CheckpointWindow extends Window {
   restore(a: string, checkpoint: AcceptorCheckpoint): void;
   /** While an acceptor is absent, it may have taken any step. */
   setAbsent(a: string, isAbsent: boolean): void;
+  /** `Leads(b)` and `CaughtUp(b)` of Reads.tla, for a leader that has executed `done` slots. */
+  leaderStatus(b: number, done: number): 'not-leading' | 'behind' | 'caught-up' | 'unknown';
+  /** Whether `v` is chosen for a slot even without these votes. */
+  isChosenWithout(
+    s: number,
+    v: string,
+    votes: readonly { readonly a: string; readonly b: number }[],
+  ): boolean;
   /** Applies an event that cannot be checked. */
   force(event: LogEvent): void;
   /** The number of accepted events that only missing steps could have enabled. */
@@ -89,6 +98,8 @@ export function newCheckpointWindow(
       else absent.delete(a);
       setUnseen(state, a, isAbsent ? anything : before);
     },
+    leaderStatus: (b, done) => leaderStatus(state, b, done),
+    isChosenWithout: (s, v, votes) => isChosenWithout(state, s, v, votes),
     force: (event) => apply(state, event),
     get assumed() {
       return assumed;
@@ -103,6 +114,31 @@ export function newCheckpointWindow(
       return state.slots.size;
     },
   };
+}
+
+function leaderStatus(
+  state: WindowState,
+  b: number,
+  done: number,
+): ReturnType<CheckpointWindow['leaderStatus']> {
+  const quorums = possibleQuorums(state, b);
+  if (quorums.length === 0) return 'not-leading';
+  const caughtUp = quorums.filter(({ lastVotedSlot }) => lastVotedSlot <= done);
+  if (caughtUp.length === 0) return 'behind';
+  return caughtUp.some(({ unknownThrough = 0 }) => unknownThrough <= done) ? 'caught-up' : 'unknown';
+}
+
+function isChosenWithout(
+  state: WindowState,
+  s: number,
+  v: string,
+  votes: Parameters<CheckpointWindow['isChosenWithout']>[2],
+): boolean {
+  return (state.slots.get(s)?.proposals ?? []).some(({ bal, val, voters }) => {
+    let others = voters;
+    for (const { a, b } of votes) if (b === bal) others &= ~acceptorOf(state, a).bit;
+    return val === v && state.quorums.some((quorum) => (others & quorum) === quorum);
+  });
 }
 
 function setUnseen(state: WindowState, a: string, unseen: Unseen): void {

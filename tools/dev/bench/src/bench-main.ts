@@ -24,6 +24,7 @@ import {
 } from './rows/row.js';
 import { taskLabel } from './rows/task-label.js';
 import { servicesCommand } from './services/command.js';
+import { tracingCommand } from './tracing/command.js';
 
 interface Options {
   readonly only: readonly Group[];
@@ -65,7 +66,8 @@ const program = new Command('bench')
   })
   .addCommand(corpusCommand(root))
   .addCommand(logCommand(root))
-  .addCommand(servicesCommand(root));
+  .addCommand(servicesCommand(root))
+  .addCommand(tracingCommand(root));
 
 try {
   await program.parseAsync();

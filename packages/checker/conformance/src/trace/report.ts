@@ -45,6 +45,13 @@ export interface CoveredRange {
     readonly ballot: number;
     readonly slot: number;
   }[];
+  /** The numbers of checked read responses, compared digests and installed snapshots. */
+  readonly checked: {
+    readonly reads: number;
+    readonly resultDigests: number;
+    readonly stateDigests: number;
+    readonly snapshotInstalls: number;
+  };
   /** The number of events that were checked only in part, because they depend on steps that are in no file. */
   readonly assumedEvents: number;
   /** A message for each gap and each missing member. */

@@ -88,6 +88,7 @@ function recoverReplica({
     disk: store.origin.identity,
     base,
     executed: replica.status.slot,
+    maxBal: replica.status.ballot,
     records: replica.checkpoint(),
   };
   const context = { id, cluster, configuration, before, log, ...state };
@@ -152,7 +153,10 @@ export function createComponents(
   });
   const source: LogSource = {
     open: () => snapshots.open(),
-    onSlotApplied: (meta, bytes) => snapshots.maybeSnapshot(meta, bytes),
+    onSlotApplied(meta, bytes) {
+      recorder.onApplied?.(meta.slot);
+      return snapshots.maybeSnapshot(meta, bytes);
+    },
   };
   const versions = createVersionTracker(
     cluster.acceptors.filter((other) => other !== id),

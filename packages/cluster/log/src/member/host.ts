@@ -12,7 +12,7 @@ export interface HostOptions {
   readonly id: string;
   readonly replica: Replica;
   readonly store: Pick<LogStore, 'append' | 'sync' | 'checkpoint'>;
-  readonly recorder: Pick<MemberTrace, 'observe'>;
+  readonly recorder: Pick<MemberTrace, 'observe' | 'onInput'>;
   /** Runs an effect. Its action has been recorded, but the trace must be flushed before anything is sent. */
   readonly perform: (effect: ExternalEffect) => void;
   readonly beforeSync: () => void;
@@ -61,6 +61,7 @@ export class Host {
 
   /** Queues an input. All inputs of one turn of the event loop go into one step. */
   step(input: LogInput): void {
+    this.#options.recorder.onInput?.(input);
     this.#inputs.push(input);
     this.#schedule();
   }

@@ -1,9 +1,10 @@
 import { crc32 } from 'node:zlib';
 import type { Recorder, VectorClock } from '@synod/recorder';
-import type { Batch, LogAction, LogEffect, LogRecord } from '@synod/replica';
+import type { Batch, LogAction, LogEffect, LogInput, LogRecord } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import type { NodeLog } from '@synod/runtime';
 import type { RotatingTraceOptions } from '../options.js';
+import { ReadTracker } from './read-tracker.js';
 import { type SegmentFiles, segmentFiles } from './segment-files.js';
 import { type SegmentCause, SegmentWriter } from './segment-writer.js';
 import { TraceSummary } from './summary.js';
@@ -14,6 +15,10 @@ export interface MemberTrace extends Pick<Recorder, 'stamp' | 'flush' | 'close'>
   observe(effect: LogEffect, next: LogEffect | undefined): void;
   /** Called for each message of a peer, with the sender's clock if it records a trace. */
   receive(from: NodeId, clock: VectorClock | undefined): void;
+  /** Called for each input before the replica processes it. */
+  onInput?(input: LogInput): void;
+  /** Called when the application has applied a slot, or has restored a snapshot that ends at it. */
+  onApplied?(slot: number): void;
 }
 
 export interface RotatingTraceContext {
@@ -24,9 +29,10 @@ export interface RotatingTraceContext {
   readonly before: number | undefined;
   /** The identity of the member's data directory. */
   readonly disk: string;
-  /** The recovered state: the snapshot's slot, the last executed slot, and the promise and votes. */
+  /** The recovered state: the snapshot's slot, the last executed slot, the promise, and the votes. */
   readonly base: number;
   readonly executed: number;
+  readonly maxBal: number;
   readonly records: readonly LogRecord[];
   readonly log: NodeLog;
 }
@@ -51,30 +57,59 @@ export class RotatingTrace implements MemberTrace {
   readonly #writer: SegmentWriter;
   /** The peers that were reported as untraced, and have not sent a clock since. */
   readonly #untraced = new Set<NodeId>();
+  readonly #reads: ReadTracker;
+  readonly #digests: RotatingTraceOptions['digests'];
+  /** The member's own clock entry in the last message that it sent. */
+  #stamped = 0;
+  /** The slot and the index of the last recorded digests. */
+  #appliedSlot = -1;
+  #stateIndex = -1;
 
   constructor(
-    { directory, maxBytes = defaultMaxBytes }: RotatingTraceOptions,
+    { directory, maxBytes = defaultMaxBytes, digests }: RotatingTraceOptions,
     context: RotatingTraceContext,
   ) {
-    const { id, cluster, configuration, base, records, log } = context;
+    const { id, cluster, configuration, maxBal, base, records, log } = context;
     const files = segmentFiles(directory, id, configuration, maxBytes);
     // The records hold the whole recovered log, so they must not be retained.
     this.#context = { ...context, records: [] };
     this.#members = cluster.acceptors;
     this.#self = this.#members.indexOf(id);
     this.#clock = this.#members.map((member) => (member === id ? initialCount(files) : 0));
-    this.#summary = new TraceSummary(base, records);
+    this.#summary = new TraceSummary(maxBal, base, records);
+    this.#digests = digests;
+    this.#reads = new ReadTracker(id, {
+      record: (action, fields) => this.#record(action, fields),
+      freshCount: () => this.#freshCount(),
+      countOf: (member) => this.#clock[this.#members.indexOf(member)] ?? 0,
+    });
     this.#writer = new SegmentWriter(files, (cause) => this.#header(cause), log);
     this.#writer.start();
   }
 
   observe(effect: LogEffect, next: LogEffect | undefined): void {
     if (effect.type === 'end') this.#recordEnd(effect);
-    if (effect.type !== 'action') return;
+    if (effect.type !== 'action') return this.#reads.onEffect(effect);
     this.#summary.apply(effect);
     if (effect.action !== 'Execute') return this.#record(effect.action, fieldsOf(effect));
     const applied = next?.type === 'execute' ? `,"digest":${digestOf(next.batch)}` : '';
     this.#record('Execute', fieldsOf(effect) + applied);
+    if (this.#writer.pendingLength > maxPendingLength) this.#writer.flush();
+  }
+
+  onInput(input: LogInput): void {
+    this.#reads.onInput(input);
+  }
+
+  onApplied(slot: number): void {
+    if (this.#digests === undefined || slot <= this.#appliedSlot) return;
+    this.#appliedSlot = slot;
+    const { results, state } = this.#digests();
+    this.#record('Applied', `"s":${slot},"digest":${results}`);
+    if (state !== undefined && state.index > this.#stateIndex) {
+      this.#stateIndex = state.index;
+      this.#record('State', `"index":${state.index},"digest":${state.digest}`);
+    }
     if (this.#writer.pendingLength > maxPendingLength) this.#writer.flush();
   }
 
@@ -90,6 +125,7 @@ export class RotatingTrace implements MemberTrace {
   }
 
   stamp(): VectorClock {
+    this.#stamped = this.#count;
     const clock: Record<string, number> = {};
     for (const [index, member] of this.#members.entries()) clock[member] = this.#clock[index] ?? 0;
     return clock;
@@ -103,17 +139,20 @@ export class RotatingTrace implements MemberTrace {
     this.#writer.close();
   }
 
-  /** @returns the member's clock entry, which identifies the event */
-  #tick(): number {
-    const count = (this.#clock[this.#self] ?? 0) + 1;
-    this.#clock[this.#self] = count;
-    return count;
+  get #count(): number {
+    return this.#clock[this.#self] ?? 0;
+  }
+
+  /** Any event that no message has followed yet can mark the arrival of a read. If there is none, `Ask` does. */
+  #freshCount(): number {
+    if (this.#count <= this.#stamped) this.#record('Ask', '');
+    return this.#count;
   }
 
   /** Lines are built by hand, because `JSON.stringify` would be most of the cost of recording. */
   #record(action: string, fields: string): void {
-    this.#tick();
-    this.#writer.add(`{"clock":[${this.#clock.join(',')}],"action":"${action}",${fields}}\n`);
+    this.#clock[this.#self] = this.#count + 1;
+    this.#writer.add(`{"clock":[${this.#clock.join(',')}],"action":"${action}"${fields && ','}${fields}}\n`);
   }
 
   #recordEnd({ index, next }: LogEffect & { readonly type: 'end' }): void {

@@ -20,19 +20,18 @@ export interface Checkpoint {
  * that are not durable yet.
  */
 export class TraceSummary {
-  #maxBal = -1;
+  #maxBal: number;
   #base: number;
   #done: number;
   #proposed: Checkpoint['proposed'];
   readonly #votes = new Map<number, { readonly b: number; readonly v: string }>();
 
   /** @param records the state that the replica has recovered, on top of its snapshot of `base` slots */
-  constructor(base: number, records: readonly LogRecord[]) {
+  constructor(maxBal: number, base: number, records: readonly LogRecord[]) {
+    this.#maxBal = maxBal;
     this.#base = base;
     this.#done = base;
     for (const record of records) {
-      if (record.type === 'learned') continue;
-      this.#maxBal = Math.max(this.#maxBal, record.bal);
       if (record.type === 'vote') this.#votes.set(record.slot, { b: record.bal, v: batchName(record.batch) });
     }
   }

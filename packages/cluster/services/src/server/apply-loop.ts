@@ -18,6 +18,7 @@ export interface ApplyLoopOptions {
   readonly reporter: EventReporter;
   readonly send: Service['send'];
   readonly options: ReplicateOptions;
+  readonly onStateDigest?: (index: number, digest: number) => void;
 }
 
 /** The loop that applies the log to the state machine. */
@@ -30,7 +31,8 @@ export interface ApplyLoop {
 const tickMs = 100;
 
 /**
- * One consistency check in this many includes the state; fewer if its digest would take more than 1/1000 of the time.
+ * One consistency check in this many includes the state, or every one while a trace is recorded; fewer if its digest
+ * would take more than 1/1000 of the time.
  */
 const checksPerStateDigest = 60;
 const stateDigestCostFactor = 1000;
@@ -119,10 +121,12 @@ function skip(state: SessionStateMachine, check: ConsistencyCheck, count: number
 
 /** Runs the consistency check, which the leader schedules. Call `tick` on each tick. */
 function scheduleConsistencyChecks(
-  { state, log, reporter, options }: ApplyLoopOptions,
+  { state, log, reporter, options, onStateDigest }: ApplyLoopOptions,
   propose: (entry: Entry) => Promise<unknown>,
 ): ConsistencyCheck & { readonly tick: (status: LogStatus) => void } {
   const { id, compareEvery = 10_000 } = options;
+  const minStateDigestIntervalMs =
+    (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
   /** The milliseconds that the last state digest took, and those since the last check of each kind. */
   let stateDigestMs = 0;
   let elapsedMs = { answers: 0, state: 0 };
@@ -136,7 +140,9 @@ function scheduleConsistencyChecks(
     propose: (entry) => void propose(entry),
     async stateDigest() {
       const startedAt = performance.now();
+      const { index = 0 } = state;
       const checksum = await computeDigest(state.snapshot());
+      onStateDigest?.(index, checksum);
       stateDigestMs = performance.now() - startedAt;
       return checksum;
     },
@@ -162,8 +168,7 @@ function scheduleConsistencyChecks(
       digest = state.digest;
       checkedAt = status.applied;
       const isStateDue =
-        elapsedMs.state >=
-        Math.max(checksPerStateDigest * compareEvery, stateDigestCostFactor * stateDigestMs);
+        elapsedMs.state >= Math.max(minStateDigestIntervalMs, stateDigestCostFactor * stateDigestMs);
       elapsedMs = { answers: 0, state: isStateDue ? 0 : elapsedMs.state };
       void propose({ type: 'compare', state: isStateDue });
     },

@@ -52,6 +52,17 @@ export type SegmentEvent = { readonly clock: Clock } & (
       readonly number: number;
       readonly members: readonly string[];
     }
+  | { readonly action: 'Ask' }
+  | { readonly action: 'Confirm'; readonly b: number }
+  | {
+      readonly action: 'Answer';
+      readonly b: number;
+      readonly asked: number;
+      readonly seen: number;
+      readonly index: number;
+    }
+  | { readonly action: 'Applied'; readonly s: number; readonly digest: number }
+  | { readonly action: 'State'; readonly index: number; readonly digest: number }
   | { readonly action: 'Untraced'; readonly member: string }
 );
 
@@ -76,6 +87,13 @@ const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map(
     Snapshot: ({ s }) => isCount(s),
     Install: ({ s }) => isCount(s),
     Stop: ({ index, number, members }) => isCount(index) && isCount(number) && isTexts(members),
+    Ask: () => true,
+    Confirm: ({ b }) => isCount(b),
+    // A member that has never led records ballot -1.
+    Answer: ({ b, asked, seen, index }) =>
+      (b === -1 || isCount(b)) && isCount(asked) && isCount(seen) && isCount(index),
+    Applied: ({ s, digest }) => isCount(s) && isCount(digest),
+    State: ({ index, digest }) => isCount(index) && isCount(digest),
     Untraced: ({ member }) => isText(member),
   } satisfies Record<SegmentEvent['action'], (fields: Fields) => boolean>),
 );

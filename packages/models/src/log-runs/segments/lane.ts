@@ -6,6 +6,12 @@ import { type Entry, type Place, SegmentReader } from './reader.js';
 export interface Violation {
   readonly module: 'ReplicatedLog' | 'Reads';
   readonly problem: Problem;
+  /** Set if the module has no line for the condition, because it abstracts from commands and states. */
+  readonly isUnspecified?: true;
+}
+
+export function falseGuard(module: Violation['module'], guard: string, because: string): Violation {
+  return { module, problem: { type: 'refused', guards: [{ guard, because }] } };
 }
 
 /** The clock entries that a member skipped when it restarted. No peer may have seen one of them. */
@@ -28,6 +34,8 @@ export class Lane {
   taken = 0;
   /** The member's own clock entry in the last entry taken. */
   count = 0;
+  /** The clock of the last event taken. */
+  clock: readonly number[] = [];
   /** The first header, and the latest one. */
   first: (Place & { readonly header: SegmentHeader }) | undefined;
   header: SegmentHeader | undefined;

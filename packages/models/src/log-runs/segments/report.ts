@@ -1,4 +1,10 @@
-import type { CoveredRange, DivergenceReport, EventReport, TraceReport } from '@synod/conformance';
+import type {
+  CoveredRange,
+  DivergenceReport,
+  EventReport,
+  MismatchReport,
+  TraceReport,
+} from '@synod/conformance';
 import { guardsOf, lineOf, type ModuleText } from '../report.js';
 import type { Lane, Violation } from './lane.js';
 import type { Entry } from './reader.js';
@@ -59,7 +65,13 @@ function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRa
     members: header.members,
     ...(from <= to && { slots: { from, to } }),
     trusted,
-    assumedEvents: window.assumed + run.unchecked,
+    checked: {
+      reads: run.reads.checked,
+      resultDigests: run.executions.compared.results,
+      stateDigests: run.executions.compared.states,
+      snapshotInstalls: run.installs,
+    },
+    assumedEvents: window.assumed + run.unchecked + run.reads.assumed,
     gaps,
   };
 }
@@ -71,20 +83,7 @@ function divergenceOf(
 ): DivergenceReport {
   const head = diverged.head as Entry;
   const first = eventReport(diverged, head, events);
-  const { problem } = diverged.violation as Violation;
-  // The only guard that a checkpoint can violate is that of a promise.
-  const action = head.type === 'event' ? head.event.action : 'Phase1b';
-  const conjuncts = guardsOf(problem).map(({ guard, because }) => ({
-    text: guard,
-    note: because,
-    file: module.file,
-    line: lineOf(module.text, action, guard),
-  }));
-  const message =
-    head.type === 'event'
-      ? `${action} is not enabled with these parameters`
-      : `no step leads to the state of ${diverged.member}`;
-  const next = [{ event: first, kind: 'parameters', message, conjuncts, possible: [] } as const];
+  const next = [mismatchOf(first, diverged.violation as Violation, module)];
   let index = events;
   return {
     first,
@@ -102,11 +101,54 @@ function divergenceOf(
   };
 }
 
+function mismatchOf(
+  event: EventReport,
+  { problem, module: name, isUnspecified }: Violation,
+  module: ModuleText,
+): MismatchReport {
+  const { action = '', process, params } = event;
+  if (isUnspecified === true && problem.type === 'violated') {
+    const message = `${problem.invariant} is violated: ${problem.because}`;
+    return { event, kind: 'observation', message, conjuncts: [], possible: [] };
+  }
+  const isCheckpoint = params === undefined;
+  const conjuncts = guardsOf(problem).map(({ guard, because }) => ({
+    text: guard,
+    note: because,
+    file: module.file,
+    // The only guard that a checkpoint can violate is that of a promise.
+    line:
+      name === 'Reads'
+        ? readsLineOf(module.text, guard)
+        : lineOf(module.text, isCheckpoint ? 'Phase1b' : action, guard),
+  }));
+  return isCheckpoint
+    ? {
+        event,
+        kind: 'observation',
+        message: `no step leads to this state of ${process}`,
+        conjuncts,
+        possible: [],
+      }
+    : {
+        event,
+        kind: 'parameters',
+        message: `${action} is not enabled with these parameters`,
+        conjuncts,
+        possible: [],
+      };
+}
+
+/** A read's `Look` and `Answer` are one event, so its guards are looked up in all conjuncts of the module. */
+function readsLineOf(text: string, guard: string): number {
+  return text.split('\n').findIndex((line) => line.startsWith('   /\\ ') && line.includes(guard)) + 1;
+}
+
 function eventReport({ member }: Lane, entry: Entry, index: number): EventReport {
   const { file, line } = entry;
   const common = { index, process: member, file, line };
   if (entry.type !== 'event') {
-    const action = entry.type === 'header' && entry.header.cause === 'start' ? 'Restart' : 'Checkpoint';
+    const action = entry.type === 'header' && entry.header.cause === 'start' ? 'Start' : 'Checkpoint';
     return { ...common, action, text: `${action}(${member})` };
   }
   const { clock: _, action, ...params } = entry.event;

@@ -8,9 +8,11 @@ import {
 } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { Continuity, rejectOtherDisk } from './continuity.js';
+import { blameLateVotes, ExecutionCheck } from './executions.js';
 import type { SegmentEvent, SegmentHeader, SegmentName } from './format.js';
 import { Lane, placeText, type Violation } from './lane.js';
 import type { Entry } from './reader.js';
+import { ReadCheck } from './reads.js';
 
 type EventEntry = Entry & { readonly type: 'event' };
 
@@ -28,11 +30,14 @@ export class ConfigurationRun {
   readonly header: SegmentHeader;
   readonly lanes: readonly Lane[];
   readonly window: CheckpointWindow;
+  readonly reads: ReadCheck;
+  readonly executions: ExecutionCheck;
   readonly gaps: string[] = [];
   readonly starts: LogStart[] = [];
   readonly ends: LogEnd[] = [];
   gapCount = 0;
   events = 0;
+  installs = 0;
   /** The last executed slot, and the last one with an event that was not checked completely. */
   lastSlot = 0;
   lastAssumedSlot = 0;
@@ -51,6 +56,8 @@ export class ConfigurationRun {
     const leaderOf = (ballot: number): string | undefined => members[ballot % members.length];
     const quorums = subsets(members, Math.floor(members.length / 2) + 1);
     this.window = newCheckpointWindow({ acceptors: members, quorums, leaderOf }, limits);
+    this.reads = new ReadCheck(this.lanes, this.window);
+    this.executions = new ExecutionCheck(this.window);
     this.#onGap = (message) => {
       this.gapCount += 1;
       if (this.gaps.length < maxGaps) this.gaps.push(message);
@@ -100,8 +107,13 @@ export class ConfigurationRun {
     );
     if (suspect !== undefined)
       return this.#continuity.markAbsent(suspect, missingText(suspect, isExpected) as string);
-    this.diverged = this.lanes.find(({ violation }) => violation !== undefined);
-    if (this.diverged !== undefined) return;
+    // A false guard may only be waiting for a member that is stuck at a broken invariant or checkpoint.
+    const rejected = this.lanes.filter(({ violation }) => violation !== undefined);
+    this.diverged =
+      rejected.find(
+        ({ head, violation }) => head?.type === 'header' || violation?.problem.type === 'violated',
+      ) ?? rejected[0];
+    if (this.diverged !== undefined) return blameLateVotes(this.diverged, this.lanes);
     const head = this.lanes.find((lane) => lane.head !== undefined)?.head;
     throw new InputError('trace-order', 'the clocks of the members form a causal cycle here.', head);
   }
@@ -214,8 +226,9 @@ export class ConfigurationRun {
     const { event } = entry;
     if (event.action === 'Untraced') this.#noteUntraced(lane, event.member, event.clock, entry);
     if (event.action === 'Stop' && this.ends.length < 100) this.ends.push(event);
+    const violation = this.reads.check(lane, event) ?? this.executions.check(lane, event);
     const step = toLogEvent(lane.member, event);
-    if (step === undefined) return undefined;
+    if (violation !== undefined || step === undefined) return violation;
     const { assumed } = this.window;
     const problem = this.window.take(step);
     if (problem !== undefined) return { module: 'ReplicatedLog', problem };
@@ -224,7 +237,11 @@ export class ConfigurationRun {
     return undefined;
   }
 
-  #accept(lane: Lane, { event }: EventEntry): true {
+  #accept(lane: Lane, entry: EventEntry): true {
+    const { event } = entry;
+    this.executions.apply(lane, event, entry);
+    if (event.action === 'Install') this.installs += 1;
+    lane.clock = event.clock;
     if (event.action === 'Execute') this.lastSlot = Math.max(this.lastSlot, event.s);
     this.events += 1;
     lane.count += 1;

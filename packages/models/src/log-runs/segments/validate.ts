@@ -114,15 +114,31 @@ function work(run: ConfigurationRun, isDone: () => boolean): boolean {
 
 type Report = Omit<TraceReport, 'seconds'>;
 
+interface RetiredRun {
+  readonly report: Report;
+  readonly boundaries: ConfigurationBoundaries;
+}
+
+/**
+ * Leaves out the membership changes that precede the covered range. A removed member's files stay, even when the others
+ * have deleted theirs of that time.
+ */
+function coveredBoundaries(runs: readonly RetiredRun[]): readonly ConfigurationBoundaries[] {
+  const numbers = runs.map(({ report }) => report.covered?.configuration ?? 0);
+  const first = runs.findIndex(
+    ({ report, boundaries }, i) =>
+      report.covered?.slots !== undefined ||
+      (boundaries.ends.length > 0 && numbers[i + 1] === (numbers[i] ?? 0) + 1),
+  );
+  return first < 0 ? [] : runs.slice(first).map(({ boundaries }) => boundaries);
+}
+
 /** The runs of all configurations. */
 class ClusterValidation {
   readonly runs = new Map<number, ConfigurationRun>();
   readonly #options: SegmentOptions;
   /** What remains of the runs that are over. */
-  readonly #retired = new Map<
-    number,
-    { readonly report: Report; readonly boundaries: ConfigurationBoundaries }
-  >();
+  readonly #retired = new Map<number, RetiredRun>();
   /** The first configuration in which each member has a file. */
   readonly #firstTraced = new Map<string, number>();
   /** The configurations that have files but no valid header yet, with one of the files. */
@@ -198,7 +214,7 @@ class ClusterValidation {
     if (problem !== undefined) return [...reports, inconclusive(this.#options.list(), problem)];
     if (this.hasDiverged) return reports;
     if (reports.length === 0) return [inconclusive([], 'no member has written a trace.')];
-    const all = [...reports, ...reconfigurationReports(retired.map(({ boundaries }) => boundaries))];
+    const all = [...reports, ...reconfigurationReports(coveredBoundaries(retired))];
     if (reports.some(({ covered }) => covered?.slots !== undefined)) return all;
     const reason =
       'the traces of all members have no slot in common yet: write to the store, and validate again.';

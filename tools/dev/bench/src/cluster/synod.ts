@@ -51,11 +51,13 @@ export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | un
  * @param kind `log` for the bare log, `service` for the key-value store
  * @param certificates a directory with `ca.pem`, `cert.pem` and `key.pem`, to use mutual TLS on all connections
  * @param reportsStalls whether members print their event loop stalls: see `programs/stalls.ts`
+ * @param trace a directory in which the store's members record their traces
  */
 export function synodTarget(
   kind: 'log' | 'service',
   certificates?: string,
   reportsStalls: boolean = false,
+  trace: string = '',
 ): BenchmarkTarget {
   const more = certificates === undefined ? [] : [certificates];
   return {
@@ -72,7 +74,7 @@ export function synodTarget(
         const logFile = join(folder, `${id}.log`);
         const args = kind === 'service' ? [heapGrowth] : [];
         args.push(program(`${kind}-member`), id, JSON.stringify(members), join(folder, id));
-        args.push(certificates ?? '', ...(reportsStalls ? ['stops'] : []));
+        args.push(certificates ?? '', reportsStalls ? 'stops' : '', trace);
         return { address, logFile, process: startServer(logFile, process.execPath, ...args) };
       });
     },

@@ -3,9 +3,9 @@ import { reportStalls } from './stalls.js';
 import { tlsOptions } from './tls-options.js';
 
 // A store member, as `synod serve` runs it.
-// Arguments: the id, the members as JSON, the data directory, the certificate directory or "", and "stops" to report
-// stalls.
-const [id = '', members = '{}', data = '', certificates, stops] = process.argv.slice(2);
+// Arguments: the id, the members as JSON, the data directory, the certificate directory or "", "stops" to report
+// stalls, and the trace directory or "".
+const [id = '', members = '{}', data = '', certificates, stops, trace = ''] = process.argv.slice(2);
 if (stops === 'stops') reportStalls();
 
 const member = await replicate(store, {
@@ -13,6 +13,8 @@ const member = await replicate(store, {
   members: JSON.parse(members) as Record<string, string>,
   data,
   check: false,
+  // Large enough to keep the whole run.
+  ...(trace !== '' && { rotatingTrace: { directory: trace, maxBytes: 2 ** 30 } }),
   ...tlsOptions(certificates),
 });
 process.once('SIGTERM', () => void member.stop());

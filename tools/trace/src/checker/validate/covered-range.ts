@@ -3,15 +3,22 @@ import { counted, thousands } from '@synod/tla';
 
 /** Formats what the traces of one configuration cover, and what they take on trust. */
 export function coveredRangeText(covered: CoveredRange): string {
-  const { configuration, members, slots, trusted, assumedEvents, gaps } = covered;
+  const { configuration, members, slots, trusted, checked, assumedEvents, gaps } = covered;
   const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;
   const checkpoints = trusted.map(
     ({ member, file, time, ballot, slot }) =>
       `the state of ${member} at ${time}, after slot ${thousands(slot)} in ballot ${ballot} (${file})`,
   );
   const assumed = `${counted(assumedEvents, 'event')}, where they depend on steps that are in no file`;
+  const counts = [
+    counted(checked.reads, 'read'),
+    counted(checked.resultDigests, 'result digest'),
+    counted(checked.stateDigests, 'state digest'),
+    counted(checked.snapshotInstalls, 'snapshot installation'),
+  ];
   const rows = [
     ['covered', range],
+    ['checked', counts.join(', ')],
     ...[...checkpoints, ...(assumedEvents > 0 ? [assumed] : [])].map((text) => ['trusted', text]),
     ...gaps.map((text) => ['gap', text]),
   ];

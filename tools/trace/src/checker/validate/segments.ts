@@ -38,12 +38,17 @@ export async function validateRotatingTraces(
     console.error(`synod: warning: ${visible(message)}`);
   };
   const timer = timeout === undefined ? undefined : setTimeout(interrupt, timeout * 1000);
+  const validate = async (
+    more: Partial<Parameters<typeof validateSegments>[1]>,
+  ): Promise<readonly TraceReport[]> => {
+    const reports = await validateSegments(openProject, { ...common, ...more });
+    return reports.map((report) => (report.files.length > 0 ? report : { ...report, files: paths }));
+  };
   try {
-    if (follow !== true) return await validateSegments(openProject, common);
+    if (follow !== true) return await validate({});
     process.once('SIGINT', interrupt);
     process.once('SIGTERM', interrupt);
-    return await validateSegments(openProject, {
-      ...common,
+    return await validate({
       follow: stop.signal,
       onGap,
       expired: () => false,

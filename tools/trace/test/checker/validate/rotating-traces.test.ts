@@ -30,6 +30,11 @@ test('a run with restarts and snapshots conforms, whichever of its oldest files 
     assumedEvents: 0,
   });
 
+  const { checked } = (await validate(files)).covered ?? {};
+  expect(checked?.reads).toBeGreaterThan(250);
+  expect(checked?.resultDigests).toBeGreaterThan(250);
+  expect(checked?.snapshotInstalls).toBeGreaterThan(0);
+
   for (let choice = 1; choice < 27; choice += 1) {
     const kept = ids.flatMap((id, i) => {
       const own = filesOf(files, id);

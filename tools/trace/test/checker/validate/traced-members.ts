@@ -41,7 +41,9 @@ export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {
         snapshotEvery: 6000,
         limits: { kept: 5 },
         snapshot: () => [String(state.digest)],
-        ...(isTraced && { rotatingTrace: { directory, maxBytes } }),
+        ...(isTraced && {
+          rotatingTrace: { directory, maxBytes, digests: () => ({ results: state.digest }) },
+        }),
         ...common,
       });
       logs.set(id, log);

@@ -1,0 +1,84 @@
+import type { LogEffect, LogInput, Outcome } from '@synod/replica';
+import type { NodeId } from '@synod/roles';
+
+/** What the tracker needs from the trace. */
+export interface ReadRecorder {
+  record(action: 'Confirm' | 'Answer', fields: string): void;
+  /** Returns an entry of this member's clock that no message has carried yet. */
+  freshCount(): number;
+  /** This member's clock entry for a peer. */
+  countOf(member: NodeId): number;
+}
+
+/** A read whose response was lost is never removed, so the oldest ones are dropped beyond this number. */
+const maxPendingReads = 100_000;
+
+/**
+ * Derives the actions of Reads.tla from a replica's inputs and effects. It does not look at the replica's heartbeat
+ * rounds, which are what is being checked: vector clocks show whether a confirmation came after a read.
+ */
+export class ReadTracker {
+  readonly #id: NodeId;
+  readonly #recorder: ReadRecorder;
+  /** For each pending read: the clock entry and the executed index when it arrived. */
+  readonly #pending = new Map<number | string, { readonly asked: number; readonly seen: number }>();
+  #index = 0;
+  /** The last ballot that this member has led. */
+  #ballot = -1;
+  #lastConfirm = '';
+  #lastAnswer = '';
+
+  constructor(id: NodeId, recorder: ReadRecorder) {
+    this.#id = id;
+    this.#recorder = recorder;
+  }
+
+  onInput(input: LogInput): void {
+    if (input.type === 'barrier') this.#ask(input.id);
+    else if (
+      input.type === 'message' &&
+      input.message.type === 'request' &&
+      input.message.command === undefined
+    )
+      this.#ask(`${input.from} ${input.message.life} ${input.message.id}`);
+  }
+
+  onEffect(effect: LogEffect): void {
+    if (effect.type === 'execute') this.#index = effect.index + effect.batch.commands.length - 1;
+    else if (effect.type === 'restore') this.#index = effect.index;
+    else if (effect.type === 'leader' && effect.leader === this.#id) this.#ballot = effect.bal;
+    else if (effect.type === 'answer') this.#answer(effect.id, effect.outcome);
+    else if (effect.type === 'send' && effect.to !== this.#id) this.#onSend(effect);
+  }
+
+  #onSend({ to, message }: LogEffect & { readonly type: 'send' }): void {
+    // A forwarded read is recorded by the leader that serves it.
+    if (message.type === 'request') this.#pending.delete(message.id);
+    else if (message.type === 'answer' && this.#pending.size > 0)
+      this.#answer(`${to} ${message.life} ${message.id}`, message.outcome);
+    else if (message.type === 'alive' && message.round > 0) {
+      // A confirmation adds nothing unless the leader has taken a step since the last, so idle heartbeats are omitted.
+      const confirm = `${message.bal} ${this.#recorder.countOf(to)}`;
+      if (confirm !== this.#lastConfirm) this.#recorder.record('Confirm', `"b":${message.bal}`);
+      this.#lastConfirm = confirm;
+    }
+  }
+
+  #ask(key: number | string): void {
+    if (this.#pending.has(key)) return;
+    this.#pending.set(key, { asked: this.#recorder.freshCount(), seen: this.#index });
+    if (this.#pending.size > maxPendingReads)
+      this.#pending.delete(this.#pending.keys().next().value as number | string);
+  }
+
+  #answer(key: number | string, outcome: Outcome): void {
+    const read = this.#pending.get(key);
+    if (read === undefined) return;
+    this.#pending.delete(key);
+    if (outcome.type !== 'executed') return;
+    const fields = `"b":${this.#ballot},"asked":${read.asked},"seen":${read.seen},"index":${outcome.index}`;
+    // Reads that arrived together and got the same response are one event.
+    if (fields !== this.#lastAnswer) this.#recorder.record('Answer', fields);
+    this.#lastAnswer = fields;
+  }
+}

@@ -1,0 +1,162 @@
+import type { CheckpointWindow } from '@synod/multipaxos';
+import type { SegmentEvent } from './format.js';
+import { falseGuard, type Lane, placeText, type Violation } from './lane.js';
+import type { Place } from './reader.js';
+
+type Execute = SegmentEvent & { readonly action: 'Execute' };
+
+/** The first digest that a member reported for a slot or an index. */
+interface Digest extends Place {
+  readonly member: string;
+  readonly digest: number;
+}
+
+interface SlotRecord {
+  /** The votes, with the voter's clock entry. Undefined once a member has executed the slot. */
+  votes: { readonly lane: Lane; readonly b: number; readonly count: number }[] | undefined;
+  commands: Digest | undefined;
+  results: Digest | undefined;
+}
+
+/** State digests are seconds apart, so this covers hours. */
+const maxStateDigests = 1024;
+
+/**
+ * Checks what the window abstracts from: that a slot is executed only after its votes are durable, and that all members
+ * execute the same bytes and reach the same state.
+ */
+export class ExecutionCheck {
+  /** The number of digests that were compared with an earlier one. */
+  readonly compared: { results: number; states: number } = { results: 0, states: 0 };
+  readonly #window: CheckpointWindow;
+  readonly #slots = new Map<number, SlotRecord>();
+  readonly #states = new Map<number, Digest>();
+  #sweepAt = 0;
+
+  constructor(window: CheckpointWindow) {
+    this.#window = window;
+  }
+
+  /** Checks any event, and changes nothing. */
+  check(lane: Lane, event: SegmentEvent): Violation | undefined {
+    if (event.action === 'Execute') {
+      const record = this.#slots.get(event.s);
+      return (
+        this.#checkVotes(lane, event, record) ??
+        compare('SameCommands', `the commands of slot ${event.s}`, lane, event.digest, record?.commands)
+      );
+    }
+    if (event.action === 'Applied')
+      return compare(
+        'SameResults',
+        `the results up to slot ${event.s}`,
+        lane,
+        event.digest,
+        this.#slots.get(event.s)?.results,
+      );
+    if (event.action !== 'State') return undefined;
+    return compare(
+      'SameState',
+      `the state after command ${event.index}`,
+      lane,
+      event.digest,
+      this.#states.get(event.index),
+    );
+  }
+
+  /** Applies any accepted event. */
+  apply(lane: Lane, event: SegmentEvent, { file, line }: Place): void {
+    const { member } = lane;
+    if (event.action === 'Phase2b')
+      this.#recordOf(event.s).votes?.push({ lane, b: event.b, count: lane.count + 1 });
+    else if (event.action === 'Execute') {
+      const record = this.#recordOf(event.s);
+      record.votes = undefined;
+      if (event.digest !== undefined) record.commands ??= { member, digest: event.digest, file, line };
+    } else if (event.action === 'Applied') {
+      const record = this.#recordOf(event.s);
+      if (record.results === undefined) record.results = { member, digest: event.digest, file, line };
+      else this.compared.results += 1;
+    } else if (event.action === 'State') {
+      if (this.#states.has(event.index)) this.compared.states += 1;
+      else this.#states.set(event.index, { member, digest: event.digest, file, line });
+      if (this.#states.size > maxStateDigests)
+        this.#states.delete(this.#states.keys().next().value as number);
+    }
+  }
+
+  /**
+   * The window accepts an execution if some order of the events has a quorum of votes before it. A vote is recorded when
+   * it is durable, so the clocks must put it there. Later executions of the slot follow from the first.
+   */
+  #checkVotes(lane: Lane, { s, v, clock }: Execute, record: SlotRecord | undefined): Violation | undefined {
+    // A restart loses the member's clock, and untraced members pass on no clocks.
+    if (s <= (lane.header?.recovered ?? 0) || s <= this.#window.trustedThrough) return undefined;
+    const late = record?.votes?.filter((vote) => vote.count > (clock[vote.lane.index] as number));
+    if (late === undefined || late.length === 0) return undefined;
+    const votes = late.map(({ lane: { member }, b }) => ({ a: member, b }));
+    if (this.#window.isChosenWithout(s, v, votes)) return undefined;
+    return lateVotes(
+      lane,
+      v,
+      late.map((vote) => vote.lane),
+    );
+  }
+
+  #recordOf(s: number): SlotRecord {
+    const known = this.#slots.get(s);
+    if (known !== undefined) return known;
+    if (this.#slots.size >= this.#sweepAt) {
+      const { first } = this.#window;
+      for (const slot of this.#slots.keys()) if (slot < first) this.#slots.delete(slot);
+      this.#sweepAt = 1.25 * this.#slots.size + 10_000;
+    }
+    const record = { votes: [], commands: undefined, results: undefined };
+    this.#slots.set(s, record);
+    return record;
+  }
+}
+
+function lateVotes({ member }: Lane, v: string, voters: readonly Lane[]): Violation {
+  const names = voters.map((voter) => voter.member).join(' and ');
+  const because = `${member} executes ${v} without a quorum of durable votes: it cannot have seen the durable vote of ${names}`;
+  return falseGuard('ReplicatedLog', 'v \\in Chosen(s)', because);
+}
+
+/** If a rejected execution lacks votes that are recorded only after it, names their members. */
+export function blameLateVotes(diverged: Lane, lanes: readonly Lane[]): void {
+  const event = diverged.head?.type === 'event' ? diverged.head.event : undefined;
+  if (event?.action !== 'Execute' || !isUnchosen(diverged.violation, event.s)) return;
+  const voters = lanes.filter(
+    (lane) => lane !== diverged && lane.violation === undefined && votesNext(lane, event),
+  );
+  if (voters.length > 0) diverged.violation = lateVotes(diverged, event.v, voters);
+}
+
+function isUnchosen(violation: Violation | undefined, s: number): boolean {
+  const guards = violation?.problem.type === 'refused' ? violation.problem.guards : [];
+  return guards.length === 1 && guards[0]?.because === `nothing is chosen for slot ${s}`;
+}
+
+/** Reads ahead, so the lane cannot continue afterwards. */
+function votesNext(lane: Lane, { s, v }: Execute): boolean {
+  for (
+    let entry = lane.head, read = 0;
+    entry?.type === 'event' && read < 1000;
+    entry = lane.reader.next(), read += 1
+  )
+    if (entry.event.action === 'Phase2b' && entry.event.s === s && entry.event.v === v) return true;
+  return false;
+}
+
+function compare(
+  invariant: string,
+  subject: string,
+  { member }: Lane,
+  digest: number | undefined,
+  first: Digest | undefined,
+): Violation | undefined {
+  if (digest === undefined || first === undefined || first.digest === digest) return undefined;
+  const because = `the digest of ${subject} is ${digest} on ${member}, but ${first.digest} on ${first.member} (${placeText(first)})`;
+  return { module: 'ReplicatedLog', problem: { type: 'violated', invariant, because }, isUnspecified: true };
+}

@@ -1,0 +1,132 @@
+import type { CheckpointWindow } from '@synod/multipaxos';
+import type { SegmentEvent, SegmentHeader } from './format.js';
+import { falseGuard, type Lane, type Violation } from './lane.js';
+
+type Answer = SegmentEvent & { readonly action: 'Answer' };
+
+/** A `Confirm`: the member's own clock entry, and its entry for the ballot's leader. */
+interface Confirmation {
+  readonly count: number;
+  readonly seen: number;
+}
+
+/** So many accumulate only while the leader's own events are missing. */
+const maxConfirmations = 10_000;
+
+/**
+ * Checks the guards of Reads.tla. The specification has one read, and a trace has many that share confirmations. A
+ * member is in a read's `yes` if one of its `Confirm` events happens after the read arrived and before the `Answer`.
+ */
+export class ReadCheck {
+  /** The answers that were checked completely, and those that depend on missing events. */
+  checked = 0;
+  assumed = 0;
+  readonly #lanes: readonly Lane[];
+  readonly #window: CheckpointWindow;
+  /** For each ballot and member, the confirmations that an answer may still rely on. */
+  readonly #confirmations = new Map<number, Confirmation[][]>();
+  /** For each trusted checkpoint and member, the member's own clock entry when it first depended on the checkpoint. */
+  readonly #learnedAt = new WeakMap<SegmentHeader, number[]>();
+
+  constructor(lanes: readonly Lane[], window: CheckpointWindow) {
+    this.#lanes = lanes;
+    this.#window = window;
+  }
+
+  /** Checks any event. `Confirm` and `Answer` are also applied, unless they are rejected. */
+  check(lane: Lane, event: SegmentEvent): Violation | undefined {
+    for (const { trusted, index } of this.#lanes) {
+      if (trusted === undefined || (event.clock[index] as number) < (trusted.clock[index] as number))
+        continue;
+      const learnedAt = this.#learnedAt.get(trusted) ?? [];
+      if (learnedAt[lane.index] !== undefined) continue;
+      learnedAt[lane.index] = lane.count + 1;
+      this.#learnedAt.set(trusted, learnedAt);
+    }
+    if (event.action === 'Confirm') return this.#confirm(lane, event.b, event.clock);
+    return event.action === 'Answer' ? this.#answer(lane, event) : undefined;
+  }
+
+  #leaderOf(b: number): Lane | undefined {
+    return this.#lanes[b % this.#lanes.length];
+  }
+
+  #confirm(lane: Lane, b: number, clock: readonly number[]): Violation | undefined {
+    const { maxBal } = this.#window.stateOf(lane.member);
+    if (maxBal > b)
+      return falseGuard('Reads', 'maxBal[a] <= read.bal', `maxBal[${lane.member}] is ${maxBal}`);
+    const leader = this.#leaderOf(b) as Lane;
+    const list = (this.#confirmations.get(b) ?? this.#addBallot(b))[lane.index] as Confirmation[];
+    list.push({ count: lane.count + 1, seen: clock[leader.index] as number });
+    // Of those that the leader has received, only the last matters.
+    const received = leader.clock[lane.index] ?? 0;
+    while ((list[1]?.count ?? Infinity) <= received || list.length > maxConfirmations) list.shift();
+    return undefined;
+  }
+
+  #addBallot(b: number): Confirmation[][] {
+    for (const old of this.#confirmations.keys())
+      if (this.#window.stateOf((this.#leaderOf(old) as Lane).member).maxBal > old)
+        this.#confirmations.delete(old);
+    const lists = this.#lanes.map((): Confirmation[] => []);
+    this.#confirmations.set(b, lists);
+    return lists;
+  }
+
+  #answer(leader: Lane, answer: Answer): Violation | undefined {
+    const { b, index, seen } = answer;
+    const { member } = leader;
+    const { done, maxBal } = this.#window.stateOf(member);
+    const status = this.#leaderOf(b) === leader ? this.#window.leaderStatus(b, done) : 'not-leading';
+    if (status === 'not-leading')
+      return falseGuard('Reads', 'Leads(read.bal)', `${member} has no quorum of promises for ballot ${b}`);
+    if (status === 'behind')
+      return falseGuard(
+        'Reads',
+        'CaughtUp(read.bal)',
+        `${member} has executed ${done} slots, and phase 1 reported a vote in a later one`,
+      );
+    if (index < seen)
+      return falseGuard(
+        'Reads',
+        'run[read.bal]',
+        `the read returns index ${index}, but ${member} had executed ${seen} commands when it arrived`,
+      );
+    const yes = this.#lanes.filter((lane) =>
+      lane === leader ? maxBal <= b : this.#hasConfirmed(lane, answer),
+    );
+    const isQuorum = ({ length }: readonly Lane[]): boolean => 2 * length > this.#lanes.length;
+    if (isQuorum(yes) && status === 'caught-up') this.checked += 1;
+    else if (
+      isQuorum(
+        this.#lanes.filter((lane) => yes.includes(lane) || this.#mayHaveConfirmed(lane, leader, answer)),
+      )
+    )
+      this.assumed += 1;
+    else {
+      const names = yes.length === 0 ? 'no member' : `only ${yes.map((lane) => lane.member).join(', ')}`;
+      return falseGuard(
+        'Reads',
+        'Confirmed',
+        `${names} confirmed ballot ${b} between the arrival of the read and the response`,
+      );
+    }
+    return undefined;
+  }
+
+  #hasConfirmed({ index }: Lane, { b, clock, asked }: Answer): boolean {
+    const list = this.#confirmations.get(b)?.[index] ?? [];
+    return list.some(({ count, seen }) => count <= (clock[index] as number) && seen >= asked);
+  }
+
+  /** Whether a member's confirmation could be among its missing events. */
+  #mayHaveConfirmed(lane: Lane, leader: Lane, { asked }: Answer): boolean {
+    const { trusted, absence } = lane;
+    if (lane === leader) return false;
+    if (absence !== undefined) return true;
+    if (trusted === undefined) return false;
+    // A restart resets the member's entry for the leader, and before it the member may have had no clock at all.
+    if (trusted.cause === 'rotation') return (trusted.clock[leader.index] as number) >= asked;
+    return asked < (this.#learnedAt.get(trusted)?.[leader.index] ?? Infinity);
+  }
+}
