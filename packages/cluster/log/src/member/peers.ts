@@ -51,18 +51,23 @@ function createEncoder(
   position: () => number,
 ): (message: PeerMessage, clock: VectorClock | undefined) => Uint8Array {
   let last:
-    | { readonly proposal: LogMessage & { readonly type: '2a' }; readonly bytes: Uint8Array }
+    | {
+        readonly proposal: LogMessage & { readonly type: '2a' };
+        readonly clock: VectorClock | undefined;
+        readonly bytes: Uint8Array;
+      }
     | undefined;
   return (message, clock) => {
-    if (message.type !== 'log' || message.message.type !== '2a' || clock !== undefined)
+    if (message.type !== 'log' || message.message.type !== '2a')
       return encodePeerMessage(message, members, position(), clock);
     const proposal = message.message;
     const isSame =
       last?.proposal.batch === proposal.batch &&
       last.proposal.bal === proposal.bal &&
-      last.proposal.chosen === proposal.chosen;
+      last.proposal.chosen === proposal.chosen &&
+      (clock === undefined || members.every((member) => clock[member] === last?.clock?.[member]));
     if (last === undefined || !isSame || last.proposal.slot !== proposal.slot)
-      last = { proposal, bytes: encodePeerMessage(message, members, position(), clock) };
+      last = { proposal, clock, bytes: encodePeerMessage(message, members, position(), clock) };
     return last.bytes;
   };
 }

@@ -63,7 +63,7 @@ export function tracingCommand(root: string): Command {
     )
     .option('--runs <n>', 'number of runs of each measurement', parseCount, 3)
     .option('--seconds <n>', 'duration of each measurement, in seconds', parseCount, 20)
-    .option('--warm-up <n>', 'warm-up before each measurement, in seconds', parseCount, 10)
+    .option('--warm-up <n>', 'warm-up before each measurement, in seconds', parseCount, 25)
     .option('--folder <folder>', 'directory on the disk to benchmark', tmpdir())
     .exitOverride()
     .action(async (options: TracingOptions) => {
