@@ -44,7 +44,7 @@ export interface Unseen {
   readonly led?: number | undefined;
 }
 
-export const nothingUnseen: Unseen = { ballot: -1, slot: 0, done: 0, base: 0 };
+const nothingUnseen: Unseen = { ballot: -1, slot: 0, done: 0, base: 0 };
 
 /**
  * The promises of a set of acceptors. When they promised, they had compacted up to `base` and voted up to
