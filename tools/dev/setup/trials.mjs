@@ -57,7 +57,10 @@ const rows = (seed) => {
     ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],
     ['explore MCPaxosLarge', `${synod} explore MCPaxosLarge`],
     ['proofs', `${synod} prove`],
-    ['proof mutants', 'SYNOD_RUNS=8 SYNOD_PROOF_MUTANTS=all npx vitest run --mode all packages/checker/prover'],
+    [
+      'proof mutants',
+      'SYNOD_RUNS=8 SYNOD_PROOF_MUTANTS=all npx vitest run --mode all packages/checker/prover',
+    ],
     ['liveness, with TLC', `${synod} live --tlc`],
     ['certificates', `${synod} certificate --tlc`],
     ['exports', `${synod} export --compare`],

@@ -202,6 +202,7 @@ function createLogApi(
     standing: () => replicated.standing,
     changeMembers: (change) => replicated.changeMembers(change),
     transferLeadership: (to) => replicated.transferLeadership(to),
+    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     handOver: (to) => replicated.transferLeadership(to),
     stop() {
       stopping ??= shutdown.begun

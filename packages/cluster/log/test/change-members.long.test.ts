@@ -182,4 +182,5 @@ test('a member that has just joined accepts messages above 1 MiB', async () => {
   const large = 'y'.repeat(2_000_000);
   await a1.propose(large);
   await cluster.has('a2', `x${large}`);
+  expect(a1.status().index).toBeGreaterThanOrEqual(2);
 });

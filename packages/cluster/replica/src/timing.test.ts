@@ -5,6 +5,7 @@ const defaults = { heartbeat: 1, electionTimeout: { min: 6, max: 12 }, resend: 4
 
 it('translates the deprecated names', () => {
   expect(resolveTiming()).toEqual(defaults);
+  // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   expect(resolveTiming({ patience: { least: 2, most: 3 }, outcome: 7 })).toEqual({
     ...defaults,
     electionTimeout: { min: 2, max: 3 },

@@ -43,6 +43,7 @@ export const defaultReplicaTiming: ReplicaTiming = {
 
 /** Fills in the defaults, and translates the deprecated names. */
 export function resolveTiming(options: TimingOptions = {}): ResolvedTiming {
+  // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const { patience, outcome, ...timing }: ReplicaTiming & Partial<ResolvedTiming> = {
     ...defaultReplicaTiming,
     ...options,

@@ -11,7 +11,7 @@ const members = ['a1', 'a2', 'a3'];
 /** Writes the segments of three members by hand. `a1` leads ballots 0, 3, …, and `a2` leads 1, 4, …. */
 export class Script {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'synod-segments-'));
-  readonly #clocks = new Map(
+  readonly #clocks = new Map<string, number[]>(
     members.map((member, i) => [member, members.map((_, j) => (i === j ? 1000 : 0))]),
   );
   readonly #numbers = new Map<string, number>();

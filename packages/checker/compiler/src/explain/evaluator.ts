@@ -352,8 +352,8 @@ function withLocation<Result>(span: Span, evaluate: () => Result): Result {
 /** Returns a function that evaluates with the `TLCGet` values and the output of a finished search, if there is one. */
 function finishedRunContext(run?: EndedRun): <Result>(work: () => Result) => Result {
   const { generated, distinct = 0, depth = 0, seconds = 0 } = run ?? {};
-  const counted = generated === undefined ? {} : { generated };
-  const stats = { distinct, ...counted, diameter: depth, queue: 0, duration: Math.floor(seconds) };
+  const known = generated === undefined ? {} : { generated };
+  const stats = { distinct, ...known, diameter: depth, queue: 0, duration: Math.floor(seconds) };
   const tlcGet = run && tlcGetValues(stats, 0, true);
   const registers = new Map(run?.registers);
   return (work) => withContext({ print: run?.print, tlcGet, registers }, work);

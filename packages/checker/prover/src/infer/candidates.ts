@@ -160,7 +160,7 @@ async function bindersFor(theory: Theory, { constants, states }: Sample): Promis
   const text = states.flat().map(key).join();
   const ranked = [...sets]
     .flatMap(([set, value]) => {
-      const items = value instanceof TlaSet ? [...(value as TlaSet)] : [];
+      const items = value instanceof TlaSet ? [...value] : [];
       const elements = items.map(key).sort();
       const isDomain = domains.has(elements.join());
       const isUsed =
@@ -222,8 +222,7 @@ function atomsFor(
       for (const text of patterns(value)) atoms.add(`${term} = ${text}`);
     if (typeof value === 'number') integers.add(term);
     if (value instanceof TlaSet)
-      for (const element of value as TlaSet)
-        for (const text of patterns(element)) atoms.add(`${text} \\in ${term}`);
+      for (const element of value) for (const text of patterns(element)) atoms.add(`${text} \\in ${term}`);
   };
   theory.variables.forEach((name, index) => {
     for (const value of new Map(

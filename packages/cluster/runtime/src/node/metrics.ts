@@ -1,3 +1,4 @@
+import type { Gauge as PromGauge } from 'prom-client';
 import type { Statistics } from '../transport/statistics.js';
 
 /** Receives a node's counters and measurements. */
@@ -73,24 +74,10 @@ export async function prometheus(node: string): Promise<Prometheus> {
     buckets: [1, 2, 4, 8, 16, 32, 64, 128, 256],
     registers,
   });
-  const transport = (name: string, help: string, labelNames: string[] = []) =>
-    new Gauge({ name: `synod_${name}`, help, labelNames, registers });
-  const refused = transport(
-    'refused_connections',
-    'Number of connections rejected or closed since startup.',
-    ['reason'],
+  const updateTransport = transportGauges(
+    (name, help, labelNames = []) => new Gauge({ name: `synod_${name}`, help, labelNames, registers }),
   );
-  const dropped = transport('dropped_messages', 'Number of outgoing messages dropped since startup.', [
-    'reason',
-  ]);
-  const reconnects = transport('reconnects', 'Number of reconnections to peers since startup.');
   let watched: Statistics | undefined;
-  const read = (): void => {
-    if (watched === undefined) return;
-    for (const [reason, count] of Object.entries(watched.refused)) refused.set({ reason }, count);
-    for (const [reason, count] of Object.entries(watched.dropped)) dropped.set({ reason }, count);
-    reconnects.set(watched.reconnects);
-  };
   return {
     metrics: {
       action: (action) => actions.inc({ action }),
@@ -107,9 +94,25 @@ export async function prometheus(node: string): Promise<Prometheus> {
       watched = statistics;
     },
     text() {
-      read();
+      if (watched !== undefined) updateTransport(watched);
       return registry.metrics();
     },
     contentType: registry.contentType,
+  };
+}
+
+/** Declares the transport's gauges, and returns a function that updates them. */
+function transportGauges(
+  gauge: (name: string, help: string, labelNames?: string[]) => PromGauge,
+): (statistics: Statistics) => void {
+  const refused = gauge('refused_connections', 'Number of connections rejected or closed since startup.', [
+    'reason',
+  ]);
+  const dropped = gauge('dropped_messages', 'Number of outgoing messages dropped since startup.', ['reason']);
+  const reconnects = gauge('reconnects', 'Number of reconnections to peers since startup.');
+  return (statistics) => {
+    for (const [reason, count] of Object.entries(statistics.refused)) refused.set({ reason }, count);
+    for (const [reason, count] of Object.entries(statistics.dropped)) dropped.set({ reason }, count);
+    reconnects.set(statistics.reconnects);
   };
 }

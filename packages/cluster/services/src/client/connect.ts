@@ -179,6 +179,7 @@ export function createServiceClient<Command, Result, Query, Reply>(
       const end = signal === undefined ? closing.signal : AbortSignal.any([closing.signal, signal]);
       return subscribe(currentContext().cluster, question, end) as AsyncIterableIterator<Reply>;
     },
+    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     follow: (question, signal) => client.subscribe(question, signal),
     status: () => query('status') as Promise<ServiceStatus>,
     async openSession(ttl) {

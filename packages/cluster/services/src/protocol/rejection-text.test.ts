@@ -18,7 +18,8 @@ function resultOf(application: Parameters<typeof createStateMachine>[0], command
   machine.apply(1, encodeEntry({ type: 'open', ttl: 1000 }));
   machine.apply(2, entry);
   const outcome = machine.outcomeOf(2, entry);
-  return outcome.type === 'answered' ? outcome.answer : expect.unreachable();
+  if (outcome.type !== 'answered') throw new Error(`expected an answer, got ${outcome.type}`);
+  return outcome.answer;
 }
 
 const put = { type: 'put', key: Buffer.from('a'), value: Buffer.from('1') };

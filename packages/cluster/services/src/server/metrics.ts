@@ -42,10 +42,7 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
   const histogram = (name: string, help: string) =>
     new Histogram({ name: `synod_${name}`, help, buckets, registers });
   const commands = histogram('command_seconds', 'Latency of client commands, in seconds.');
-  const reads = histogram(
-    'read_seconds',
-    'Time that linearizable reads waited for the state to be up to date, in seconds.',
-  );
+  const reads = histogram('read_seconds', 'Time that linearizable reads waited for the state, in seconds.');
   const syncs = histogram('sync_seconds', 'Latency of disk syncs, in seconds.');
   const failures = new Counter({
     name: 'synod_failed_requests_total',
@@ -136,10 +133,7 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
     new Gauge({ name: `synod_${name}`, help, labelNames, registers: [registry] });
   const leading = gauge('leading', 'Whether this member is the leader (1) or not (0).');
   const ballot = gauge('ballot', 'The latest ballot (election number) known to this member.');
-  const executed = gauge(
-    'executed_index',
-    'Index of the last command that this member knows to be committed.',
-  );
+  const executed = gauge('executed_index', 'Index of the last command known to be committed.');
   const applied = gauge('applied_index', 'Index of the last command applied to the state machine.');
   const behind = gauge(
     'behind_commands',
@@ -166,7 +160,7 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
       'certificate_ends_seconds',
       "Expiry time of this member's certificate, in seconds since the Unix epoch.",
     );
-  const applicationGauges = new Map<string, Gauge>();
+  const updateCustomGauges = customGauges(gauge);
   let statistics: Statistics | undefined;
   let service: Service | undefined;
   return {
@@ -197,16 +191,25 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
         for (const type of alarmTypes) alarm.set({ type }, status.alarms.includes(type) ? 1 : 0);
       sessions.set(machine.sessions.size);
       watches.set(machine.subscriberCount());
-      for (const [rawName, value] of Object.entries(gauges?.() ?? {})) {
-        // Prometheus allows no other characters, and one invalid name would break the whole scrape.
-        const name = rawName.replaceAll(/\W/g, '_');
-        const metric =
-          applicationGauges.get(name) ??
-          gauge(`state_${name}`, 'Custom gauge reported by the state machine.');
-        applicationGauges.set(name, metric);
-        metric.set(value);
-      }
+      updateCustomGauges(gauges?.() ?? {});
     },
+  };
+}
+
+/** Returns a function that sets the state machine's gauges, and declares each on first use. */
+function customGauges(
+  gauge: (name: string, help: string) => Gauge,
+): (values: Readonly<Record<string, number>>) => void {
+  const applicationGauges = new Map<string, Gauge>();
+  return (values) => {
+    for (const [rawName, value] of Object.entries(values)) {
+      // Prometheus allows no other characters, and one invalid name would break the whole scrape.
+      const name = rawName.replaceAll(/\W/g, '_');
+      const metric =
+        applicationGauges.get(name) ?? gauge(`state_${name}`, 'Custom gauge reported by the state machine.');
+      applicationGauges.set(name, metric);
+      metric.set(value);
+    }
   };
 }
 

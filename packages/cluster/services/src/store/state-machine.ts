@@ -77,11 +77,13 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
       return result;
     },
     allowedWhenDiskFull,
+    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     needsNoRoom: allowedWhenDiskFull,
     needsUpgrade: (command) => usesV2Features(command),
     query: (query: unknown, context) =>
       query === stateQuery ? (state as never) : runQuery(state, parseObject(query, 'The query'), context),
     subscribe,
+    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     follow: subscribe,
     snapshot: () => takeSnapshot(state),
     async restore(chunks) {

@@ -96,6 +96,7 @@ const execution = z.strictObject({
         }),
       ),
       bound: z.string().optional(),
+      repeated: z.string().optional(),
       suggestions: z.array(suggestion).optional(),
       shrunk: z
         .strictObject({ shortest: z.boolean(), events: z.array(event), lines: z.array(z.string()) })
@@ -112,6 +113,30 @@ const execution = z.strictObject({
         message: z.string(),
       }),
     )
+    .optional(),
+  covered: z
+    .strictObject({
+      configuration: z.int(),
+      members: z.array(z.string()),
+      slots: z.strictObject({ from: z.int(), to: z.int() }).optional(),
+      trusted: z.array(
+        z.strictObject({
+          member: z.string(),
+          file: z.string(),
+          time: z.string(),
+          ballot: z.int(),
+          slot: z.int(),
+        }),
+      ),
+      checked: z.strictObject({
+        reads: z.int(),
+        resultDigests: z.int(),
+        stateDigests: z.int(),
+        snapshotInstalls: z.int(),
+      }),
+      assumedEvents: z.int(),
+      gaps: z.array(z.string()),
+    })
     .optional(),
   seconds: z.number().nonnegative(),
 });
