@@ -19,7 +19,7 @@ export {
   type TraceOutcome,
 } from './coverage/suite.js';
 export { missedThresholds, type Thresholds } from './coverage/thresholds.js';
-export type { Adapter, Awaitable, StepCall } from './drive/adapter.js';
+export type { Adapter, Awaitable, NativeAdapter, StepCall } from './drive/adapter.js';
 export { assertConforms } from './drive/assert-conforms.js';
 export { type DriveOptions, driveBehaviours } from './drive/drive.js';
 export type { ConversationOptions } from './drive/line-protocol.js';

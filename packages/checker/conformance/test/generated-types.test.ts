@@ -45,13 +45,16 @@ it('infers the type of each variable from the states', () => {
 const states = Array.from({ length: model.graph().size }, (_, state) => stateJson(model.space, state));
 
 const program = `
-import type { Adapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
+import type { Adapter, Model, NativeAdapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
+import { assertConforms, driveBehaviours } from 'synod/conformance';
+import { assertDriven, driven } from 'synod/conformance/fast-check';
+import type { Json } from 'synod/tla';
 import type { Desk } from './desk.js';
 
 const encoded: Required<Observed<Desk>>[] = ${JSON.stringify(states)};
 const observed: ObservedState<Desk>[] = encoded;
 
-const adapter: Adapter<Desk> = {
+const adapter: NativeAdapter<Desk> = {
   reset: (initial) => void initial.seated['#set'].includes('ann'),
   step(action, params) {
     return action === 'Sit' ? params.u === 'ann' : params.n === 0;
@@ -92,7 +95,7 @@ const wrap = <V extends Vocabulary>(inner: Adapter<V>): Adapter<V> => ({
 });
 
 // @ts-expect-error a number is not a set
-const wrong: Adapter<Desk> = { ...adapter, observe: () => ({ seated: 42 }) };
+const wrong: NativeAdapter<Desk> = { ...adapter, observe: () => ({ seated: 42 }) };
 const wrongStates: ObservedState<Desk>[] = [
 ${[
   "seated: ['ann']",
@@ -118,7 +121,31 @@ const fixed = <V extends Vocabulary>(state: Observed<V>, reset: (initial: Requir
   observe: () => state,
 });
 const earlier: Adapter<Earlier> = { reset() {}, step(action, params) {}, observe: () => earlierState };
-const untyped: Adapter = { reset() {}, step(action, params) {}, observe: () => ({ any: new Set([1n]) }) };
+const untyped: NativeAdapter = { reset() {}, step(action, params) {}, observe: () => ({ any: new Set([1n]) }) };
+
+// Existing programs call observe() themselves and use the result as JSON.
+declare const plain: Adapter;
+const seated: Json | undefined = (await earlier.observe()).seated;
+const anything: Json | undefined = (await plain.observe())['any'];
+const observe = async <V extends Vocabulary>(inner: Adapter<V>): Promise<Observed<V>> => inner.observe();
+// @ts-expect-error a Set is not JSON
+const notJson: Adapter = untyped;
+
+declare const model: Model<Desk>;
+declare const json: Adapter<Desk>;
+${['json', 'adapter']
+  .map(
+    (name) => `driveBehaviours(model, ${name}, []);
+driven(model, ${name});
+assertConforms('Desk.tla', ${name});
+assertDriven('Desk.tla', ${name});`,
+  )
+  .join('\n')}
+assertConforms<Desk>('Desk.tla', {
+  reset() {},
+  step: (action, params) => action === 'Sit' && params.u === 'ann',
+  observe: () => ({ seated: new Set<string>() }),
+});
 `;
 
 it('the compiler accepts natural adapters and every state of the model, and rejects wrong types', () => {
@@ -127,7 +154,11 @@ it('the compiler accepts natural adapters and every state of the model, and reje
     noEmit: true,
     module: 'nodenext',
     skipLibCheck: true,
-    paths: { 'synod/conformance': [resolve(import.meta.dirname, '../dist/index.d.ts')] },
+    paths: {
+      'synod/conformance': [resolve(import.meta.dirname, '../dist/index.d.ts')],
+      'synod/conformance/fast-check': [resolve(import.meta.dirname, '../dist/fast-check/index.d.ts')],
+      'synod/tla': [resolve(import.meta.dirname, '../../tla/dist/index.d.ts')],
+    },
   };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}');

@@ -40,11 +40,11 @@ interface ShorterStep<V extends Vocabulary> {
 
 /**
  * Connects an implementation to a specification for model-based testing: it performs steps and reports the resulting
- * state. Nothing else is needed to run generated behaviours.
+ * state. It reports JavaScript values as they are, including Sets, Maps and bigints.
  *
  * @typeParam V the actions and variables of the specification
  */
-export interface Adapter<V extends Vocabulary = AnyVocabulary> {
+export interface NativeAdapter<V extends Vocabulary = AnyVocabulary> {
   /** Resets the implementation to an initial state, given all of its variables. */
   reset(initial: Required<Observed<V>>): Awaitable<void>;
   /**
@@ -55,4 +55,10 @@ export interface Adapter<V extends Vocabulary = AnyVocabulary> {
   step: NarrowingStep<V>['step'] | ShorterStep<V>['step'];
   /** Returns the current values of all or some variables. A Set or Map is compared by its entire contents. */
   observe(): Awaitable<ObservedState<V>>;
+}
+
+/** An adapter that reports its state as JSON in the trace format. */
+export interface Adapter<V extends Vocabulary = AnyVocabulary> extends NativeAdapter<V> {
+  /** Returns the current values of all or some variables, as in the `state` of a trace's event. */
+  observe(): Awaitable<Observed<V>>;
 }

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { modelOfText } from '../../test/text-model.js';
 import { assertDriven } from '../fast-check/assert-driven.js';
 import type { TraceValue } from '../trace/native-values.js';
-import type { Adapter } from './adapter.js';
+import type { NativeAdapter } from './adapter.js';
 import { assertConforms } from './assert-conforms.js';
 
 const model = await modelOfText(
@@ -18,7 +18,7 @@ Next == \E i \in 0..1 : Pay(i)
 );
 
 /** A correct implementation. `change` replaces some of its observed values. */
-function till(change: (paid: ReadonlySet<number>) => Record<string, TraceValue> = () => ({})): Adapter {
+function till(change: (paid: ReadonlySet<number>) => Record<string, TraceValue> = () => ({})): NativeAdapter {
   const paid = new Set<number>();
   return {
     reset: () => paid.clear(),
@@ -57,7 +57,7 @@ it.each<readonly [string, Record<string, TraceValue>, string]>([
 
 it('compares a Map in full after an object with the same JSON has matched', async () => {
   let calls = 0;
-  const adapter: Adapter = {
+  const adapter: NativeAdapter = {
     ...till(),
     observe: () => ({ total: calls++ === 0 ? { bonus: 0 } : new Map([['bonus', 0]]) }),
   };

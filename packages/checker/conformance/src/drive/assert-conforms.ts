@@ -4,7 +4,7 @@ import type { Model } from '../model/model.js';
 import { specModel } from '../model/open-specification.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
 import { divergenceText } from '../trace/text/divergence.js';
-import type { Adapter } from './adapter.js';
+import type { Adapter, NativeAdapter } from './adapter.js';
 import { type DriveOptions, driveBehaviours } from './drive.js';
 import type { DriveFailure } from './report.js';
 
@@ -18,7 +18,7 @@ import type { DriveFailure } from './report.js';
  */
 export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
   model: Model<V> | FileReference,
-  adapter: Adapter<V>,
+  adapter: Adapter<V> | NativeAdapter<V>,
   options: DriveOptions = {},
 ): Promise<void> {
   const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);

@@ -11,7 +11,7 @@ import type { TraceReport } from '../trace/report.js';
 import { describeUnlabelled, labelledExportAdvice, spaceName } from '../trace/search/bind.js';
 import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
-import type { Adapter } from './adapter.js';
+import type { Adapter, NativeAdapter } from './adapter.js';
 import { createObserver } from './observer.js';
 import type { DriveFailure, DriveReport } from './report.js';
 import type { DriveContext, RunOutcome } from './run.js';
@@ -42,7 +42,7 @@ export interface DriveOptions {
  */
 export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
   model: Model<V>,
-  adapter: Adapter<V>,
+  adapter: Adapter<V> | NativeAdapter<V>,
   behaviours: Iterable<SpaceBehaviour>,
   options: DriveOptions = {},
 ): Promise<DriveReport> {
@@ -50,7 +50,7 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
   const { space } = model;
   const context: DriveContext = {
     model: model as Model,
-    adapter: adapter as unknown as Adapter,
+    adapter: adapter as unknown as NativeAdapter,
     labels: allLabels(space),
     stepsOf: stepsOf(space),
     observer: createObserver(space),

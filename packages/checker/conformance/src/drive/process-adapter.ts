@@ -1,6 +1,5 @@
 import { InputError, type Json } from '@synod/tla';
-import type { AnyVocabulary, Observed } from '../model/vocabulary.js';
-import type { Adapter, Awaitable } from './adapter.js';
+import type { Adapter } from './adapter.js';
 import {
   type ConversationOptions,
   type LineProtocolClient,
@@ -10,8 +9,6 @@ import {
 
 /** An adapter for an implementation that runs in a child process. */
 export interface ProcessAdapter extends Adapter {
-  /** Returns the state that the process reports, which is always JSON. */
-  observe(): Awaitable<Observed<AnyVocabulary>>;
   /** Stops the process. */
   close(): Promise<void>;
 }

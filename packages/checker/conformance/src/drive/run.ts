@@ -6,14 +6,14 @@ import { eventLine, headerLine, type JsonValues, paramsJson, stateJson } from '.
 import type { Model } from '../model/model.js';
 import { isAsObserved } from '../trace/search/bind.js';
 import type { SpaceStep } from '../trace/space/state-space.js';
-import type { Adapter } from './adapter.js';
+import type { NativeAdapter } from './adapter.js';
 import { differenceText, type Observation, type Observer } from './observer.js';
 import type { DriveFailure } from './report.js';
 
 /** Everything needed to drive behaviours. */
 export interface DriveContext {
   readonly model: Model;
-  readonly adapter: Adapter;
+  readonly adapter: NativeAdapter;
   readonly labels: readonly Label[];
   readonly stepsOf: StepsOf;
   readonly observer: Observer;

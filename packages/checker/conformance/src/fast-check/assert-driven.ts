@@ -1,6 +1,6 @@
 import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
-import type { Adapter } from '../drive/adapter.js';
+import type { Adapter, NativeAdapter } from '../drive/adapter.js';
 import { formatDriveFailure } from '../drive/assert-conforms.js';
 import { driveBehaviours } from '../drive/drive.js';
 import type { FileReference } from '../model/files.js';
@@ -29,7 +29,7 @@ export type AssertDrivenOptions<V extends Vocabulary = AnyVocabulary> = DrivenOp
  */
 export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
   model: Model<V> | FileReference,
-  adapter: Adapter<V>,
+  adapter: Adapter<V> | NativeAdapter<V>,
   options: AssertDrivenOptions<V> = {},
 ): Promise<void> {
   const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
@@ -94,7 +94,7 @@ export interface DrivenOptions extends BehaviourConstraints {
  */
 export function driven<V extends Vocabulary = AnyVocabulary>(
   model: Model<V>,
-  adapter: Adapter<V>,
+  adapter: Adapter<V> | NativeAdapter<V>,
   options: DrivenOptions = {},
 ): ReturnType<typeof fc.asyncProperty<[ModelBehaviour<V>]>> {
   const { refusals = true, ...constraints } = options;

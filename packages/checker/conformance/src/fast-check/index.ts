@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export type { Adapter, Awaitable, StepCall } from '../drive/adapter.js';
+export type { Adapter, Awaitable, NativeAdapter, StepCall } from '../drive/adapter.js';
 export * from '../model/index.js';
 export { type AssertDrivenOptions, assertDriven, type DrivenOptions, driven } from './assert-driven.js';
 export { type BehaviourConstraints, behaviours } from './behaviours.js';

@@ -1,8 +1,8 @@
-import type { Adapter } from '@synod/conformance';
+import type { NativeAdapter } from '@synod/conformance';
 import { FairLock } from './lock.js';
 import type { Lock } from './lock-words.js';
 
-export function adapter(create: () => FairLock = () => new FairLock()): Adapter<Lock> {
+export function adapter(create: () => FairLock = () => new FairLock()): NativeAdapter<Lock> {
   let lock = create();
   return {
     reset() {
