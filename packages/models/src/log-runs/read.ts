@@ -118,7 +118,7 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
 }
 
 /** Rejects headers that the window engine does not support. */
-function assertSupported({ spec, hidden, init, order, place }: TraceHeader): void {
+function assertSupported({ spec, hidden, repeatable = [], init, order, place }: TraceHeader): void {
   if (spec !== 'ReplicatedLog') {
     const message = `spec: --engine window supports only ReplicatedLog, got ${spec}: omit --engine.`;
     throw new InputError('options', message, place);
@@ -127,8 +127,9 @@ function assertSupported({ spec, hidden, init, order, place }: TraceHeader): voi
     const message = 'order: --engine window requires vector clocks or a total order.';
     throw new InputError('window', message, place);
   }
-  if (hidden.length > 0 || init.size > 0) {
-    const field = hidden.length > 0 ? 'hidden' : 'init';
+  const sizes = { hidden: hidden.length, repeatable: repeatable.length, init: init.size };
+  const [field] = Object.entries(sizes).find(([, size]) => size > 0) ?? [];
+  if (field !== undefined) {
     const message = `${field}: not supported by --engine window: pass the module with --spec and its cfg file with --cfg.`;
     throw new InputError('window', message, place);
   }

@@ -112,6 +112,11 @@ describe('a run of the replicated log', () => {
       'a1.ndjson:1: spec: --engine window supports only ReplicatedLog, got Paxos',
     ],
     [
+      'repeated steps',
+      (lines) => lines.map((line) => line.replace('"order"', '"repeatable":["Phase2a"],"order"')),
+      'a1.ndjson:1: repeatable: not supported by --engine window',
+    ],
+    [
       'hidden steps',
       (lines) => lines.map((line) => line.replace('"order"', '"hidden":["Phase2a"],"order"')),
       'a1.ndjson:1: hidden: not supported by --engine window',
