@@ -40,10 +40,13 @@ describe('logfmt', () => {
   it('reads back any quoted keys and values', () => {
     const text = fc.string({ unit: 'grapheme-ascii', minLength: 1 });
     fc.assert(
-      fc.property(fc.array(fc.tuple(text, text), { minLength: 1 }), (pairs) => {
-        const line = pairs.map((pair) => pair.map((part) => JSON.stringify(part)).join('=')).join(' ');
-        expect(parseLogfmt(line)).toEqual(Object.fromEntries(pairs));
-      }),
+      fc.property(
+        fc.uniqueArray(fc.tuple(text, text), { minLength: 1, selector: ([key]) => key }),
+        (pairs) => {
+          const line = pairs.map((pair) => pair.map((part) => JSON.stringify(part)).join('=')).join(' ');
+          expect(parseLogfmt(line)).toEqual(Object.fromEntries(pairs));
+        },
+      ),
       { seed: 1 },
     );
   });
@@ -83,6 +86,9 @@ describe('records', () => {
       ['{"a":1}', 'a=2', 'hi'],
       [1, 2, 'hi'],
     ],
+    ['logfmt that quotes JSON', { format: ['json', 'logfmt'] }, '$.a', [String.raw`a=1 b="{\"c\":2}"`], [1]],
+    ['a repeated key', { format: 'logfmt' }, '$.a', ['t=1 a=1 a=2 t=1'], [2]],
+    ['text after JSON', { format: ['json', 'json-in-text'] }, '$.a', ['{"a":1} (f:1)'], [1]],
     [
       'a journal message as bytes',
       { decode: { '$.MESSAGE': 'logfmt' } },
@@ -119,6 +125,14 @@ describe('records', () => {
     [{ format: 'json-in-text' }, { msg: 'sat' }, 'a {"msg":"x"} b {"msg":"sat"}'],
     [{ format: { pattern: '(?<msg>\\w+)' } }, 'sat', 'sat '.repeat(3000)],
     [{ decode: { '$.log': 'json' } }, { msg: 'sat' }, { log: '{"msg":"sa' }],
+    [{ decode: { '$.log': 'json' } }, { msg: 'sat' }, { msg: 'sat', log: 'oops' }],
+    [{ format: 'logfmt' }, 'msg=sat', 't=1 msg=sat user=annt=2 msg=idle'],
+    [{ format: 'logfmt' }, 'msg=sat', 't=1 event=sat t=2 event=idle'],
+    [{ format: ['json', { pattern: '(?<all>.*)' }] }, { msg: 'sat' }, '{"msg":"sa'],
+    [{ format: ['json', 'logfmt'] }, { msg: 'sat' }, '{"msg":"sat", level=INFO msg=idle'],
+    [{ format: ['logfmt', 'json-in-text'] }, 'msg=sat', 'msg="sa'],
+    [{ format: [{ pattern: '^(?<msg>sat)' }, 'logfmt'] }, 'sat', `sat a=${'x'.repeat(12_000)}`],
+    [{ format: 'json-in-text' }, { msg: 'sat' }, 'sg":"sat","user":{"id":1}}'],
   ])('never ignores a corrupt line with %j', async (fields, good, corrupt) => {
     const { leftOut } = await traced({ ...fields, otherLines: 'ignore', lines: sat }, good, corrupt);
     expect(leftOut).toMatchObject([{ count: 1, damaged: 2 }]);

@@ -37,6 +37,7 @@ export const namedFormats: { readonly [name in (typeof formatNames)[number]]: Li
     parse(text) {
       const json = parseLogfmt(text);
       if (json === 'unterminated') return { damage: 'unterminated quoted value' };
+      if (json === 'conflict') return { damage: 'conflicting values for msg or the first key' };
       return json === undefined ? {} : { json };
     },
   },
@@ -59,16 +60,26 @@ export function readFormat(json: unknown, where: string, fail: Fail): LineFormat
     parse(text) {
       const plain = text.replaceAll(colourCodes, '').replace(/^\ufeff|[\r\n]{1,4}$/g, '');
       let failure: Parsed = {};
+      let isCorrupt = false;
       for (const format of formats) {
-        // `text` accepts anything, and would hide a corrupt line.
-        if (format === namedFormats.text && 'damage' in failure) break;
+        // A lenient format would hide a corrupt line.
+        if (format === namedFormats.text && 'damage' in failure) continue;
+        if (isCorrupt && !validatesJson(format, plain)) continue;
         const parsed = format.parse(plain);
         if (parsed.json !== undefined) return parsed;
-        if ('damage' in parsed) failure = parsed;
+        if (!('damage' in parsed)) continue;
+        failure = parsed;
+        // A line in another format may merely quote some JSON.
+        isCorrupt ||= format !== namedFormats.json || /^\s*(?:\[\s*)?\{/.test(plain);
       }
       return failure;
     },
   };
+}
+
+/** Whether a format reads a text only if its JSON is intact. */
+function validatesJson(format: LineFormat, text: string): boolean {
+  return format === namedFormats.json || (format === namedFormats['json-in-text'] && /\{\s*"/.test(text));
 }
 
 function readAlternative(json: unknown, where: string, fail: Fail): LineFormat {
@@ -106,9 +117,11 @@ function parseJsonInText(text: string): Parsed {
   const scanned = new JsonScanner().scan(text, start);
   const json = scanned.type === 'end' ? tryParse(text.slice(start, scanned.at)) : undefined;
   if (scanned.type !== 'end' || json === undefined) return { damage: 'invalid JSON' };
-  const after = text.slice(scanned.at);
+  const [before, after] = [text.slice(0, start), text.slice(scanned.at)];
+  // The object is the value of a field, so the start of the record is lost.
+  if (/"\s*:[\s[]*$/.test(before)) return { damage: 'invalid JSON' };
   if (/\{\s*"/.test(after)) return { damage: 'more than one JSON object' };
-  return { json: { ...(json as object), ...around(text.slice(0, start), after) } };
+  return { json: { ...(json as object), ...around(before, after) } };
 }
 
 function around(before: string, after: string): { readonly [field: string]: string } {

@@ -10,9 +10,11 @@ const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*)
  * Parses logfmt, as written by Go's slog and logrus. Unquoted integers and Booleans get their JSON types. Words without
  * `=` are skipped, and the last value of a repeated key is kept.
  *
- * @returns undefined if the text has no key=value pair
+ * @returns undefined if the text has no key=value pair, and `conflict` if it has two values for `msg` or its first key
  */
-export function parseLogfmt(text: string): { readonly [key: string]: Json } | 'unterminated' | undefined {
+export function parseLogfmt(
+  text: string,
+): { readonly [key: string]: Json } | 'unterminated' | 'conflict' | undefined {
   const pairs: (readonly [string, Json])[] = [];
   for (let offset = 0; offset < text.length; offset = token.lastIndex) {
     token.lastIndex = offset;
@@ -21,7 +23,12 @@ export function parseLogfmt(text: string): { readonly [key: string]: Json } | 'u
     if (isStuck) return pairs.length > 0 || text[offset] === '=' ? 'unterminated' : undefined;
     if (equals !== undefined && key !== '') pairs.push([unquote(key), typed(value)]);
   }
-  return pairs.length === 0 ? undefined : Object.fromEntries(pairs);
+  const [first] = pairs;
+  if (first === undefined) return undefined;
+  // If a line break is lost, the second record would silently overwrite the first.
+  const valuesOf = (key: string) =>
+    new Set(pairs.filter(([name]) => name === key).map(([, value]) => JSON.stringify(value)));
+  return [first[0], 'msg'].some((key) => valuesOf(key).size > 1) ? 'conflict' : Object.fromEntries(pairs);
 }
 
 function typed(value: string): Json {

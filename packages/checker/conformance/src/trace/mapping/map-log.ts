@@ -80,7 +80,7 @@ async function* mapFile(
   function* events(found: readonly LogItem[], text: string): Generator<MappedLine> {
     for (const item of found) {
       if (item.json === undefined) {
-        tally.other(item);
+        tally.other(isSelected(mapping.rules, item.record) ? { ...item, damaged: true } : item);
         continue;
       }
       const { json, place } = item;
@@ -96,6 +96,13 @@ async function* mapFile(
   for await (const chunk of source.chunks) yield mapped(splitter.push(chunk));
   yield mapped(splitter.end());
   yield events(records.end(), '');
+}
+
+/** Whether a rule selects a record by its other fields, which shows that it is an event although it cannot be decoded. */
+function isSelected(rules: readonly Rule[], record: Json | undefined): boolean {
+  if (record === undefined) return false;
+  const rule = rules.find((candidate) => matchRule(candidate, record).type === 'fits');
+  return rule !== undefined && !rule.ignore && rule.conditions.length > 0;
 }
 
 function firstMatchingRule(

@@ -75,7 +75,7 @@ function decoded(item: LogItem, { decode }: LogLayout): LogItem {
     const text = textOf(valueAt(json, path));
     if (text === undefined || text.trim() === '') continue;
     const inner = parse(format, text, item.place, false);
-    if (inner.json === undefined) return undecodable(inner, path, format);
+    if (inner.json === undefined) return { ...undecodable(inner, path, format), record: json };
     json = replaceAt(json, path.steps, inner.json);
   }
   return { json, place: item.place };

@@ -22,6 +22,8 @@ export interface NonJsonLine {
   readonly cause: string | undefined;
   /** The path of the string that could not be decoded, if `text` is only that string. */
   readonly field?: string;
+  /** The record that contains `field`. */
+  readonly record?: Json;
 }
 
 export type LogItem = LogValue | NonJsonLine;
@@ -152,7 +154,7 @@ export class JsonValueScanner {
       return type === 'more' || (type === 'cut' && open);
     };
     for (let offset = start; ; offset += 1) {
-      offset = skipBlanks(text, offset);
+      offset = skipWhitespace(text, offset);
       const c = text[offset];
       if (c === '[' && (this.#arrays === 0 || this.#spread) && continues(offset)) this.#arrays += 1;
       else if (c === ']' && this.#arrays > 0) this.#arrays -= 1;
@@ -259,16 +261,16 @@ function startAfterPrefix(text: string, from: number): number | undefined {
 function isFollowedByValues(text: string, start: number, offset: number): boolean {
   if (/^\{\s*\}$/.test(text.slice(start, Math.min(offset, start + 100))))
     return text.slice(offset).trim() === '';
-  const next = skipBlanks(text, offset);
+  const next = skipWhitespace(text, offset);
   return next >= text.length || text[next] === '{' || text[next] === ',';
 }
 
 /** Skips whitespace, byte order marks and ANSI colour sequences. */
-function skipBlanks(text: string, offset: number): number {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals are told their colours so.
+function skipWhitespace(text: string, offset: number): number {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI colour sequences start with ESC.
   // oxlint-disable-next-line no-control-regex
-  const blanks = /(?:[\s\ufeff]|\u001b\[[\d;]*m)*/y;
-  blanks.lastIndex = offset;
-  blanks.test(text);
-  return blanks.lastIndex;
+  const whitespace = /(?:[\s\ufeff]|\u001b\[[\d;]*m)*/y;
+  whitespace.lastIndex = offset;
+  whitespace.test(text);
+  return whitespace.lastIndex;
 }
