@@ -1,7 +1,7 @@
 import { type Json, JsonScanner } from '@synod/tla';
 
-// Locates the parts of a JSON text without parsing it. This works on the start of a file, and provides line numbers for
-// a text that was already parsed.
+// Locates the parts of a JSON text without parsing it. It is used to inspect a file's prefix, and to find line
+// numbers in text that has already been parsed.
 
 /** A field of the object at the start of a text. */
 export interface Member {
@@ -15,17 +15,17 @@ export interface Member {
  */
 export function members(text: string): readonly Member[] {
   const found: Member[] = [];
-  let offset = skipBlanks(text, 0);
+  let offset = skipWhitespace(text, 0);
   if (text[offset] !== '{') return found;
   do {
-    const start = skipBlanks(text, offset + 1);
+    const start = skipWhitespace(text, offset + 1);
     const end = skipValue(text, start);
     const name = parseName(text.slice(start, end));
-    const colon = skipBlanks(text, end);
+    const colon = skipWhitespace(text, end);
     if (name === undefined || text[colon] !== ':') return found;
-    const value = skipBlanks(text, colon + 1);
+    const value = skipWhitespace(text, colon + 1);
     if (value < text.length) found.push({ name, offset: value });
-    offset = skipBlanks(text, skipValue(text, value));
+    offset = skipWhitespace(text, skipValue(text, value));
   } while (text[offset] === ',');
   return found;
 }
@@ -35,16 +35,16 @@ export function elements(text: string, start: number): readonly number[] {
   const found: number[] = [];
   if (text[start] !== '[') return found;
   for (let offset = start; offset === start || text[offset] === ','; ) {
-    const element = skipBlanks(text, offset + 1);
+    const element = skipWhitespace(text, offset + 1);
     const end = skipValue(text, element);
     if (end === element) return found;
     found.push(element);
-    offset = skipBlanks(text, end);
+    offset = skipWhitespace(text, end);
   }
   return found;
 }
 
-/** Converts ascending offsets to line numbers, from 1. */
+/** Converts ascending offsets to one-based line numbers. */
 export function linesOf(text: string, offsets: readonly number[]): readonly number[] {
   let line = 1;
   let next = text.indexOf('\n');
@@ -66,11 +66,11 @@ function parseName(text: string): string | undefined {
   }
 }
 
-function skipBlanks(text: string, offset: number): number {
-  const blanks = /[ \t\r\n]*/y;
-  blanks.lastIndex = offset;
-  blanks.test(text);
-  return blanks.lastIndex;
+function skipWhitespace(text: string, offset: number): number {
+  const whitespace = /[ \t\r\n]*/y;
+  whitespace.lastIndex = offset;
+  whitespace.test(text);
+  return whitespace.lastIndex;
 }
 
 /**

@@ -31,8 +31,8 @@ async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   return Buffer.concat(parts).toString();
 }
 
-describe('the bytes of a file that grows', () => {
-  it('are given as they are written, until the signal', async () => {
+describe('tailing a growing file', () => {
+  it('yields appended data until it is aborted', async () => {
     const stop = new AbortController();
     const later = ['two\n', 'three\n'];
     const write = (): void => {
@@ -43,7 +43,7 @@ describe('the bytes of a file that grows', () => {
     expect(await textOf(tail(file, stop.signal, { onIdle: write }))).toBe('one\ntwo\nthree\n');
   });
 
-  it('are all those that were written before the signal, and no later ones', async () => {
+  it('yields everything written before the abort, and nothing later', async () => {
     const stop = new AbortController();
     const chunks = tail(file, stop.signal, {
       onIdle: () => {
@@ -60,7 +60,7 @@ describe('the bytes of a file that grows', () => {
     const stopped = new AbortController();
     stopped.abort();
     for await (const chunk of tail(file, stopped.signal)) {
-      // Somebody writes faster than it is read.
+      // The writer outpaces the reader.
       if (length === 0) appendFileSync(file, long);
       length += chunk.length;
     }
@@ -68,7 +68,7 @@ describe('the bytes of a file that grows', () => {
     expect(length).toBeGreaterThanOrEqual(100_000);
   });
 
-  it('are an error if there is no such file', async () => {
+  it('fails if the file does not exist', async () => {
     const chunks = tail(join(folder, 'gone'), new AbortController().signal);
     await expect(textOf(chunks)).rejects.toThrow('cannot be read: no such file');
   });

@@ -126,7 +126,7 @@ export class Connections {
   add(socket: Socket): Connection {
     const connection = new Connection(this, socket);
     this.#all.add(connection);
-    // Timeouts count ticks, so a pause of this process is not held against its clients.
+    // Timeouts count ticks, so a pause of this process does not count towards a client's timeout.
     const tickMs = Math.min(1000, this.limits.receiveTimeoutMs / 4, this.limits.exhaustedStallTimeoutMs / 3);
     this.#timer ??= setInterval(() => this.#tick(tickMs), tickMs).unref();
     socket.once('close', () => {
