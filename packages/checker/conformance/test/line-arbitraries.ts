@@ -3,7 +3,7 @@ import fc from 'fast-check';
 // Arbitraries for valid and almost valid trace lines. No name in a value is __proto__, because zod does not validate
 // that key and readPattern does.
 
-const name = fc.constantFrom('a', 'a1', 'x', '', '#set', '#contains', 'params');
+const name = fc.constantFrom('a', 'a1', 'x', '', '#set', '#contains', '#exact', 'params');
 const names = fc.constantFrom('action', 'state', 'A', 'maxBal', 'a1');
 const shortArray = { maxLength: 3 };
 

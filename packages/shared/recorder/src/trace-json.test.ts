@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { recorder } from './recorder.js';
+import { traceJson } from './trace-json.js';
 
 it('records Sets, Maps and bigints by content, at any depth', () => {
   let text = '';
@@ -27,10 +28,40 @@ it('records Sets, Maps and bigints by content, at any depth', () => {
   expect(event).toMatchObject({
     params: [{ '#set': [] }, 7, { '#set': [{ '#bigint': '-18446744073709551616' }] }],
     state: {
-      named: { ann: { '#set': [1] } },
+      named: { '#exact': { ann: { '#set': [1] } } },
       numbered: [{ '#map': [[1, 'a']] }],
-      tagged: { '#map': [['#set', 1]] },
+      tagged: { '#exact': { '#map': [['#set', 1]] } },
       empty: [],
     },
   });
+});
+
+const map = new Map([['a', 1]]);
+const [plain, exact] = [{ a: 1 }, { '#exact': { a: 1 } }];
+
+it.each<[object, object]>([
+  [{ params: [map, [map]] }, { params: [exact, [plain]] }],
+  [
+    { init: { x: { y: map } }, constants: { X: map } },
+    { init: { x: { y: exact } }, constants: { X: plain } },
+  ],
+  [
+    { derived: { x: { '#contains': [map] } }, meta: map },
+    { derived: { x: { '#contains': [exact] } }, meta: plain },
+  ],
+  [{ state: { x: { '#map': [[map, map]] } } }, { state: { x: { '#map': [[plain, exact]] } } }],
+  [{ state: { x: new Map([['m', map]]) } }, { state: { x: { '#exact': { m: plain } } } }],
+  [
+    { state: { x: new Set([map]), y: { '#set': [map] } } },
+    { state: { x: { '#set': [plain] }, y: { '#set': [plain] } } },
+  ],
+  [{ state: { x: { toJSON: () => map } } }, { state: { x: exact } }],
+])('marks a Map as complete only where it would be partial: %#', (line, expected) => {
+  expect(JSON.parse(traceJson(line))).toEqual(expected);
+});
+
+it('reports a cyclic state', () => {
+  const cyclic: Record<string, unknown> = {};
+  cyclic['left'] = cyclic['right'] = cyclic;
+  expect(() => traceJson({ state: { cyclic } })).toThrow(/circular/);
 });

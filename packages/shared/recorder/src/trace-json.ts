@@ -1,4 +1,4 @@
-/** `JSON.stringify`, with each Set, Map and bigint written in the trace format. */
+/** Serializes a header or an event, with each Set, Map and bigint written in the trace format. */
 export function traceJson(value: object): string {
   // A replacer slows down serialization, and most events do not need one.
   try {
@@ -7,17 +7,66 @@ export function traceJson(value: object): string {
   } catch {
     // The value has a bigint. Any other error is thrown again below.
   }
-  return JSON.stringify(value, encodeNative);
+  const line = mapValues(value, (values, field) =>
+    observedFields.has(field) ? mapValues(values, (observed) => markMaps(observed, [])) : values,
+  );
+  return JSON.stringify(line, encodeNative);
+}
+
+/** The fields whose values may be partial. Constants are always complete, and `meta` is not compared. */
+const observedFields = new Set(['init', 'params', 'state', 'derived']);
+
+/**
+ * Wraps each Map in `#exact` where a function would be compared only at its keys, so that a missing entry is detected.
+ *
+ * @param ancestors ends the recursion at a cycle, which `JSON.stringify` then reports
+ */
+function markMaps(source: unknown, ancestors: readonly unknown[]): unknown {
+  const value = serializable(source);
+  if (isMap(value)) return value.size === 0 ? value : { '#exact': value };
+  if (tagOf(value) !== '[object Object]' || ancestors.includes(source)) return value;
+  const mark = (inner: unknown): unknown => markMaps(inner, [...ancestors, source]);
+  return mapValues(value, (inner, name) => {
+    if (name === '#contains') return mapValues(inner, mark);
+    if (name === '#map')
+      return mapValues(inner, (pair) =>
+        mapValues(pair, (part, index) => (index === '1' ? mark(part) : part)),
+      );
+    return name.startsWith('#') ? inner : mark(inner);
+  });
+}
+
+/** Copies an array, Map or object with other values. Anything else is returned unchanged. */
+function mapValues(source: unknown, change: (value: unknown, name: string) => unknown): unknown {
+  const value = serializable(source);
+  if (Array.isArray(value)) return value.map((inner, index) => change(inner, String(index)));
+  if (isMap(value)) return new Map(Array.from(value, ([name, inner]) => [name, change(inner, String(name))]));
+  if (tagOf(value) !== '[object Object]') return value;
+  return Object.fromEntries(
+    Object.entries(value as object).map(([name, inner]) => [name, change(inner, name)]),
+  );
+}
+
+function serializable(value: unknown): unknown {
+  const custom = value as { readonly toJSON?: unknown } | null | undefined;
+  return typeof custom?.toJSON === 'function' ? (custom as { toJSON(): unknown }).toJSON() : value;
+}
+
+/** Unlike instanceof, the tag also identifies collections from another realm, such as a test runner's sandbox. */
+function tagOf(value: unknown): string {
+  return Object.prototype.toString.call(value);
+}
+
+function isMap(value: unknown): value is ReadonlyMap<unknown, unknown> {
+  return tagOf(value) === '[object Map]';
 }
 
 function encodeNative(_: string, value: unknown): unknown {
   if (typeof value === 'bigint')
     return Number.isSafeInteger(Number(value)) ? Number(value) : { '#bigint': String(value) };
-  // Unlike instanceof, the tag also identifies collections from another realm, such as a test runner's sandbox.
-  const tag = Object.prototype.toString.call(value);
-  if (tag === '[object Set]') return { '#set': [...(value as Set<unknown>)] };
-  if (tag !== '[object Map]') return value;
-  const entries = [...(value as Map<unknown, unknown>)];
+  if (tagOf(value) === '[object Set]') return { '#set': [...(value as Set<unknown>)] };
+  if (!isMap(value)) return value;
+  const entries = [...value];
   // A function without entries would match every function, whereas `[]` matches only the empty one.
   if (entries.length === 0) return [];
   const isRecord = entries.every(([key]) => typeof key === 'string' && !key.startsWith('#'));

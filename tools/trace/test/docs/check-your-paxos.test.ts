@@ -54,6 +54,12 @@ describe('the guide to checking a Paxos implementation', () => {
     );
   });
 
+  it('counts an acceptor that is listed twice only once', async () => {
+    const minority = log.replaceAll(/^.*node-2 .*\n/gm, '');
+    const constants = { Acceptor: ['node-1', 'node-1', 'node-2'] };
+    expect(await validate({ 'paxos.log': minority }, { constants })).toMatch(/^exit 1.*paxos.log:3: /s);
+  });
+
   it.each([
     ['a second value in a ballot', ['node-1 propose ballot=(1, 1) value=pear']],
     [

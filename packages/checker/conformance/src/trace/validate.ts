@@ -160,7 +160,10 @@ function runValidation(
   const bound =
     trace.header.order === 'total' && trace.log !== undefined
       ? [kindsOf(trace.log, binder, binder.markRepeats(trace.header))]
-      : order.logs.map((log) => log.map((event) => binder.kind(event)).map(binder.markRepeats(trace.header)));
+      : order.logs.map((log) => {
+          const marked = binder.markRepeats(trace.header);
+          return log.map((event) => marked(binder.kind(event), () => event));
+        });
   const found =
     trace.header.order === 'total'
       ? matchTotal(trace, bound[0] ?? [], matcher, starts, options)
@@ -194,14 +197,14 @@ function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace)
 }
 
 /** Binds each distinct payload once, at its first occurrence, and returns the kind of each event. */
-function kindsOf(log: EventLog, binder: Binder, marked: (kind: number) => number): Int32Array {
+function kindsOf(log: EventLog, binder: Binder, marked: ReturnType<Binder['markRepeats']>): Int32Array {
   const kinds = new Int32Array(log.length);
   const known = new Int32Array(log.said.length).fill(-1);
   for (let i = 0; i < log.length; i++) {
     const payloadId = log.saidBy(i);
     if (known[payloadId] === -1)
       known[payloadId] = binder.kind({ ...(log.said[payloadId] as Said), place: log.place(i) });
-    kinds[i] = marked(known[payloadId] as number);
+    kinds[i] = marked(known[payloadId] as number, () => log.event(i));
   }
   return kinds;
 }
@@ -300,7 +303,10 @@ export function followTrace(header: TraceHeader, space: StateSpace, options: Sea
   let isMatching = starts.length > 0;
   return {
     push(event) {
-      isMatching &&= search.push(marked(binder.kind(event)), event);
+      isMatching &&= search.push(
+        marked(binder.kind(event), () => event),
+        event,
+      );
       return isMatching;
     },
     get warnings() {

@@ -51,6 +51,7 @@ export function findMentions(trace: Trace): Mentions {
 /** The elements of an array, `#set`, `#contains`, `#tup` or `#map`. */
 function elements(json: Json): readonly Json[] {
   if (typeof json !== 'object' || json === null) return [];
+  if ('#exact' in json) return elements(json['#exact'] as Json);
   const content: unknown = Array.isArray(json)
     ? json
     : Object.entries(json).find(([name]) => name.startsWith('#'))?.[1];
@@ -60,6 +61,7 @@ function elements(json: Json): readonly Json[] {
 function entries(json: Json): readonly (readonly [Json, Json])[] {
   if (typeof json !== 'object' || json === null) return [];
   if (Array.isArray(json)) return json.map((value: Json, i) => [i + 1, value]);
+  if ('#exact' in json) return entries(json['#exact'] as Json);
   return '#map' in json ? (elements(json) as readonly (readonly [Json, Json])[]) : Object.entries(json);
 }
 
@@ -81,7 +83,9 @@ export function inferConstants(
   const mentions = findMentions(trace);
   const none = constants.get('None') ?? 'None';
   const values = [...mentions.Value].filter((value) => value !== none);
-  const acceptors = elements(constants.get('Acceptor') ?? []);
+  // An acceptor that is listed twice must not count twice towards a majority.
+  const listed = elements(constants.get('Acceptor') ?? []);
+  const acceptors = [...new Map(listed.map((name) => [JSON.stringify(name), name])).values()];
   const isSmall = acceptors.length > 0 && acceptors.length <= maxAcceptors;
   const candidates: { readonly [name: string]: Json | undefined } = {
     None: none,

@@ -1,7 +1,11 @@
-import { type EventKind, isAsObserved, stepKey } from '../search/bind.js';
+import { type EventKind, isAsObserved } from '../search/bind.js';
+import type { TraceEvent } from '../trace.js';
 import { nextEvents, type Validation } from '../validate.js';
 
 const maxPrefixes = 20;
+
+/** How many events back the original is looked for. Each candidate has to be materialized. */
+const maxDistance = 100_000;
 
 /** If an unmatched event would match as a repetition of an earlier one, says how to allow that. */
 export function repeatedStepAdvice({ outcome, order, search }: Validation): string | undefined {
@@ -12,9 +16,15 @@ export function repeatedStepAdvice({ outcome, order, search }: Validation): stri
       const kind = kinds[ids[index] as number] as EventKind;
       const action = kind.question?.action;
       if (action === undefined || !states.some((state) => isAsObserved(kind.checks, state))) continue;
-      const step = stepKey(kind);
-      const isSame = kinds.map((other) => other.question?.action === action && stepKey(other) === step);
-      const earlier = ids.slice(0, index).findLastIndex((id) => isSame[id]);
+      const stepAt = (i: number): string | undefined =>
+        search.binder.stepKey(order.event(process, i) as TraceEvent);
+      const step = stepAt(index);
+      if (step === undefined) continue;
+      const earlier = ids
+        .slice(0, index)
+        .findLastIndex(
+          (id, i) => kinds[id]?.question?.action === action && i >= index - maxDistance && stepAt(i) === step,
+        );
       if (earlier < 0) continue;
       const [now, before] = [index, earlier].map((i) => order.event(process, i)?.place);
       const location = (place: typeof now): string => `${place?.file ?? 'line'}:${place?.line}`;

@@ -68,7 +68,10 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .optional()
         .describe("The module's constants, as in a trace header."),
       model: z.string('must be a string').optional().describe('The bounded model to validate against.'),
-      init: z.record(z.string(), observed, object).optional().describe('What is said of the initial state.'),
+      init: z
+        .record(z.string(), observed, object)
+        .optional()
+        .describe('Values of variables in the initial state, keyed by name.'),
       hidden: z
         .array(z.string(), 'must be an array of action names')
         .optional()

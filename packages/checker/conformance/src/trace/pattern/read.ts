@@ -9,7 +9,7 @@ const maxDepth = 500;
 
 /**
  * Parses a pattern from trace JSON. Objects, `#map` and `#contains` constrain part of a value; everything inside
- * `#set`, `#tup` and `[…]` is compared in full.
+ * `#exact`, `#set`, `#tup` and `[…]` is compared in full.
  *
  * @param field its path in the line, for messages: `state.maxBal`
  * @throws InputError if it is not a valid value
@@ -33,9 +33,11 @@ function readPart(json: Json, field: string, place: Place): Pattern {
     return { type: 'at', json, entries };
   }
   const content = json[tag] as Json;
-  if (tag !== '#contains' && tag !== '#map') return readWholePattern(json, field, place);
+  if (tag !== '#contains' && tag !== '#map' && tag !== '#exact') return readWholePattern(json, field, place);
   if (names.length > 1) throw invalidValue(`an object with ${tag} must have no other fields`, field, place);
   const inner = fieldStep(field, tag);
+  // The JSON keeps the tag, so that the pattern has the same meaning when it is written back.
+  if (tag === '#exact') return { ...readWholePattern(content, inner, place), json };
   if (!isArray(content)) throw invalidValue(`${tag} must be an array`, field, place);
   if (tag === '#map') return { type: 'at', json, entries: readPairs(content, inner, place) };
   const elements = content.map((element, index) => readPart(element, `${inner}[${index}]`, place));
@@ -89,6 +91,7 @@ export function readWhole(json: Json, field: string, place: Place): TlaValue {
 
 /** Replacement messages with advice, by the start of the original message. */
 const errorAdvice = [
+  ['#exact', '#exact is not allowed inside a value that is already compared in full; remove the tag'],
   [
     'null is',
     'null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None"',

@@ -39,6 +39,9 @@ export const observedValue: z.ZodType = z
       z.strictObject({ '#tup': z.array(wholeValue) }).describe('A complete tuple or sequence.'),
       z.strictObject({ '#set': z.array(wholeValue) }).describe('A complete set.'),
       z
+        .strictObject({ '#exact': wholeValue })
+        .describe('A complete value, even if it is a function or record.'),
+      z
         .strictObject({ '#contains': z.array(observedValue) })
         .describe('A set that contains a matching element for each of these patterns.'),
       z

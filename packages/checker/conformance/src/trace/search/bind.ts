@@ -34,11 +34,6 @@ export function mayStutter({ question, repeats }: Pick<EventKind, 'question' | '
   return question === undefined || repeats === true;
 }
 
-/** A text that is equal for events with the same action and parameters. */
-export function stepKey({ question }: EventKind): string {
-  return JSON.stringify([question?.action, question?.parameters.map((pattern) => pattern?.json)]);
-}
-
 /** The fields of an event that binding uses. */
 type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived' | 'place'>;
 
@@ -106,18 +101,35 @@ export class Binder {
     return this.kinds.push(kind) - 1;
   }
 
+  /** A text that is equal for events that describe the same step. Undefined if the event does not identify its step. */
+  stepKey(event: BoundEvent & Pick<TraceEvent, 'process'>): string | undefined {
+    const { process, parameters, state, derived } = event;
+    const question = this.#query(event);
+    const vocabulary = this.#space.actions.get(question?.action ?? '');
+    if (question === undefined || vocabulary === undefined) return undefined;
+    const logged = [...(parameters?.values.values() ?? [])];
+    const isComplete = logged.length >= (vocabulary.arity ?? vocabulary.formals?.length ?? 0);
+    if (isComplete && question.parameters.length === logged.length)
+      return JSON.stringify([process, question.action, question.parameters.map((pattern) => pattern?.json)]);
+    // The parameters that are missing or not compared may differ, so the entire event must be the same.
+    return isComplete || state.size + derived.size > 0
+      ? JSON.stringify([process, kindKey(event)])
+      : undefined;
+  }
+
   /**
-   * Returns a function that takes the kinds of one process's events in order. It replaces the kind of an event that
-   * repeats an earlier step of a repeatable action.
+   * Returns a function that takes the kinds of a log's events in order. It replaces the kind of an event that repeats
+   * an earlier step of a repeatable action. The event is passed lazily, because long traces materialize it on demand.
    */
-  markRepeats({ repeatable = [], place }: TraceHeader): (kind: number) => number {
+  markRepeats({ repeatable = [], place }: TraceHeader): (kind: number, event: () => TraceEvent) => number {
     if (repeatable.length === 0) return (kind) => kind;
     const actions = new Set(repeatable.map((name, i) => this.action(name, `repeatable[${i}]`, place).action));
     const seen = new Set<string>();
-    return (id) => {
+    return (id, event) => {
       const kind = this.kinds[id] as EventKind;
       if (!actions.has(kind.question?.action)) return id;
-      const step = stepKey(kind);
+      const step = this.stepKey(event());
+      if (step === undefined) return id;
       if (seen.has(step))
         return madeOnce(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
       seen.add(step);
@@ -262,7 +274,17 @@ function lastPart(operator: string): string {
 }
 
 function patternKeys(values: Iterable<readonly [string, Pattern]>): unknown {
-  return Array.from(values, ([name, pattern]) => [name, pattern.type, pattern.json]);
+  return Array.from(values, ([name, pattern]) => [name, patternKey(pattern)]);
+}
+
+function patternKey(pattern: Pattern): unknown {
+  return [shapeOf(pattern), pattern.json];
+}
+
+/** A JavaScript Map is compared in full, although it has the same JSON as a partial function. */
+function shapeOf(pattern: Pattern): unknown {
+  if (pattern.type === 'at') return pattern.entries.map((entry) => shapeOf(entry.pattern));
+  return pattern.type === 'contains' ? pattern.elements.map(shapeOf) : pattern.type;
 }
 
 /** Resolves an operator name, which may omit its instance path: `chosen` is `V!chosen` unless a shorter path has it. */
@@ -274,7 +296,7 @@ function qualifyOperator(name: string, operators: readonly string[]): string | u
 
 function kindKey({ action, parameters, state, derived }: BoundEvent): string {
   const parameterKeys =
-    parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(({ json }) => json);
+    parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(patternKey);
   return JSON.stringify([action, parameters?.by, parameterKeys, patternKeys(state), patternKeys(derived)]);
 }
 

@@ -159,7 +159,7 @@ export function buildEventTables(
       const marked = binder.markRepeats(header);
       return tupleText(
         log.map((event, index) => {
-          const id = marked(binder.kind(event));
+          const id = marked(binder.kind(event), () => event);
           const kind = madeOnce(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
           const needed = order.needs(process, index);
           const isFree = needed.every((count, other) => other === process || count === 0);
