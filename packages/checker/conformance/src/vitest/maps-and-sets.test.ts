@@ -57,24 +57,12 @@ it('toConformTo compares a Map in the header', () => {
   expect(lines(sequence(2))).not.toConformTo(model);
 });
 
-it.each<[string, unknown, boolean]>([
-  [
-    'every entry',
-    {
-      '#map': [
-        [1, 2],
-        [2, 3],
-      ],
-    },
-    true,
-  ],
-  ['every entry, with string keys', { 1: 2, 2: 3 }, true],
-  ['a missing entry', { '#map': [[1, 2]] }, false],
-  ['a missing entry, with string keys', { 1: 2 }, false],
-])('#exact compares a function with %s', (_, value, conforms) => {
-  expect([count(value)]).toConformTo(model);
-  const lines = [count(value), count({ '#exact': value })];
-  (conforms ? expect(lines) : expect(lines).not).toConformTo(model);
+it.each([
+  ['a #map', { '#map': [...sequence(2, 3)] }, { '#map': [...sequence(2)] }],
+  ['an object', { 1: 2, 2: 3 }, { 1: 2 }],
+])('#exact detects a missing entry in %s', (_, complete, partial) => {
+  expect([count(partial), count({ '#exact': complete })]).toConformTo(model);
+  expect([count(partial), count({ '#exact': partial })]).not.toConformTo(model);
 });
 
 it('compares a Map in full after a partial value with the same entries', () => {

@@ -51,7 +51,7 @@ export function findMentions(trace: Trace): Mentions {
 /** The elements of an array, `#set`, `#contains`, `#tup` or `#map`. */
 function elements(json: Json): readonly Json[] {
   if (typeof json !== 'object' || json === null) return [];
-  if ('#exact' in json) return elements(json['#exact'] as Json);
+  if ('#exact' in json) return elements(json['#exact']);
   const content: unknown = Array.isArray(json)
     ? json
     : Object.entries(json).find(([name]) => name.startsWith('#'))?.[1];
@@ -61,7 +61,7 @@ function elements(json: Json): readonly Json[] {
 function entries(json: Json): readonly (readonly [Json, Json])[] {
   if (typeof json !== 'object' || json === null) return [];
   if (Array.isArray(json)) return json.map((value: Json, i) => [i + 1, value]);
-  if ('#exact' in json) return entries(json['#exact'] as Json);
+  if ('#exact' in json) return entries(json['#exact']);
   return '#map' in json ? (elements(json) as readonly (readonly [Json, Json])[]) : Object.entries(json);
 }
 
