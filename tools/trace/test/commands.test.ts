@@ -84,6 +84,7 @@ describe('smoke test of each command', () => {
       'var',
       'backup',
       'restore',
+      'import-etcd',
       'status',
     ];
     const allCommands = program(() => {}).commands.map((command) => command.name());

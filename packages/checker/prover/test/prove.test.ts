@@ -1,7 +1,7 @@
 // The results that need no answer from the solver.
 import { describe, expect, test } from 'vitest';
 import { type ProveOptions, prove } from '../dist/index.js';
-import { parseAnswer } from '../dist/smt/solver.js';
+import { parseAnswer } from '../src/smt/solver.js';
 import { moduleFile, proveFiles } from './support.js';
 
 const counter = String.raw`VARIABLE x

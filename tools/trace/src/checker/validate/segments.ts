@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import type { TraceReport } from '@synod/conformance';
 import { visible } from '@synod/conformance/text';
-import { type Project, validateSegments } from '@synod/models/internal';
+import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { terminalProgress } from '../../terminal/display.js';
 import type { ValidateOptions } from './command.js';
@@ -29,6 +29,8 @@ export async function validateRotatingTraces(
       'the traces of "synod serve" have their own specifications: omit --model, --graph, --spec, --map, --ballots, --engine and --invariants';
     throw new InputError('options', message);
   }
+  // Loaded on demand, because it imports the transcribed specifications.
+  const { validateSegments } = await import('@synod/models/internal');
   const progress = terminalProgress();
   const common = { list: () => paths.flatMap(listFiles), progress, expired: searchOptions(options).expired };
   const stop = new AbortController();
