@@ -161,7 +161,7 @@ describe('from the tarball, with npm,', () => {
     ['drive --model MCPaxosOne --roles --cover steps', 0, /covering 81 of 81 transitions/],
     [`coverage ${traces}/paxos.ndjson --model MCPaxosTiny`, 0, /^actions +4 +4 +100\.0/m],
     ['simulate --seeds 1..3', 0, /^conforms/m],
-    ['cluster --rounds 1 --seed 1', 0, /^ +traces +1 of 1 instances conform/m],
+    ['cluster --rounds 1 --seed 1', 0, /^ +traces +1 of 1 instance conforms/m],
     ['story highest-ballot', 0, /^ +- p1 receives a client request for A/m],
     ['mutants --list --only Phase2b', 0, /packages\/paxos\/src\/Phase2b\.ts:\d+/],
     [

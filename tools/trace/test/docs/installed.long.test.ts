@@ -86,7 +86,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     const workflow = join(project, '.github/workflows/synod.yml');
     const job = { folder: project };
     const text = readFileSync(workflow, 'utf8');
-    expect(text.match(/^.*<-.*$/gm)).toHaveLength(2);
+    expect(text.match(/^.*<-.*$/gm)).toHaveLength(1);
     const unknown = runWorkflow(workflow, job);
     expect(unknown.output).toContain('set SYNOD in this workflow');
     expect([unknown.step, unknown.status === 0]).toEqual(['Install synod', false]);

@@ -3,9 +3,9 @@ import { JsonValueScanner, type LogItem, type NonJsonLine } from '../read/json-v
 import { isArray } from '../read/scan-json.js';
 import type { Line } from '../read/split-lines.js';
 import type { Fail } from './errors.js';
+import type { MappingFile } from './file.js';
 import { type LineFormat, readFormat } from './formats.js';
 import { type FieldPath, parsePath, replaceAt, valueAt } from './path.js';
-import type { MappingFile } from './schema.js';
 
 /** How the lines of a log become the records that rules match. */
 export interface LogLayout {

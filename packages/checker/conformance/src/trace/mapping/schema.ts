@@ -1,45 +1,8 @@
 import * as z from 'zod';
-import type { TraceOrder } from '../trace.js';
+import { type CommonFields, type MappingFile } from './file.js';
 
 // The mapping file format, version 1 (docs/log-mapping.md). Both the parser and the published JSON Schema use these
 // schemas.
-
-/** A mapping file as JSON. Templates, conditions and values are untyped until they are compiled. */
-export interface MappingFile {
-  readonly map: 1;
-  readonly $schema?: unknown;
-  readonly comment?: unknown;
-  readonly spec: string;
-  readonly constants?: unknown;
-  readonly model?: unknown;
-  readonly init?: unknown;
-  readonly hidden?: unknown;
-  readonly repeatable?: unknown;
-  readonly order?: TraceOrder | undefined;
-  readonly format?: unknown;
-  readonly decode?: { readonly [path: string]: unknown } | undefined;
-  readonly split?: string | undefined;
-  readonly timeZone?: string | undefined;
-  readonly tables?: { readonly [name: string]: unknown } | undefined;
-  readonly let?: { readonly [name: string]: unknown } | undefined;
-  readonly every?: CommonFields | undefined;
-  readonly lines: readonly RuleFile[];
-  readonly otherLines?: 'count' | 'refuse' | 'ignore' | undefined;
-}
-
-/** A rule in a mapping file. */
-export interface RuleFile extends CommonFields {
-  readonly comment?: unknown;
-  readonly when?: { readonly [path: string]: unknown } | undefined;
-  readonly ignore?: true | undefined;
-  readonly action?: unknown;
-  readonly params?: unknown;
-}
-
-/** The fields that are allowed both in a rule and in `every`. */
-export const commonNames = ['state', 'derived', 'process', 'seq', 'clock', 'start', 'end'] as const;
-
-export type CommonFields = { readonly [name in (typeof commonNames)[number]]?: unknown };
 
 /** The schemas of the parts that dedicated functions compile and validate. */
 export interface PartSchemas {
