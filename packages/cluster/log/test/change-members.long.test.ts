@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -154,6 +154,23 @@ test('a node that started with an empty directory while no peer was up also wait
   expect(await waiting).toContain('synod member replace a3');
   expect(await cluster.change({ type: 'replace', id: 'a3' })).toBe(2);
   await cluster.has('a3', 'x');
+});
+
+test('a node that waits to be added while no member is up leaves no trace of the first configuration', async () => {
+  const cluster = await createCluster(2);
+  const { a1: first = '', a2: address = '' } = cluster.members;
+  const directory = join(cluster.folder, 'traces');
+  const rotatingTrace = { directory, digests: () => ({ results: 0 }) };
+  const early = await cluster.start('a2', { rotatingTrace });
+  const a1 = await cluster.start('a1', { members: { a1: first }, rotatingTrace });
+  await a1.propose('x');
+  while (early.status().joining === undefined) await new Promise((resolve) => setTimeout(resolve, 20));
+  await cluster.change({ type: 'add', id: 'a2', address });
+  await cluster.has('a2', 'x');
+  const files = readdirSync(directory).toSorted();
+  expect(files).toEqual(['a1.c1.000001.ndjson', 'a1.c2.000001.ndjson', 'a2.c2.000001.ndjson']);
+  for (const file of files)
+    expect(readFileSync(join(directory, file), 'utf8')).toContain(`"identity":"${a1.status().identity}"`);
 });
 
 test('a member that was down during two changes finds its peers and catches up', async () => {

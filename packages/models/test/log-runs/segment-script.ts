@@ -15,6 +15,7 @@ export class Script {
     members.map((member, i) => [member, members.map((_, j) => (i === j ? 1000 : 0))]),
   );
   readonly #numbers = new Map<string, number>();
+  #configuration = 1;
 
   constructor() {
     onTestFinished(() => rmSync(this.directory, { recursive: true }));
@@ -25,7 +26,15 @@ export class Script {
     if (cause === 'start' && this.#numbers.has(member)) this.skip(member, 1000);
     this.#numbers.set(member, (this.#numbers.get(member) ?? 0) + 1);
     const checkpoint = { maxBal: -1, base: 0, done: 0, votes: [], ...state };
-    const identity = { cluster: 'c', configuration: 1, members, member, disk: member, time: 'noon' };
+    const identity = {
+      cluster: 'c',
+      identity: 'first',
+      configuration: this.#configuration,
+      members,
+      member,
+      disk: member,
+      time: 'noon',
+    };
     const header = { segment: 1, clock: this.#clock(member), ...identity, cause, recovered: 0, untraced: [] };
     return this.line(member, JSON.stringify({ ...header, checkpoint, ...fields }));
   }
@@ -36,9 +45,32 @@ export class Script {
   }
 
   line(member: string, text: string): this {
-    const number = String(this.#numbers.get(member)).padStart(6, '0');
-    appendFileSync(join(this.directory, `${member}.c1.${number}.ndjson`), `${text}\n`);
+    appendFileSync(this.fileOf(member), `${text}\n`);
     return this;
+  }
+
+  /** The member's current segment. */
+  fileOf(member: string): string {
+    const number = String(this.#numbers.get(member)).padStart(6, '0');
+    return join(this.directory, `${member}.c${this.#configuration}.${number}.ndjson`);
+  }
+
+  /** Starts a configuration with the same members, in which `a1` executes slot 1. */
+  configuration(number: number, fields: object = {}): this {
+    this.#configuration = number;
+    this.#numbers.clear();
+    for (const [i, member] of members.entries()) {
+      this.#clocks.set(
+        member,
+        members.map((_, j) => (i === j ? 1000 : 0)),
+      );
+      this.header(member, 'start', {}, fields);
+    }
+    return this.elect('a1', 'a2', 0).commit('a1', 'a2', 0, 1);
+  }
+
+  stop(member: string): this {
+    return this.event(member, 'Stop', { index: 1, number: this.#configuration + 1, members });
   }
 
   /** Takes steps that are not recorded. */
@@ -75,11 +107,13 @@ export class Script {
     return this.choose(leader, follower, b, s).event(leader, 'Execute', { s, v: `${b}.${s}` });
   }
 
+  /** The first report that does not conform, or else the first one. */
   async validate(options: Partial<SegmentOptions> = {}): Promise<TraceReport> {
     const list = (): string[] => readdirSync(this.directory).map((name) => join(this.directory, name));
     const project = (): ReturnType<typeof openProject> =>
       openProject(join(import.meta.dirname, '../../../..'));
-    return (await validateSegments(project, { list, ...options }))[0] as TraceReport;
+    const reports = await validateSegments(project, { list, ...options });
+    return (reports.find(({ verdict }) => verdict !== 'conforms') ?? reports[0]) as TraceReport;
   }
 
   /** The verdict, or the member, the line and the condition of the divergence. */
@@ -98,9 +132,7 @@ export class Script {
 
 /** A new cluster in which `a1` leads ballot 0 and has executed slot 1, with the vote of `a2`. */
 export function fromStart(): Script {
-  const script = new Script();
-  for (const member of members) script.header(member, 'start');
-  return script.elect('a1', 'a2', 0).commit('a1', 'a2', 0, 1);
+  return new Script().configuration(1);
 }
 
 /** A cluster whose traces start after slot 100, while `a1` leads ballot 3. */

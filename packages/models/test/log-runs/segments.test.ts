@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fromCheckpoints, fromStart, type Script } from './segment-script.js';
+import { fromCheckpoints, fromStart, Script } from './segment-script.js';
 
 const allows = '\\E Q \\in Quorum : Answered(b, Q) /\\ Allows(b, Q, s, v)';
 const proposed = '[type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs';
@@ -186,6 +186,20 @@ describe('a read', () => {
   test('needs a confirmation after trusted checkpoints too', async () => {
     const script = fromCheckpoints();
     expect(await script.event('a1', 'Answer', ask(script, 'a1', 3)).outcome()).toBe('a1:3 Confirmed');
+  });
+
+  test('may have been confirmed before a restart that reset the clock of a trusted checkpoint', async () => {
+    const outcome = (started: number): Promise<string> => {
+      const state = { maxBal: 3, done: 100 };
+      const script = new Script().header('a1', 'rotation', state).header('a2', 'rotation', state);
+      script.send('a3', 'a1').skip('a3', 500).header('a3', 'rotation', state, { started });
+      return script
+        .event('a1', 'Answer', ask(script, 'a1', 3))
+        .commit('a1', 'a2', 3, 101)
+        .outcome();
+    };
+    expect(await outcome(1400)).toBe('conforms');
+    expect(await outcome(1000)).toBe('a1:3 Confirmed');
   });
 
   test('cannot be confirmed by a member that has promised a higher ballot', async () => {

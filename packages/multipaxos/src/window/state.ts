@@ -42,6 +42,11 @@ export interface Unseen {
   readonly base: number;
   /** The ballot in which it is known to have proposed nothing above `slot`, if any. */
   readonly led?: number | undefined;
+  /**
+   * The ballot of its last recorded proposal since the checkpoint. A leader never resumes a ballot after a restart, so
+   * the checkpoint bounds its earlier proposals in this ballot too.
+   */
+  readonly leads?: number;
 }
 
 const nothingUnseen: Unseen = { ballot: -1, slot: 0, done: 0, base: 0 };

@@ -20,8 +20,15 @@ export function mayHaveStarted(state: WindowState, b: number): boolean {
 /** A leader that crashed may have sent a proposal that is not on its disk, so `slot` bounds only a ballot that it still led. */
 export function mayHaveProposed(state: WindowState, b: number, s: number): boolean {
   return leadersOf(state, b).some(
-    ({ unseen }) => b <= unseen.ballot && (s <= unseen.slot || b !== unseen.led),
+    ({ unseen }) => b <= unseen.ballot && (s <= unseen.slot || (b !== unseen.led && b !== unseen.leads)),
   );
+}
+
+/** Notes a recorded proposal in a ballot that its leader may have started before its checkpoint. */
+export function noteProposal(state: WindowState, b: number): void {
+  if (b > state.unseen.ballot || state.leaderOf === undefined) return;
+  const leader = state.acceptors.get(state.leaderOf(b) ?? '');
+  if (leader !== undefined && leader.unseen.leads !== b) leader.unseen = { ...leader.unseen, leads: b };
 }
 
 export function mayHaveSnapshot({ acceptors }: WindowState, a: string, s: number): boolean {
@@ -32,13 +39,20 @@ export function mayHaveSnapshot({ acceptors }: WindowState, a: string, s: number
 export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: number, v: string): boolean {
   const slot = slots.get(s);
   if (slot?.chosen !== undefined) return false;
+  const proposals = slot?.proposals ?? [];
   const isPossible = (bal: number, voters: AcceptorSet): boolean => {
     let possible = voters;
-    for (const { bit, unseen } of acceptors.values())
-      if (s <= unseen.slot && bal <= unseen.ballot) possible |= bit;
+    for (const { bit, unseen } of acceptors.values()) {
+      if (s > unseen.slot || bal > unseen.ballot) continue;
+      // Above `done`, a checkpoint has the acceptor's last vote. Only a vote that it has replaced can be unseen.
+      const isReplaced = proposals.some(
+        (p) => (p.voters & bit) !== 0 && p.bal > bal && p.bal <= unseen.ballot,
+      );
+      if (s <= unseen.done || isReplaced) possible |= bit;
+    }
     return quorums.some((quorum) => (possible & quorum) === quorum);
   };
-  return isPossible(0, 0) || (slot?.proposals ?? []).some((p) => p.val === v && isPossible(p.bal, p.voters));
+  return isPossible(0, 0) || proposals.some((p) => p.val === v && isPossible(p.bal, p.voters));
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   type Slot,
   type WindowState,
 } from './state.js';
+import { noteProposal } from './unseen.js';
 
 /**
  * An incremental trace validator for ReplicatedLog.tla. It keeps a sliding window of slots, so a trace can have any
@@ -65,6 +66,7 @@ export function apply(state: WindowState, event: LogEvent): void {
       if (inferred !== undefined) inferred.isInferred = false;
       else if (s >= state.first) getOrCreateSlot(state, s).proposals.push({ bal: b, val: v, voters: 0 });
       else addDropped(ballot, s);
+      noteProposal(state, b);
       limitSize(state);
       return;
     }

@@ -72,8 +72,7 @@ export function pickLatest(
  *
  * @returns an empty string until all members have completed the handshake
  */
-export function clusterIdentity(members: Configuration['members']): string {
-  const disks = Object.values(members).map(({ disk }) => disk);
+export function clusterIdentity(disks: readonly string[]): string {
   if (disks.includes('')) return '';
   return createHash('sha256').update(disks.toSorted().join(' ')).digest('hex').slice(0, 32);
 }

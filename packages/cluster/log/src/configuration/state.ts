@@ -66,7 +66,7 @@ export function currentConfiguration({
       return [id, { address: address ?? '', disk }];
     }),
   );
-  return { number: 1, identity: clusterIdentity(all), members: all };
+  return { number: 1, identity: clusterIdentity(Object.values(all).map(({ disk }) => disk)), members: all };
 }
 
 export function statusOf(state: ReconfigurationState): LogStatus {

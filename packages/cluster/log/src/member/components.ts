@@ -3,6 +3,7 @@ import { defaultReplicaLimits, type LogStep, openReplica, type ReplicaStatus } f
 import { quorumSystem } from '@synod/roles';
 import type { LogSource } from '../apply/queue.js';
 import { skippedBefore } from '../configuration/configuration.js';
+import { clusterIdentity } from '../configuration/probe-peers.js';
 import { SnapshotManager } from '../snapshots/manager.js';
 import { folderOf } from '../storage/member-disk.js';
 import type { LogStore } from '../store.js';
@@ -59,6 +60,7 @@ function recoverReplica({
   configuration,
   options,
   store,
+  handshake,
   log,
 }: MemberOptions): Pick<Components, 'recorder'> & ReturnType<typeof openReplica> {
   const { id, trace, rotatingTrace, limits, timing } = options;
@@ -84,8 +86,13 @@ function recoverReplica({
   );
   if (rotatingTrace === undefined) return { recorder, ...opened };
   const { replica } = opened;
+  const disk = store.origin.identity;
+  const diskOf = (member: string): string => (member === id ? disk : (handshake.identityOf(member) ?? ''));
+  const isEmpty = beginning === undefined && replica.status.ballot < 0 && replica.status.slot === 0;
   const state = {
-    disk: store.origin.identity,
+    disk,
+    identity: () => beginning?.configuration.identity ?? clusterIdentity(cluster.acceptors.map(diskOf)),
+    isMember: () => !isEmpty || handshake.takesPart,
     base,
     executed: replica.status.slot,
     maxBal: replica.status.ballot,

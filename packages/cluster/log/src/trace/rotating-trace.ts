@@ -29,6 +29,10 @@ export interface RotatingTraceContext {
   readonly before: number | undefined;
   /** The identity of the member's data directory. */
   readonly disk: string;
+  /** The identity of the cluster, or an empty string if it is not known. */
+  readonly identity: () => string;
+  /** False while a node with an empty disk does not know whether it is a founding member, or has to be added later. */
+  readonly isMember: () => boolean;
   /** The recovered state: the snapshot's slot, the last executed slot, the promise, and the votes. */
   readonly base: number;
   readonly executed: number;
@@ -53,12 +57,14 @@ export class RotatingTrace implements MemberTrace {
   readonly #self: number;
   /** The vector clock, in the order of the members. */
   readonly #clock: number[];
+  readonly #initialCount: number;
   readonly #summary: TraceSummary;
   readonly #writer: SegmentWriter;
   /** The peers that were reported as untraced, and have not sent a clock since. */
   readonly #untraced = new Set<NodeId>();
   readonly #reads: ReadTracker;
   readonly #digests: RotatingTraceOptions['digests'];
+  #hasStarted = false;
   /** The member's own clock entry in the last message that it sent. */
   #stamped = 0;
   /** The slot and the index of the last recorded digests. */
@@ -75,7 +81,8 @@ export class RotatingTrace implements MemberTrace {
     this.#context = { ...context, records: [] };
     this.#members = cluster.acceptors;
     this.#self = this.#members.indexOf(id);
-    this.#clock = this.#members.map((member) => (member === id ? initialCount(files) : 0));
+    this.#initialCount = initialCount(files);
+    this.#clock = this.#members.map((member) => (member === id ? this.#initialCount : 0));
     this.#summary = new TraceSummary(maxBal, base, records);
     this.#digests = digests;
     this.#reads = new ReadTracker(id, {
@@ -84,12 +91,13 @@ export class RotatingTrace implements MemberTrace {
       countOf: (member) => this.#clock[this.#members.indexOf(member)] ?? 0,
     });
     this.#writer = new SegmentWriter(files, (cause) => this.#header(cause), log);
-    this.#writer.start();
+    this.#ensureStarted();
   }
 
   observe(effect: LogEffect, next: LogEffect | undefined): void {
     if (effect.type === 'end') this.#recordEnd(effect);
     if (effect.type !== 'action') return this.#reads.onEffect(effect);
+    this.#ensureStarted(true);
     this.#summary.apply(effect);
     if (effect.action !== 'Execute') return this.#record(effect.action, fieldsOf(effect));
     const applied = next?.type === 'execute' ? `,"digest":${digestOf(next.batch)}` : '';
@@ -115,6 +123,7 @@ export class RotatingTrace implements MemberTrace {
 
   receive(from: NodeId, clock: VectorClock | undefined): void {
     if (clock === undefined) {
+      if (!this.#ensureStarted()) return;
       if (!this.#untraced.has(from)) this.#record('Untraced', `"member":${JSON.stringify(from)}`);
       this.#untraced.add(from);
       return;
@@ -128,15 +137,32 @@ export class RotatingTrace implements MemberTrace {
     this.#stamped = this.#count;
     const clock: Record<string, number> = {};
     for (const [index, member] of this.#members.entries()) clock[member] = this.#clock[index] ?? 0;
+    // No peer may depend on a clock entry that is in no file.
+    if (!this.#hasStarted) clock[this.#context.id] = 0;
     return clock;
   }
 
   flush(): void {
-    this.#writer.flush();
+    if (this.#ensureStarted()) this.#writer.flush();
   }
 
   close(): void {
     this.#writer.close();
+  }
+
+  /**
+   * Writes the first checkpoint once the node is a member. A node that waits to be added must leave no trace of a
+   * configuration that it never belonged to.
+   *
+   * @param hasActed whether the node is taking a step of the specification, which is always recorded
+   * @returns whether the trace has started
+   */
+  #ensureStarted(hasActed = false): boolean {
+    if (!this.#hasStarted && (hasActed || this.#context.isMember())) {
+      this.#hasStarted = true;
+      this.#writer.start();
+    }
+    return this.#hasStarted;
   }
 
   get #count(): number {
@@ -151,6 +177,7 @@ export class RotatingTrace implements MemberTrace {
 
   /** Lines are built by hand, because `JSON.stringify` would be most of the cost of recording. */
   #record(action: string, fields: string): void {
+    if (!this.#ensureStarted()) return;
     this.#clock[this.#self] = this.#count + 1;
     this.#writer.add(`{"clock":[${this.#clock.join(',')}],"action":"${action}"${fields && ','}${fields}}\n`);
   }
@@ -169,6 +196,7 @@ export class RotatingTrace implements MemberTrace {
       segment: 1,
       clock: this.#clock,
       cluster: cluster.name,
+      identity: this.#context.identity(),
       configuration,
       before,
       members: this.#members,
@@ -177,6 +205,7 @@ export class RotatingTrace implements MemberTrace {
       time: new Date().toISOString(),
       ...cause,
       recovered: Math.max(executed, 0),
+      started: this.#initialCount,
       untraced: [...this.#untraced],
       checkpoint: this.#summary.checkpoint(),
     };

@@ -1,6 +1,6 @@
 import type { CheckpointWindow, Problem } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
-import { checkpointOf, type SegmentHeader } from './format.js';
+import { checkpointOf } from './format.js';
 import { type Lane, placeText, type Restart } from './lane.js';
 import type { Entry, Place } from './reader.js';
 
@@ -30,9 +30,8 @@ export class Continuity {
   take(lane: Lane, entry: HeaderEntry): Problem | undefined {
     const { header } = entry;
     if (lane.header === undefined) return this.#trust(lane, entry);
-    lane.isOtherDisk = header.disk !== lane.header.disk;
-    if (lane.isOtherDisk) return header.checkpoint.maxBal < 0 ? undefined : rejectOtherDisk(lane, entry);
-    const reason = gapReason(lane, header);
+    if (header.disk !== lane.header.disk) rejectOtherDisk(lane, entry);
+    const reason = gapReason(lane, entry);
     // A peer's trace can reveal a gap while the steps of a restart are waiting.
     if (lane.steps !== undefined && reason === undefined) return this.#reconcile(lane, entry, lane.steps);
     const count = header.clock[lane.index] as number;
@@ -126,6 +125,7 @@ export class Continuity {
     if (lane.untraced !== undefined && isGap && count > lane.untraced.after) lane.untraced = undefined;
     lane.first ??= entry;
     lane.header = header;
+    lane.segment = entry.number;
     lane.count = count;
     lane.isBroken = false;
   }
@@ -146,16 +146,19 @@ export class Continuity {
 }
 
 /** Why events are missing before a header, if that is known. */
-function gapReason(lane: Lane, { cause, error, clock }: SegmentHeader): string | undefined {
+function gapReason(lane: Lane, { header, number }: HeaderEntry): string | undefined {
+  const { cause, error, clock } = header;
   const count = clock[lane.index] as number;
   if (cause === 'gap') return `it could not write its trace (${String(error)})`;
   if (lane.isBroken) return 'the previous file is damaged';
   if (cause === 'rotation') return count === lane.count ? undefined : 'a file was deleted or truncated';
+  // The clock jumps at a restart, so it cannot show this.
+  if (number > lane.segment + 1) return 'the previous file was deleted or is empty';
   if (lane.untraced !== undefined && count > lane.untraced.after) return 'it ran without recording a trace';
   return lane.absence === undefined ? undefined : 'its trace ended early';
 }
 
-export function rejectOtherDisk({ member }: Lane, { file, line }: Place): never {
+function rejectOtherDisk({ member }: Lane, { file, line }: Place): never {
   const message = `${member} has another data directory here than in its earlier files: use a separate trace directory for each cluster.`;
   throw new InputError('together', message, { file, line });
 }

@@ -26,6 +26,8 @@ export interface SegmentHeader {
   readonly segment: 1;
   readonly clock: Clock;
   readonly cluster: string;
+  /** Distinguishes clusters with the same name. Empty if the member's transport has no identity handshake. */
+  readonly identity?: string;
   readonly configuration: number;
   readonly before?: number;
   readonly members: readonly string[];
@@ -36,6 +38,8 @@ export interface SegmentHeader {
   readonly error?: string;
   /** The last slot that the member executed from its own disk when it started. */
   readonly recovered: number;
+  /** The member's own clock entry when it started. */
+  readonly started?: number;
   readonly untraced: readonly string[];
   readonly checkpoint: Omit<AcceptorCheckpoint, 'votes'> & { readonly votes: readonly VoteRun[] };
 }
@@ -121,7 +125,7 @@ const [maxMembers, maxVotes] = [15, 10_000_000];
 export function parseHeader(text: string, name: SegmentName): SegmentHeader | undefined {
   const fields = parseObject(text.trimStart()) ?? {};
   const { segment, clock, members, member, configuration, cluster, disk, time, cause, untraced } = fields;
-  const { before = 0, recovered, checkpoint } = fields;
+  const { before = 0, identity = '', started = 0, recovered, checkpoint } = fields;
   const isValid =
     segment === 1 &&
     member === name.member &&
@@ -130,9 +134,9 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     members.includes(name.member) &&
     members.length <= maxMembers &&
     isClock(clock, members.length) &&
-    [cluster, disk, time].every((value) => typeof value === 'string') &&
+    [cluster, identity, disk, time].every((value) => typeof value === 'string') &&
     (cause === 'start' || cause === 'rotation' || cause === 'gap') &&
-    [before, recovered].every(isCount) &&
+    [before, started, recovered].every(isCount) &&
     isTexts(untraced) &&
     isCheckpoint(checkpoint);
   return isValid ? (fields as unknown as SegmentHeader) : undefined;

@@ -39,6 +39,8 @@ export class Lane {
   /** The first header, and the latest one. */
   first: (Place & { readonly header: SegmentHeader }) | undefined;
   header: SegmentHeader | undefined;
+  /** The number of the segment that has the latest header. */
+  segment = 0;
   /** The latest checkpoint that follows missing events. */
   trusted: SegmentHeader | undefined;
   readonly restarts: Restart[] = [];
@@ -50,8 +52,6 @@ export class Lane {
   blockedSince: number | undefined;
   /** Set after a damaged line, until the next header. */
   isBroken = false;
-  /** Set while the files are those of another data directory, which must not have taken any step. */
-  isOtherDisk = false;
   /** Why the validator stopped waiting for this member's events, while it does not wait. */
   absence: string | undefined;
   /** A peer received a message without a clock from this member, after this clock entry. */

@@ -17,7 +17,7 @@ export interface Place {
 /** A line of a segment. After a damaged one, the rest of its file is skipped. */
 export type Entry = Place &
   (
-    | { readonly type: 'header'; readonly header: SegmentHeader }
+    | { readonly type: 'header'; readonly header: SegmentHeader; readonly number: number }
     | { readonly type: 'event'; readonly event: SegmentEvent }
     | { readonly type: 'damaged' }
   );
@@ -93,7 +93,7 @@ export class SegmentReader {
     if (this.#members === undefined) {
       const header = parseHeader(text, name);
       this.#members = header?.members.length;
-      if (header !== undefined) return { type: 'header', header, file, line };
+      if (header !== undefined) return { type: 'header', header, number: name.number, file, line };
     } else {
       const event = parseEvent(text, this.#members);
       if (event !== undefined) return { type: 'event', event, file, line };

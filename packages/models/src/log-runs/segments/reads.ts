@@ -120,13 +120,14 @@ export class ReadCheck {
   }
 
   /** Whether a member's confirmation could be among its missing events. */
-  #mayHaveConfirmed(lane: Lane, leader: Lane, { asked }: Answer): boolean {
+  #mayHaveConfirmed(lane: Lane, leader: Lane, { asked, clock }: Answer): boolean {
     const { trusted, absence } = lane;
     if (lane === leader) return false;
     if (absence !== undefined) return true;
     if (trusted === undefined) return false;
     // A restart resets the member's entry for the leader, and before it the member may have had no clock at all.
-    if (trusted.cause === 'rotation') return (trusted.clock[leader.index] as number) >= asked;
+    if (trusted.cause === 'rotation' && (clock[lane.index] as number) >= (trusted.started ?? 0))
+      return (trusted.clock[leader.index] as number) >= asked;
     return asked < (this.#learnedAt.get(trusted)?.[leader.index] ?? Infinity);
   }
 }

@@ -54,6 +54,7 @@ export function runReport(
 function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRange {
   const { window, lanes, lastSlot: to, header } = run;
   const from = Math.max(window.trustedThrough, run.lastAssumedSlot) + 1;
+  const isCovered = from <= to && lanes.every(({ first }) => first !== undefined);
   const trusted = lanes.flatMap(({ member, first }) => {
     if (first === undefined) return [];
     const { checkpoint, time } = first.header;
@@ -63,7 +64,7 @@ function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRa
   return {
     configuration: header.configuration,
     members: header.members,
-    ...(from <= to && { slots: { from, to } }),
+    ...(isCovered && { slots: { from, to } }),
     trusted,
     checked: {
       reads: run.reads.checked,

@@ -7,12 +7,13 @@ import {
   type WindowLimits,
 } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
-import { Continuity, rejectOtherDisk } from './continuity.js';
+import { Continuity } from './continuity.js';
 import { blameLateVotes, ExecutionCheck } from './executions.js';
 import type { SegmentEvent, SegmentHeader, SegmentName } from './format.js';
 import { Lane, placeText, type Violation } from './lane.js';
 import type { Entry } from './reader.js';
 import { ReadCheck } from './reads.js';
+import type { ClusterCheck } from './same-cluster.js';
 
 type EventEntry = Entry & { readonly type: 'event' };
 
@@ -47,11 +48,18 @@ export class ConfigurationRun {
   diverged: Lane | undefined;
   readonly #continuity: Continuity;
   readonly #onGap: (message: string) => void;
+  readonly #checkCluster: ClusterCheck;
 
   /** @param header any header of the configuration */
-  constructor(header: SegmentHeader, onGap: (message: string) => void, limits?: Partial<WindowLimits>) {
+  constructor(
+    header: SegmentHeader,
+    checkCluster: ClusterCheck,
+    onGap: (message: string) => void,
+    limits?: Partial<WindowLimits>,
+  ) {
     const { members } = header;
     this.header = header;
+    this.#checkCluster = checkCluster;
     this.lanes = members.map((member, index) => new Lane(member, index));
     const leaderOf = (ballot: number): string | undefined => members[ballot % members.length];
     const quorums = subsets(members, Math.floor(members.length / 2) + 1);
@@ -168,10 +176,8 @@ export class ConfigurationRun {
     const entry = lane.peek();
     if (entry === undefined) return false;
     if (entry.type === 'header') return this.#takeHeader(lane, entry);
-    if (entry.type === 'event') {
-      if (lane.isOtherDisk) rejectOtherDisk(lane, entry);
-      if (entry.event.clock[lane.index] === lane.count + 1) return this.#takeEvent(lane, entry);
-    }
+    if (entry.type === 'event' && entry.event.clock[lane.index] === lane.count + 1)
+      return this.#takeEvent(lane, entry);
     const problem =
       entry.type === 'event' ? 'events are missing or repeated before this line' : 'this line is damaged';
     this.#onGap(`${placeText(entry)}: ${problem}, so the rest of the file was skipped.`);
@@ -182,9 +188,9 @@ export class ConfigurationRun {
   }
 
   #takeHeader(lane: Lane, entry: Entry & { readonly type: 'header' }): boolean {
-    const { cluster, members, configuration: number, before, untraced, clock } = entry.header;
-    if (cluster !== this.header.cluster || members.join() !== this.header.members.join())
-      this.#rejectOtherCluster(entry);
+    const { members, configuration: number, before, untraced, clock } = entry.header;
+    this.#checkCluster(entry.header, entry.file);
+    if (members.join() !== this.header.members.join()) this.#rejectOtherCluster(entry);
     // Only the steps of a restart can become enabled later.
     if (lane.violation !== undefined && lane.steps === undefined) return false;
     const isFirst = lane.header === undefined;
@@ -194,6 +200,11 @@ export class ConfigurationRun {
       return false;
     }
     if (isFirst) {
+      // With `follow`, events may have been accepted on the assumption that this file does not exist.
+      if (this.lanes.some((other) => (other.clock[lane.index] ?? 0) > lane.count))
+        this.#onGap(
+          `${placeText(entry)}: this file arrived after the events that depend on it were checked.`,
+        );
       this.starts.push({ number, members, ...(before !== undefined && { before }) });
       for (const member of untraced) this.#noteUntraced(lane, member, clock, entry);
     }

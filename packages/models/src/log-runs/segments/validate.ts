@@ -10,6 +10,7 @@ import { type SegmentHeader, type SegmentName, segmentName } from './format.js';
 import { SegmentReader } from './reader.js';
 import { runReport } from './report.js';
 import { ConfigurationRun, missingText } from './run.js';
+import { createClusterCheck } from './same-cluster.js';
 
 export interface SegmentOptions {
   /** Lists the files that exist now. Those that are not segments are ignored. */
@@ -143,6 +144,7 @@ class ClusterValidation {
   readonly #firstTraced = new Map<string, number>();
   /** The configurations that have files but no valid header yet, with one of the files. */
   readonly #unreadable = new Map<number, string>();
+  readonly #checkCluster = createClusterCheck();
 
   constructor(options: SegmentOptions) {
     this.#options = options;
@@ -181,7 +183,7 @@ class ClusterValidation {
       const isOver = number + 2 <= latest && run.lanes.every((lane) => lane.peek() === undefined);
       if (run.diverged !== undefined || (complete === undefined ? !isOver : run !== complete)) continue;
       run.close();
-      const report = runReport(run, this.#missing(run), undefined);
+      const report = runReport(run, [...this.#missing(run), ...this.#missingSuccessor(run)], undefined);
       this.#retired.set(number, {
         report,
         boundaries: { files: report.files, starts: run.starts, ends: run.ends },
@@ -230,7 +232,12 @@ class ClusterValidation {
       return undefined;
     }
     this.#unreadable.delete(number);
-    const run = new ConfigurationRun(header, this.#options.onGap ?? (() => {}), this.#options.limits);
+    const run = new ConfigurationRun(
+      header,
+      this.#checkCluster,
+      this.#options.onGap ?? (() => {}),
+      this.#options.limits,
+    );
     this.runs.set(number, run);
     return run;
   }
@@ -240,6 +247,19 @@ class ClusterValidation {
     // A member whose trace starts in a later configuration has no gap. This one only precedes the covered range.
     const startsLater = (member: string): boolean => (this.#firstTraced.get(member) ?? 0) > configuration;
     return lanes.flatMap((lane) => (startsLater(lane.member) ? [] : (missingText(lane, isTraced) ?? [])));
+  }
+
+  /** A stop command shows that another configuration has followed, even if none of its files is there. */
+  #missingSuccessor({ ends: [end] }: ConfigurationRun): readonly string[] {
+    if (end === undefined) return [];
+    const { number, members } = end;
+    const known = [...this.runs.keys(), ...this.#retired.keys()];
+    if (known.includes(number)) return [];
+    // Only removed members have files of this time: the others have deleted theirs, oldest first.
+    const isDeleted =
+      known.some((other) => other > number) &&
+      members.every((member) => (this.#firstTraced.get(member) ?? Infinity) > number);
+    return isDeleted ? [] : [`the traces of configuration ${number} (${members.join(', ')}) are missing.`];
   }
 }
 
