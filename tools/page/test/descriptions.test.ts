@@ -157,3 +157,9 @@ it('describes a step with the comment above its action, unless that comment is a
   expect(await describe('specs', 'Raft', 'Stand', 3, 0)).toBe('Server 3 becomes a candidate in term 0');
   expect(await describe('examples/two-phase-commit', 'TwoPhase', 'AskAll')).toBeUndefined();
 });
+
+it('keeps a fold open when the folds are rebuilt', () => {
+  const fold = { first: 2, last: 7 };
+  expect(layOutRun(10, [fold], [], 0).items).not.toContain(5);
+  expect(layOutRun(10, [{ ...fold }], [fold], 0).items).toContain(5);
+});

@@ -91,7 +91,7 @@ const storeCalls: readonly (readonly [call: string, exitCode: number, verdict: s
 ];
 
 /** These need several members or a member's files, so their own tests check the JSON envelope. */
-const testedElsewhere = ['backup', 'ledger', 'propose', 'query', 'restore', 'status'];
+const testedElsewhere = ['backup', 'import-etcd', 'ledger', 'propose', 'query', 'restore', 'status'];
 
 /** The full names of all subcommands that have `--json`. */
 function jsonCommands(command: Command, parents: readonly string[] = []): readonly string[] {

@@ -40,10 +40,15 @@ export function layOutRun(
     if (fold?.first === row) {
       items.push(fold);
       next++;
-      if (!opened.includes(fold)) hiddenUpTo = fold.last;
+      if (!isOpen(opened, fold)) hiddenUpTo = fold.last;
     }
     if (row > hiddenUpTo || row === current) items.push(row);
     itemOf[row] = items.length - 1;
   }
   return { items, itemOf };
+}
+
+/** Folds are compared by position, because they are rebuilt when a report is updated. */
+export function isOpen(opened: readonly Fold[], { first }: Fold): boolean {
+  return opened.some((fold) => fold.first === first);
 }

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Marker } from '../describe/step.js';
 import { colourClass } from './board.js';
-import { type Fold, layOutRun } from './run-folds.js';
+import { type Fold, isOpen, layOutRun } from './run-folds.js';
 
 export interface RunRow {
   /** The line number in the trace, or the step number. */
@@ -62,7 +62,9 @@ export function RunList({ rows, at, values, order, folds = noFolds, loopStart, g
       element.scrollTop = y - element.clientHeight / 2;
   }, [at, isLong]);
   const toggle = (fold: Fold): void =>
-    setOpened(opened.includes(fold) ? opened.filter((openFold) => openFold !== fold) : [...opened, fold]);
+    setOpened(
+      isOpen(opened, fold) ? opened.filter(({ first: start }) => start !== fold.first) : [...opened, fold],
+    );
   const digits = Math.max(4, String(rows.at(-1)?.number ?? 0).length);
   return (
     <div
@@ -95,7 +97,7 @@ export function RunList({ rows, at, values, order, folds = noFolds, loopStart, g
               key={`fold ${item.first}`}
               {...{ rows, toggle }}
               fold={item}
-              isOpen={opened.includes(item)}
+              isExpanded={isOpen(opened, item)}
               item={first + index}
             />
           ),
@@ -145,20 +147,20 @@ function RunItem({ row, rowIndex, item, at, go }: ItemProps): JSX.Element {
 interface FoldProps extends Pick<RunProps, 'rows'> {
   readonly fold: Fold;
   readonly item: number;
-  readonly isOpen: boolean;
+  readonly isExpanded: boolean;
   readonly toggle: (fold: Fold) => void;
 }
 
-function FoldItem({ rows, fold, item, isOpen, toggle }: FoldProps): JSX.Element {
+function FoldItem({ rows, fold, item, isExpanded, toggle }: FoldProps): JSX.Element {
   const { first, last } = fold;
   return (
     <li class="fold later" style={`top: ${item * rowHeight}px`}>
-      <button type="button" aria-expanded={isOpen} onClick={() => toggle(fold)}>
+      <button type="button" aria-expanded={isExpanded} onClick={() => toggle(fold)}>
         <span class="number" aria-hidden="true">
-          {isOpen ? '–' : '+'}
+          {isExpanded ? '–' : '+'}
         </span>
         <span class="says">
-          {isOpen ? 'hide' : 'show'} {thousands(last - first + 1)}{' '}
+          {isExpanded ? 'hide' : 'show'} {thousands(last - first + 1)}{' '}
           {rows[first]?.marker === 'unread' && 'later '}steps
         </span>
       </button>

@@ -33,4 +33,8 @@ it('import-etcd applies the limits of the configuration, and prints the next ste
   expect(stdout).toContain('synod member add a2 127.0.0.1:7502');
   expect(stderr).toMatch(/^synod: warning: the largest key and value take 2,001 bytes[^\n]*\n$/);
   expect(status).toBe(0);
+
+  const json = JSON.parse((await run({ data: 'json-{id}' }, '--json')).stdout);
+  expect(Object.keys(json).slice(0, 3)).toEqual(['format', 'exitCode', 'verdict']);
+  expect(json).toMatchObject({ format: 1, exitCode: 0, keys: 1, sourceRevision: 2 });
 });
