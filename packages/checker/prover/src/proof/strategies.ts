@@ -1,4 +1,5 @@
-// Ways to put an obligation to the solver. Each only drops hypotheses or instantiates them, so `unsat` is always a proof.
+// Strategies for turning an obligation into a query. Each only drops hypotheses or instantiates them, so `unsat` is
+// always a proof.
 import type { Encoding } from '../encode/encoding.js';
 import { toClauses } from '../smt/clauses.js';
 import { scriptOf } from '../smt/script.js';

@@ -26,7 +26,7 @@ export interface TransitionSystem {
   readonly next: Branches;
 }
 
-/** The shape of a variable that is still growing after this many steps is probably recursive. */
+/** If a variable's shape still grows after this many steps, it is probably recursive. */
 const maxInferenceRounds = 12;
 
 const opaqueShapes: readonly Shape[] = [{ kind: 'scalar', sort: opaqueSort }];

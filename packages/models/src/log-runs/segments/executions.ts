@@ -87,7 +87,7 @@ export class ExecutionCheck {
 
   /**
    * The window accepts an execution if some order of the events has a quorum of votes before it. A vote is recorded when
-   * it is durable, so the clocks must put it there. Later executions of the slot follow from the first.
+   * it is durable, so the clocks must order it first. Later executions of the slot follow from the first.
    */
   #checkVotes(lane: Lane, { s, v, clock }: Execute, record: SlotRecord | undefined): Violation | undefined {
     // A restart loses the member's clock, and untraced members pass on no clocks.

@@ -10,7 +10,7 @@ interface Confirmation {
   readonly seen: number;
 }
 
-/** So many accumulate only while the leader's own events are missing. */
+/** This limit is reached only while the leader's own events are missing. */
 const maxConfirmations = 10_000;
 
 /**
@@ -58,7 +58,7 @@ export class ReadCheck {
     const leader = this.#leaderOf(b) as Lane;
     const list = (this.#confirmations.get(b) ?? this.#addBallot(b))[lane.index] as Confirmation[];
     list.push({ count: lane.count + 1, seen: clock[leader.index] as number });
-    // Of those that the leader has received, only the last matters.
+    // Keep only the latest of the confirmations that the leader has received.
     const received = leader.clock[lane.index] ?? 0;
     while ((list[1]?.count ?? Infinity) <= received || list.length > maxConfirmations) list.shift();
     return undefined;

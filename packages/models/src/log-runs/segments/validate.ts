@@ -28,7 +28,7 @@ export interface SegmentOptions {
 
 const [pollMs, defaultGraceMs] = [100, 5000];
 
-/** The files are listed again, and signals are handled, after this time. */
+/** The length of a time slice. Between slices, the files are listed again and signals are handled. */
 const sliceMs = 200;
 
 /**
@@ -82,7 +82,7 @@ function isStalled(run: ConfigurationRun, graceMs: number): boolean {
   return blocked.length > 0 && blocked.every(({ blockedSince = now }) => now - blockedSince >= graceMs);
 }
 
-/** Validates what the files contain now, and as much of what is appended meanwhile as that depends on. */
+/** Validates the files' current contents, plus any later events that those depend on. */
 async function drain(cluster: ClusterValidation, { expired, progress }: SegmentOptions): Promise<void> {
   if (cluster.hasDiverged) return;
   cluster.update(true);
@@ -105,7 +105,7 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
   }
 }
 
-/** Takes entries for one time slice. @returns whether there were any */
+/** Validates entries for one time slice. @returns whether there were any */
 function work(run: ConfigurationRun, isDone: () => boolean): boolean {
   const deadline = performance.now() + sliceMs;
   if (!run.step()) return false;
@@ -122,7 +122,7 @@ interface RetiredRun {
 
 /**
  * Leaves out the membership changes that precede the covered range. A removed member's files stay, even when the others
- * have deleted theirs of that time.
+ * have deleted their files from that period.
  */
 function coveredBoundaries(runs: readonly RetiredRun[]): readonly ConfigurationBoundaries[] {
   const numbers = runs.map(({ report }) => report.covered?.configuration ?? 0);
@@ -138,7 +138,7 @@ function coveredBoundaries(runs: readonly RetiredRun[]): readonly ConfigurationB
 class ClusterValidation {
   readonly runs = new Map<number, ConfigurationRun>();
   readonly #options: SegmentOptions;
-  /** What remains of the runs that are over. */
+  /** The results of finished runs. */
   readonly #retired = new Map<number, RetiredRun>();
   /** The first configuration in which each member has a file. */
   readonly #firstTraced = new Map<string, number>();
@@ -255,7 +255,7 @@ class ClusterValidation {
     const { number, members } = end;
     const known = [...this.runs.keys(), ...this.#retired.keys()];
     if (known.includes(number)) return [];
-    // Only removed members have files of this time: the others have deleted theirs, oldest first.
+    // Only removed members have files from this period: the others have deleted theirs, oldest first.
     const isDeleted =
       known.some((other) => other > number) &&
       members.every((member) => (this.#firstTraced.get(member) ?? Infinity) > number);

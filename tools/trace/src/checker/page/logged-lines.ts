@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { type JudgedLog, withLoggedLine } from '@synod/page';
 import { decodeText, InputError } from '@synod/tla';
 
-/** A larger log is not read again for the sake of one line. */
+/** The size limit for rereading a log to show its diverging line. */
 const maxLogBytes = 100_000_000;
 
 /** Adds the diverging line of each mapped log, as the program wrote it, to the results for the HTML report. */
