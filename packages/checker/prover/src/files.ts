@@ -55,7 +55,9 @@ export async function loadHints(module: string): Promise<Hints> {
   if (!existsSync(file)) return new Map();
   const text = await read(file, 'the recorded strategies');
   try {
-    const { strategies } = JSON.parse(text) as { strategies: object };
+    const { version, strategies } = JSON.parse(text) as { version?: unknown; strategies: object };
+    // Hints only save time, so those of a later format are ignored.
+    if (typeof version === 'number' && version > 1) return new Map();
     return new Map(Object.entries(strategies).map(([goal, hint]) => [goal, String(hint)]));
   } catch (cause) {
     throw new InputError(

@@ -1,10 +1,10 @@
 import { InputError } from '@synod/tla';
 import type { SegmentHeader } from './format.js';
 
-/** @throws InputError if the header is of another cluster than an earlier one */
+/** @throws InputError if the header belongs to a different cluster than an earlier one */
 export type ClusterCheck = (header: SegmentHeader, file: string) => void;
 
-/** Creates the check that all segments, in all configurations, are of one cluster. */
+/** Creates the check that all segments, in all configurations, belong to one cluster. */
 export function createClusterCheck(): ClusterCheck {
   const first = new Map<string, { readonly value: string; readonly file: string }>();
   return ({ cluster, identity = '' }, file) => {
@@ -13,7 +13,7 @@ export function createClusterCheck(): ClusterCheck {
       const known = first.get(field) ?? { value, file };
       first.set(field, known);
       if (known.value === value) continue;
-      const message = `this file is of another cluster than ${known.file} (its ${field} is "${value}", not "${known.value}"): use a separate trace directory for each cluster. A restored or forced cluster is a new one.`;
+      const message = `this file belongs to a different cluster than ${known.file} (its ${field} is "${value}", not "${known.value}"): use a separate trace directory for each cluster. A restored or forced cluster is a new one.`;
       throw new InputError('together', message, { file });
     }
   };

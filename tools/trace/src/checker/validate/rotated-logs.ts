@@ -27,7 +27,7 @@ function asArchive(file: string): Archive | undefined {
 
 /**
  * Groups each file with its archives, such as `app.log.1`, `app.log.2.gz` or `app-2026-03-01.log` for `app.log`. Without
- * the current file, similar names may as well belong to different processes, so they stay separate.
+ * the current file, similar names could equally belong to different processes, so they stay separate.
  *
  * @throws InputError if a numbered archive is missing between two others
  */
