@@ -26,7 +26,7 @@ interface LogAccess {
   readonly position: string | undefined;
 }
 
-/** A log that leaves choices open can end in many states. Only this many are searched for the best-fitting step. */
+/** A partially observed log can end in many states. Only this many are searched for the best-fitting step. */
 const maxCandidates = 100;
 
 /** Undefined if the specification reads no log, or if all of it is matched. */

@@ -4,7 +4,7 @@ import type { Place, TlaValue } from '@synod/tla';
 export interface ProofResult {
   /**
    * `proved` if at least one theorem was attempted, and all that were attempted are proved. Otherwise `failed` if one
-   * has a counterexample, and `unknown` if none has.
+   * has a counterexample, and `unknown` if none does.
    */
   readonly verdict: 'proved' | 'failed' | 'unknown';
   /** One sentence that summarizes the result. */

@@ -25,13 +25,13 @@ import {
  * missing.
  */
 export interface CheckpointWindow extends Window {
-  /** Checks that an acceptor has lost nothing that its recorded steps promised to keep. */
+  /** Checks that an acceptor has not lost a recorded promise, vote or snapshot. */
   checkKept(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
   /** The steps that lead from an acceptor's recorded state to a checkpoint, such as votes that a crash left unrecorded. */
   stepsTo(a: string, checkpoint: AcceptorCheckpoint): readonly LogEvent[];
   /** The acceptor's recorded state, without its votes. */
   stateOf(a: string): Pick<AcceptorCheckpoint, 'maxBal' | 'base' | 'done'>;
-  /** Takes an acceptor back to its snapshot after a restart. It executes the later slots again. */
+  /** Rolls an acceptor back to its snapshot after a restart. It then re-executes the later slots. */
   rewind(a: string): void;
   /** Accepts that steps of an acceptor are missing before a checkpoint. Returns a conflict of its votes with known ones. */
   trust(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;

@@ -16,8 +16,8 @@ export type CommandDefinition = (command: Command, run: CommandRunner) => void;
 
 /**
  * Defines a command's description, arguments, options and examples from its help text, one per line. An option's line
- * also determines its parsing: the value's placeholder selects the parser, "(required)" and "(hidden)" apply as they
- * say, and "(formerly --name)" keeps an old name working without showing it in the help.
+ * also determines its parsing: the value's placeholder selects the parser, "(required)" makes the option mandatory,
+ * "(hidden)" omits it from the help, and "(formerly --name)" keeps an old name as a hidden alias.
  *
  * @param overrides adjustments by option name, for settings that the help text cannot express
  */

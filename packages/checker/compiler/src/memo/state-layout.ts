@@ -30,7 +30,7 @@ export class LayoutOverflow extends Error {
 }
 
 /**
- * Evaluates something that the plain evaluator might evaluate later, on more of the state, or not at all. A failure
+ * Evaluates speculatively: the plain evaluator might do so later, on more of the state, or not at all. A failure
  * here is not reported: the caller falls back to plain evaluation, which fails again if the error is real.
  *
  * @returns undefined if evaluation fails

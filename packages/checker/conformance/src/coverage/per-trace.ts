@@ -44,8 +44,8 @@ const nothing: Exercised = { steps: new Set(), states: new Set(), actions: new S
 
 /**
  * Computes which parts of a graph a trace covers, and which it possibly covers. A trace does not record its hidden
- * steps, which transition a sparse event was, or the order of concurrent events, so only what is common to all
- * behaviours that it allows is certainly covered. Hidden steps after the last event never count.
+ * steps, the exact transition of a partial event, or the order of concurrent events, so only the parts common to all
+ * matching behaviours are certainly covered. Hidden steps after the last event never count.
  *
  * @param validation the result of validating the trace against a state space with the same state IDs as the graph
  */

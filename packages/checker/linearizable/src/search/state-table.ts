@@ -73,7 +73,7 @@ export class StateTable {
   }
 
   /**
-   * The memory of the states, in units of configurations. One takes about as much as a hundred characters of a state.
+   * The memory used by states, in search configurations. One configuration is about the size of 100 characters of state.
    */
   get weight(): number {
     return this.#characters / 100;

@@ -76,7 +76,7 @@ export function uninterpreted(
   return encoding.apply(`${name}#${layout}`, leaves, sort);
 }
 
-/** Values as a list of scalars, with a text that tells how they are nested. */
+/** Values flattened to a list of scalars, with a string that encodes their nesting. */
 export function flatten(
   encoding: Encoding,
   values: readonly Value[],

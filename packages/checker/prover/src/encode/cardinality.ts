@@ -70,7 +70,7 @@ export function hasAtMost(
   );
 }
 
-/** The cardinality of a finite set. The solver knows only the axioms of this file about it, which suffice for majorities. */
+/** The cardinality of a finite set. It is constrained only by the axioms in this file, which suffice for majorities. */
 export function cardinality(encoding: Encoding, set: SetValue): Term {
   if (set.size !== undefined) return set.size((part) => cardinality(encoding, part));
   const { name, isNew, args } = abstractionOf(encoding, 'size', set);

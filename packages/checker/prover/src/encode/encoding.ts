@@ -54,7 +54,7 @@ export function withEncoding<Result>(uses: ConstantUses, encode: (encoding: Enco
   }
 }
 
-/** A condition under which a partial operation has a value. Terms mean what their formulas do only if it holds. */
+/** A condition under which a partial operation has a value. The translation is faithful only if it holds. */
 export interface Condition {
   readonly term: Term;
   /** Implies `term`. It omits most of the context, so it is much smaller, and usually still provable. */
@@ -111,7 +111,7 @@ export class Encoding {
     return merged === undefined ? sort : this.sortOf(merged);
   }
 
-  /** Makes two sorts of atoms one, and restarts the encoding. */
+  /** Unifies two atom sorts, and restarts the encoding. */
   merge(a: Sort, b: Sort): never {
     const keepsSecond = b === opaqueSort || (a.startsWith('atom:is:') && !b.startsWith('atom:is:'));
     this.#merged.set(keepsSecond ? a : b, keepsSecond ? b : a);

@@ -69,12 +69,12 @@ export function ifClosed(encoding: Encoding, set: SetValue): SetValue | undefine
   return freeIn(encoding.unchecked(() => describe(encoding, set))).length === 0 ? set : undefined;
 }
 
-/** A text that is equal for sets that were built in the same way. */
+/** A structural key: sets that were built in the same way have the same key. */
 export function setKey(encoding: Encoding, set: SetValue | undefined): string {
   return set === undefined ? '' : keyOf(encoding.unchecked(() => describe(encoding, set)));
 }
 
-/** A text that is equal for equal shapes. */
+/** A canonical key for a shape. */
 export function shapeKey(encoding: Encoding, shapes: readonly Shape[]): string {
   const write = (shape: Shape): unknown => {
     if (shape.kind === 'scalar') return [shape.sort, shape.text];
@@ -147,7 +147,7 @@ function joinRecords(encoding: Encoding, a: RecordShape, b: RecordShape): Shape 
 }
 
 /**
- * Makes the shapes of one state fit for all states. It forgets domains and supersets that are not constant, and the
+ * Generalizes the shapes of one state to all states. It drops domains and supersets that are not constant, and the
  * values of strings outside sets.
  */
 export function generalize(

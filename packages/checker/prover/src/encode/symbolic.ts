@@ -166,7 +166,7 @@ function comprehension(encoding: Encoding, sort: Sort, unbox: (index: Term) => V
   return forall([i], and(isSubset(encoding, a, superset), canToggle));
 }
 
-/** Whether a value can be represented by {@link symbolic} with these shapes. It may be false although it can. */
+/** Whether a value can be represented by {@link symbolic} with these shapes. False negatives are possible. */
 export function conforms(encoding: Encoding, value: Value, shapes: readonly Shape[]): Term {
   return testCases(encoding, value, (item) =>
     anyOf(shapes.map((shape) => conformsToShape(encoding, item, shape))),

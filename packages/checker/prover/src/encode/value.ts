@@ -10,7 +10,7 @@ export interface Scalar {
   readonly kind: 'scalar';
   readonly sort: Sort;
   readonly term: Term;
-  /** The name of the CONSTANT that this is, if nothing is known about its type yet. */
+  /** The name of the CONSTANT that this value represents, if its type is still unknown. */
   readonly constant?: string;
 }
 
@@ -40,7 +40,7 @@ export interface SetValue {
   readonly size?: (sizeOf: (set: SetValue) => Term) => Term;
   readonly superset?: SetValue | undefined;
   readonly interval?: readonly [from: Term, to: Term];
-  /** The name of the CONSTANT that this is. */
+  /** The name of the CONSTANT that this value represents. */
   readonly constant?: string;
   readonly box?: Box;
 }

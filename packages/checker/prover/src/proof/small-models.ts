@@ -36,7 +36,7 @@ export const largerSizes: readonly ModelSize[] = [
   { elements: 4, maxInteger: 4 },
 ];
 
-/** Numerals up to this one extend the range of integers. Larger ones are only sampled, with their neighbours. */
+/** Integer literals up to this value extend the range of integers. Larger ones are only sampled, with their neighbours. */
 const maxContiguous = 8;
 
 function domainsFor(

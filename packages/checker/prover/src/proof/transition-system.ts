@@ -20,7 +20,7 @@ export interface Branches {
 export interface TransitionSystem {
   /** An arbitrary state that can satisfy the invariant. */
   readonly now: State;
-  /** The shapes of the variables that the invariant does not type. That they keep them has to be proved. */
+  /** The shapes of the variables that the invariant does not type. Every step must be proved to preserve these shapes. */
   readonly inferred: ReadonlyMap<number, readonly Shape[]>;
   readonly init: Branches;
   readonly next: Branches;

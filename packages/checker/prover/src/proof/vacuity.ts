@@ -8,7 +8,7 @@ import { findSmallModel, largerSizes, smallSizes } from './small-models.js';
 
 export type Vacuity = 'no' | 'assumptions' | 'init' | 'unknown';
 
-/** Finds out whether everything follows, because the assumptions are contradictory or there is no initial state. */
+/** Checks whether proofs are vacuous because the assumptions are contradictory or there is no initial state. */
 export async function checkVacuity(
   { background, hasInitialState = true }: Problem,
   solver: Solver,

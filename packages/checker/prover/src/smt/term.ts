@@ -345,7 +345,7 @@ export function forall(variables: readonly Variable[], body: Term): Term {
 
 const keys = new WeakMap<Node, string>();
 
-/** A text that is equal for terms that differ only in the names of their bound variables. */
+/** A canonical key up to alpha-equivalence (renaming of bound variables). */
 export function keyOf(root: Term): string {
   if (typeof root !== 'object') return String(root);
   const write = (term: Term, bound: readonly Variable[]): string => {

@@ -21,7 +21,7 @@ type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
  * like a suspended process: the others continue, and it catches up later. Unread commands therefore cannot exhaust its
  * memory.
  *
- * @param isSidelined whether the disk is so full that the member leaves the work to the others
+ * @param isSidelined whether the member has stopped participating because its disk is nearly full
  * @param hasState whether the member has the state that its log starts from
  */
 export function createInputFilter(

@@ -13,7 +13,7 @@ import { TraceSummary } from './summary.js';
 export interface MemberTrace extends Pick<Recorder, 'stamp' | 'flush' | 'close'> {
   /** Called for each effect, in order, before it runs. `next` is the effect that follows it. */
   observe(effect: LogEffect, next: LogEffect | undefined): void;
-  /** Called for each message of a peer, with the sender's clock if it records a trace. */
+  /** Called for each message from a peer, with the sender's clock if it records a trace. */
   receive(from: NodeId, clock: VectorClock | undefined): void;
   /** Called for each input before the replica processes it. */
   onInput?(input: LogInput): void;
@@ -43,7 +43,7 @@ export interface RotatingTraceContext {
 
 const defaultMaxBytes = 268_435_456;
 
-/** A member that catches up records many slots without sending anything. */
+/** Bounds the buffer: during catch-up, a member records many slots without sending a message. */
 const maxPendingLength = 8192;
 
 /**
@@ -137,7 +137,7 @@ export class RotatingTrace implements MemberTrace {
     this.#stamped = this.#count;
     const clock: Record<string, number> = {};
     for (const [index, member] of this.#members.entries()) clock[member] = this.#clock[index] ?? 0;
-    // No peer may depend on a clock entry that is in no file.
+    // No peer may depend on a clock entry that has not been written to a file.
     if (!this.#hasStarted) clock[this.#context.id] = 0;
     return clock;
   }
@@ -169,7 +169,7 @@ export class RotatingTrace implements MemberTrace {
     return this.#clock[this.#self] ?? 0;
   }
 
-  /** Any event that no message has followed yet can mark the arrival of a read. If there is none, `Ask` does. */
+  /** Any event since the last sent message can mark a read's arrival. If there is none, an `Ask` event marks it. */
   #freshCount(): number {
     if (this.#count <= this.#stamped) this.#record('Ask', '');
     return this.#count;

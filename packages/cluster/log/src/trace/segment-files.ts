@@ -8,7 +8,7 @@ export interface SegmentFiles {
   /** Closes the current segment, deletes the oldest ones to make room, and starts the next. */
   open(header: string): void;
   write(lines: string): void;
-  /** Whether the current segment has reached its size. */
+  /** Whether the current segment has reached its size limit. */
   readonly isFull: boolean;
   /** Never throws. */
   close(): void;

@@ -27,7 +27,7 @@ export interface ProposerState {
   readonly phase: Phase;
   /** The value of the first client request. */
   readonly value: string | undefined;
-  /** The learners that are waiting to hear whether anything was chosen. */
+  /** The learners with a pending query about whether a value was chosen. */
   readonly askers: readonly NodeId[];
   /** The highest ballot that the proposer has seen, or -1. */
   readonly highest: number;

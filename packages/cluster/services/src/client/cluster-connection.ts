@@ -233,7 +233,7 @@ async function findBetterMember(
   return choose(refreshed, refreshed, other, other !== undefined && other.rank > refreshed.rank);
 }
 
-/** @param ifSwitching the result's `current` if the other member is better; otherwise that is `ifStaying` */
+/** @param ifSwitching returned as `current` if the other member is better; otherwise `ifStaying` is returned */
 function choose(
   ifSwitching: ConnectedMember,
   ifStaying: ConnectedMember,

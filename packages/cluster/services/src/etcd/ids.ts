@@ -14,7 +14,7 @@ export function hashToId(name: string): number {
   return createHash('sha256').update(name).digest().readUIntBE(0, 6) + 2 ** 48;
 }
 
-/** A member's etcd id. One that has just joined is matched by its address until its note has its name. */
+/** A member's etcd ID. A newly joined member is matched by address until its metadata record has a name. */
 export function memberIdOf(
   name: string,
   { cluster, addresses }: ServiceStatus,

@@ -36,7 +36,7 @@ export function recoveryCheck(world: LogWorld, conditions: ElectionConditions): 
   return electionCheck(world, conditions, { ballots, ticks: Infinity });
 }
 
-/** How often the election timeout must double to cover phase 1, in which two syncs follow each other. */
+/** The number of times the election timeout must double to cover phase 1, which takes two sequential syncs. */
 function timeoutDoublings({ timeout, syncMs, tickMs }: ElectionConditions): number {
   const phase1Ms = 2.2 * syncMs + networkMs;
   // The first tick can come immediately.

@@ -23,9 +23,9 @@ export class Continuity {
   }
 
   /**
-   * Takes the header at the head of a lane.
+   * Consumes the header at the head of a lane.
    *
-   * @returns why it cannot be taken. If `lane.steps` is set, the events of other members may still enable it
+   * @returns the reason if it is rejected. If `lane.steps` is set, the events of other members may still enable it
    */
   take(lane: Lane, entry: HeaderEntry): Problem | undefined {
     const { header } = entry;

@@ -22,7 +22,7 @@ interface SlotRecord {
 const maxStateDigests = 1024;
 
 /**
- * Checks what the window abstracts from: that a slot is executed only after its votes are durable, and that all members
+ * Checks two properties outside the window's model: that a slot is executed only after its votes are durable, and that all members
  * execute the same bytes and reach the same state.
  */
 export class ExecutionCheck {
@@ -37,7 +37,7 @@ export class ExecutionCheck {
     this.#window = window;
   }
 
-  /** Checks any event, and changes nothing. */
+  /** Checks an event of any type, without side effects. */
   check(lane: Lane, event: SegmentEvent): Violation | undefined {
     if (event.action === 'Execute') {
       const record = this.#slots.get(event.s);

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { AcceptorCheckpoint } from '@synod/multipaxos';
 
-/** What the name of a segment file says: `ID.cCONFIGURATION.NUMBER.ndjson`. */
+/** The parsed name of a segment file: `ID.cCONFIGURATION.NUMBER.ndjson`. */
 export interface SegmentName {
   readonly file: string;
   readonly member: string;

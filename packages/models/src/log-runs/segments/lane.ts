@@ -29,12 +29,12 @@ export class Lane {
   readonly reader: SegmentReader = new SegmentReader();
   /** The next entry, if it has been read. */
   head: Entry | undefined;
-  /** The last entries that were taken, for the report. */
+  /** The most recently consumed entries, for the report. */
   readonly recent: Entry[] = [];
   taken = 0;
-  /** The member's own clock entry in the last entry taken. */
+  /** The member's own clock entry in the last consumed entry. */
   count = 0;
-  /** The clock of the last event taken. */
+  /** The clock of the last consumed event. */
   clock: readonly number[] = [];
   /** The first header, and the latest one. */
   first: (Place & { readonly header: SegmentHeader }) | undefined;
@@ -48,11 +48,11 @@ export class Lane {
   steps: LogEvent[] | undefined;
   /** Why the head was rejected when it was last tried. */
   violation: Violation | undefined;
-  /** When the head was first found blocked while nothing else could be done. */
+  /** The time at which the head was first found blocked with no lane able to advance. */
   blockedSince: number | undefined;
   /** Set after a damaged line, until the next header. */
   isBroken = false;
-  /** Why the validator stopped waiting for this member's events, while it does not wait. */
+  /** Why the validator stopped waiting for this member's events. Set only while the member is absent. */
   absence: string | undefined;
   /** A peer received a message without a clock from this member, after this clock entry. */
   untraced: (Place & { readonly after: number }) | undefined;

@@ -34,7 +34,7 @@ export class SegmentReader {
   #number = 0;
   #offset = 0;
   #decoder = new StringDecoder();
-  /** The complete lines of the last chunk, the next of them, and the start of an incomplete one. */
+  /** The last chunk's complete lines, the index of the next line to return, and the trailing partial line. */
   #lines: readonly string[] = [];
   #at = 0;
   #rest = '';
@@ -47,7 +47,7 @@ export class SegmentReader {
 
   /**
    * @param listed the member's segments that exist now, in order
-   * @param isLast whether to note where they end
+   * @param isLast whether to record their current end as the read limit
    */
   update(listed: readonly SegmentName[], isLast = false): void {
     this.#listed = listed;
@@ -57,7 +57,7 @@ export class SegmentReader {
     this.#initialEnd = { number: last?.number ?? 0, size: size ?? 0 };
   }
 
-  /** Whether the last entry was written after the end was noted. */
+  /** Whether the last entry lies beyond the read limit. */
   get isPastInitialEnd(): boolean {
     const { number = 0, size = 0 } = this.#initialEnd ?? {};
     return this.#number > number || (this.#number === number && this.#chunkStart >= size);

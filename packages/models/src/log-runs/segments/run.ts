@@ -17,7 +17,7 @@ import type { ClusterCheck } from './same-cluster.js';
 
 type EventEntry = Entry & { readonly type: 'event' };
 
-/** A lane takes this many entries before the next one has its turn. */
+/** The number of entries that a lane consumes in each round-robin turn. */
 const turnEntries = 256;
 
 /** Further gaps are only counted. */
@@ -85,10 +85,10 @@ export class ConfigurationRun {
       );
   }
 
-  /** Gives each member a turn. @returns whether any entry was taken */
+  /** Gives each member a turn. @returns whether any entry was consumed */
   step(): boolean {
     let hasProgressed = false;
-    // Events are judged by what the checkpoints leave open, so the first checkpoints precede all events.
+    // Events are checked against the bounds that checkpoints set, so the first checkpoints precede all events.
     for (const lane of this.lanes)
       if (lane.header === undefined && this.#takeNext(lane)) hasProgressed = true;
     if (hasProgressed) return true;
@@ -97,13 +97,13 @@ export class ConfigurationRun {
     return hasProgressed;
   }
 
-  /** Whether everything up to the noted end of the files has been taken. */
+  /** Whether all entries up to the files' read limits have been consumed. */
   get isAtInitialEnd(): boolean {
     return this.lanes.every((lane) => lane.peek() === undefined || lane.reader.isPastInitialEnd);
   }
 
   /**
-   * Call it when no entry can be taken. It accepts one gap that may be the cause. If there is none, the run diverges.
+   * Call it when all lanes are blocked. It accepts one gap that may be the cause. If there is none, the run diverges.
    *
    * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
    */
@@ -115,7 +115,7 @@ export class ConfigurationRun {
     );
     if (suspect !== undefined)
       return this.#continuity.markAbsent(suspect, missingText(suspect, isExpected) as string);
-    // A false guard may only be waiting for a member that is stuck at a broken invariant or checkpoint.
+    // Prefer an invariant or checkpoint violation: a guard may be false only because that member is blocked.
     const rejected = this.lanes.filter(({ violation }) => violation !== undefined);
     this.diverged =
       rejected.find(
@@ -263,7 +263,7 @@ export class ConfigurationRun {
   #noteUntraced(observer: Lane, member: string, clock: readonly number[], entry: Entry): void {
     const lane = this.lanes.find((other) => other.member === member);
     if (lane === undefined) return;
-    // Clock entries start from the time of day, so the observer's own entry stands in if it has not seen the member's.
+    // Clock entries start from wall-clock time, so fall back to the observer's entry if it has none for the member.
     const seen = clock[lane.index] as number;
     this.#continuity.noteUntraced(lane, seen > 0 ? seen : (clock[observer.index] as number), entry);
   }
@@ -275,7 +275,7 @@ export class ConfigurationRun {
   }
 }
 
-/** Whether an event of the member at `index` happens after an event of `lane` that has not been taken. */
+/** Whether an event of the member at `index` happens after an unconsumed event of `lane`. */
 function isAwaited(lane: Lane, index: number, { clock }: SegmentEvent): boolean {
   return lane.index !== index && (clock[lane.index] as number) > lane.count && lane.absence === undefined;
 }

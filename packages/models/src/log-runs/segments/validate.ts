@@ -159,7 +159,7 @@ class ClusterValidation {
     return all.reduce((sum, { events }) => sum + events, 0);
   }
 
-  /** Lists the files. @param isLast whether what is appended from now on need not be read */
+  /** Lists the files. @param isLast whether data appended after this call may be ignored */
   update(isLast = false): void {
     const names = listSegments(this.#options.list());
     for (const { member, configuration } of names)

@@ -1,7 +1,7 @@
 import type { CoveredRange } from '@synod/conformance';
 import { counted, thousands } from '@synod/tla';
 
-/** Formats what the traces of one configuration cover, and what they take on trust. */
+/** Formats the range that one configuration's traces cover, and the assumptions that validation made. */
 export function coveredRangeText(covered: CoveredRange): string {
   const { configuration, members, slots, trusted, checked, assumedEvents, gaps } = covered;
   const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;

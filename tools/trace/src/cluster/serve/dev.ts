@@ -39,7 +39,7 @@ export function runDev(options: DevOptions): Promise<0> {
   );
 }
 
-/** A cluster with temporary data is new, so the traces of the previous one cannot be validated with its own. */
+/** A cluster with temporary data is new, so its traces cannot be validated together with an earlier cluster's. */
 function rejectEarlierTraces(directory: string): void {
   if (!existsSync(directory) || !statSync(directory).isDirectory()) return;
   if (!readdirSync(directory).some((name) => /\.c\d+\.\d{6,}\.ndjson$/.test(name))) return;

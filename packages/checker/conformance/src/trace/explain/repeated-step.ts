@@ -4,7 +4,7 @@ import { nextEvents, type Validation } from '../validate.js';
 
 const maxPrefixes = 20;
 
-/** How many events back the original is looked for. Each candidate has to be materialized. */
+/** The number of earlier events to search for the original. Each candidate has to be materialized. */
 const maxDistance = 100_000;
 
 /** If an unmatched event would match as a repetition of an earlier one, says how to allow that. */

@@ -1,4 +1,4 @@
-// The types of a mapping file. They are apart from its schema, so that public declarations do not import zod.
+// The types of a mapping file. They are separate from its schema, so that public declarations do not import zod.
 import type { TraceOrder } from '../trace.js';
 
 /** A mapping file as JSON. Templates, conditions and values are untyped until they are compiled. */

@@ -47,7 +47,7 @@ export class LogTally {
   /**
    * Records a line that cannot be read. A truncated last line is tolerated, because its writer may have been stopped.
    *
-   * @throws InputError if the mapping refuses such lines
+   * @throws InputError if the mapping rejects such lines
    */
   other(line: NonJsonLine): void {
     const { otherLines, file } = this.#mapping;
@@ -64,7 +64,7 @@ export class LogTally {
     this.#counted = betterExample(this.#counted, line);
   }
 
-  /** Records a record, and the rule that matches it, if any. */
+  /** Counts a record and its matching rule, if any. */
   add({ json, place }: LogValue, text: string, rule: Rule | undefined): void {
     if (rule === undefined) add(this.#unmatched, place);
     else this.used.add(rule);

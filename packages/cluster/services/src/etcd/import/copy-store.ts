@@ -9,7 +9,7 @@ import { readKeys, readLeases, readRevision, type Source } from './read-source.j
 
 /** What was copied from etcd. */
 export interface CopySummary {
-  /** The revision of etcd at which the keys were read. */
+  /** The etcd revision at which the keys were read. */
   readonly sourceRevision: number;
   /** The number of revisions that etcd added during the copy. The new store lacks their changes. */
   readonly missedRevisions: number;

@@ -108,7 +108,7 @@ function* bytesFor(state: State, ranges: readonly Range[]): Steps<number> {
   return bytes;
 }
 
-/** A transaction writes each key at most once, so a key that it has written already has its value of the next revision. */
+/** A transaction writes each key at most once, so a key that it has already written is read at the next revision. */
 function segmentsOf(span: Span, revision: number, written: readonly Span[]): readonly Segment[] {
   const { from: start, to: end } = span;
   if (end === undefined)

@@ -37,7 +37,7 @@ export class Connection {
   readonly exchanges: Set<OpenExchange> = new Set();
   readonly requests: RequestShare;
   readonly responses: ResponseShare;
-  /** Checks the timeouts of the HTTP version. */
+  /** Checks the timeouts that are specific to HTTP/1 or HTTP/2. */
   onTick: ((elapsedMs: number) => void) | undefined;
   /** PINGs since the last tick or the last response data. */
   pings = 0;
@@ -74,7 +74,7 @@ export class Connection {
     }
   }
 
-  /** Many streams share a slow link, so one of them alone does not show a stall. */
+  /** Many streams share a slow link, so one stalled stream does not prove that the connection is stalled. */
   hasStalledFor(timeoutMs: number): boolean {
     return (
       this.#lastProgress.agoMs > timeoutMs &&
