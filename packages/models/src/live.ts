@@ -134,10 +134,10 @@ export function cfgWithDropped(
 }
 
 function splitConstants(config: Config): Pick<LiveModel, 'constants' | 'parameters'> {
-  const { Dropped, ...others } = constantsOf(config);
+  const { Dropped, ...rest } = constantsOf(config);
   if (!(Dropped instanceof TlaSet) || Dropped.size > 0) throw invalidDroppedError(config);
   const [parameters, constants] = [true, false].map((isParameter) =>
-    Object.fromEntries(Object.entries(others).filter(([name]) => name.startsWith('Live') === isParameter)),
+    Object.fromEntries(Object.entries(rest).filter(([name]) => name.startsWith('Live') === isParameter)),
   ) as [Constants, Constants];
   return { parameters, constants };
 }

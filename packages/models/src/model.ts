@@ -106,7 +106,7 @@ function applyConfig(
     );
   }
   const startsAnywhere = init !== 'Init';
-  const started = startsAnywhere ? startWhere(system, init, next === 'Next', pick) : system;
+  const withInit = startsAnywhere ? startWhere(system, init, next === 'Next', pick) : system;
   // A cfg file cannot name a theorem: the model's module defines an alias with the suffix `Holds`.
   const names = invariants.map((name) => name.replace(/Holds$/, ''));
   const unknown = names.find((name) => !system.operators.some((operator) => operator.name === name));
@@ -114,5 +114,5 @@ function applyConfig(
     const message = `invariant ${unknown} is not defined in the TypeScript transcription of ${system.name}`;
     throw new InputError('unknown-invariant', message, places.get(unknown));
   }
-  return { system: { ...started, invariants: names }, startsAnywhere, steps: next === 'Next' };
+  return { system: { ...withInit, invariants: names }, startsAnywhere, steps: next === 'Next' };
 }

@@ -61,8 +61,8 @@ export function isTranscribed({ module }: { readonly module: string }): boolean 
  * @throws InputError if there is none
  */
 export function transcriptionOf(module: string): Transcription {
-  const found = transcriptions.find(({ specification }) => specification.name === module);
-  if (found !== undefined) return found;
+  const transcription = transcriptions.find(({ specification }) => specification.name === module);
+  if (transcription !== undefined) return transcription;
   const known = transcribedModules.join(', ');
   throw new InputError(
     'unknown-module',

@@ -87,9 +87,9 @@ export function handlePreVote(core: Core, from: NodeId): void {
   const { type } = state.role;
   const isLeaderActive =
     type === 'leading' || type === 'preparing' || state.electionElapsed < electionTimeoutRange(core).min;
-  const yes = !isLeaderActive || state.contender?.id === from;
+  const isGranted = !isLeaderActive || state.contender?.id === from;
   const { maxBal, executed } = state;
-  send(core, from, { type: 'consent', yes, maxBal, executed });
+  send(core, from, { type: 'consent', yes: isGranted, maxBal, executed });
 }
 
 export function handlePreVoteResponse(
@@ -188,9 +188,9 @@ function maybeBecomeLeader(core: Core): void {
   const { previousLeader, promises, elapsed } = role;
   const previousHasPromised = previousLeader !== undefined && promises.has(previousLeader);
   if (previousLeader !== undefined && !previousHasPromised && elapsed < timing.electionTimeout.min) return;
-  const others = [...promises.keys()].filter((member) => member !== previousLeader);
+  const otherMembers = [...promises.keys()].filter((member) => member !== previousLeader);
   // If there are more promises than needed, `quorumAmong` keeps the last ones.
-  const quorum = quorumAmong(quorums, previousHasPromised ? [...others, previousLeader] : others);
+  const quorum = quorumAmong(quorums, previousHasPromised ? [...otherMembers, previousLeader] : otherMembers);
   if (quorum === undefined) return;
   becomeLeader(core, role.bal, new Map([...role.promises].filter(([member]) => quorum.has(member))));
 }
@@ -219,8 +219,8 @@ export function handleRejection(core: Core, from: NodeId, message: LogMessage & 
     becomeFollower(core, rival, message.maxBal);
     return;
   }
-  const above = Math.max(message.maxBal, 0) + longestLeap - cluster.proposers.length;
-  const intermediate = nextBallot(cluster, id, above);
+  const lowerBound = Math.max(message.maxBal, 0) + longestLeap - cluster.proposers.length;
+  const intermediate = nextBallot(cluster, id, lowerBound);
   if (intermediate === undefined || intermediate >= role.bal) return;
   core.atOnce.push({ type: 'action', action: 'Phase1a', params: { b: intermediate } });
   send(core, from, { type: '1a', bal: intermediate, from: state.executed + 1 });

@@ -36,10 +36,10 @@ export function becomeLeader(
   const highestVotes = new Map<number, Vote>();
   let recoveredThrough = state.executed;
   for (const { votes } of promises.values()) {
-    for (const { slot, bal: voted, batch } of votes) {
+    for (const { slot, bal: voteBal, batch } of votes) {
       if (slot <= state.executed) continue;
       recoveredThrough = Math.max(recoveredThrough, slot);
-      if (voted > (highestVotes.get(slot)?.bal ?? -1)) highestVotes.set(slot, { bal: voted, batch });
+      if (voteBal > (highestVotes.get(slot)?.bal ?? -1)) highestVotes.set(slot, { bal: voteBal, batch });
     }
   }
   const leader: LeaderState = {

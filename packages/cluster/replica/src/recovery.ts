@@ -26,15 +26,15 @@ export function recover(core: Core, recovered: Recovered): void {
     state.index = index;
   }
   const learned = new Map<number, Batch>();
-  let known = state.base;
+  let chosenThrough = state.base;
   let highest = 0;
   /** Replays the fact that all slots up to `chosen` were chosen when a record was written. */
   const markChosen = (chosen: number): void => {
     highest = Math.max(highest, chosen);
-    for (; known < chosen; known += 1) {
-      const batch = learned.get(known + 1) ?? state.votes.get(known + 1)?.batch;
+    for (; chosenThrough < chosen; chosenThrough += 1) {
+      const batch = learned.get(chosenThrough + 1) ?? state.votes.get(chosenThrough + 1)?.batch;
       if (batch === undefined) return;
-      state.decided.set(known + 1, batch);
+      state.decided.set(chosenThrough + 1, batch);
     }
   };
   for (const record of records) {

@@ -11,7 +11,7 @@ export function respond(core: Core, { id, origin }: Request, outcome: Outcome): 
 /**
  * Sends this step's responses to the members that forwarded requests. Each member first learns how far the log is
  * chosen, so it has executed a command by the time its client sees the result. A 2a sent in the same step already
- * carries that news.
+ * carries that commit index.
  */
 export function flushResponses(core: Core): void {
   const { role, executed: chosen } = core.state;

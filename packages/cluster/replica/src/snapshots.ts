@@ -29,9 +29,10 @@ export function installSnapshot(core: Core, slot: number, index: number): void {
   core.atOnce.push({ type: 'restore', slot, index });
   // A snapshot does not reveal which commands it contains, or in which ballots they were chosen.
   stepDown(core);
-  for (const other of state.proposals.keys()) if (other <= slot) abandonProposal(core, other);
-  for (const [other, { batch }] of state.votes)
-    if (other > state.executed && other <= slot) state.unexecutedBytes -= bytesOf(batch);
+  for (const pendingSlot of state.proposals.keys())
+    if (pendingSlot <= slot) abandonProposal(core, pendingSlot);
+  for (const [pendingSlot, { batch }] of state.votes)
+    if (pendingSlot > state.executed && pendingSlot <= slot) state.unexecutedBytes -= bytesOf(batch);
   state.executed = slot;
   state.index = index;
   compactVotes(core, slot);

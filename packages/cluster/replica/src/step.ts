@@ -23,7 +23,7 @@ export type LogInput =
   | { readonly type: 'install'; readonly slot: number; readonly index: number }
   /**
    * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host repeats it
-   * as long as it makes progress: otherwise the disk counts as stalled after `outcome` ticks.
+   * as long as it makes progress: otherwise the disk counts as stalled after `requestTimeout` ticks.
    */
   | { readonly type: 'throttle'; readonly isOn: boolean }
   /** If this member is the leader, it transfers leadership to `to`, for example before a shutdown. */

@@ -17,10 +17,10 @@ export function phase2Targets(
   spare = 0,
 ): readonly Follower[] {
   if (preferredQuorum === undefined) return [...progress];
-  const others = [...progress].filter(([id]) => !preferredQuorum.has(id));
+  const nonPreferred = [...progress].filter(([id]) => !preferredQuorum.has(id));
   // The timer is only useful if there is another follower to fall back on.
-  if (others.length > spare) armSlowPeerTimer(core);
-  return [...[...progress].filter(([id]) => preferredQuorum.has(id)), ...others.slice(0, spare)];
+  if (nonPreferred.length > spare) armSlowPeerTimer(core);
+  return [...[...progress].filter(([id]) => preferredQuorum.has(id)), ...nonPreferred.slice(0, spare)];
 }
 
 /** Records the first quorum to respond, unless there is already a preferred one. */

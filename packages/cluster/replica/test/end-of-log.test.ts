@@ -65,8 +65,8 @@ it('recovers all slots up to the end from a checkpoint with out-of-order votes',
 
 it('skips the pre-vote only for a transfer from its current leader', () => {
   const a1 = createMember();
-  const beat = { type: 'heartbeat', bal: 4, chosen: 0, round: 1 } as const;
-  a1.receive('a2', beat, { type: 'lead', bal: 1 });
+  const heartbeat = { type: 'heartbeat', bal: 4, chosen: 0, round: 1 } as const;
+  a1.receive('a2', heartbeat, { type: 'lead', bal: 1 });
   a1.receive('a3', { type: 'lead', bal: 4 });
   expect(a1.sent('1a')).toEqual([]);
   a1.receive('a2', { type: 'lead', bal: 4 });

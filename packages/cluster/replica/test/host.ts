@@ -43,7 +43,7 @@ export class Host {
   /** The number of records written since startup, and of durable ones. */
   private written = 0;
   private durable = 0;
-  private waiting: { readonly after: number; readonly effect: LogEffect }[] = [];
+  private waiting: { readonly requiredRecords: number; readonly effect: LogEffect }[] = [];
   private readonly summary: LogTrail = newLogTrail();
   readonly id: string;
   private readonly environment: Environment;
@@ -73,14 +73,14 @@ export class Host {
     this.wal.push(...records);
     this.segment?.push(...records);
     this.written += records.length;
-    for (const effect of afterSync) this.waiting.push({ after: this.written, effect });
+    for (const effect of afterSync) this.waiting.push({ requiredRecords: this.written, effect });
     this.release();
   }
 
   private release(max = Infinity): void {
     for (let count = 0; count < max; count += 1) {
       const [next] = this.waiting;
-      if (next === undefined || next.after > this.durable) return;
+      if (next === undefined || next.requiredRecords > this.durable) return;
       this.waiting.shift();
       this.runEffect(next.effect);
     }

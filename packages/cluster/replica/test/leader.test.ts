@@ -18,10 +18,10 @@ describe('a leader', () => {
     const bal = elect(a1);
     a1.diskStalled = true;
     a1.step(propose(1, 'x'.repeat(2000)));
-    const beat = (): void => a1.receive('a2', { type: 'alive', bal, round: 1, executed: 0 });
+    const acknowledgeHeartbeat = (): void => a1.receive('a2', { type: 'alive', bal, round: 1, executed: 0 });
     for (let tick = 0; tick < 19; tick += 1) {
       a1.tick(1);
-      beat();
+      acknowledgeHeartbeat();
     }
     expect(a1.replica.status).toMatchObject({ role: 'leading', unsyncedBytes: expect.any(Number) });
     a1.tick(1);

@@ -81,7 +81,7 @@ describe('a leadership transfer', () => {
     a1.receive('a3', { type: '2b', bal, slot: 1 });
     a1.step({ type: 'hand-over', to: 'a2' });
     expect(a1.sent('lead')).toMatchObject([{ bal, to: 'a2' }]);
-    // The leader stays in office and starts no pre-vote.
+    // The leader keeps its leadership and starts no pre-vote.
     a1.receive('a2', { type: 'rejected', bal, maxBal: bal + 1 });
     expect(a1.replica.status.role).toBe('leading');
     a1.receive('a2', { type: '1a', bal: bal + 1, from: 1 });

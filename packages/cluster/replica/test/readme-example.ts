@@ -26,7 +26,7 @@ function start(id: string) {
     // `action` is for tracing; `restore` and `send-snapshot` only occur with snapshots.
   };
   return {
-    take(...inputs: readonly LogInput[]) {
+    handle(...inputs: readonly LogInput[]) {
       const { atOnce, records, afterSync } = replica.step(...inputs);
       for (const effect of atOnce) runEffect(effect);
       wal.push(...records);
@@ -47,19 +47,19 @@ export function run(...commands: readonly string[]): readonly string[] {
   const hosts = new Map(cluster.acceptors.map((id) => [id, start(id)]));
   const deliverAll = (): void => {
     let synced = 0;
-    for (const { to, input } of inFlight.splice(0)) hosts.get(to)?.take(input);
+    for (const { to, input } of inFlight.splice(0)) hosts.get(to)?.handle(input);
     for (const host of hosts.values()) synced += host.synced();
     if (synced + inFlight.length > 0) deliverAll();
   };
   const tick = (): void => {
-    for (const [id, host] of hosts) host.take({ type: 'tick', chance: id === 'a1' ? 0 : 0.9 });
+    for (const [id, host] of hosts) host.handle({ type: 'tick', chance: id === 'a1' ? 0 : 0.9 });
     deliverAll();
   };
   for (let ticks = 0; ticks < 7; ticks += 1) tick();
   const proposals = commands.map((command, i): LogInput => {
     return { type: 'propose', id: i + 1, command: new TextEncoder().encode(command) };
   });
-  hosts.get('a2')?.take(...proposals);
+  hosts.get('a2')?.handle(...proposals);
   deliverAll();
   tick();
   return output;

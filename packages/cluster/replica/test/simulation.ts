@@ -44,7 +44,7 @@ interface Call {
  */
 export function simulate(seed: number): SimulationResult {
   const random = seededRandom(seed);
-  const pick = <T>(from: readonly T[]): T => from[Math.floor(random() * from.length)] as T;
+  const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T;
   const cluster = clusterOf(Array.from({ length: seed % 5 === 0 ? 5 : 3 }, (_, i) => `a${i + 1}`));
   const { acceptors } = cluster;
   const steps = 1400 * acceptors.length;
@@ -134,8 +134,8 @@ export function simulate(seed: number): SimulationResult {
     else if (roll < 0.308) host.step({ type: 'hand-over', to: pick(acceptors) });
     else deliver(isHealed ? 0 : Math.floor(random() ** 3 * inFlight.length), isHealed);
   }
-  const { executed, violations: answers } = checkOutcomes(hosts, calls);
-  return { hosts, actions, executed, violations: [...violations, ...answers] };
+  const { executed, violations: outcomeViolations } = checkOutcomes(hosts, calls);
+  return { hosts, actions, executed, violations: [...violations, ...outcomeViolations] };
 }
 
 /** Checks the clients' outcomes against the log. */

@@ -7,16 +7,16 @@ const undecided = (bal: number): Effect => ({ type: 'undecided', bal });
 
 function setup() {
   const appended: (readonly [of: string, record: LedgerRecord])[] = [];
-  const made = effectQueue<string>((of, record) => void appended.push([of, record]));
+  const queue = effectQueue<string>((of, record) => void appended.push([of, record]));
   const release = (durable: number): readonly string[] =>
-    made.release(durable).map(({ of, effect }) => `${of} ${effect.type === 'undecided' ? effect.bal : ''}`);
-  return { made, appended, release };
+    queue.release(durable).map(({ of, effect }) => `${of} ${effect.type === 'undecided' ? effect.bal : ''}`);
+  return { made: queue, appended, release };
 }
 
 it('appends records to the ledger immediately, in order', () => {
-  const { made, appended } = setup();
-  made.push('x', [persist(1), undecided(1), persist(2)]);
-  made.push('y', [persist(3)]);
+  const { made: queue, appended } = setup();
+  queue.push('x', [persist(1), undecided(1), persist(2)]);
+  queue.push('y', [persist(3)]);
   expect(appended.map(([of, { bal }]) => [of, bal])).toEqual([
     ['x', 1],
     ['x', 2],
@@ -25,21 +25,21 @@ it('appends records to the ledger immediately, in order', () => {
 });
 
 it('holds effects back until all earlier records are durable, across instances', () => {
-  const { made, release } = setup();
-  made.push('x', [undecided(0), persist(1), undecided(1)]);
-  made.push('y', [undecided(2), persist(2), undecided(3)]);
+  const { made: queue, release } = setup();
+  queue.push('x', [undecided(0), persist(1), undecided(1)]);
+  queue.push('y', [undecided(2), persist(2), undecided(3)]);
   expect(release(0)).toEqual(['x 0']);
   expect(release(0)).toEqual([]);
   expect(release(1)).toEqual(['x 1', 'y 2']);
-  expect(made.size).toBe(1);
+  expect(queue.size).toBe(1);
   expect(release(2)).toEqual(['y 3']);
-  expect(made.size).toBe(0);
+  expect(queue.size).toBe(0);
 });
 
 it('releases later effects immediately when all records are durable', () => {
-  const { made, release } = setup();
-  made.push('x', [persist(1), undecided(1)]);
+  const { made: queue, release } = setup();
+  queue.push('x', [persist(1), undecided(1)]);
   expect(release(1)).toEqual(['x 1']);
-  made.push('x', [undecided(2)]);
+  queue.push('x', [undecided(2)]);
   expect(release(1)).toEqual(['x 2']);
 });

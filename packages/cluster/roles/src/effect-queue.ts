@@ -9,7 +9,7 @@ export interface Released<C> {
 /** A node's pending effects, in order. No effect overtakes a record that is not yet durable. */
 export interface EffectQueue<C> {
   /** Adds the effects of a step. */
-  push(of: C, effects: readonly Effect[]): void;
+  push(instance: C, effects: readonly Effect[]): void;
   /**
    * Removes and returns the effects that are ready to run.
    *
@@ -27,23 +27,23 @@ export interface EffectQueue<C> {
  * @typeParam C identifies a Paxos instance
  * @param append appends a record to the ledger; it need not be durable when this returns
  */
-export function effectQueue<C>(append: (of: C, record: LedgerRecord) => void): EffectQueue<C> {
+export function effectQueue<C>(append: (instance: C, record: LedgerRecord) => void): EffectQueue<C> {
   // The pending effects, each with the number of records that must be durable first.
-  let waiting: { readonly after: number; readonly released: Released<C> }[] = [];
+  let waiting: { readonly requiredRecords: number; readonly released: Released<C> }[] = [];
   let appended = 0;
   return {
-    push(of, effects) {
+    push(instance, effects) {
       for (const effect of effects) {
         if (effect.type === 'persist') {
-          append(of, effect.record);
+          append(instance, effect.record);
           appended += 1;
         } else {
-          waiting.push({ after: appended, released: { of, effect } });
+          waiting.push({ requiredRecords: appended, released: { of: instance, effect } });
         }
       }
     },
     release(durable) {
-      const first = waiting.findIndex(({ after }) => after > durable);
+      const first = waiting.findIndex(({ requiredRecords }) => requiredRecords > durable);
       const ready = first === -1 ? waiting : waiting.slice(0, first);
       waiting = first === -1 ? [] : waiting.slice(first);
       return ready.map(({ released }) => released);

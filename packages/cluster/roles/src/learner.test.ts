@@ -101,10 +101,13 @@ describe('a learner that a client queries', () => {
   });
 
   it('asks a random proposer to finish after repeated unanswered queries', () => {
-    const asked = [query, timeout('learner', 1)];
-    expect(formatEffects(runInputs(l, ...asked).effects)).toEqual([...queries, 'timer learner 2 in 200']);
+    const queryInputs = [query, timeout('learner', 1)];
+    expect(formatEffects(runInputs(l, ...queryInputs).effects)).toEqual([
+      ...queries,
+      'timer learner 2 in 200',
+    ]);
     const finish = (chance: number, ...received: readonly Input[]) =>
-      formatEffects(runInputs(l, ...asked, ...received, timeout('learner', 2, chance)).effects)[5];
+      formatEffects(runInputs(l, ...queryInputs, ...received, timeout('learner', 2, chance)).effects)[5];
     expect([0, 0.49, 0.5, 0.99].map((chance) => finish(chance, vote('a1', 2)))).toEqual(
       ['p1', 'p1', 'p2', 'p2'].map((id) => `to ${id}: finish`),
     );
@@ -155,10 +158,10 @@ describe('a learner whose node proposes a value', () => {
     ['asks no other proposer', l, false],
     ['asks another proposer, if ballots are bounded,', learner('l', { ...cluster, lastBallot: 3 }), true],
   ])('%s to propose again', (_, role, helped) => {
-    const asked = [1, 2, 3].map((timer) => timeout('learner', timer));
-    expect(formatEffects(runInputs(role, propose('M'), ...asked).effects).includes('to p1: finish')).toBe(
-      helped,
-    );
+    const queryInputs = [1, 2, 3].map((timer) => timeout('learner', timer));
+    expect(
+      formatEffects(runInputs(role, propose('M'), ...queryInputs).effects).includes('to p1: finish'),
+    ).toBe(helped);
   });
 });
 

@@ -115,11 +115,11 @@ function learn(
   val: string,
   counted: boolean,
 ): Step<LearnerState> {
-  const others = counted && learning.type !== 'all' ? learners.filter((other) => other !== id) : [];
+  const recipients = counted && learning.type !== 'all' ? learners.filter((other) => other !== id) : [];
   const message = { type: 'chosen', bal, val } as const;
   return {
     state: { ...state, votes: new Map(), chosen: { bal, val }, waiting: false },
-    effects: [{ type: 'learned', bal, val }, ...sendTo(others, message)],
+    effects: [{ type: 'learned', bal, val }, ...sendTo(recipients, message)],
   };
 }
 
@@ -176,8 +176,8 @@ export function helperOf(
 }
 
 function broadcastQuery({ id, cluster: { acceptors, learners } }: LearnerContext): readonly Effect[] {
-  const all = new Set([...acceptors, ...learners.filter((other) => other !== id)]);
-  return sendTo(all, { type: 'ask' });
+  const recipients = new Set([...acceptors, ...learners.filter((other) => other !== id)]);
+  return sendTo(recipients, { type: 'ask' });
 }
 
 function withRetryTimer(

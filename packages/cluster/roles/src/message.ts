@@ -38,13 +38,13 @@ export type Message =
   /** A proposer notifies a learner that no value was or can be chosen in a ballot below `bal`. */
   | { readonly type: 'nothing'; readonly bal: number };
 
-type Of<T extends Message['type']> = Message & { readonly type: T };
-export type Message1a = Of<'1a'>;
-export type Message1b = Of<'1b'>;
-export type Message2a = Of<'2a'>;
-export type Message2b = Of<'2b'>;
-export type Rejection = Of<'rejected'>;
-export type Chosen = Of<'chosen'>;
-export type Question = Of<'ask'>;
-export type Request = Of<'finish'>;
-export type Nothing = Of<'nothing'>;
+type MessageOfType<T extends Message['type']> = Message & { readonly type: T };
+export type Message1a = MessageOfType<'1a'>;
+export type Message1b = MessageOfType<'1b'>;
+export type Message2a = MessageOfType<'2a'>;
+export type Message2b = MessageOfType<'2b'>;
+export type Rejection = MessageOfType<'rejected'>;
+export type Chosen = MessageOfType<'chosen'>;
+export type Question = MessageOfType<'ask'>;
+export type Request = MessageOfType<'finish'>;
+export type Nothing = MessageOfType<'nothing'>;

@@ -119,12 +119,12 @@ describe('in every valid quorum system', () => {
     fc.assert(
       fc.property(valid, subset, (quorums, some) => {
         const system = quorumSystem(quorums, names);
-        const found = quorumAmong(system, some);
-        expect(found !== undefined).toBe(system.isQuorum(new Set(some)));
-        if (found === undefined) return;
-        expect([...found].every((acceptor) => some.includes(acceptor))).toBe(true);
+        const minimal = quorumAmong(system, some);
+        expect(minimal !== undefined).toBe(system.isQuorum(new Set(some)));
+        if (minimal === undefined) return;
+        expect([...minimal].every((acceptor) => some.includes(acceptor))).toBe(true);
         const sorted = (set: Iterable<string>): string => [...set].toSorted().join(' ');
-        expect(system.smallest().map(sorted)).toContain(sorted(found));
+        expect(system.smallest().map(sorted)).toContain(sorted(minimal));
       }),
     );
   });

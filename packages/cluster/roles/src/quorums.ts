@@ -31,32 +31,33 @@ export function quorumSystem(quorums: Quorums, acceptors: readonly NodeId[]): Qu
 function createQuorumPredicate(quorums: Quorums, acceptors: readonly NodeId[]): QuorumSystem['isQuorum'] {
   switch (quorums.type) {
     case 'majority':
-      return (among) => 2 * count(acceptors, among) > acceptors.length;
+      return (members) => 2 * count(acceptors, members) > acceptors.length;
     case 'weighted': {
-      const weight = (of: readonly NodeId[]) => sum(of.map((acceptor) => quorums.weights[acceptor] ?? 0));
-      const all = weight(acceptors);
-      return (among) => 2 * weight(acceptors.filter((acceptor) => among.has(acceptor))) > all;
+      const weight = (nodes: readonly NodeId[]) =>
+        sum(nodes.map((acceptor) => quorums.weights[acceptor] ?? 0));
+      const totalWeight = weight(acceptors);
+      return (members) => 2 * weight(acceptors.filter((acceptor) => members.has(acceptor))) > totalWeight;
     }
     case 'grid': {
       const { rows } = quorums;
       const columns = (rows[0] ?? []).map((_, column) => rows.map((row) => row[column] ?? ''));
-      return (among) => containsOneOf(rows, among) && containsOneOf(columns, among);
+      return (members) => containsOneOf(rows, members) && containsOneOf(columns, members);
     }
     case 'explicit':
-      return (among) => containsOneOf(quorums.quorums, among);
+      return (members) => containsOneOf(quorums.quorums, members);
   }
 }
 
-function count(acceptors: readonly NodeId[], among: ReadonlySet<NodeId>): number {
-  return sum(acceptors.map((acceptor) => (among.has(acceptor) ? 1 : 0)));
+function count(acceptors: readonly NodeId[], members: ReadonlySet<NodeId>): number {
+  return sum(acceptors.map((acceptor) => (members.has(acceptor) ? 1 : 0)));
 }
 
 function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0);
 }
 
-function containsOneOf(sets: readonly (readonly NodeId[])[], among: ReadonlySet<NodeId>): boolean {
-  return sets.some((set) => set.every((acceptor) => among.has(acceptor)));
+function containsOneOf(sets: readonly (readonly NodeId[])[], members: ReadonlySet<NodeId>): boolean {
+  return sets.some((set) => set.every((acceptor) => members.has(acceptor)));
 }
 
 /**
@@ -82,21 +83,21 @@ export function quorumAmong(
  * every superset.
  */
 function minimalSets(
-  all: readonly NodeId[],
+  nodes: readonly NodeId[],
   predicate: (set: ReadonlySet<NodeId>) => boolean,
 ): readonly (readonly NodeId[])[] {
-  const found: NodeId[][] = [];
-  for (const set of subsets(all)) {
+  const minimal: NodeId[][] = [];
+  for (const set of subsets(nodes)) {
     const satisfies = predicate(new Set(set));
     const isReducible =
       satisfies && set.some((one) => predicate(new Set(set.filter((other) => other !== one))));
-    if (satisfies && !isReducible) found.push(set);
+    if (satisfies && !isReducible) minimal.push(set);
   }
-  return found.toSorted((one, other) => one.length - other.length);
+  return minimal.toSorted((one, other) => one.length - other.length);
 }
 
-function* subsets(all: readonly NodeId[]): Iterable<NodeId[]> {
-  const [first, ...rest] = all;
+function* subsets(nodes: readonly NodeId[]): Iterable<NodeId[]> {
+  const [first, ...rest] = nodes;
   if (first === undefined) return yield [];
   for (const set of subsets(rest)) yield [first, ...set];
   yield* subsets(rest);

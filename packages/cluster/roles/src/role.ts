@@ -5,12 +5,12 @@ import type { Message, Message1a, Message1b, Message2a, Message2b, NodeId } from
  * sends. All other state changes follow from the message: see `refinement.ts`.
  */
 export type Action =
-  | Act<'Phase1a', { readonly b: number }, Message1a>
-  | Act<'Phase1b', { readonly a: NodeId }, Message1b>
-  | Act<'Phase2a', { readonly b: number; readonly v: string }, Message2a>
-  | Act<'Phase2b', { readonly a: NodeId }, Message2b>;
+  | ActionOf<'Phase1a', { readonly b: number }, Message1a>
+  | ActionOf<'Phase1b', { readonly a: NodeId }, Message1b>
+  | ActionOf<'Phase2a', { readonly b: number; readonly v: string }, Message2a>
+  | ActionOf<'Phase2b', { readonly a: NodeId }, Message2b>;
 
-interface Act<Name, Params, Sent> {
+interface ActionOf<Name, Params, Sent> {
   readonly action: Name;
   readonly params: Params;
   readonly sent: Sent;
@@ -86,7 +86,7 @@ export interface Role<S> {
 
 /** Ends a step by setting a timer, which supersedes all earlier ones. */
 export function withTimer<S extends { readonly timer: number }>(
-  of: Timer['of'],
+  role: Timer['of'],
   state: S,
   effects: readonly Effect[],
   delay: number,
@@ -94,7 +94,7 @@ export function withTimer<S extends { readonly timer: number }>(
   const id = state.timer + 1;
   return {
     state: { ...state, timer: id },
-    effects: [...effects, { type: 'timer', timer: { of, id }, delay }],
+    effects: [...effects, { type: 'timer', timer: { of: role, id }, delay }],
   };
 }
 

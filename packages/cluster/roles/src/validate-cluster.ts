@@ -70,16 +70,16 @@ function validateWeights(
   // The sum must be exact: with rounding, two halves could each exceed half of the total.
   const sum = Object.values(weights).reduce((total, weight) => total + weight, 0);
   if (!Number.isSafeInteger(2 * sum)) return ['the sum of the weights is too large.'];
-  const all = quorumSystem({ type: 'weighted', weights }, acceptors);
-  return all.isQuorum(new Set(acceptors)) ? [] : ['at least one acceptor must have a positive weight.'];
+  const system = quorumSystem({ type: 'weighted', weights }, acceptors);
+  return system.isQuorum(new Set(acceptors)) ? [] : ['at least one acceptor must have a positive weight.'];
 }
 
 function validateGrid(rows: readonly (readonly NodeId[])[], acceptors: readonly NodeId[]): readonly string[] {
-  const all = rows.flat();
+  const cells = rows.flat();
   if (rows.some((row) => row.length !== rows[0]?.length)) return ['all grid rows must have the same length.'];
-  const outside = all.find((node) => !acceptors.includes(node));
-  if (outside !== undefined) return [`${outside} is in the grid, but is not an acceptor.`];
-  const missing = acceptors.find((node) => all.filter((other) => other === node).length !== 1);
+  const nonAcceptor = cells.find((node) => !acceptors.includes(node));
+  if (nonAcceptor !== undefined) return [`${nonAcceptor} is in the grid, but is not an acceptor.`];
+  const missing = acceptors.find((node) => cells.filter((other) => other === node).length !== 1);
   return missing === undefined ? [] : [`${missing} must appear in the grid exactly once.`];
 }
 
@@ -88,8 +88,8 @@ function validateExplicitQuorums(
   acceptors: readonly NodeId[],
 ): readonly string[] {
   if (family.length === 0) return ['there are no quorums.'];
-  const outside = family.flat().find((node) => !acceptors.includes(node));
-  if (outside !== undefined) return [`${outside} is in a quorum, but is not an acceptor.`];
+  const nonAcceptor = family.flat().find((node) => !acceptors.includes(node));
+  if (nonAcceptor !== undefined) return [`${nonAcceptor} is in a quorum, but is not an acceptor.`];
   for (const [i, quorum] of family.entries()) {
     const disjoint = family.slice(i).find((other) => !other.some((node) => quorum.includes(node)));
     if (disjoint !== undefined) {

@@ -14,7 +14,7 @@ export function choose(proposals: Readonly<Record<string, string>>): readonly st
   }));
   const output: string[] = [];
   for (const { to, input } of inFlight) {
-    for (const effect of hosts.get(to)?.take(input) ?? []) {
+    for (const effect of hosts.get(to)?.handle(input) ?? []) {
       if (effect.type === 'action') output.push(`${to}: ${effect.action} in ballot ${effect.sent.bal}`);
       if (effect.type === 'learned') output.push(`${to}: ${effect.val} is chosen`);
       if (effect.type === 'send') {
@@ -34,7 +34,7 @@ function start(id: string) {
   const queue = effectQueue<undefined>((_, record) => void ledger.push(record));
   let state = role.initial;
   return {
-    take(input: Input) {
+    handle(input: Input) {
       const step = role.step(state, input);
       ({ state } = step);
       queue.push(undefined, step.effects);

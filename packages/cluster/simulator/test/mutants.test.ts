@@ -114,10 +114,10 @@ describe.each(mutants)('$name', ({ protocol, finds, moves }) => {
   });
 
   it('is not shrunk if the replay limit is 0', () => {
-    const found = failing();
-    expect(shrinkSchedule(found, fails, { protocol, replays: 0 })).toEqual({
-      schedule: found.schedule,
-      run: found,
+    const failingRun = failing();
+    expect(shrinkSchedule(failingRun, fails, { protocol, replays: 0 })).toEqual({
+      schedule: failingRun.schedule,
+      run: failingRun,
       replays: 0,
     });
   });

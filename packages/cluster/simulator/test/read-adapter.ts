@@ -207,7 +207,7 @@ function answer(world: ReadWorld): boolean {
   const { read, leaders, acceptors } = world;
   const leader = leaders[read.bal];
   if (read.call !== 'begun' || read.ran === undefined || leader === undefined) return false;
-  const isEnough = read.responses.size === acceptors.size;
+  const hasQuorum = read.responses.size === acceptors.size;
   const responses = [...read.responses.values()].filter((input) => input !== undefined);
   const effects = applyInputs(cloneMember(leader.member), responses);
   const isAnswered = effects.some(
@@ -217,8 +217,8 @@ function answer(world: ReadWorld): boolean {
       effect.outcome.type === 'executed' &&
       effect.outcome.index === leader.member.replica.status.index,
   );
-  if (read.heartbeat !== undefined && isAnswered !== isEnough)
+  if (read.heartbeat !== undefined && isAnswered !== hasQuorum)
     throw new Error('the leader and the client reached different results');
-  if (isEnough) world.read = { call: 'answered', bal: 0, seen: read.ran, responses: new Map() };
-  return isEnough;
+  if (hasQuorum) world.read = { call: 'answered', bal: 0, seen: read.ran, responses: new Map() };
+  return hasQuorum;
 }

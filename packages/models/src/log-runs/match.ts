@@ -1,6 +1,6 @@
 import { type LogConstants, newWindow, type WindowLimits } from '@synod/multipaxos';
 import { InputError, thousands } from '@synod/tla';
-import { type DisabledEvent, type LaneExcerpt, Merge } from './merge.js';
+import { type DisabledEvent, EventMerger, type LaneExcerpt } from './merge.js';
 import type { LogFile, LoggedEvent } from './read.js';
 
 /** The result of matching a run against the specification. */
@@ -8,7 +8,7 @@ export interface MatchResult {
   readonly events: number;
   readonly matched: number;
   /** If the run diverges: the candidates for the next event, and why each is disabled. */
-  readonly refused: readonly DisabledEvent[];
+  readonly disabled: readonly DisabledEvent[];
   readonly lanes: readonly LaneExcerpt[];
   /** The files that were not read completely, because the run diverged long before their end. */
   readonly unread: readonly string[];
@@ -44,34 +44,34 @@ export async function matchLog(
   // The set of processes is unknown until every file has yielded an event.
   const isOpen = (process: string): boolean =>
     open.some(({ weight, processes }) => weight === 0 || processes.has(process));
-  const merge = new Merge((event) => window.take(event), isOpen);
-  const isFull = (): boolean => merge.waiting > maxPending && open.every(({ weight }) => weight > 0);
+  const merger = new EventMerger((event) => window.take(event), isOpen);
+  const isFull = (): boolean => merger.pendingCount > maxPending && open.every(({ weight }) => weight > 0);
   while (open.length > 0 && !isFull()) {
     const source = open.reduce((one, other) => (other.weight < one.weight ? other : one));
     const events = await source.log.next();
     if (events === undefined) open = open.filter((one) => one !== source);
-    else for (const event of events) addTo(merge, source, event);
-    merge.take(open.length === 0 ? Infinity : Math.min(...open.map(({ weight }) => weight)));
-    onProgress?.(merge.taken);
+    else for (const event of events) addTo(merger, source, event);
+    merger.applyEnabled(open.length === 0 ? Infinity : Math.min(...open.map(({ weight }) => weight)));
+    onProgress?.(merger.appliedCount);
   }
-  if (open.length === 0) merge.finish();
-  const [awaited] = merge.awaited();
+  if (open.length === 0) merger.finish();
+  const [awaited] = merger.awaited();
   if (open.length > 0 && awaited !== undefined) {
     const message = `more than ${thousands(maxPending)} events are waiting for the next event of ${awaited}: write each process's trace to a separate file.`;
     throw new InputError('limit', message, { file: logs[0]?.file });
   }
-  const refused = merge.waiting === 0 ? [] : merge.refused();
+  const disabled = merger.pendingCount === 0 ? [] : merger.disabledEvents();
   return {
-    events: merge.taken + merge.waiting,
-    matched: merge.taken,
-    refused,
-    lanes: refused.length === 0 ? [] : merge.lanes(),
+    events: merger.appliedCount + merger.pendingCount,
+    matched: merger.appliedCount,
+    disabled,
+    lanes: disabled.length === 0 ? [] : merger.lanes(),
     unread: open.map(({ log }) => log.file),
   };
 }
 
-function addTo(merge: Merge, source: Source, event: LoggedEvent): void {
-  merge.add(event);
+function addTo(merger: EventMerger, source: Source, event: LoggedEvent): void {
+  merger.add(event);
   source.processes.add(event.process);
   source.weight = Math.max(source.weight, event.weight);
 }

@@ -1,4 +1,4 @@
-import { logPositions, madeOnce } from '@synod/conformance/internal';
+import { getOrCreate, logPositions } from '@synod/conformance/internal';
 import type { LogEvent, Problem } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import type { LoggedEvent } from './read.js';
@@ -6,15 +6,15 @@ import type { LoggedEvent } from './read.js';
 /** The events of one process that have been read so far. */
 interface Lane {
   readonly process: string;
-  /** Events in order. Those from `at` on are pending; some earlier ones are kept for the report. */
+  /** Events in order. Those from `cursor` on are pending; some earlier ones are kept for the report. */
   events: LoggedEvent[];
-  at: number;
+  cursor: number;
   /** Events that were read before their predecessors, by `seq`. */
-  readonly early: Map<number, LoggedEvent>;
+  readonly outOfOrder: Map<number, LoggedEvent>;
   /** The `seq` that follows the last of `events`. */
-  next: number;
-  /** The process's own clock entry in the last event taken. */
-  own: number;
+  nextSeq: number;
+  /** The process's own clock entry in the last applied event. */
+  ownClock: number;
 }
 
 /** A candidate for the next event, and the reason why it is disabled. */
@@ -26,11 +26,11 @@ export interface DisabledEvent {
 /** The events of a process around the point of divergence. */
 export interface LaneExcerpt {
   readonly process: string;
-  /** The number of events taken, and how many of them are omitted from `near`. */
-  readonly taken: number;
+  /** The number of applied events, and how many of them are omitted from `context`. */
+  readonly appliedCount: number;
   readonly earlier: number;
-  readonly near: readonly LoggedEvent[];
-  /** The number of events read after `near`. */
+  readonly context: readonly LoggedEvent[];
+  /** The number of events read after `context`. */
   readonly later: number;
 }
 
@@ -50,16 +50,16 @@ const contextEvents = 20;
  * An enabled event therefore stays enabled, and taking it disables no other. A disabled event waits while others are taken. If
  * events remain at the end, no order can take them all.
  */
-export class Merge {
+export class EventMerger {
   readonly #apply: (event: LogEvent) => Problem | undefined;
   readonly #isOpen: (process: string) => boolean;
   readonly #positions = logPositions('clock');
   readonly #lanes = new Map<string, Lane>();
-  /** For each acceptor, the process that logged its last step, and that process's clock entry at the time. */
-  readonly #loggers = new Map<string, { process: string; own: number }>();
-  /** The numbers of taken and pending events. */
-  taken = 0;
-  waiting = 0;
+  /** For each acceptor, the process that recorded its last step, and that process's clock entry at the time. */
+  readonly #recorders = new Map<string, { process: string; ownClock: number }>();
+  /** The numbers of applied and pending events. */
+  appliedCount = 0;
+  pendingCount = 0;
 
   /**
    * @param apply applies an event, or returns why it is disabled and changes nothing
@@ -78,99 +78,110 @@ export class Merge {
   add(event: LoggedEvent): void {
     const { process, seq, clock } = event;
     this.#positions.add({ process, seq, clock: new Map([[process, clock[process] ?? 0]]), place: event });
-    const fresh = (): Lane => ({ process, events: [], at: 0, early: new Map(), next: 0, own: 0 });
-    const lane = madeOnce(this.#lanes, process, fresh);
-    this.waiting += 1;
-    if (seq > lane.next) {
-      lane.early.set(seq, event);
+    const newLane = (): Lane => ({
+      process,
+      events: [],
+      cursor: 0,
+      outOfOrder: new Map(),
+      nextSeq: 0,
+      ownClock: 0,
+    });
+    const lane = getOrCreate(this.#lanes, process, newLane);
+    this.pendingCount += 1;
+    if (seq > lane.nextSeq) {
+      lane.outOfOrder.set(seq, event);
       return;
     }
-    for (let next: LoggedEvent | undefined = event; next !== undefined; next = lane.early.get(lane.next)) {
-      lane.early.delete(lane.next);
+    for (
+      let next: LoggedEvent | undefined = event;
+      next !== undefined;
+      next = lane.outOfOrder.get(lane.nextSeq)
+    ) {
+      lane.outOfOrder.delete(lane.nextSeq);
       lane.events.push(next);
-      lane.next += 1;
+      lane.nextSeq += 1;
     }
   }
 
   /**
-   * Takes all enabled events in order of weight, which keeps the slot window small.
+   * Applies all enabled events in order of weight, which keeps the slot window small.
    *
    * @param weight heavier events wait, because their predecessors may not have been read yet
-   * @throws InputError if an event's clock refers to events that are in no file
+   * @throws InputError if an event's clock refers to events that are missing from all files
    */
-  take(weight: number): void {
-    while (this.#takeLightest(weight) || this.#takeAny(weight)) this.taken += 1;
+  applyEnabled(weight: number): void {
+    while (this.#applyLightest(weight) || this.#applyAny(weight)) this.appliedCount += 1;
   }
 
   /** Fast path: the lightest event is usually enabled. */
-  #takeLightest(weight: number): boolean {
-    let [lightest, least]: [Lane | undefined, number] = [undefined, weight];
+  #applyLightest(weight: number): boolean {
+    let [lightest, minWeight]: [Lane | undefined, number] = [undefined, weight];
     for (const lane of this.#lanes.values()) {
-      const head = lane.events[lane.at];
-      if (head === undefined || head.weight > least) continue;
+      const head = lane.events[lane.cursor];
+      if (head === undefined || head.weight > minWeight) continue;
       lightest = lane;
-      least = head.weight;
+      minWeight = head.weight;
     }
-    return lightest !== undefined && this.#takeFrom(lightest);
+    return lightest !== undefined && this.#applyHead(lightest);
   }
 
-  #takeAny(weight: number): boolean {
+  #applyAny(weight: number): boolean {
     const lanes = [...this.#lanes.values()].flatMap((lane) => {
-      const head = lane.events[lane.at];
+      const head = lane.events[lane.cursor];
       return head === undefined || head.weight > weight ? [] : [{ lane, head }];
     });
     return lanes
       .toSorted((one, other) => one.head.weight - other.head.weight)
-      .some(({ lane }) => this.#takeFrom(lane));
+      .some(({ lane }) => this.#applyHead(lane));
   }
 
-  #takeFrom(lane: Lane): boolean {
-    const event = lane.events[lane.at] as LoggedEvent;
+  #applyHead(lane: Lane): boolean {
+    const event = lane.events[lane.cursor] as LoggedEvent;
     if (this.#awaited(event) !== undefined) return false;
-    const logger = this.#loggerOf(event);
+    const recorder = this.#recorderOf(event);
     if (this.#apply(event.event) !== undefined) return false;
-    lane.at += 1;
-    lane.own = event.clock[lane.process] ?? 0;
-    if (logger !== undefined) {
-      logger.process = lane.process;
-      logger.own = lane.own;
+    lane.cursor += 1;
+    lane.ownClock = event.clock[lane.process] ?? 0;
+    if (recorder !== undefined) {
+      recorder.process = lane.process;
+      recorder.ownClock = lane.ownClock;
     }
-    this.waiting -= 1;
-    if (lane.at > 4096) {
-      lane.events = lane.events.slice(lane.at - contextEvents);
-      lane.at = contextEvents;
+    this.pendingCount -= 1;
+    if (lane.cursor > 4096) {
+      lane.events = lane.events.slice(lane.cursor - contextEvents);
+      lane.cursor = contextEvents;
     }
     return true;
   }
 
   /** Rejects concurrent steps of the same acceptor. */
-  #loggerOf({
+  #recorderOf({
     event: { params },
     process,
     clock,
     file,
     line,
-  }: LoggedEvent): { process: string; own: number } | undefined {
+  }: LoggedEvent): { process: string; ownClock: number } | undefined {
     if (!('a' in params)) return undefined;
-    const logger = madeOnce(this.#loggers, params.a, () => ({ process, own: 0 }));
-    if (logger.process === process || (clock[logger.process] ?? 0) >= logger.own) return logger;
-    const message = `params.a: ${logger.process} also records steps of ${params.a}, and the clocks do not order them: each member's steps must be recorded by its own process.`;
+    const recorder = getOrCreate(this.#recorders, params.a, () => ({ process, ownClock: 0 }));
+    if (recorder.process === process || (clock[recorder.process] ?? 0) >= recorder.ownClock) return recorder;
+    const message = `params.a: ${recorder.process} also records steps of ${params.a}, and the clocks do not order them: each member's steps must be recorded by its own process.`;
     throw new InputError('window', message, { file, line });
   }
 
   /** The process that an event waits for, because its clock covers a pending event of that process. */
   #awaited({ process, clock, file, line }: LoggedEvent): string | undefined {
     for (const other in clock) {
-      const known = clock[other] as number;
+      const required = clock[other] as number;
       const lane = this.#lanes.get(other);
-      if (other === process || known <= (lane?.own ?? 0)) continue;
-      const head = lane?.events[lane.at];
-      if (head !== undefined && (head.clock[other] ?? 0) > known) continue;
+      if (other === process || required <= (lane?.ownClock ?? 0)) continue;
+      const head = lane?.events[lane.cursor];
+      if (head !== undefined && (head.clock[other] ?? 0) > required) continue;
       if (head !== undefined || this.#isOpen(other)) return other;
-      if ((lane?.early.size ?? 0) > 0) this.finish();
+      if ((lane?.outOfOrder.size ?? 0) > 0) this.finish();
       const detail =
-        lane === undefined ? 'that process has no events' : `its last recorded event is ${lane.own}`;
-      const message = `clock: this event depends on event ${known} of ${other}, but ${detail}: a file is truncated or missing (pass all files of the run to --together).`;
+        lane === undefined ? 'that process has no events' : `its last recorded event is ${lane.ownClock}`;
+      const message = `clock: this event depends on event ${required} of ${other}, but ${detail}: a file is truncated or missing (pass all files of the run to --together).`;
       throw new InputError('missing-events', message, { file, line });
     }
     return undefined;
@@ -181,8 +192,8 @@ export class Merge {
    *
    * @throws InputError if a `seq` is missing or events depend on each other
    */
-  refused(): readonly DisabledEvent[] {
-    const heads = this.#sorted().flatMap((lane) => lane.events[lane.at] ?? []);
+  disabledEvents(): readonly DisabledEvent[] {
+    const heads = this.#sorted().flatMap((lane) => lane.events[lane.cursor] ?? []);
     const next = heads.flatMap((event): readonly DisabledEvent[] => {
       const problem = this.#awaited(event) === undefined ? this.#apply(event.event) : undefined;
       return problem === undefined ? [] : [{ event, problem }];
@@ -204,22 +215,25 @@ export class Merge {
 
   /** The processes whose unread events could still change the result. */
   awaited(): readonly string[] {
-    return this.#sorted().flatMap(({ process, events, at }) =>
-      events[at] === undefined && this.#isOpen(process) ? [process] : [],
+    return this.#sorted().flatMap(({ process, events, cursor }) =>
+      events[cursor] === undefined && this.#isOpen(process) ? [process] : [],
     );
   }
 
   /** The events of each process around the current position, sorted by process name. */
   lanes(): readonly LaneExcerpt[] {
-    return this.#sorted().map(({ process, events, at, next, early }) => {
-      const [from, to] = [Math.max(0, at - contextEvents), Math.min(events.length, at + contextEvents)];
-      const taken = next - (events.length - at);
+    return this.#sorted().map(({ process, events, cursor, nextSeq, outOfOrder }) => {
+      const [from, to] = [
+        Math.max(0, cursor - contextEvents),
+        Math.min(events.length, cursor + contextEvents),
+      ];
+      const appliedCount = nextSeq - (events.length - cursor);
       return {
         process,
-        taken,
-        earlier: taken - (at - from),
-        near: events.slice(from, to),
-        later: events.length - to + early.size,
+        appliedCount,
+        earlier: appliedCount - (cursor - from),
+        context: events.slice(from, to),
+        later: events.length - to + outOfOrder.size,
       };
     });
   }

@@ -74,15 +74,15 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
     gap ??= events.find(({ midRun }) => midRun)?.place;
     return events.map((event) => convertEvent(event, count++, reader.header?.order === 'total'));
   };
-  const read = function* (found: Iterable<Line>): Generator<LoggedEvent> {
-    for (const line of found) {
+  const read = function* (input: Iterable<Line>): Generator<LoggedEvent> {
+    for (const line of input) {
       const { header: before } = reader;
       const isPlain = reader.header?.order === 'clock' && !reader.inside;
       const plain = isPlain ? parsePlainEvent(line, count, onMeta) : undefined;
       if (plain === undefined) {
         const events = reader.line(line);
-        const { header: now } = reader;
-        if (before === undefined && now !== undefined) assertSupported(now);
+        const { header: after } = reader;
+        if (before === undefined && after !== undefined) assertSupported(after);
         yield* convertAll(events);
       } else {
         count += 1;
@@ -209,11 +209,11 @@ function isCount(value: unknown): value is number {
 function convertEvent(event: TraceEvent, index: number, isTotal: boolean): LoggedEvent {
   const { action, parameters, state, derived, place } = event;
   if (action === undefined || state.size > 0 || derived.size > 0) {
-    const what =
+    const problem =
       action === undefined
         ? '--engine window does not support events without an action'
         : '--engine window does not support events that record state';
-    throw new InputError('window', `${what}: ${otherEngineHint}.`, place);
+    throw new InputError('window', `${problem}: ${otherEngineHint}.`, place);
   }
   const names = Object.hasOwn(formals, action) ? formals[action as LogEvent['action']] : undefined;
   if (names === undefined) {
@@ -221,11 +221,11 @@ function convertEvent(event: TraceEvent, index: number, isTotal: boolean): Logge
     const message = `action: ReplicatedLog has no action ${action}${didYouMean(action, known)}; expected one of ${known.join(', ')}.`;
     throw new InputError('unknown-action', message, place);
   }
-  const given: [string, Json][] =
+  const entries: [string, Json][] =
     parameters?.by === 'position'
       ? parameters.values.map(({ json }, at) => [names[at] ?? String(at), json])
       : Array.from(parameters?.values ?? [], ([name, { json }]) => [name, json]);
-  const params = Object.fromEntries(given);
+  const params = Object.fromEntries(entries);
   if (!hasValidParams(action, params)) {
     const message = `params: ${action} requires the parameters ${names.join(', ')} (a and v are strings, b and s are non-negative integers). If some were not recorded, ${otherEngineHint}.`;
     throw new InputError('parameters', message, place);

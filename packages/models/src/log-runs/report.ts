@@ -12,15 +12,15 @@ export interface ModuleText {
 /**
  * Reports a divergence in the format of the other engines, but without states, because the window never holds a complete one.
  *
- * @param before the number of events in the files that precede the given file
+ * @param eventOffset the number of events in the files that precede the given file
  */
 export function divergenceReport(
-  { matched, refused, lanes }: MatchResult,
+  { matched, disabled, lanes }: MatchResult,
   module: ModuleText,
-  before: (file: string) => number,
+  eventOffset: (file: string) => number,
 ): DivergenceReport {
-  const report = (event: LoggedEvent): EventReport => eventReport(event, before(event.file));
-  const next = refused.map(({ event, problem }): MismatchReport => {
+  const report = (event: LoggedEvent): EventReport => eventReport(event, eventOffset(event.file));
+  const next = disabled.map(({ event, problem }): MismatchReport => {
     const guards = guardsOf(problem);
     return {
       event: report(event),
@@ -39,11 +39,13 @@ export function divergenceReport(
   if (first === undefined) throw new Error('expected a diverging run to have a rejected event');
   return {
     first: first.event,
-    prefixes: [{ matched, cut: lanes.map(({ taken }) => taken), states: [], stateCount: 1, next }],
+    prefixes: [
+      { matched, cut: lanes.map(({ appliedCount }) => appliedCount), states: [], stateCount: 1, next },
+    ],
     prefixCount: 1,
-    lanes: lanes.map(({ process, earlier, near, later }) => ({
+    lanes: lanes.map(({ process, earlier, context, later }) => ({
       ...(process === '' ? {} : { process }),
-      events: near.map(report),
+      events: context.map(report),
       ...(earlier === 0 ? {} : { earlier }),
       ...(later === 0 ? {} : { later }),
     })),
@@ -62,20 +64,23 @@ export function guardsOf(problem: Problem): readonly { readonly guard: string; r
  */
 export function lineOf(text: string, action: string, guard: string): number {
   const lines = text.split('\n');
-  const from = (start: string, part: string): number => {
+  const findLine = (start: string, part: string): number => {
     const first = lines.findIndex((line) => line.startsWith(start));
-    const found = first < 0 ? -1 : lines.slice(first).findIndex((line) => line.includes(part));
+    const offset = first < 0 ? -1 : lines.slice(first).findIndex((line) => line.includes(part));
     const end = first < 0 ? -1 : lines.slice(first).indexOf('');
-    return found < 0 || (end >= 0 && found > end) ? 0 : first + found + 1;
+    return offset < 0 || (end >= 0 && offset > end) ? 0 : first + offset + 1;
   };
-  return from(`${action}(`, guard) || from(`${guard} ==`, guard) || from('Next ==', guard) || 1;
+  return findLine(`${action}(`, guard) || findLine(`${guard} ==`, guard) || findLine('Next ==', guard) || 1;
 }
 
-function eventReport({ event, process, seq, file, line, index }: LoggedEvent, before: number): EventReport {
+function eventReport(
+  { event, process, seq, file, line, index }: LoggedEvent,
+  eventOffset: number,
+): EventReport {
   const { action, params } = event;
   const values: Readonly<Record<string, string | number>> = params;
   return {
-    index: before + index,
+    index: eventOffset + index,
     text: `${action}(${formals[action].map((name) => values[name]).join(', ')})`,
     ...(process === '' ? {} : { process, seq }),
     file,

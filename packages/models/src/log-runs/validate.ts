@@ -87,9 +87,9 @@ export async function validateLog(
     const reason = strictReason({ leftOut }, { warnings, conforms: report.verdict === 'conforms' }, options);
     if (reason !== undefined) report = { ...report, verdict: 'could not tell', reason };
     if (options.invariants === true) {
-      const why =
+      const skipReason =
         'the window engine does not use a cfg file. Omit --invariants, or pass the module with --spec';
-      report = withInvariants(report, [uncheckedInvariants([], why, { file: files[0] })], true);
+      report = withInvariants(report, [uncheckedInvariants([], skipReason, { file: files[0] })], true);
     }
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -119,26 +119,30 @@ export async function validateLogs(
 
 /** The common header of the files, which must also agree on the configuration number. */
 function commonHeader(logs: readonly LogFile[]): { readonly header: TraceHeader } {
-  const [first, ...others] = logs as readonly [LogFile, ...LogFile[]];
-  const { header } = others.length === 0 ? first : joinTraces(logs.map((log) => ({ ...log, events: [] })));
-  for (const other of others) {
-    const [here, there] = [configurationText(other.header), configurationText(first.header)];
-    if (here === there) continue;
-    const message = `meta.configuration: ${here} here, but ${there} in ${first.file}: each cluster configuration is a separate run.`;
+  const [first, ...otherLogs] = logs as readonly [LogFile, ...LogFile[]];
+  const { header } = otherLogs.length === 0 ? first : joinTraces(logs.map((log) => ({ ...log, events: [] })));
+  for (const other of otherLogs) {
+    const [actual, expected] = [configurationText(other.header), configurationText(first.header)];
+    if (actual === expected) continue;
+    const message = `meta.configuration: ${actual} here, but ${expected} in ${first.file}: each cluster configuration is a separate run.`;
     throw new InputError('together', message, other.header.place);
   }
   return { header };
 }
 
 function configurationText({ meta }: TraceHeader): string {
-  const given = typeof meta === 'object' && meta !== null && 'configuration' in meta;
-  return given ? JSON.stringify(meta['configuration']) : 'not set';
+  const hasConfiguration = typeof meta === 'object' && meta !== null && 'configuration' in meta;
+  return hasConfiguration ? JSON.stringify(meta['configuration']) : 'not set';
 }
 
 function constantsOf(header: TraceHeader): LogConstants {
   const { Acceptor, Quorum, Noop } = headerConstants({ header }, constantNames);
-  const fail = (name: string, what: string): never => {
-    throw new InputError('no-constants', `constants.${name}: the header must list ${what}.`, header.place);
+  const fail = (name: string, expected: string): never => {
+    throw new InputError(
+      'no-constants',
+      `constants.${name}: the header must list ${expected}.`,
+      header.place,
+    );
   };
   const namesIn = (value: TlaValue | undefined): readonly string[] | undefined => {
     const names = value instanceof TlaSet ? value.elements.map(nameOf) : [undefined];
@@ -161,8 +165,8 @@ async function verdictOf(
   logs: readonly LogFile[],
   openProject: () => Promise<Project>,
 ): Promise<Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>> {
-  if (result.refused.length === 0) return { verdict: 'conforms' };
-  for (const { event, problem } of result.refused) {
+  if (result.disabled.length === 0) return { verdict: 'conforms' };
+  for (const { event, problem } of result.disabled) {
     const { file, line } = event;
     const isUnknownMember =
       problem.type === 'refused' && problem.guards.some(({ guard }) => guard === 'a \\in Acceptor');
@@ -181,29 +185,29 @@ async function verdictOf(
   const { specs } = await openProject();
   const path = join(specs, 'ReplicatedLog.tla');
   const module = { file: relative(process.cwd(), path), text: (await readModuleText(path)) ?? '' };
-  const before = new Map<string, number>();
+  const eventOffsets = new Map<string, number>();
   let count = 0;
   for (const { file, count: events } of logs) {
-    before.set(file, count);
+    eventOffsets.set(file, count);
     count += events;
   }
   return {
     verdict: 'diverges',
-    divergence: divergenceReport(result, module, (file) => before.get(file) ?? 0),
+    divergence: divergenceReport(result, module, (file) => eventOffsets.get(file) ?? 0),
   };
 }
 
 /** Warnings about work that was skipped. */
 function skippedWork(
-  { unread, refused }: MatchResult,
+  { unread, disabled }: MatchResult,
   { shrink, suggestHidden }: LogOptions,
 ): readonly string[] {
-  const asked = shrink === true || suggestHidden === true;
+  const isRequested = shrink === true || suggestHidden === true;
   return [
     ...unread.map(
       (file) => `${file}: the rest of the file was not read, because the trace diverges much earlier.`,
     ),
-    ...(asked && refused.length > 0
+    ...(isRequested && disabled.length > 0
       ? ['--shrink and --suggest-hidden were ignored: the window engine does not support them.']
       : []),
   ];

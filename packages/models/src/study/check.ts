@@ -61,14 +61,14 @@ export async function checkAlgorithm(algorithm: Algorithm): Promise<CheckedAlgor
     return { type: 'false', start: paths.start(first), steps: paths.to(first), cycle: [] };
   };
   const stuck = findStuckRun(graph, isAnswered, crashFilters(opened, graph));
-  const found: { readonly [property in AlgorithmProperty]: AlgorithmFailure | undefined } = {
+  const results: { readonly [property in AlgorithmProperty]: AlgorithmFailure | undefined } = {
     Agreement: findViolation('Agreement'),
     Validity: findViolation('Validity'),
     DecidesWhenNobodyFails: findUndecidedRun(algorithm, graph, isAnswered, withoutCrashes(graph)),
     DecidesAlthoughOneFails: stuck ?? findUndecidedRun(algorithm, graph, isAnswered, () => true),
     AlwaysPossible: stuck,
   };
-  const failures = Object.fromEntries(Object.entries(found).filter(([, failure]) => failure !== undefined));
+  const failures = Object.fromEntries(Object.entries(results).filter(([, failure]) => failure !== undefined));
   const checked = { algorithm, opened, graph, depth: depth(paths), failures };
   return {
     ...checked,
@@ -158,11 +158,11 @@ function checkWithStableLeader(
   };
   const nodes = spec.constants?.['Node'];
   const nodeNames = nodes instanceof TlaSet ? [...nodes].map(key) : [];
-  const found = {
+  const results = {
     DecidesWhenNobodyFails: checkWithCrashed(undefined),
     DecidesAlthoughOneFails: nodeNames.map(checkWithCrashed).find((failure) => failure !== undefined),
   };
   const { DecidesWhenNobodyFails: _, DecidesAlthoughOneFails: __, ...safetyFailures } = failures;
-  const livenessFailures = Object.entries(found).filter(([, failure]) => failure !== undefined);
+  const livenessFailures = Object.entries(results).filter(([, failure]) => failure !== undefined);
   return { ...safetyFailures, ...Object.fromEntries(livenessFailures) };
 }

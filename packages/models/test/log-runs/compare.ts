@@ -11,16 +11,16 @@ import { allEvents, eventOf, type Sets, textOf } from './events.js';
 export interface Comparison {
   readonly states: number;
   /** Events that only one of them allows. */
-  readonly wrong: readonly string[];
+  readonly mismatches: readonly string[];
   /** The number of events that the window could not decide. */
-  readonly unjudged: number;
+  readonly inconclusive: number;
   /** Guards that were the only reason for disabling some event: `Phase1b: b > maxBal[a]`. */
-  readonly alone: ReadonlySet<string>;
+  readonly soleGuards: ReadonlySet<string>;
 }
 
 /** The state graph of the transcription, which `synod check` compares with TLC's. */
 export function graphOf({ constants, ballots, slots, commands }: Sets): StateGraph {
-  const names = (of: readonly string[]) => set(of.map((name) => modelValue(name)));
+  const names = (items: readonly string[]) => set(items.map((name) => modelValue(name)));
   const system = instantiate(ReplicatedLog, {
     Command: names(commands),
     Noop: modelValue('noop'),
@@ -42,8 +42,8 @@ export function compareWithGraph(sets: Sets, graph: StateGraph, spare: number): 
   const events = allEvents(sets);
   const numbers = new Map(events.map((event, at) => [textOf(event), at]));
   const labels = graph.labels.map((label) => numbers.get(textOf(eventOf(label))) ?? -1);
-  const [wrong, alone]: [string[], Set<string>] = [[], new Set()];
-  let unjudged = 0;
+  const [mismatches, soleGuards]: [string[], Set<string>] = [[], new Set()];
+  let inconclusive = 0;
   /** A shortest path to each visited state. */
   const paths = new Map<number, readonly LogEvent[]>(graph.initial.map((state) => [state, []]));
   for (const [number, path] of paths) {
@@ -58,12 +58,12 @@ export function compareWithGraph(sets: Sets, graph: StateGraph, spare: number): 
     }
     for (const [at, event] of events.entries()) {
       const problem = checkGuards(state, event) ?? checkInvariants(state, event);
-      if (problem?.type === 'unjudged') unjudged += 1;
+      if (problem?.type === 'unjudged') inconclusive += 1;
       else if ((problem === undefined) !== allowed.has(at))
-        wrong.push(`${path.map(textOf).join(' ')} | ${textOf(event)}: ${JSON.stringify(problem)}`);
+        mismatches.push(`${path.map(textOf).join(' ')} | ${textOf(event)}: ${JSON.stringify(problem)}`);
       if (problem?.type === 'refused' && problem.guards.length === 1)
-        alone.add(`${event.action}: ${problem.guards[0]?.guard}`);
+        soleGuards.add(`${event.action}: ${problem.guards[0]?.guard}`);
     }
   }
-  return { states: paths.size, wrong, unjudged, alone };
+  return { states: paths.size, mismatches, inconclusive, soleGuards };
 }

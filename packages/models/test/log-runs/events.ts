@@ -12,16 +12,18 @@ export interface Sets {
 
 /** Every event that could be logged, enabled or not. */
 export function allEvents({ constants: { acceptors }, ballots, slots, commands }: Sets): readonly LogEvent[] {
-  const named = slots.flatMap((s) => commands.map((v) => ({ s, v })));
+  const proposals = slots.flatMap((s) => commands.map((v) => ({ s, v })));
   return [
     ...ballots.map((b): LogEvent => ({ action: 'Phase1a', params: { b } })),
-    ...ballots.flatMap((b) => named.map((of): LogEvent => ({ action: 'Phase2a', params: { b, ...of } }))),
+    ...ballots.flatMap((b) =>
+      proposals.map((proposal): LogEvent => ({ action: 'Phase2a', params: { b, ...proposal } })),
+    ),
     ...acceptors.flatMap((a): readonly LogEvent[] => [
       ...ballots.map((b): LogEvent => ({ action: 'Phase1b', params: { a, b } })),
       ...ballots.flatMap((b) =>
-        named.map((of): LogEvent => ({ action: 'Phase2b', params: { a, b, ...of } })),
+        proposals.map((proposal): LogEvent => ({ action: 'Phase2b', params: { a, b, ...proposal } })),
       ),
-      ...named.map((of): LogEvent => ({ action: 'Execute', params: { a, ...of } })),
+      ...proposals.map((proposal): LogEvent => ({ action: 'Execute', params: { a, ...proposal } })),
       ...slots.map((s): LogEvent => ({ action: 'Snapshot', params: { a, s } })),
       ...slots.map((s): LogEvent => ({ action: 'Install', params: { a, s } })),
     ]),

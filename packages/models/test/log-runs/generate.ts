@@ -42,7 +42,7 @@ interface Node {
   readonly name: string;
   readonly clock: Record<string, number>;
   /** Messages in flight: the sender's clock and the handler to run on delivery. */
-  readonly inbox: { readonly clock: Record<string, number>; readonly act: () => void }[];
+  readonly inbox: { readonly clock: Record<string, number>; readonly onDelivery: () => void }[];
   seq: number;
   done: number;
   base: number;
@@ -72,16 +72,16 @@ export function* generatedRun({
     written.push({ process: name, seq, clock: { ...clock }, event });
     node.seq += 1;
   };
-  const send = (from: Node, to: Node, act: () => void): void => {
-    to.inbox.push({ clock: { ...from.clock }, act });
+  const send = (from: Node, to: Node, onDelivery: () => void): void => {
+    to.inbox.push({ clock: { ...from.clock }, onDelivery });
   };
-  const names: string[] = [];
+  const commands: string[] = [];
   let chosen = 0;
   const execute = (node: Node, upTo: number): void => {
     const { name: a } = node;
     while (node.done < upTo) {
       node.done += 1;
-      log(node, { action: 'Execute', params: { a, s: node.done, v: names[node.done] as string } });
+      log(node, { action: 'Execute', params: { a, s: node.done, v: commands[node.done] as string } });
       if (node.done % snapshots !== 0) continue;
       log(node, { action: 'Snapshot', params: { a, s: node.done } });
       node.base = node.done;
@@ -97,13 +97,13 @@ export function* generatedRun({
     const lead = (): void => {
       for (; next <= last && next <= chosen + 4; next += 1) {
         const [s, v] = [next, `${b}.${next}`];
-        names[s] = v;
+        commands[s] = v;
         log(leader, { action: 'Phase2a', params: { b, s, v } });
-        const known = chosen;
+        const chosenAtSend = chosen;
         for (const node of nodes) {
           send(leader, node, () => {
             log(node, { action: 'Phase2b', params: { a: node.name, b, s, v } });
-            execute(node, known);
+            execute(node, chosenAtSend);
             send(node, leader, () => {
               votes.set(s, (votes.get(s) ?? 0) + 1);
               while ((votes.get(chosen + 1) ?? 0) > 1) chosen += 1;
@@ -129,7 +129,7 @@ export function* generatedRun({
       const message = node.inbox.shift();
       for (const [process, count] of Object.entries(message?.clock ?? {}))
         node.clock[process] = Math.max(count, node.clock[process] ?? 0);
-      message?.act();
+      message?.onDelivery();
       yield* written.splice(0);
       busy = nodes.filter(({ inbox }) => inbox.length > 0);
     }

@@ -23,17 +23,17 @@ const models: readonly Sets[] = [
 ];
 
 it('the slot window allows the same events as ReplicatedLog and reports its guards', () => {
-  const found = models.flatMap((sets) => {
+  const soleGuardNames = models.flatMap((sets) => {
     const graph = graphOf(sets);
     return [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
   });
-  expect(found.map(({ states }) => states)).toEqual([325, 325, 532, 532]);
-  expect(found.flatMap(({ wrong }) => wrong).slice(0, 3)).toEqual([]);
+  expect(soleGuardNames.map(({ states }) => states)).toEqual([325, 325, 532, 532]);
+  expect(soleGuardNames.flatMap(({ mismatches }) => mismatches).slice(0, 3)).toEqual([]);
   // Without spare slots, the window cannot check a new proposal for a slot that all members have compacted.
-  expect(found.map(({ unjudged }) => unjudged)).toEqual([0, 66, 0, 0]);
+  expect(soleGuardNames.map(({ inconclusive }) => inconclusive)).toEqual([0, 66, 0, 0]);
   const text = readFileSync(join(root, 'specs/ReplicatedLog.tla'), 'utf8');
-  const alone = [...new Set(found.flatMap((one) => [...one.alone]))].toSorted();
-  const places = alone.map((guard) => {
+  const soleGuards = [...new Set(soleGuardNames.flatMap((one) => [...one.soleGuards]))].toSorted();
+  const places = soleGuards.map((guard) => {
     const [action = '', words = ''] = guard.split(': ');
     const line = lineOf(text, action, words);
     return text.split('\n')[line - 1]?.includes(words) ? guard : `${guard} is not in line ${line}`;

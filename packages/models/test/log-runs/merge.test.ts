@@ -1,7 +1,7 @@
 import { newWindow } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { Merge } from '../../src/log-runs/merge.js';
+import { EventMerger } from '../../src/log-runs/merge.js';
 import type { LoggedEvent } from '../../src/log-runs/read.js';
 import { corrupted, runOf, seededRandom } from './corrupt.js';
 import { textOf } from './events.js';
@@ -12,40 +12,41 @@ const { Acceptor: acceptors, Quorum: quorums } = header.constants;
 /** Summarizes the events taken and the disabled candidates for the next event. */
 function verdict(run: readonly LoggedEvent[]): string {
   const window = newWindow({ acceptors, quorums }, { spare: 2 });
-  const merge = new Merge(
+  const merger = new EventMerger(
     (event) => window.take(event),
     () => false,
   );
-  for (const event of run) merge.add(event);
+  for (const event of run) merger.add(event);
   try {
-    merge.take(Infinity);
+    merger.applyEnabled(Infinity);
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'window') throw error;
     return 'steps of an acceptor without an order';
   }
-  const stops = merge.lanes().map(({ process, taken }) => `${process} ${taken}`);
-  const next = merge.waiting === 0 ? [] : merge.refused().map(({ event }) => textOf(event.event));
-  return `${stops.join(', ')}: ${next.join(' ')}`;
+  const positions = merger.lanes().map(({ process, appliedCount }) => `${process} ${appliedCount}`);
+  const next =
+    merger.pendingCount === 0 ? [] : merger.disabledEvents().map(({ event }) => textOf(event.event));
+  return `${positions.join(', ')}: ${next.join(' ')}`;
 }
 
 describe('a run of several processes', () => {
   it('has the same verdict in every order that its clocks allow', () => {
     const differ: string[] = [];
-    let refused = 0;
+    let disabled = 0;
     for (let seed = 0; seed < 80; seed += 1) {
       const pick = seededRandom(seed);
-      const right = runOf({ slots: 8, seed: seed + 1, leadership: 5, snapshots: 3 });
-      const run = seed % 5 === 0 ? right : corrupted(right, pick);
+      const validRun = runOf({ slots: 8, seed: seed + 1, leadership: 5, snapshots: 3 });
+      const run = seed % 5 === 0 ? validRun : corrupted(validRun, pick);
       const expected = verdict(run);
-      if (!expected.endsWith(': ')) refused += 1;
+      if (!expected.endsWith(': ')) disabled += 1;
       for (let order = 0; order < 2; order += 1) {
         // The lightest enabled event is taken first, so random weights give a random order.
-        const found = verdict(run.map((event) => ({ ...event, weight: pick(1000) })));
-        if (found !== expected) differ.push(`seed ${seed}: expected ${expected}, got ${found}`);
+        const actual = verdict(run.map((event) => ({ ...event, weight: pick(1000) })));
+        if (actual !== expected) differ.push(`seed ${seed}: expected ${expected}, got ${actual}`);
       }
     }
     expect(differ.slice(0, 3)).toEqual([]);
-    expect(refused).toBeGreaterThan(35);
-    expect(refused).toBeLessThan(70);
+    expect(disabled).toBeGreaterThan(35);
+    expect(disabled).toBeLessThan(70);
   });
 });

@@ -8,7 +8,7 @@ import { openProject } from '../../src/project.js';
 
 const members = ['a1', 'a2', 'a3'];
 
-/** Writes the segments of three members by hand. `a1` leads ballots 0, 3, …, and `a2` leads 1, 4, …. */
+/** Writes scripted segments for three members. `a1` leads ballots 0, 3, …, and `a2` leads 1, 4, …. */
 export class Script {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'synod-segments-'));
   readonly #clocks = new Map<string, number[]>(

@@ -119,9 +119,9 @@ test.each<[string, (script: Script) => Script, string]>([
   [
     'a truncated trace',
     (s) => s.skip('a2', 1).send('a2', 'a1').commit('a1', 'a3', 0, 2),
-    'events of a2 that are in no file',
+    'events of a2 that are missing from the trace files',
   ],
-  ['a damaged line', (s) => s.line('a2', '{"clock":[1,2'), 'a2.c1.000001.ndjson:4: this line is damaged'],
+  ['a corrupt line', (s) => s.line('a2', '{"clock":[1,2'), 'a2.c1.000001.ndjson:4: this line is corrupt'],
   [
     'a deleted line',
     (s) => s.skip('a1', 1).commit('a1', 'a3', 0, 2),

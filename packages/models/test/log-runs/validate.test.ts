@@ -48,7 +48,7 @@ describe('a run of the replicated log', () => {
   it('conforms in every encoding and layout', async () => {
     const clean = await validateChanged((lines) => lines);
     expect([clean.verdict, clean.events, clean.matched]).toEqual(['conforms', 98, 98]);
-    const odd = await validateChanged((lines, process) => {
+    const irregular = await validateChanged((lines, process) => {
       if (process === 'a1') return `\ufeff${lines.join('\r\n\r\n')}\r\n`;
       if (process === 'a2') return Buffer.from(`\ufeff${lines.join('\n')}\n`, 'utf16le');
       return JSON.stringify(
@@ -57,7 +57,7 @@ describe('a run of the replicated log', () => {
         '\t',
       );
     });
-    expect({ ...odd, seconds: 0 }).toEqual({ ...clean, seconds: 0 });
+    expect({ ...irregular, seconds: 0 }).toEqual({ ...clean, seconds: 0 });
   });
 
   it.each<[string, Change, string]>([

@@ -12,7 +12,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { checkGuards } from '../../../multipaxos/src/window/guards.js';
 import { initialState } from '../../../multipaxos/src/window/state.js';
 import { apply } from '../../../multipaxos/src/window/validator.js';
-import { Merge } from '../../src/log-runs/merge.js';
+import { EventMerger } from '../../src/log-runs/merge.js';
 import type { LoggedEvent } from '../../src/log-runs/read.js';
 import { compareWithGraph, graphOf } from './compare.js';
 import { corrupted, runOf, seededRandom } from './corrupt.js';
@@ -27,14 +27,14 @@ const anyStep = { action: undefined, parameters: [] };
 /** The number of matching events; undefined if an acceptor has concurrent steps. */
 function matchedIn(run: readonly LoggedEvent[]): number | undefined {
   const window = newWindow(constants);
-  const merge = new Merge(
+  const merger = new EventMerger(
     (event) => window.take(event),
     () => false,
   );
-  for (const event of run) merge.add(event);
+  for (const event of run) merger.add(event);
   try {
-    merge.take(Infinity);
-    return merge.taken;
+    merger.applyEnabled(Infinity);
+    return merger.appliedCount;
   } catch (error) {
     if (error instanceof InputError && error.code === 'window') return undefined;
     throw error;
@@ -60,7 +60,7 @@ describe('the slot window, compared with the compiled module with three acceptor
       commands: ['0.1', '0.2', '1.3', 'noop'],
     });
     const pick = seededRandom(7);
-    const wrong: string[] = [];
+    const mismatches: string[] = [];
     for (let run = 0; run < 40; run += 1) {
       const state = initialState(constants, { spare: run % 2 === 0 ? 0 : 3, most: 100 });
       let at = space.initial[0] as number;
@@ -71,35 +71,35 @@ describe('the slot window, compared with the compiled module with three acceptor
         for (const event of events) {
           const problem = checkGuards(state, event);
           if (problem?.type !== 'unjudged' && (problem === undefined) !== steps.has(textOf(event)))
-            wrong.push(`run ${run}, step ${length}: ${textOf(event)}: ${JSON.stringify(problem)}`);
+            mismatches.push(`run ${run}, step ${length}: ${textOf(event)}: ${JSON.stringify(problem)}`);
         }
         const moves = [...steps.values()].filter(({ to }) => to !== at);
         const actions = [...new Set(moves.map(({ label }) => label.action))];
         const action = actions[pick(actions.length)];
-        const fitting = moves.filter(({ label }) => label.action === action);
-        const next = fitting[pick(fitting.length)];
+        const matching = moves.filter(({ label }) => label.action === action);
+        const next = matching[pick(matching.length)];
         if (next === undefined) break;
         apply(state, eventOf(next.label));
         at = next.to;
       }
     }
-    expect(wrong.slice(0, 3)).toEqual([]);
+    expect(mismatches.slice(0, 3)).toEqual([]);
   });
 
   it('agrees with the search over all orders on corrupted runs', async () => {
-    const wrong: string[] = [];
+    const mismatches: string[] = [];
     let diverging = 0;
     for (let seed = 0; seed < 60; seed += 1) {
-      const right = runOf({ slots: 3, seed: seed + 1, leadership: 2, snapshots: 2 });
-      const run = seed % 4 === 0 ? right : corrupted(right, seededRandom(seed));
+      const validRun = runOf({ slots: 3, seed: seed + 1, leadership: 2, snapshots: 2 });
+      const run = seed % 4 === 0 ? validRun : corrupted(validRun, seededRandom(seed));
       const text = [JSON.stringify({ ...header, constants: undefined }), ...run.map(lineOf), ''].join('\n');
       const { outcome } = validateTrace(await readTrace({ chunks: [text], file: 'run' }), space);
-      const found = matchedIn(run);
+      const actual = matchedIn(run);
       if (!outcome.conforms) diverging += 1;
-      if (found !== undefined && found !== outcome.matched)
-        wrong.push(`seed ${seed}: expected ${outcome.matched} matching events, got ${found}`);
+      if (actual !== undefined && actual !== outcome.matched)
+        mismatches.push(`seed ${seed}: expected ${outcome.matched} matching events, got ${actual}`);
     }
-    expect(wrong).toEqual([]);
+    expect(mismatches).toEqual([]);
     expect(diverging).toBeGreaterThan(20);
   });
 });
@@ -109,9 +109,9 @@ it('allows the same events in all states of MCReplicatedLog', () => {
   const sets = { constants: two, ballots: [0, 1], slots: [1, 2], commands: ['v1', 'noop'] };
   const graph = graphOf(sets);
   const [whole, least] = [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
-  expect([whole.states, whole.wrong.slice(0, 3), whole.unjudged]).toEqual([6099, [], 0]);
+  expect([whole.states, whole.mismatches.slice(0, 3), whole.inconclusive]).toEqual([6099, [], 0]);
   // The leader of an old ballot proposes again for a slot that all members have compacted.
-  expect([least.states, least.wrong.slice(0, 3), least.unjudged]).toEqual([6099, [], 250]);
+  expect([least.states, least.mismatches.slice(0, 3), least.inconclusive]).toEqual([6099, [], 250]);
 });
 
 it('validates a run of 100,000 slots with a window of a few thousand', async () => {

@@ -5,10 +5,10 @@ import {
   findProposal,
   initialState,
   isProposed,
-  type Unseen,
+  type Unrecorded,
   type WindowState,
 } from './state.js';
-import { possibleQuorums } from './unseen.js';
+import { possibleQuorums } from './unrecorded.js';
 import {
   addVote,
   apply,
@@ -26,7 +26,7 @@ import {
  */
 export interface CheckpointWindow extends Window {
   /** Checks that an acceptor has not lost a recorded promise, vote or snapshot. */
-  checkKept(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
+  checkDurability(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
   /** The steps that lead from an acceptor's recorded state to a checkpoint, such as votes that a crash left unrecorded. */
   stepsTo(a: string, checkpoint: AcceptorCheckpoint): readonly LogEvent[];
   /** The acceptor's recorded state, without its votes. */
@@ -57,7 +57,7 @@ export interface CheckpointWindow extends Window {
   readonly first: number;
 }
 
-const anything: Unseen = { ballot: Infinity, slot: Infinity, done: Infinity, base: Infinity };
+const unbounded: Unrecorded = { ballot: Infinity, slot: Infinity, done: Infinity, base: Infinity };
 
 /** @throws InputError if the constants violate an assumption of the module */
 export function newCheckpointWindow(
@@ -66,7 +66,7 @@ export function newCheckpointWindow(
 ): CheckpointWindow {
   const state = initialState(constants, { ...defaultLimits, ...limits });
   /** The bounds that absent acceptors had before. */
-  const absent = new Map<string, Unseen>();
+  const absent = new Map<string, Unrecorded>();
   let assumed = 0;
   return {
     take(event) {
@@ -75,7 +75,7 @@ export function newCheckpointWindow(
       if (problem === undefined && (state.isAssuming as boolean)) assumed += 1;
       return problem;
     },
-    checkKept: (a, checkpoint) => checkKept(state, acceptorOf(state, a), checkpoint),
+    checkDurability: (a, checkpoint) => checkDurability(state, acceptorOf(state, a), checkpoint),
     stepsTo: (a, checkpoint) => stepsTo(state, acceptorOf(state, a), checkpoint),
     stateOf: (a) => acceptorOf(state, a),
     rewind(a) {
@@ -83,9 +83,10 @@ export function newCheckpointWindow(
       acceptor.done = acceptor.base;
     },
     trust(a, checkpoint) {
-      const before = absent.get(a);
-      if (before === undefined) setUnseen(state, a, widen(acceptorOf(state, a).unseen, checkpoint));
-      else absent.set(a, widen(before, checkpoint));
+      const previousBounds = absent.get(a);
+      if (previousBounds === undefined)
+        setUnrecorded(state, a, widen(acceptorOf(state, a).unrecorded, checkpoint));
+      else absent.set(a, widen(previousBounds, checkpoint));
       return addVotes(state, a, checkpoint.votes);
     },
     restore(a, { maxBal, base, done }) {
@@ -93,10 +94,10 @@ export function newCheckpointWindow(
       markChosen(state, done);
     },
     setAbsent(a, isAbsent) {
-      const before = absent.get(a) ?? acceptorOf(state, a).unseen;
-      if (isAbsent) absent.set(a, before);
+      const previousBounds = absent.get(a) ?? acceptorOf(state, a).unrecorded;
+      if (isAbsent) absent.set(a, previousBounds);
       else absent.delete(a);
-      setUnseen(state, a, isAbsent ? anything : before);
+      setUnrecorded(state, a, isAbsent ? unbounded : previousBounds);
     },
     leaderStatus: (b, done) => leaderStatus(state, b, done),
     isChosenWithout: (s, v, votes) => isChosenWithout(state, s, v, votes),
@@ -105,7 +106,7 @@ export function newCheckpointWindow(
       return assumed;
     },
     get trustedThrough() {
-      return state.unseen.slot;
+      return state.unrecorded.slot;
     },
     get first() {
       return state.first;
@@ -135,29 +136,32 @@ function isChosenWithout(
   votes: Parameters<CheckpointWindow['isChosenWithout']>[2],
 ): boolean {
   return (state.slots.get(s)?.proposals ?? []).some(({ bal, val, voters }) => {
-    let others = voters;
-    for (const { a, b } of votes) if (b === bal) others &= ~acceptorOf(state, a).bit;
-    return val === v && state.quorums.some((quorum) => (others & quorum) === quorum);
+    let remainingVoters = voters;
+    for (const { a, b } of votes) if (b === bal) remainingVoters &= ~acceptorOf(state, a).bit;
+    return val === v && state.quorums.some((quorum) => (remainingVoters & quorum) === quorum);
   });
 }
 
-function setUnseen(state: WindowState, a: string, unseen: Unseen): void {
-  acceptorOf(state, a).unseen = unseen;
-  const all = Array.from(state.acceptors.values(), (acceptor) => acceptor.unseen);
-  state.unseen = {
+function setUnrecorded(state: WindowState, a: string, unrecorded: Unrecorded): void {
+  acceptorOf(state, a).unrecorded = unrecorded;
+  const all = Array.from(state.acceptors.values(), (acceptor) => acceptor.unrecorded);
+  state.unrecorded = {
     ballot: Math.max(...all.map(({ ballot }) => ballot)),
     slot: Math.max(...all.map(({ slot }) => slot)),
   };
 }
 
-function widen(unseen: Unseen, { maxBal, base, done, votes, proposed }: AcceptorCheckpoint): Unseen {
+function widen(
+  unrecorded: Unrecorded,
+  { maxBal, base, done, votes, proposed }: AcceptorCheckpoint,
+): Unrecorded {
   const lastSlot = votes.reduce((last, { s }) => Math.max(last, s), Math.max(done, proposed?.slot ?? 0));
   return {
-    ballot: Math.max(unseen.ballot, maxBal),
-    slot: Math.max(unseen.slot, lastSlot),
-    done: Math.max(unseen.done, done),
-    base: Math.max(unseen.base, base),
-    led: proposed?.bal,
+    ballot: Math.max(unrecorded.ballot, maxBal),
+    slot: Math.max(unrecorded.slot, lastSlot),
+    done: Math.max(unrecorded.done, done),
+    base: Math.max(unrecorded.base, base),
+    checkpointLeaderBallot: proposed?.bal,
   };
 }
 
@@ -181,7 +185,7 @@ function lastVoteOf({ slots }: WindowState, { bit }: Acceptor, s: number): Propo
   return last;
 }
 
-function checkKept(
+function checkDurability(
   state: WindowState,
   acceptor: Acceptor,
   checkpoint: AcceptorCheckpoint,
@@ -196,15 +200,15 @@ function checkKept(
       'VotesKept',
       `${name} has lost a snapshot: base[${name}] was ${base}, and is now ${checkpoint.base}`,
     );
-  const kept = new Map(checkpoint.votes.map((vote) => [vote.s, vote]));
+  const checkpointVotes = new Map(checkpoint.votes.map((vote) => [vote.s, vote]));
   for (const s of state.slots.keys()) {
-    const cast = s > checkpoint.done ? lastVoteOf(state, acceptor, s) : undefined;
-    if (cast === undefined) continue;
-    const { b = -1, v } = kept.get(s) ?? {};
-    if (b < cast.b || (b === cast.b && v !== cast.v))
+    const recordedVote = s > checkpoint.done ? lastVoteOf(state, acceptor, s) : undefined;
+    if (recordedVote === undefined) continue;
+    const { b = -1, v } = checkpointVotes.get(s) ?? {};
+    if (b < recordedVote.b || (b === recordedVote.b && v !== recordedVote.v))
       return violated(
         'VotesKept',
-        `${name} has lost its vote for ${cast.v} in slot ${s} and ballot ${cast.b}`,
+        `${name} has lost its vote for ${recordedVote.v} in slot ${s} and ballot ${recordedVote.b}`,
       );
   }
   return undefined;
@@ -224,11 +228,11 @@ function stepsTo(
   const votes = checkpoint.votes
     .filter(
       ({ b, s }) =>
-        s >= state.first && s > acceptor.unseen.done && b > (lastVoteOf(state, acceptor, s)?.b ?? -1),
+        s >= state.first && s > acceptor.unrecorded.done && b > (lastVoteOf(state, acceptor, s)?.b ?? -1),
     )
     .toSorted((one, other) => one.b - other.b || one.s - other.s);
   for (const vote of votes) {
-    if (isOwn(vote.b) && !isProposed(state, vote.b, vote.s) && vote.s > acceptor.unseen.slot)
+    if (isOwn(vote.b) && !isProposed(state, vote.b, vote.s) && vote.s > acceptor.unrecorded.slot)
       steps.push({ action: 'Phase2a', params: vote });
     steps.push({ action: 'Phase2b', params: { a, ...vote } });
   }

@@ -30,14 +30,14 @@ export interface SeamProblem {
  * @returns the violated property, or undefined
  */
 export function seamProblem(ends: readonly LogEnd[], starts: readonly LogStart[]): SeamProblem | undefined {
-  const [end, ...others] = ends;
+  const [end, ...otherEnds] = ends;
   if (end === undefined)
     return {
       property: 'StartedByStop',
       because: 'no member of the previous configuration has executed a stop command',
     };
   const stop = describeConfiguration(end);
-  const conflictingStop = others.map(describeConfiguration).find((name) => name !== stop);
+  const conflictingStop = otherEnds.map(describeConfiguration).find((name) => name !== stop);
   if (conflictingStop !== undefined)
     return {
       property: 'OneSuccessor',

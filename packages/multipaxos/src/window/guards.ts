@@ -15,7 +15,7 @@ import {
   mayHaveSnapshot,
   mayHaveStarted,
   possibleQuorums,
-} from './unseen.js';
+} from './unrecorded.js';
 
 /**
  * Evaluates the guards of an event's action, as ReplicatedLog.tla defines them.
@@ -63,16 +63,16 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       const { maxBal } = acceptorOf(state, a);
       if (!(b > maxBal)) fail('b > maxBal[a]', `maxBal[${a}] is ${maxBal}`);
       else if (!state.ballots.has(b) && !assume(state, mayHaveStarted(state, b)))
-        fail('[type |-> "1a", bal |-> b] \\in msgs', `ballot ${b} has not begun`);
+        fail('[type |-> "1a", bal |-> b] \\in msgs', `ballot ${b} has not been started`);
       return undefined;
     }
     case 'Phase2a': {
       const { b, s, v } = event.params;
-      const before = findProposal(state, b, s)?.val;
-      if (isProposed(state, b, s) || (before ?? v) !== v) {
+      const existingValue = findProposal(state, b, s)?.val;
+      if (isProposed(state, b, s) || (existingValue ?? v) !== v) {
         fail(
           '~ Named(b, s)',
-          `ballot ${b} already has a proposal for slot ${s}${before === undefined ? '' : `: ${before}`}`,
+          `ballot ${b} already has a proposal for slot ${s}${existingValue === undefined ? '' : `: ${existingValue}`}`,
         );
       }
       return checkQuorumGuard(state, { b, s, v }, fail);
@@ -122,9 +122,11 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
 }
 
 /** Whether the 2a message is in `msgs`. */
-function isSent(state: WindowState, { b, s, v }: Proposal, known: SlotProposal | undefined): boolean {
-  if (known !== undefined && known.val !== v) return false;
-  return (known !== undefined && known.isInferred !== true) || assume(state, mayHaveProposed(state, b, s));
+function isSent(state: WindowState, { b, s, v }: Proposal, proposal: SlotProposal | undefined): boolean {
+  if (proposal !== undefined && proposal.val !== v) return false;
+  return (
+    (proposal !== undefined && proposal.isInferred !== true) || assume(state, mayHaveProposed(state, b, s))
+  );
 }
 
 /** Looks up an acceptor that `checkDomains` has already validated. */
@@ -146,16 +148,16 @@ function checkQuorumGuard(
   const { b, s } = proposal;
   const quorums = possibleQuorums(state, b);
   let isInconclusive = false;
-  let isUnseen = false;
+  let isUnrecorded = false;
   const reasons = new Set<string>();
   for (const quorum of quorums) {
     const reason = allows(state, quorum, proposal);
     if (reason === undefined) return undefined;
     if (reason === 'dropped') isInconclusive = true;
-    else if (reason === 'unseen') isUnseen = true;
+    else if (reason === 'unrecorded') isUnrecorded = true;
     else reasons.add(reason);
   }
-  if (assume(state, isUnseen)) return undefined;
+  if (assume(state, isUnrecorded)) return undefined;
   if (isInconclusive) return outsideWindow(state, s);
   const because = quorums.length === 0 ? `no quorum has promised ballot ${b}` : [...reasons].join('; ');
   fail('\\E Q \\in Quorum : Answered(b, Q) /\\ Allows(b, Q, s, v)', because);
@@ -163,7 +165,7 @@ function checkQuorumGuard(
 }
 
 /**
- * `Allows(b, Q, s, v)`. Returns undefined if it holds, `dropped` or `unseen` if it cannot be evaluated, and otherwise the
+ * `Allows(b, Q, s, v)`. Returns undefined if it holds, `dropped` or `unrecorded` if it cannot be evaluated, and otherwise the
  * reason.
  */
 function allows(
@@ -173,7 +175,7 @@ function allows(
 ): string | undefined {
   const { noop } = state;
   if (s <= base) return `a member of a quorum that promised has compacted the slots up to ${base}`;
-  if (s <= unknownThrough) return 'unseen';
+  if (s <= unknownThrough) return 'unrecorded';
   if (s <= lastVotedSlot) {
     if (s < state.first) return 'dropped';
     const last = lastVote(state, members, b, s);
@@ -189,7 +191,7 @@ function allows(
   if (v === noop) return `slot ${s} is not a gap, so ${noop} may not be proposed`;
   const settled = settledPrefix(state, b, s - 1);
   if (settled >= s - 1) return undefined;
-  if (state.unseen.slot === Infinity) return 'unseen';
+  if (state.unrecorded.slot === Infinity) return 'unrecorded';
   return `slot ${settled + 1} is neither proposed in ballot ${b} nor chosen`;
 }
 
@@ -212,7 +214,7 @@ function lastVote(
 function settledPrefix(state: WindowState, b: number, limit: number): number {
   const ballot = state.ballots.get(b);
   // The slots that precede a checkpoint are trusted.
-  const trusted = Number.isFinite(state.unseen.slot) ? state.unseen.slot : 0;
+  const trusted = Number.isFinite(state.unrecorded.slot) ? state.unrecorded.slot : 0;
   let slot = Math.max(ballot?.settled ?? 0, state.chosen, trusted);
   while (slot < limit && (state.slots.get(slot + 1)?.chosen !== undefined || isProposed(state, b, slot + 1)))
     slot += 1;

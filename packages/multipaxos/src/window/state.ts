@@ -28,11 +28,11 @@ export interface Acceptor {
   base: number;
   /** The highest slot in which it has ever voted. */
   lastVotedSlot: number;
-  unseen: Unseen;
+  unrecorded: Unrecorded;
 }
 
-/** Bounds on the steps of an acceptor that are in no trace, because they precede a checkpoint or fall into a gap. */
-export interface Unseen {
+/** Bounds on the unrecorded steps of an acceptor: those that precede a checkpoint or fall into a gap. */
+export interface Unrecorded {
   /** It may have started, promised, proposed or voted in the ballots up to this one. */
   readonly ballot: number;
   /** It may have proposed or voted in the slots up to this one. Its last vote is known for those above `done`. */
@@ -41,15 +41,15 @@ export interface Unseen {
   /** It may have taken snapshots up to this slot. */
   readonly base: number;
   /** The ballot in which it is known to have proposed nothing above `slot`, if any. */
-  readonly led?: number | undefined;
+  readonly checkpointLeaderBallot?: number | undefined;
   /**
    * The ballot of its last recorded proposal since the checkpoint. A leader never resumes a ballot after a restart, so
    * the checkpoint bounds its earlier proposals in this ballot too.
    */
-  readonly leads?: number;
+  readonly recordedLeaderBallot?: number;
 }
 
-const nothingUnseen: Unseen = { ballot: -1, slot: 0, done: 0, base: 0 };
+const nothingUnrecorded: Unrecorded = { ballot: -1, slot: 0, done: 0, base: 0 };
 
 /**
  * The promises of a set of acceptors. When they promised, they had compacted up to `base` and voted up to
@@ -59,7 +59,7 @@ export interface PromiseSummary {
   readonly members: AcceptorSet;
   readonly base: number;
   readonly lastVotedSlot: number;
-  /** What they reported for the slots up to this one is in no trace. */
+  /** Their reported votes for the slots up to this one were not recorded. */
   readonly unknownThrough?: number;
 }
 
@@ -92,9 +92,9 @@ export interface WindowState {
   /** The lengths of the snapshots. Each is a prefix of the chosen log. */
   readonly snapshots: Set<number>;
   readonly leaderOf: LogConstants['leaderOf'];
-  /** The highest `ballot` and `slot` of the acceptors' unseen steps. */
-  unseen: Pick<Unseen, 'ballot' | 'slot'>;
-  /** Set by a guard that unseen steps could make true, and that the recorded ones do not. */
+  /** The highest `ballot` and `slot` of the acceptors' unrecorded steps. */
+  unrecorded: Pick<Unrecorded, 'ballot' | 'slot'>;
+  /** Set by a guard that unrecorded steps could make true, and that the recorded ones do not. */
   isAssuming: boolean;
 }
 
@@ -112,7 +112,7 @@ export function initialState(
   const byName = new Map(
     acceptors.map((name, i) => [
       name,
-      { name, bit: 1 << i, maxBal: -1, done: 0, base: 0, lastVotedSlot: 0, unseen: nothingUnseen },
+      { name, bit: 1 << i, maxBal: -1, done: 0, base: 0, lastVotedSlot: 0, unrecorded: nothingUnrecorded },
     ]),
   );
   const sets = quorums.map((quorum) => {
@@ -136,7 +136,7 @@ export function initialState(
     chosen: 0,
     snapshots: new Set(),
     leaderOf,
-    unseen: nothingUnseen,
+    unrecorded: nothingUnrecorded,
     isAssuming: false,
   };
 }
@@ -180,7 +180,7 @@ export function prune(state: WindowState): void {
   for (const length of snapshots) if (length <= base) snapshots.delete(length);
   // These ballots have no quorum of promises, and can no longer get one.
   for (const [b, { quorums }] of ballots)
-    if (b <= maxBal && b > state.unseen.ballot && quorums.length === 0) ballots.delete(b);
+    if (b <= maxBal && b > state.unrecorded.ballot && quorums.length === 0) ballots.delete(b);
 }
 
 /** Drops the oldest slot. It and all slots up to `limit` must be chosen. */

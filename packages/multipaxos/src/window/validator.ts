@@ -10,7 +10,7 @@ import {
   type Slot,
   type WindowState,
 } from './state.js';
-import { noteProposal } from './unseen.js';
+import { noteProposal } from './unrecorded.js';
 
 /**
  * An incremental trace validator for ReplicatedLog.tla. It keeps a sliding window of slots, so a trace can have any
@@ -77,7 +77,7 @@ export function apply(state: WindowState, event: LogEvent): void {
     case 'Execute': {
       const { a, s, v } = event.params;
       acceptorOf(state, a).done = s;
-      // This is news only if some of the votes are unseen.
+      // The slot is already marked as chosen, unless some of its votes are unrecorded.
       if (s >= state.first) getOrCreateSlot(state, s).chosen = v;
       markChosen(state, s);
       limitSize(state);
@@ -117,9 +117,9 @@ export function addVote(state: WindowState, { a, b, s, v }: SlotVote): void {
   acceptor.lastVotedSlot = Math.max(acceptor.lastVotedSlot, s);
   if (s < state.first) return;
   const slot = getOrCreateSlot(state, s);
-  const known = findProposal(state, b, s);
-  const proposal = known ?? { bal: b, val: v, voters: 0, isInferred: true };
-  if (known === undefined) slot.proposals.push(proposal);
+  const existing = findProposal(state, b, s);
+  const proposal = existing ?? { bal: b, val: v, voters: 0, isInferred: true };
+  if (existing === undefined) slot.proposals.push(proposal);
   proposal.voters |= acceptor.bit;
   if (slot.chosen !== undefined) return;
   if (!state.quorums.some((quorum) => (proposal.voters & quorum) === quorum)) return;
@@ -192,8 +192,8 @@ function checkNamedSafe(
   for (const { bal, val, voters } of slots.get(s)?.proposals ?? []) {
     if (bal >= b || val === v) continue;
     let cannotVote = 0;
-    for (const { bit, maxBal, unseen } of acceptors.values())
-      if (Math.max(maxBal, unseen.ballot) > bal && (voters & bit) === 0) cannotVote |= bit;
+    for (const { bit, maxBal, unrecorded } of acceptors.values())
+      if (Math.max(maxBal, unrecorded.ballot) > bal && (voters & bit) === 0) cannotVote |= bit;
     if (quorums.some((quorum) => (cannotVote & quorum) === quorum)) continue;
     const because = `ballot ${b} proposes ${v} for slot ${s}, but ballot ${bal} has chosen or can still choose ${val}`;
     return { type: 'violated', invariant: 'NamedSafe', because };

@@ -25,7 +25,7 @@ export async function catalogue(): Promise<readonly Mutant[]> {
 
 function mutantsOf(file: SourceFile, reach: (definition: string) => Reach): readonly Mutant[] {
   const module = moduleOf(file);
-  const found: Mutant[] = [];
+  const mutants: Mutant[] = [];
   const texts = new Set<string>();
   const add = (definition: string, damage: string, mutation: Mutation): void => {
     const id = `${module}!${definition}`;
@@ -34,7 +34,7 @@ function mutantsOf(file: SourceFile, reach: (definition: string) => Reach): read
     const result = (file.text.slice(0, start) + text.trim() + file.text.slice(end)).replace(/\s+/g, '');
     if (texts.has(result)) return;
     texts.add(result);
-    found.push(mutant);
+    mutants.push(mutant);
   };
 
   for (const definition of definitions(file)) {
@@ -51,12 +51,12 @@ function mutantsOf(file: SourceFile, reach: (definition: string) => Reach): read
         ancestors,
         text: (part: AnyNode) => file.textOf(part),
       };
-      for (const damage of mutationOperators) {
-        for (const mutation of damage.mutate(site)) add(name, damage.name, mutation);
+      for (const operator of mutationOperators) {
+        for (const mutation of operator.mutate(site)) add(name, operator.name, mutation);
       }
     });
   }
-  return found.toSorted((left, right) => left.change.start - right.change.start);
+  return mutants.toSorted((left, right) => left.change.start - right.change.start);
 }
 
 function isFunction({ type }: AnyNode): boolean {

@@ -83,7 +83,7 @@ function firstDivergence(
 ): Divergence | undefined {
   if (reach.what === 'operators') {
     const [mutatedModule = ''] = definition.split('!');
-    const isExtended = triedModels.some((tried) => tried.name === name && tried.module === mutatedModule);
+    const isExtended = triedModels.some((model) => model.name === name && model.module === mutatedModule);
     return firstOperatorDivergence(system, expected, reach, isExtended ? mutatedModule : system.name);
   }
   const withoutOperators = restricted(system, () => false);
@@ -196,8 +196,8 @@ function restricted<S>(
 
 /** Restricts TLC's results to the operators of a restricted system. */
 function restrictedExport({ graph, operators }: TlcExport, system: TransitionSystem): TlcExport {
-  const kept = new Set(signatures(system).map(({ name }) => name));
-  const indexes = operators.signatures.flatMap(({ name }, index) => (kept.has(name) ? [index] : []));
+  const selected = new Set(signatures(system).map(({ name }) => name));
+  const indexes = operators.signatures.flatMap(({ name }, index) => (selected.has(name) ? [index] : []));
   const at = <T>(list: readonly T[]): readonly T[] => indexes.map((index) => list[index] as T);
   return {
     graph,

@@ -19,15 +19,15 @@ export interface Reach {
  * overestimate.
  */
 export function analyzeReach(files: readonly SourceFile[]): (definition: string) => Reach {
-  const essential = new Set<string>();
+  const stepDefinitions = new Set<string>();
   const users = new Map<string, Set<string>>();
   for (const file of files) {
     const imported = importedNames(file);
     const qualified = (name: string): string => imported.get(name) ?? `${moduleOf(file)}!${name}`;
     for (const { name, node, isWiring } of definitions(file)) {
       if (isWiring) {
-        essential.add(qualified(name));
-        for (const used of namesIn(node, isOperators)) essential.add(qualified(used));
+        stepDefinitions.add(qualified(name));
+        for (const used of namesIn(node, isOperators)) stepDefinitions.add(qualified(used));
         continue;
       }
       for (const used of namesIn(node, () => false)) {
@@ -36,13 +36,13 @@ export function analyzeReach(files: readonly SourceFile[]): (definition: string)
     }
   }
   return (definition) => {
-    const found = new Set([definition]);
+    const dependents = new Set([definition]);
     // Iterating over a Set also visits the elements that are added during the iteration.
-    for (const each of found) for (const user of users.get(each) ?? []) found.add(user);
-    const reached = [...found];
-    const reachedEssential = reached.filter((each) => essential.has(each));
-    const constants = reachedEssential.every((each) => each.endsWith('!constants'));
-    const what = reachedEssential.length === 0 ? 'operators' : constants ? 'constants' : 'steps';
+    for (const each of dependents) for (const user of users.get(each) ?? []) dependents.add(user);
+    const reached = [...dependents];
+    const reachedStepDefinitions = reached.filter((each) => stepDefinitions.has(each));
+    const constants = reachedStepDefinitions.every((each) => each.endsWith('!constants'));
+    const what = reachedStepDefinitions.length === 0 ? 'operators' : constants ? 'constants' : 'steps';
     return { what, definitions: reached };
   };
 }

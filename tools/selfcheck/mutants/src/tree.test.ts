@@ -11,9 +11,9 @@ import { applyMutation, createMutatedTree } from './tree.js';
 const mutants = await catalogue();
 
 function mutant(id: string): Mutant {
-  const found = mutants.find((each) => each.id === id);
-  if (found === undefined) throw new Error(`unknown mutant ${id}`);
-  return found;
+  const match = mutants.find((each) => each.id === id);
+  if (match === undefined) throw new Error(`unknown mutant ${id}`);
+  return match;
 }
 
 const votedFor = mutant('Voting!VotedFor:return at(s.votes,a).has([b,v])→TRUE');

@@ -41,16 +41,16 @@ export async function createMutatedTree(
   return {
     folder,
     urlOf(module) {
-      const found = transcriptions.find(({ specification }) => specification.name === module);
-      if (found === undefined) throw new Error(`${module} has no TypeScript transcription`);
-      return pathToFileURL(join(scope, found.package, 'dist', 'index.js')).href;
+      const transcription = transcriptions.find(({ specification }) => specification.name === module);
+      if (transcription === undefined) throw new Error(`${module} has no TypeScript transcription`);
+      return pathToFileURL(join(scope, transcription.package, 'dist', 'index.js')).href;
     },
     remove: () => rm(folder, { recursive: true, force: true }),
   };
 }
 
 /** A mutant that changes nothing, for a control run on copies of the same packages. */
-export function unapplied(mutant: Mutant): Mutant {
+export function identityMutant(mutant: Mutant): Mutant {
   return { ...mutant, change: { ...mutant.change, text: mutant.change.before } };
 }
 

@@ -43,20 +43,20 @@ export function createWriter(kind: number, capacity = 0, hasEndFlags = false): W
 }
 
 /** Writes an integer from 0 to 2^53-1 as a varint (unsigned LEB128). */
-export function writeVarint(to: Writer, value: number): void {
+export function writeVarint(writer: Writer, value: number): void {
   if (!Number.isSafeInteger(value) || value < 0)
     throw new RangeError(`expected a non-negative integer, got ${value}`);
   let rest = value;
-  for (; rest > 0x7fffffff; rest = Math.floor(rest / 128)) to.bytes[to.offset++] = (rest % 128) | 128;
-  for (; rest > 127; rest >>>= 7) to.bytes[to.offset++] = (rest & 127) | 128;
-  to.bytes[to.offset++] = rest;
+  for (; rest > 0x7fffffff; rest = Math.floor(rest / 128)) writer.bytes[writer.offset++] = (rest % 128) | 128;
+  for (; rest > 127; rest >>>= 7) writer.bytes[writer.offset++] = (rest & 127) | 128;
+  writer.bytes[writer.offset++] = rest;
 }
 
 /** Writes length-prefixed bytes. */
-export function writeBytes(to: Writer, bytes: Uint8Array): void {
-  writeVarint(to, bytes.length);
-  to.bytes.set(bytes, to.offset);
-  to.offset += bytes.length;
+export function writeBytes(writer: Writer, bytes: Uint8Array): void {
+  writeVarint(writer, bytes.length);
+  writer.bytes.set(bytes, writer.offset);
+  writer.offset += bytes.length;
 }
 
 export function finishWriting({ bytes, offset }: Writer): Uint8Array {
@@ -76,32 +76,32 @@ export function malformed({ offset }: Pick<Reader, 'offset'>, reason: string): C
   return new CodecError('malformed', `${reason} (byte ${offset})`);
 }
 
-export function readVarint(from: Reader): number {
-  const { bytes } = from;
+export function readVarint(reader: Reader): number {
+  const { bytes } = reader;
   let value = 0;
   for (let scale = 1, length = 1; ; scale *= 128, length += 1) {
-    const byte = bytes[from.offset];
-    if (byte === undefined) throw malformed(from, 'truncated varint');
+    const byte = bytes[reader.offset];
+    if (byte === undefined) throw malformed(reader, 'truncated varint');
     value += (byte & 127) * scale;
     if (byte < 128) {
       // Only the shortest encoding is valid, so two values are equal exactly if their bytes are.
-      if (byte === 0 && length > 1) throw malformed(from, 'overlong varint encoding');
-      if (value > Number.MAX_SAFE_INTEGER) throw malformed(from, 'varint exceeds 2^53 - 1');
-      from.offset += 1;
+      if (byte === 0 && length > 1) throw malformed(reader, 'overlong varint encoding');
+      if (value > Number.MAX_SAFE_INTEGER) throw malformed(reader, 'varint exceeds 2^53 - 1');
+      reader.offset += 1;
       return value;
     }
-    if (length === maxVarintBytes) throw malformed(from, 'varint exceeds 2^53 - 1');
-    from.offset += 1;
+    if (length === maxVarintBytes) throw malformed(reader, 'varint exceeds 2^53 - 1');
+    reader.offset += 1;
   }
 }
 
 /** Reads length-prefixed bytes without copying them. */
-export function readBytes(from: Reader): Uint8Array {
-  const length = readVarint(from);
-  const end = from.offset + length;
-  if (end > from.bytes.length) throw malformed(from, `truncated field: expected ${length} bytes`);
-  const view = from.bytes.subarray(from.offset, end);
-  from.offset = end;
+export function readBytes(reader: Reader): Uint8Array {
+  const length = readVarint(reader);
+  const end = reader.offset + length;
+  if (end > reader.bytes.length) throw malformed(reader, `truncated field: expected ${length} bytes`);
+  const view = reader.bytes.subarray(reader.offset, end);
+  reader.offset = end;
   return view;
 }
 
@@ -109,12 +109,12 @@ export function readBytes(from: Reader): Uint8Array {
  * Reads a length-prefixed list. Every item takes at least one byte, so a corrupt length cannot cause a large
  * allocation.
  */
-export function readList<T>(from: Reader, item: (from: Reader) => T): readonly T[] {
-  const count = readVarint(from);
-  if (count > from.bytes.length - from.offset)
-    throw malformed(from, `truncated list: expected ${count} elements`);
+export function readList<T>(reader: Reader, item: (reader: Reader) => T): readonly T[] {
+  const count = readVarint(reader);
+  if (count > reader.bytes.length - reader.offset)
+    throw malformed(reader, `truncated list: expected ${count} elements`);
   const items: T[] = [];
-  while (items.length < count) items.push(item(from));
+  while (items.length < count) items.push(item(reader));
   return items;
 }
 
@@ -122,18 +122,18 @@ export function readList<T>(from: Reader, item: (from: Reader) => T): readonly T
 export function decodeExactly<T>(
   bytes: Uint8Array,
   label: string,
-  read: (kind: number, from: Reader) => T | undefined,
+  read: (kind: number, reader: Reader) => T | undefined,
 ): T {
   const [kind] = bytes;
   if (kind === undefined) throw new CodecError('malformed', `empty ${label}`);
   // Sockets and files yield Node Buffers. Convert, so that the application always gets commands as plain Uint8Arrays.
   const all = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
   const hasEndFlags = kind > endTagOffset && kind < 2 * endTagOffset;
-  const from: Reader = { bytes: all, offset: 1, hasEndFlags, sawEnd: false };
-  const value = read(hasEndFlags ? kind - endTagOffset : kind, from);
+  const reader: Reader = { bytes: all, offset: 1, hasEndFlags, sawEnd: false };
+  const value = read(hasEndFlags ? kind - endTagOffset : kind, reader);
   if (value === undefined) throw new CodecError('unknown-kind', `unknown ${label} kind ${kind}`);
-  if (hasEndFlags && !from.sawEnd)
-    throw malformed(from, 'the tag indicates a stop command, but no batch contains one');
-  if (from.offset < bytes.length) throw malformed(from, `trailing bytes after the ${label}`);
+  if (hasEndFlags && !reader.sawEnd)
+    throw malformed(reader, 'the tag indicates a stop command, but no batch contains one');
+  if (reader.offset < bytes.length) throw malformed(reader, `trailing bytes after the ${label}`);
   return value;
 }

@@ -17,77 +17,77 @@ import {
 
 /** Encodes and decodes one type of value. */
 interface FieldCodec<T> {
-  write(to: Writer, value: T): void;
-  readonly read: (from: Reader) => T;
+  write(writer: Writer, value: T): void;
+  readonly read: (reader: Reader) => T;
 }
 
 const number: FieldCodec<number> = { write: writeVarint, read: readVarint };
 
 /** A member's `maxBal`, which is -1 before its first promise. */
 const ballot: FieldCodec<number> = {
-  write: (to, bal) => writeVarint(to, bal + 1),
-  read: (from) => readVarint(from) - 1,
+  write: (writer, bal) => writeVarint(writer, bal + 1),
+  read: (reader) => readVarint(reader) - 1,
 };
 
 const boolean: FieldCodec<boolean> = {
-  write: (to, value) => writeVarint(to, value ? 1 : 0),
-  read(from) {
-    const value = readVarint(from);
-    if (value > 1) throw malformed(from, `expected 0 or 1, got ${value}`);
+  write: (writer, value) => writeVarint(writer, value ? 1 : 0),
+  read(reader) {
+    const value = readVarint(reader);
+    if (value > 1) throw malformed(reader, `expected 0 or 1, got ${value}`);
     return value === 1;
   },
 };
 
 /** The command of a request. A read barrier has none. */
 const command: FieldCodec<Uint8Array | undefined> = {
-  write(to, value) {
-    boolean.write(to, value !== undefined);
-    if (value !== undefined) writeBytes(to, value);
+  write(writer, value) {
+    boolean.write(writer, value !== undefined);
+    if (value !== undefined) writeBytes(writer, value);
   },
-  read: (from) => (boolean.read(from) ? readBytes(from) : undefined),
+  read: (reader) => (boolean.read(reader) ? readBytes(reader) : undefined),
 };
 
 /** 0 is `not-executed`, 1 is `unknown`, and n + 2 is `executed` with index n. */
 const outcome: FieldCodec<Outcome> = {
-  write(to, value) {
-    if (value.type === 'executed') writeVarint(to, value.index + 2);
-    else writeVarint(to, value.type === 'unknown' ? 1 : 0);
+  write(writer, value) {
+    if (value.type === 'executed') writeVarint(writer, value.index + 2);
+    else writeVarint(writer, value.type === 'unknown' ? 1 : 0);
   },
-  read(from) {
-    const value = readVarint(from);
+  read(reader) {
+    const value = readVarint(reader);
     if (value < 2) return { type: value === 1 ? 'unknown' : 'not-executed' };
     return { type: 'executed', index: value - 2 };
   },
 };
 
 const batch: FieldCodec<Batch> = {
-  write(to, { bal, slot, commands, ends }) {
-    writeVarint(to, bal);
-    writeVarint(to, slot);
-    writeVarint(to, commands.length);
-    for (const bytes of commands) writeBytes(to, bytes);
-    if (to.hasEndFlags) boolean.write(to, ends === true);
+  write(writer, { bal, slot, commands, ends }) {
+    writeVarint(writer, bal);
+    writeVarint(writer, slot);
+    writeVarint(writer, commands.length);
+    for (const bytes of commands) writeBytes(writer, bytes);
+    if (writer.hasEndFlags) boolean.write(writer, ends === true);
   },
-  read(from) {
-    const [bal, slot] = [readVarint(from), readVarint(from)];
-    const commands = readList(from, readBytes);
+  read(reader) {
+    const [bal, slot] = [readVarint(reader), readVarint(reader)];
+    const commands = readList(reader, readBytes);
     if (slot === 0 && (bal > 0 || commands.length > 0))
-      throw malformed(from, 'a no-op must not have a ballot or commands');
-    if (!from.hasEndFlags || !boolean.read(from)) return { bal, slot, commands };
+      throw malformed(reader, 'a no-op must not have a ballot or commands');
+    if (!reader.hasEndFlags || !boolean.read(reader)) return { bal, slot, commands };
     if (commands.length !== 1)
-      throw malformed(from, `expected 1 command in a batch that ends the log, got ${commands.length}`);
-    from.sawEnd = true;
+      throw malformed(reader, `expected 1 command in a batch that ends the log, got ${commands.length}`);
+    reader.sawEnd = true;
     return { bal, slot, commands, ends: true };
   },
 };
 
 function list<T>(item: FieldCodec<T>): FieldCodec<readonly T[]> {
   return {
-    write(to, values) {
-      writeVarint(to, values.length);
-      for (const value of values) item.write(to, value);
+    write(writer, values) {
+      writeVarint(writer, values.length);
+      for (const value of values) item.write(writer, value);
     },
-    read: (from) => readList(from, item.read),
+    read: (reader) => readList(reader, item.read),
   };
 }
 
@@ -96,15 +96,15 @@ type Fields<T> = { readonly [Name in keyof T]-?: FieldCodec<T[Name] | undefined>
 
 /** @param type the discriminant, which is added to decoded objects but not encoded */
 function object<T extends object>(fields: Fields<T>, type?: string): FieldCodec<T> {
-  const entries = Object.entries<FieldCodec<unknown>>(fields).map(([name, field]) => ({ name, form: field }));
+  const entries = Object.entries<FieldCodec<unknown>>(fields).map(([name, field]) => ({ name, field }));
   return {
-    write(to, value) {
-      for (const { name, form: field } of entries) field.write(to, value[name as keyof T]);
+    write(writer, value) {
+      for (const { name, field } of entries) field.write(writer, value[name as keyof T]);
     },
-    read(from) {
+    read(reader) {
       const decoded: Record<string, unknown> = type === undefined ? {} : { type };
-      for (const { name, form: field } of entries) {
-        const value = field.read(from);
+      for (const { name, field } of entries) {
+        const value = field.read(reader);
         if (value !== undefined) decoded[name] = value;
       }
       return decoded as T;
@@ -136,11 +136,11 @@ function createCodec<T extends LogMessage | LogRecord>(
         capacity += maxEncodedBytes(item);
         hasEndFlags ||= item.ends === true;
       }
-      const to = createWriter(kind, capacity, hasEndFlags);
-      codecs[kind]?.write(to, value);
-      return finishWriting(to);
+      const writer = createWriter(kind, capacity, hasEndFlags);
+      codecs[kind]?.write(writer, value);
+      return finishWriting(writer);
     },
-    decode: (bytes) => decodeExactly(bytes, label, (kind, from) => codecs[kind]?.read(from)),
+    decode: (bytes) => decodeExactly(bytes, label, (kind, reader) => codecs[kind]?.read(reader)),
   };
 }
 

@@ -145,8 +145,8 @@ function handleGreeting(
   const presented = identity === ownLedger ? before.known.get(from) : identity;
   const state = { ...before, present: new Map(before.present).set(from, presented) };
   if (greeting === undefined) return { state, effects: [] };
-  const why = detectStateLoss(state, from, greeting, position);
-  if (why !== undefined) return { state, effects: [{ type: 'outcast', why }] };
+  const evidence = detectStateLoss(state, from, greeting, position);
+  if (evidence !== undefined) return { state, effects: [{ type: 'outcast', why: evidence }] };
   const confirmedBy =
     greeting.confirms === before.identity ? new Set(before.confirmedBy).add(from) : before.confirmedBy;
   if (identity === ownLedger) return { state: { ...state, confirmedBy }, effects: [] };
@@ -158,11 +158,11 @@ function handleGreeting(
   if (isLost || (known !== undefined && known !== identity)) {
     return { state, effects: isNew || greeting.asks === true ? [greet] : [] };
   }
-  const heard = Math.max(greeting.position, before.heard.get(from) ?? 0);
+  const peerPosition = Math.max(greeting.position, before.heard.get(from) ?? 0);
   const after: AcquaintanceState = {
     ...state,
     known: new Map(before.known).set(from, greeting.identity),
-    heard: new Map(before.heard).set(from, heard),
+    heard: new Map(before.heard).set(from, peerPosition),
     confirmedBy,
   };
   if (known === undefined) {

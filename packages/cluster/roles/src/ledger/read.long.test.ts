@@ -27,9 +27,9 @@ function ledger(entries: readonly StoredEntry[]): Uint8Array {
 
 /** The end offsets of the header and of each entry. */
 function ends(entries: readonly StoredEntry[]): readonly number[] {
-  const found = [header.length];
-  for (const entry of entries) found.push((found.at(-1) as number) + encodeEntry(entry).length);
-  return found;
+  const offsets = [header.length];
+  for (const entry of entries) offsets.push((offsets.at(-1) as number) + encodeEntry(entry).length);
+  return offsets;
 }
 
 const text = (entries: readonly StoredEntry[]): string => JSON.stringify(entries);
@@ -110,22 +110,22 @@ describe('a crash', () => {
   test.each([0, 1, 2, 12, 13, 4096])(
     'at any byte, followed by %i zeros, keeps the complete records and drops the torn one',
     (zeros) => {
-      const wrong: number[] = [];
-      for (let kept = 0; kept <= bytes.length; kept += 1) {
-        const survived = new Uint8Array(kept + zeros);
-        survived.set(bytes.subarray(0, kept));
+      const mismatches: number[] = [];
+      for (let survivingBytes = 0; survivingBytes <= bytes.length; survivingBytes += 1) {
+        const survived = new Uint8Array(survivingBytes + zeros);
+        survived.set(bytes.subarray(0, survivingBytes));
         const reading = readLedger(survived);
         // A record that lacks only its line feed counts.
-        const records = recordEnds.filter((end) => end - 1 <= kept).length;
-        const rest = zeros === 0 && recordEnds.includes(kept) ? 'whole' : 'torn';
+        const records = recordEnds.filter((end) => end - 1 <= survivingBytes).length;
+        const rest = zeros === 0 && recordEnds.includes(survivingBytes) ? 'whole' : 'torn';
         const repaired = bytes.subarray(0, recordEnds[records - 1] ?? 0);
-        const right =
+        const isCorrect =
           reading.rest === rest &&
           text(reading.entries) === text(entries.slice(0, Math.max(0, records - 1))) &&
           Buffer.compare(mendLedger(survived, reading), repaired) === 0;
-        if (!right) wrong.push(kept);
+        if (!isCorrect) mismatches.push(survivingBytes);
       }
-      expect(wrong).toEqual([]);
+      expect(mismatches).toEqual([]);
     },
   );
 });
@@ -141,17 +141,17 @@ describe('one corrupt byte', () => {
     const undetected: string[] = [];
     let detected = 0;
     for (let at = 0; at < damaged.length; at += 1) {
-      const right = damaged[at] as number;
+      const original = damaged[at] as number;
       const last = at >= bytes.length - encodeEntry(entries.at(-1) as StoredEntry).length;
-      for (const wrong of last && zeros === 0 ? everyByte : [at % 2 === 0 ? 0 : right ^ 1]) {
-        if (wrong === right) continue;
-        damaged[at] = wrong;
+      for (const mismatches of last && zeros === 0 ? everyByte : [at % 2 === 0 ? 0 : original ^ 1]) {
+        if (mismatches === original) continue;
+        damaged[at] = mismatches;
         const reading = readLedger(damaged);
         if (reading.rest === 'damaged') detected += 1;
         // A ledger that is not reported as corrupt must contain all entries.
-        else if (text(reading.entries) !== all) undetected.push(`byte ${at} is ${wrong}`);
+        else if (text(reading.entries) !== all) undetected.push(`byte ${at} is ${mismatches}`);
       }
-      damaged[at] = right;
+      damaged[at] = original;
     }
     expect(undetected).toEqual([]);
     expect(detected).toBeGreaterThan(bytes.length * 0.9);

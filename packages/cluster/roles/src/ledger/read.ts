@@ -40,30 +40,36 @@ export function readLedger(bytes: Uint8Array): LedgerReading {
   let head: LedgerHead | undefined;
   let offset = 0;
   const result = (rest: LedgerReading['rest'], restOffset: number, reason?: string): LedgerReading => {
-    const known = head?.identity === undefined ? {} : { acquaintances };
-    const read = { head, entries, ...known, end: offset, rest, at: restOffset };
-    return reason === undefined ? read : { ...read, reason };
+    const handshakeFields = head?.identity === undefined ? {} : { acquaintances };
+    const reading = { head, entries, ...handshakeFields, end: offset, rest, at: restOffset };
+    return reason === undefined ? reading : { ...reading, reason };
   };
   while (offset < bytes.length) {
-    const found: FoundFrame = frameAt(bytes, written, offset);
-    if (found.type !== 'frame') {
-      return result(found.type, offset, found.type === 'damaged' ? found.reason : undefined);
+    const frameResult: FoundFrame = frameAt(bytes, written, offset);
+    if (frameResult.type !== 'frame') {
+      return result(
+        frameResult.type,
+        offset,
+        frameResult.type === 'damaged' ? frameResult.reason : undefined,
+      );
     }
     if (head === undefined) {
-      head = parseHeader(found.payload);
+      head = parseHeader(frameResult.payload);
       if (head === undefined) return result('damaged', offset, 'the first record is not a WAL header');
       if (!isKnownVersion(head))
         return result('damaged', offset, `unsupported format version ${head.ledger}`);
     } else {
-      const entry = parseEntry(found.payload);
+      const entry = parseEntry(frameResult.payload);
       const acquaintance =
-        entry === undefined && head.identity !== undefined ? parseAcquaintance(found.payload) : undefined;
+        entry === undefined && head.identity !== undefined
+          ? parseAcquaintance(frameResult.payload)
+          : undefined;
       if (entry !== undefined) entries.push(entry);
       else if (acquaintance !== undefined) acquaintances.push(acquaintance);
       else return result('damaged', offset, 'unknown record type');
     }
-    offset = found.next;
-    if (!found.ended) return result('torn', offset - 1);
+    offset = frameResult.next;
+    if (!frameResult.ended) return result('torn', offset - 1);
   }
   return result(head === undefined ? 'torn' : 'whole', offset);
 }

@@ -33,14 +33,22 @@ export interface StoredEntry {
   readonly record: LedgerRecord;
 }
 
-/** Encodes a ledger header: version 2 if `life` provides an identity, otherwise version 1. */
+/** Encodes a ledger header: version 2 if `identityFields` provides an identity, otherwise version 1. */
 export function encodeHead(
   cluster: string,
   node: NodeId,
   configuration?: string,
-  life?: LedgerLife,
+  identityFields?: LedgerLife,
 ): Uint8Array {
-  return encode(createHeader(life === undefined ? 1 : ledgerVersion, cluster, node, configuration, life));
+  return encode(
+    createHeader(
+      identityFields === undefined ? 1 : ledgerVersion,
+      cluster,
+      node,
+      configuration,
+      identityFields,
+    ),
+  );
 }
 
 /** Encodes a handshake record, to append to a version 2 ledger. */
@@ -68,8 +76,8 @@ export function parseHeader(payload: Uint8Array): LedgerHead | undefined {
   const { ledger, cluster, node, configuration, identity, base = 0 } = parse(payload);
   if (typeof ledger !== 'number' || typeof cluster !== 'string' || typeof node !== 'string') return undefined;
   if (configuration !== undefined && typeof configuration !== 'string') return undefined;
-  const life = typeof identity === 'string' && isCount(base) ? { identity, base } : undefined;
-  return createHeader(ledger, cluster, node, configuration, life);
+  const identityFields = typeof identity === 'string' && isCount(base) ? { identity, base } : undefined;
+  return createHeader(ledger, cluster, node, configuration, identityFields);
 }
 
 /** Whether this release can read the records after a header. */
@@ -82,9 +90,15 @@ function createHeader(
   cluster: string,
   node: NodeId,
   configuration: string | undefined,
-  life: LedgerLife | undefined,
+  identityFields: LedgerLife | undefined,
 ): LedgerHead {
-  return { ledger, cluster, node, ...(configuration === undefined ? {} : { configuration }), ...life };
+  return {
+    ledger,
+    cluster,
+    node,
+    ...(configuration === undefined ? {} : { configuration }),
+    ...identityFields,
+  };
 }
 
 /** Parses an entry. Returns undefined if the payload is not one. */

@@ -36,8 +36,8 @@ export function compactEntries(entries: readonly StoredEntry[]): readonly Stored
   const ballotOf = (index: number | undefined): number =>
     index === undefined ? -1 : (entries[index]?.record.bal ?? -1);
   for (const [index, { instance, record }] of entries.entries()) {
-    const before = last[record.type].get(instance);
-    if (record.bal > ballotOf(before)) last[record.type].set(instance, index);
+    const previousIndex = last[record.type].get(instance);
+    if (record.bal > ballotOf(previousIndex)) last[record.type].set(instance, index);
   }
   return entries.filter(({ instance, record }, index) => {
     if (last[record.type].get(instance) !== index) return false;
@@ -60,10 +60,10 @@ export function compactLedger(
   if (head === undefined) throw new RangeError('cannot compact a write-ahead log that has no header');
   const { cluster, node, configuration, identity } = head;
   const needed = compactEntries(entries);
-  const life =
+  const identityFields =
     identity === undefined ? undefined : { identity, base: ledgerPosition(reading) - needed.length };
   return [
-    encodeHead(cluster, node, configuration, life),
+    encodeHead(cluster, node, configuration, identityFields),
     ...compactHandshakeRecords(acquaintances).map(encodeAcquaintance),
     ...needed.map(encodeEntry),
   ];

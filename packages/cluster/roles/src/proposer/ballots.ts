@@ -94,8 +94,10 @@ function skipAcceptor(
     const highest = Math.max(state.highest, state.ballot + longestLeap);
     return { state: { ...state, highest }, effects: [] };
   }
-  const without = { ...state, lost: new Set(state.lost).add(acceptor) };
-  return hasQuorum(context, without) ? { state: without, effects: [] } : stop(context, without);
+  const withoutAcceptor = { ...state, lost: new Set(state.lost).add(acceptor) };
+  return hasQuorum(context, withoutAcceptor)
+    ? { state: withoutAcceptor, effects: [] }
+    : stop(context, withoutAcceptor);
 }
 
 /** Waits before the next ballot, longer after each failure. */

@@ -169,13 +169,13 @@ it('a proposer raises an acceptor that missed more ballots than the maximum jump
   const lagging = acceptor('a1', three);
   const far = 5 * longestLeap;
   let proposing = a2.step(a2.restore(a2.initial, { type: 'ballot', bal: far }), propose('A'));
-  let promising = lagging.initial;
+  let acceptorState = lagging.initial;
   const { ballot } = proposing.state;
   const started: number[] = [];
   for (let inputs: readonly Message[] = [{ type: '1a', bal: ballot }]; inputs.length > 0; ) {
     const replies = inputs.flatMap((message) => {
-      const { state, effects } = lagging.step(promising, from('a2', message));
-      promising = state;
+      const { state, effects } = lagging.step(acceptorState, from('a2', message));
+      acceptorState = state;
       return effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
     });
     inputs = replies.flatMap((message) => {
@@ -186,7 +186,7 @@ it('a proposer raises an acceptor that missed more ballots than the maximum jump
       });
     });
   }
-  expect(promising.maxBal).toBe(ballot);
+  expect(acceptorState.maxBal).toBe(ballot);
   expect([...(proposing.state.phase as Phase & { type: 'preparing' }).promises.keys()]).toEqual(['a1']);
   // The proposer owns all of these ballots, and the acceptor promises each of them.
   expect(started).toHaveLength(5);

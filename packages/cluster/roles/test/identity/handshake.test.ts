@@ -162,8 +162,8 @@ describe('an acceptor that has lost its ledger', () => {
     world.packets.splice(0).forEach((packet) => packet.to !== 'a3' && world.deliver(packet));
     for (const id of ['a1', 'a2']) world.sync(id);
     // a1 has recorded the new identity of a2. Now the old ledger of a2 is restored.
-    const found = createWorld(three).member('a2');
-    const { machine } = found;
+    const freshMember = createWorld(three).member('a2');
+    const { machine } = freshMember;
     const legacy = machine.restored('a2/2', [
       { type: 'known', node: 'a1', identity: 'a1/1' },
       { type: 'met' },

@@ -40,8 +40,8 @@ export interface HandshakeWorld {
   deliver(packet: Packet): void;
   /** Makes the first pending record durable. */
   sync(id: NodeId): void;
-  /** Crashes a node. The first `kept` pending records reach the disk. */
-  crash(id: NodeId, kept: number): void;
+  /** Crashes a node. The first `survivingRecords` pending records reach the disk. */
+  crash(id: NodeId, survivingRecords: number): void;
   restart(id: NodeId): void;
   /** The node will find an empty data directory when it restarts. */
   loseDisk(id: NodeId): void;
@@ -64,19 +64,19 @@ export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
   };
   const member = (id: NodeId): Member => members.get(id) as Member;
   const step = (id: NodeId, input: AcquaintanceInput): void => {
-    const to = member(id);
-    if (!to.up) return;
-    const { state, effects } = to.machine.step(to.state, input);
-    to.state = state;
+    const node = member(id);
+    if (!node.up) return;
+    const { state, effects } = node.machine.step(node.state, input);
+    node.state = state;
     for (const effect of effects) {
-      if (effect.type === 'persist') to.writing.push(effect.record);
+      if (effect.type === 'persist') node.writing.push(effect.record);
       if (effect.type === 'greet') {
-        const greeting = to.machine.greeting(state, effect.to, to.position);
+        const greeting = node.machine.greeting(state, effect.to, node.position);
         packets.push({ from: id, to: effect.to, greeting });
       }
-      if (effect.type === 'outcast') Object.assign(to, { up: false, outcast: effect.why });
+      if (effect.type === 'outcast') Object.assign(node, { up: false, outcast: effect.why });
     }
-    recordParticipation(to);
+    recordParticipation(node);
   };
   const world: HandshakeWorld = {
     packets,
@@ -91,9 +91,9 @@ export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
       member(id).disk.push(record);
       step(id, { type: 'written', record });
     },
-    crash(id, kept) {
+    crash(id, survivingRecords) {
       const node = member(id);
-      node.disk.push(...node.writing.slice(0, kept));
+      node.disk.push(...node.writing.slice(0, survivingRecords));
       node.writing = [];
       node.up = false;
     },

@@ -12,7 +12,7 @@ import {
   validateCluster,
 } from '../../src/index.js';
 import { choices, run } from './schedule.js';
-import type { MakeNode } from './world.js';
+import type { NodeFactory } from './world.js';
 
 const three = ['a1', 'a2', 'a3'];
 const five = ['a1', 'a2', 'a3', 'a4', 'a5'];
@@ -56,23 +56,25 @@ const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
 describe('every step of the roles is a step of Paxos.tla or a stuttering step', () => {
   it.each(clusters)('%s', (_, cluster) => {
     expect(validateCluster(cluster)).toEqual([]);
-    const happened = new Set<string>();
+    const seenEvents = new Set<string>();
     fc.assert(
       fc.property(choices, (all) => {
-        for (const what of run(cluster, all)) happened.add(what);
+        for (const what of run(cluster, all)) seenEvents.add(what);
       }),
       { seed: 6, numRuns: runs(25), endOnFailure: true },
     );
     // The runs must cover at least these events.
     const required = ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b', 'learned', 'rejected', 'ask', 'finish'];
-    expect([...happened]).toEqual(expect.arrayContaining([...required, 'crashed', 'restarted', 'duplicate']));
+    expect([...seenEvents]).toEqual(
+      expect.arrayContaining([...required, 'crashHost', 'restartHost', 'duplicate']),
+    );
   });
 });
 
 /** A node with a seeded bug in `step` or `restore`. */
 function mutant(
   change: (role: Role<NodeState>, id: string, cluster: Cluster) => Partial<Role<NodeState>>,
-): MakeNode {
+): NodeFactory {
   return (id, cluster) => {
     const role = node(id, cluster);
     return { ...role, ...change(role, id, cluster) };
@@ -82,7 +84,7 @@ function mutant(
 const isMessage = (input: Input, type: string): boolean =>
   input.type === 'message' && input.message.type === type;
 
-const forgets = (type: 'promise' | 'ballot'): MakeNode =>
+const forgets = (type: 'promise' | 'ballot'): NodeFactory =>
   mutant((role) => ({
     restore: (state, record) => (record.type === type ? state : role.restore(state, record)),
   }));
@@ -137,7 +139,7 @@ const givesUpTooSoon = mutant((role) => ({
 }));
 
 describe('the refinement check detects', () => {
-  it.each<[string, MakeNode, RegExp]>([
+  it.each<[string, NodeFactory, RegExp]>([
     [
       'a forgotten promise',
       forgets('promise'),

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import type { Cluster } from '../../src/index.js';
 import { crash, type Host, restart, stepHost } from './host.js';
-import { type MakeNode, mapped, openWorld, type Packet, release, sync, type World } from './world.js';
+import { mappedState, type NodeFactory, openWorld, type Packet, release, sync, type World } from './world.js';
 
 /** A random event: its kind, its target, and the role's random number. */
 interface Choice {
   readonly kind: number;
-  readonly which: number;
+  readonly target: number;
   readonly chance: number;
 }
 
 export const choices: fc.Arbitrary<readonly Choice[]> = fc.array(
   fc.record({
     kind: fc.nat(99),
-    which: fc.nat(),
+    target: fc.nat(),
     chance: fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
   }),
   { minLength: 250, maxLength: 400, size: 'max' },
@@ -27,24 +27,28 @@ const values: readonly string[] = ['A', 'K', 'M'];
  *
  * @returns the kinds of events that occurred
  */
-export function run(cluster: Cluster, all: readonly Choice[], make?: MakeNode): ReadonlySet<string> {
-  const world = openWorld(cluster, values, make);
-  for (const choice of all) {
-    const before = JSON.stringify(mapped(world));
-    const { happened, msgs } = world;
+export function run(
+  cluster: Cluster,
+  schedule: readonly Choice[],
+  createNode?: NodeFactory,
+): ReadonlySet<string> {
+  const world = openWorld(cluster, values, createNode);
+  for (const choice of schedule) {
+    const before = JSON.stringify(mappedState(world));
+    const { seenEvents, msgs } = world;
     const move = moveOf(choice.kind);
     move(world, choice);
     // Durable records and 2a messages were checked when they occurred.
-    const isStuttering = move !== durable && world.msgs === msgs;
+    const isStuttering = move !== syncRecord && world.msgs === msgs;
     if (isStuttering)
       assert.equal(
-        JSON.stringify(mapped(world)),
+        JSON.stringify(mappedState(world)),
         before,
         'a step without an action must be a stuttering step',
       );
-    happened.add(move.name);
+    seenEvents.add(move.name);
   }
-  return world.happened;
+  return world.seenEvents;
 }
 
 type Move = (world: World, choice: Choice) => void;
@@ -52,18 +56,18 @@ type Move = (world: World, choice: Choice) => void;
 /** Most moves deliver a message or write a record. */
 function moveOf(kind: number): Move {
   if (kind < 40) return deliver;
-  if (kind < 60) return durable;
+  if (kind < 60) return syncRecord;
   if (kind < 80) return runEffects;
   if (kind < 84) return lose;
   if (kind < 88) return duplicate;
   if (kind < 93) return timeout;
   if (kind < 95) return propose;
   if (kind < 96) return query;
-  return kind < 98 ? crashed : restarted;
+  return kind < 98 ? crashHost : restartHost;
 }
 
-function deliver(world: World, { which, chance }: Choice): void {
-  const packet = pick(world.packets, which);
+function deliver(world: World, { target, chance }: Choice): void {
+  const packet = pick(world.packets, target);
   if (packet === undefined) return;
   world.packets = world.packets.filter((other) => other !== packet);
   const { from, message } = packet;
@@ -72,67 +76,67 @@ function deliver(world: World, { which, chance }: Choice): void {
   }
 }
 
-function durable(world: World, { which }: Choice): void {
+function syncRecord(world: World, { target }: Choice): void {
   const host = pick(
     world.hosts.filter(
       (candidate) => candidate.durable < candidate.records.length && candidate.state !== undefined,
     ),
-    which,
+    target,
   );
   if (host !== undefined) sync(world, host);
 }
 
-function runEffects(world: World, { which }: Choice): void {
+function runEffects(world: World, { target }: Choice): void {
   const host = pick(
     world.hosts.filter((candidate) => candidate.state !== undefined && candidate.queue.size > 0),
-    which,
+    target,
   );
   if (host !== undefined) release(world, host);
 }
 
-function lose(world: World, { which }: Choice): void {
-  const packet = pick(world.packets, which);
+function lose(world: World, { target }: Choice): void {
+  const packet = pick(world.packets, target);
   world.packets = world.packets.filter((other) => other !== packet);
 }
 
-function duplicate(world: World, { which }: Choice): void {
-  const packet: Packet | undefined = pick(world.packets, which);
+function duplicate(world: World, { target }: Choice): void {
+  const packet: Packet | undefined = pick(world.packets, target);
   if (packet !== undefined) world.packets.push({ ...packet });
 }
 
-function timeout(world: World, { which, chance }: Choice): void {
+function timeout(world: World, { target, chance }: Choice): void {
   const waiting = world.hosts.flatMap((host) => [...host.timers.values()].map((timer) => ({ host, timer })));
-  const due = pick(waiting, which);
+  const due = pick(waiting, target);
   if (due === undefined) return;
   due.host.timers.delete(due.timer.of);
   stepHost(due.host, { type: 'timeout', timer: due.timer, chance });
 }
 
-function propose(world: World, { which, chance }: Choice): void {
-  const host = world.hosts.find(({ id }) => id === pick(world.cluster.proposers, which));
-  const value = pick(values, which) ?? '';
+function propose(world: World, { target, chance }: Choice): void {
+  const host = world.hosts.find(({ id }) => id === pick(world.cluster.proposers, target));
+  const value = pick(values, target) ?? '';
   if (host !== undefined) stepHost(host, { type: 'propose', value, chance });
 }
 
-function query(world: World, { which, chance }: Choice): void {
-  const host = world.hosts.find(({ id }) => id === pick(world.cluster.learners, which));
+function query(world: World, { target, chance }: Choice): void {
+  const host = world.hosts.find(({ id }) => id === pick(world.cluster.learners, target));
   if (host !== undefined) stepHost(host, { type: 'query', chance });
 }
 
-function crashed(world: World, { which }: Choice): void {
-  const host = pick(running(world, true), which);
+function crashHost(world: World, { target }: Choice): void {
+  const host = pick(hostsByStatus(world, true), target);
   if (host !== undefined) crash(host);
 }
 
-function restarted(world: World, { which }: Choice): void {
-  const host = pick(running(world, false), which);
+function restartHost(world: World, { target }: Choice): void {
+  const host = pick(hostsByStatus(world, false), target);
   if (host !== undefined) restart(host);
 }
 
-function running({ hosts }: World, up: boolean): readonly Host[] {
+function hostsByStatus({ hosts }: World, up: boolean): readonly Host[] {
   return hosts.filter(({ state }) => (state !== undefined) === up);
 }
 
-function pick<T>(among: readonly T[], which: number): T | undefined {
-  return among[which % among.length];
+function pick<T>(items: readonly T[], target: number): T | undefined {
+  return items[target % items.length];
 }

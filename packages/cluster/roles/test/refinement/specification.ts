@@ -42,9 +42,9 @@ export function specificationOf(cluster: Cluster, values: readonly string[]): Sp
       const [voting] = system.refinements;
       const ChosenAt = voting?.above.operators.find(({ name }) => name === 'ChosenAt');
       assert.ok(ChosenAt);
-      const here = voting?.map(read(state));
-      const all = ballots.flatMap((bal) => values.map((val) => ({ bal, val })));
-      return all.filter(({ bal, val }) => ChosenAt.value(here, [bal, val]) === true);
+      const votingState = voting?.map(read(state));
+      const candidates = ballots.flatMap((bal) => values.map((val) => ({ bal, val })));
+      return candidates.filter(({ bal, val }) => ChosenAt.value(votingState, [bal, val]) === true);
     },
   };
 }

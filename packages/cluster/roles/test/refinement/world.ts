@@ -34,26 +34,30 @@ export interface World {
   packets: Packet[];
   msgs: Ghost;
   /** The kinds of events that occurred, so that tests can check their coverage. */
-  readonly happened: Set<string>;
+  readonly seenEvents: Set<string>;
 }
 
-export type MakeNode = (id: NodeId, cluster: Cluster) => Role<NodeState>;
+export type NodeFactory = (id: NodeId, cluster: Cluster) => Role<NodeState>;
 
-export function openWorld(cluster: Cluster, values: readonly string[], make: MakeNode = node): World {
+export function openWorld(
+  cluster: Cluster,
+  values: readonly string[],
+  createNode: NodeFactory = node,
+): World {
   const { acceptors, proposers, learners } = cluster;
   const ids = [...new Set([...acceptors, ...proposers, ...learners])];
   return {
     cluster,
-    hosts: ids.map((id) => createHost(id, make(id, cluster))),
+    hosts: ids.map((id) => createHost(id, createNode(id, cluster))),
     specification: specificationOf(cluster, values),
     packets: [],
     msgs: noMessages,
-    happened: new Set(),
+    seenEvents: new Set(),
   };
 }
 
 /** The state of Paxos.tla that the durable records represent. */
-export function mapped({ cluster, hosts, msgs }: World): PaxosState {
+export function mappedState({ cluster, hosts, msgs }: World): PaxosState {
   const durable = hosts
     .filter(({ id }) => cluster.acceptors.includes(id))
     .map((host) => [host.id, durableState(host, cluster)] as const);
@@ -62,10 +66,10 @@ export function mapped({ cluster, hosts, msgs }: World): PaxosState {
 
 /** Makes one more record durable, and checks the action that it represents. */
 export function sync(world: World, host: Host): void {
-  const before = mapped(world);
+  const before = mappedState(world);
   host.durable += 1;
-  const [action, ...others] = missingActions(host.id, host.records.slice(0, host.durable), host.traced);
-  assert.ok(action !== undefined && others.length === 0, `a record of ${host.id} is not one step`);
+  const [action, ...rest] = missingActions(host.id, host.records.slice(0, host.durable), host.traced);
+  assert.ok(action !== undefined && rest.length === 0, `a record of ${host.id} is not one step`);
   host.traced = traced(host.traced, action);
   checkAction(world, before, action);
 }
@@ -86,8 +90,8 @@ export function release(world: World, host: Host): void {
 function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'persist' }>): void {
   switch (effect.type) {
     case 'action': {
-      world.happened.add(effect.action);
-      if (effect.action === 'Phase2a') checkAction(world, mapped(world), effect);
+      world.seenEvents.add(effect.action);
+      if (effect.action === 'Phase2a') checkAction(world, mappedState(world), effect);
       // The other actions were taken when their records became durable.
       else assert.ok(isSent(world, effect), `${text(effect)} has no matching WAL record`);
       return;
@@ -95,7 +99,7 @@ function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'pe
     case 'send': {
       const { message } = effect;
       world.packets.push({ from: host.id, to: effect.to, message });
-      world.happened.add(message.type);
+      world.seenEvents.add(message.type);
       if (!isPaxosMessage(message)) return;
       assert.ok(
         world.msgs.has(JSON.stringify(message)),
@@ -108,7 +112,7 @@ function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'pe
       return;
     case 'learned':
     case 'undecided':
-      world.happened.add(effect.type);
+      world.seenEvents.add(effect.type);
       checkLearned(world, host, effect);
       return;
     case 'exhausted':
@@ -117,19 +121,19 @@ function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'pe
 }
 
 function checkLearned(world: World, { id }: Host, effect: Effect & { type: 'learned' | 'undecided' }): void {
-  const chosen = world.specification.chosen(mapped(world));
+  const chosen = world.specification.chosen(mappedState(world));
   if (effect.type === 'learned') {
-    const isTrue = chosen.some(({ bal, val }) => bal <= effect.bal && val === effect.val);
-    assert.ok(isTrue, `${id} believes that ${effect.val} is chosen`);
+    const isCorrect = chosen.some(({ bal, val }) => bal <= effect.bal && val === effect.val);
+    assert.ok(isCorrect, `${id} believes that ${effect.val} is chosen`);
   } else {
-    const isTrue = chosen.every(({ bal }) => bal >= effect.bal);
-    assert.ok(isTrue, `${id} believes that nothing is chosen below ${effect.bal}`);
+    const isCorrect = chosen.every(({ bal }) => bal >= effect.bal);
+    assert.ok(isCorrect, `${id} believes that nothing is chosen below ${effect.bal}`);
   }
 }
 
 function checkAction(world: World, before: PaxosState, action: Action): void {
   world.msgs = sent(world.msgs, action);
-  const isStep = world.specification.allows(before, action, mapped(world));
+  const isStep = world.specification.allows(before, action, mappedState(world));
   assert.ok(isStep, `${text(action)} is not a step of Paxos.tla in ${JSON.stringify(before)}`);
 }
 

@@ -1,4 +1,4 @@
-import * as ours from '@synod/roles';
+import * as productionRoles from '@synod/roles';
 import {
   type AcceptorState,
   type Action,
@@ -73,7 +73,7 @@ export function rolesAdapter(model: PaxosModel, options: DriveRolesOptions = {})
 
 const startBallotRequest: Input = {
   type: 'message',
-  from: 'somebody',
+  from: 'learner',
   message: { type: 'finish' },
   chance: 0,
 };
@@ -152,7 +152,7 @@ function received(message: PaxosMessage): Input {
 }
 
 /** The role implementations under test. */
-export type DrivenRoles = Pick<typeof ours, 'acceptor' | 'proposer'>;
+export type DrivenRoles = Pick<typeof productionRoles, 'acceptor' | 'proposer'>;
 
 /** The running roles and a lossless network. */
 export interface World {
@@ -163,7 +163,7 @@ export interface World {
   readonly network: Map<string, PaxosMessage>;
 }
 
-function startWorld(model: PaxosModel, roles: DrivenRoles = ours): World {
+function startWorld(model: PaxosModel, roles: DrivenRoles = productionRoles): World {
   const cluster = clusterOfModel(model);
   return {
     acceptors: new Map(cluster.acceptors.map((id) => [id, startRole(roles.acceptor(id, cluster))])),
@@ -207,7 +207,7 @@ function hasTaken(
   { actions }: Outcome<unknown>,
   { action, params }: Pick<Action, 'action' | 'params'>,
 ): boolean {
-  return actions.some((taken) => taken.action === action && toKey(taken.params) === toKey(params));
+  return actions.some((reported) => reported.action === action && toKey(reported.params) === toKey(params));
 }
 
 function toKey(value: unknown): string {

@@ -147,7 +147,7 @@ export class LogChecker {
   }
 
   violate(type: LogViolation['type'], message: string): void {
-    if (this.violations.some((before) => before.type === type)) return;
+    if (this.violations.some((existing) => existing.type === type)) return;
     this.violations.push({ type, message, moves: this.moves() + 1 });
   }
 }

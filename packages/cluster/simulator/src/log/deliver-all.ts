@@ -3,7 +3,7 @@ import type { InFlightPacket } from './network.js';
 import type { LogWorld } from './world.js';
 
 /** What happens to a packet: it is delivered, dropped, or left in flight. */
-type DeliveryOutcome = 'comes' | 'lost' | 'stays';
+type DeliveryOutcome = 'deliver' | 'drop' | 'hold';
 
 export interface DeliveryOptions {
   /** Decides what happens to each packet. By default all are delivered. Packets to a node that is down are dropped. */
@@ -14,13 +14,13 @@ export interface DeliveryOptions {
 
 /** Delivers packets and completes syncs until the cluster is quiescent. No ticks occur. */
 export function deliverAll(world: LogWorld, options: DeliveryOptions = {}): void {
-  const { outcome = () => 'comes', syncs = () => true } = options;
+  const { outcome = () => 'deliver', syncs = () => true } = options;
   for (let progressed = true; progressed; ) {
     progressed = false;
     for (const packet of world.network.flights) {
-      const result = world.node(packet.to).up ? outcome(packet) : 'lost';
-      if (result === 'stays') continue;
-      const move = result === 'lost' ? 'lose' : 'deliver';
+      const result = world.node(packet.to).up ? outcome(packet) : 'drop';
+      if (result === 'hold') continue;
+      const move = result === 'drop' ? 'lose' : 'deliver';
       progressed = world.apply({ move, ...world.network.nameOf(packet) }) || progressed;
     }
     if (progressed) continue;

@@ -89,9 +89,9 @@ export function checkDurability(
     if (slot <= base) continue;
     if (recovered !== undefined && (recovered.bal > bal || (recovered.bal === bal && recovered.v === v)))
       continue;
-    const found =
+    const recoveredText =
       recovered === undefined ? 'no vote' : `a vote for ${recovered.v} in ballot ${recovered.bal}`;
-    return `${id} had voted for ${v} in slot ${slot}, ballot ${bal}, but restarted with ${found} for that slot.`;
+    return `${id} had voted for ${v} in slot ${slot}, ballot ${bal}, but restarted with ${recoveredText} for that slot.`;
   }
   return undefined;
 }

@@ -41,7 +41,7 @@ export function drawLogFaultRates(random: Random, faults: Faults, nodes: number)
   const minTimeout = 3 + random.below(4);
   // Usually cap the loss rates. With so many message types, most runs would otherwise lose nearly all messages of some
   // type and execute almost nothing.
-  const maxLossRate = random.happens(768) ? 64 : 1024;
+  const maxLossRate = random.bernoulli(768) ? 64 : 1024;
   const loss = Object.entries(rates.loss).map(([type, rate]) => [type, Math.min(rate, maxLossRate)] as const);
   return {
     ...rates,
@@ -56,17 +56,17 @@ export function drawLogFaultRates(random: Random, faults: Faults, nodes: number)
     limits: {
       inFlight: 1 << random.below(4),
       batchBytes: 4 << random.below(6),
-      waitingBytes: random.happens(128) ? 64 : 65_536,
-      kept: random.happens(512) ? 0 : random.below(12),
-      keptBytes: random.happens(256) ? 128 : 65_536,
-      behindBytes: random.happens(256) ? 256 : 65_536,
+      waitingBytes: random.bernoulli(128) ? 64 : 65_536,
+      kept: random.bernoulli(512) ? 0 : random.below(12),
+      keptBytes: random.bernoulli(256) ? 128 : 65_536,
+      behindBytes: random.bernoulli(256) ? 256 : 65_536,
     },
     faultsEndMs: faults.size === 0 ? 0 : tickMs * (20 + random.below(300)),
     submissions: 1 << random.below(7),
     snapshots: random.below(1 << random.below(7)),
-    pauses: faults.has('skew') && random.happens(384) ? 1 + random.below(3) : 0,
+    pauses: faults.has('skew') && random.bernoulli(384) ? 1 + random.below(3) : 0,
     hangs: {
-      rate: faults.has('slow-disk') && random.happens(256) ? 8 << random.below(4) : 0,
+      rate: faults.has('slow-disk') && random.bernoulli(256) ? 8 << random.below(4) : 0,
       unitMs: tickMs,
     },
   };

@@ -23,15 +23,15 @@ interface LogNodeEnvironment {
   readonly timing: Partial<ReplicaTiming>;
   readonly limits: Partial<ReplicaLimits>;
   readonly protocol: LogProtocol;
-  readonly journal: LogChecker;
+  readonly checker: LogChecker;
   send(from: NodeId, to: NodeId, message: Packet): void;
   /** Called when a write needs a sync. */
-  wrote(node: NodeId): void;
+  onWrite(node: NodeId): void;
 }
 
 interface DeferredEffect {
   /** The effect is released once this many records are durable. */
-  readonly after: number;
+  readonly requiredRecords: number;
   readonly effect: LogEffect;
 }
 
@@ -86,7 +86,7 @@ export class LogNode extends SimulatedNode {
   private apply({ atOnce, records, afterSync }: LogStep): void {
     for (const effect of atOnce) this.runEffect(effect);
     this.write(records);
-    for (const effect of afterSync) this.deferred.push({ after: this.written, effect });
+    for (const effect of afterSync) this.deferred.push({ requiredRecords: this.written, effect });
     this.release();
   }
 
@@ -95,13 +95,13 @@ export class LogNode extends SimulatedNode {
     for (const record of records) this.disk.write(() => this.env.protocol.encodeRecord(record));
     this.segment?.push(...records);
     this.written += records.length;
-    this.env.wrote(this.id);
+    this.env.onWrite(this.id);
   }
 
   private release(): void {
     const { deferred, durable } = this;
     let released = 0;
-    while (released < deferred.length && (deferred[released]?.after ?? 0) <= durable) released += 1;
+    while (released < deferred.length && (deferred[released]?.requiredRecords ?? 0) <= durable) released += 1;
     for (const { effect } of deferred.splice(0, released)) this.runEffect(effect);
   }
 
@@ -116,16 +116,16 @@ export class LogNode extends SimulatedNode {
         else env.send(id, effect.to, effect.message);
         return;
       case 'execute':
-        this.program = env.journal.execute(id, this.program, effect.slot, effect.batch, effect.index);
+        this.program = env.checker.execute(id, this.program, effect.slot, effect.batch, effect.index);
         return;
       case 'restore':
-        if (this.snapshot !== undefined) this.program = env.journal.restore(id, this.snapshot, effect);
+        if (this.snapshot !== undefined) this.program = env.checker.restore(id, this.snapshot, effect);
         return;
       case 'send-snapshot':
         if (this.snapshot !== undefined) env.send(id, effect.to, { type: 'state', ...this.snapshot });
         return;
       case 'answer':
-        env.journal.answer(id, effect.id, effect.outcome);
+        env.checker.answer(id, effect.id, effect.outcome);
         return;
       // Ticks also drive the slow-peer timer, and the simulator never reconfigures a log.
       case 'remind':
@@ -136,7 +136,7 @@ export class LogNode extends SimulatedNode {
 
   private traceAction({ action, params }: LogAction): void {
     const step = { action, params } as LogAction;
-    this.env.journal.act(this.id, this.seq, step);
+    this.env.checker.act(this.id, this.seq, step);
     this.seq += 1;
     recordAction(this.tracedVotes, step);
     if (step.action === 'Execute' || step.action === 'Install') this.traced = step.params.s;
@@ -151,7 +151,7 @@ export class LogNode extends SimulatedNode {
   /** Writes a snapshot. `isLocal` is false if it came from another node. */
   save(snapshot: LogSnapshot, isLocal: boolean): void {
     this.saving = { snapshot, isLocal };
-    this.env.wrote(this.id);
+    this.env.onWrite(this.id);
   }
 
   sync(): void {
@@ -186,8 +186,9 @@ export class LogNode extends SimulatedNode {
     if (between !== undefined) {
       this.flush();
       const { durable } = this;
-      for (const { after, effect } of this.deferred) {
-        if (between === 'trace' && after <= durable && effect.type === 'action') this.traceAction(effect);
+      for (const { requiredRecords, effect } of this.deferred) {
+        if (between === 'trace' && requiredRecords <= durable && effect.type === 'action')
+          this.traceAction(effect);
       }
     }
     this.disk.crash(keptBytes);
@@ -200,11 +201,11 @@ export class LogNode extends SimulatedNode {
     this.loopback = [];
     this.saving = undefined;
     this.segment = undefined;
-    this.env.journal.leave(this.id);
+    this.env.checker.leave(this.id);
   }
 
   restart(): void {
-    const { protocol, cluster, journal } = this.env;
+    const { protocol, cluster, checker } = this.env;
     const bytes = this.disk.read();
     const { records, rest } = protocol.readRecords(bytes);
     if (rest === 'damaged') throw new Error('its write-ahead log is corrupt.');
@@ -212,18 +213,18 @@ export class LogNode extends SimulatedNode {
     for (const record of records) intact.write(() => protocol.encodeRecord(record));
     this.disk.replace(intact.read(), protocol.replaceSteps);
     this.up = true;
-    this.known?.restart();
+    this.handshake?.restart();
     for (const action of untracedActions(this.tracedVotes, records, this.id, cluster))
       this.traceAction(action);
     this.replica = this.open(records);
-    if (this.hasLost) return;
+    if (this.hasLostLedger) return;
     const violation = checkDurability(
       this.id,
       this.tracedVotes,
       this.replica.checkpoint(),
       this.snapshot?.slot ?? 0,
     );
-    if (violation !== undefined) journal.violate('durability', violation);
+    if (violation !== undefined) checker.violate('durability', violation);
   }
 
   private open(records: readonly LogRecord[]): Replica {

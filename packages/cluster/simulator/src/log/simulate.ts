@@ -83,28 +83,37 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
     const random = seededRandom(seed);
     const nodes = cluster.acceptors;
     const rates = drawLogFaultRates(random, faults, nodes.length);
-    const crashing = faults.has('crash') && random.happens(128) ? oneOf(random, nodes) : undefined;
-    const losesLedger = faults.has('lost-ledger') && random.happens(256);
-    const amnesiac = losesLedger ? (crashing ?? oneOf(random, nodes)) : undefined;
-    super({ seed, cluster, nodes, random, faults, rates, staysDown: crashing ?? amnesiac, count });
+    const crashingNode = faults.has('crash') && random.bernoulli(128) ? oneOf(random, nodes) : undefined;
+    const losesLedger = faults.has('lost-ledger') && random.bernoulli(256);
+    const diskLossNode = losesLedger ? (crashingNode ?? oneOf(random, nodes)) : undefined;
+    super({
+      seed,
+      cluster,
+      nodes,
+      random,
+      faults,
+      rates,
+      permanentlyDown: crashingNode ?? diskLossNode,
+      count,
+    });
     this.world = openLogWorld(cluster, {
       timing: rates.timing,
       limits: rates.limits,
       protocol,
-      onSent: (packet) => this.sent(packet),
-      onWrote: (node) => this.wrote(node),
+      onSent: (packet) => this.onSend(packet),
+      onWrote: (node) => this.onWrite(node),
     });
     this.steadySyncMs = faults.has('slow-disk') ? oneOf(random, steadySyncLatenciesMs) : 1;
     this.isFailoverPending = faults.has('crash');
     this.lastFault = rates.faultsEndMs;
-    if (amnesiac !== undefined) this.queue.add(this.drawTime(), { type: 'replace', node: amnesiac });
+    if (diskLossNode !== undefined) this.queue.add(this.drawTime(), { type: 'replace', node: diskLossNode });
     this.scheduleWorkload();
   }
 
   run(seed: number, maxMoves: number): LogRun {
     const { world, queue, cluster } = this;
     const quorums = quorumSystem(cluster.quorums, cluster.acceptors);
-    for (let next = queue.take(); next !== undefined; next = queue.take()) {
+    for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
       this.now = next.time;
       const resumeAt = this.pausedUntil(next.event);
       if (resumeAt === undefined) this.handle(next.event);
@@ -184,11 +193,11 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
       queue.add(random.below(productionTickMs), { type: 'tick', node: id, incarnation: 0 });
     queue.add(rates.faultsEndMs, { type: 'end of faults' });
     repeat(rates.submissions, () => {
-      const commands = random.happens(256) ? 0 : 1 + random.below(1 << random.below(5));
+      const commands = random.bernoulli(256) ? 0 : 1 + random.below(1 << random.below(5));
       queue.add(this.drawTime(), { type: 'clients', node: node(), commands });
     });
     repeat(rates.snapshots, () => {
-      const behind = random.happens(512) ? 0 : random.below(4);
+      const behind = random.bernoulli(512) ? 0 : random.below(4);
       queue.add(this.drawTime(), { type: 'snapshot', node: node(), behind });
     });
     this.scheduleFaults();
@@ -231,7 +240,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
     const speed = faultsEnded ? 100 : (rates.clockSpeedPercent[this.nodes.indexOf(node)] ?? 100);
     if (speed !== 100) this.onFault('skew');
     const tickMs = faultsEnded ? productionTickMs : rates.tickMs;
-    const time = rates.isChaotic && !faultsEnded ? random.wait(tickMs) : Math.floor((tickMs * 100) / speed);
+    const time =
+      rates.isChaotic && !faultsEnded ? random.exponential(tickMs) : Math.floor((tickMs * 100) / speed);
     this.queue.add(this.now + 1 + time, { type: 'tick', node, incarnation });
   }
 
@@ -268,7 +278,7 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
       const incarnation = (incarnations.get(node) ?? 0) + 1;
       incarnations.set(node, incarnation);
       if (world.node(node).up) queue.add(now + 1, { type: 'tick', node, incarnation });
-      else if (node !== this.staysDown) this.restart(node);
+      else if (node !== this.permanentlyDown) this.restart(node);
       if (syncing.has(node)) queue.add(now + 1, { type: 'sync', node, incarnation });
     }
   }
@@ -283,6 +293,6 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
   }
 
   protected drawDownTime(): number {
-    return this.random.wait(this.rates.tickMs << this.random.below(5));
+    return this.random.exponential(this.rates.tickMs << this.random.below(5));
   }
 }

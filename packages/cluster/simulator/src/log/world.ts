@@ -55,7 +55,7 @@ export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): L
   const { timing = {}, limits = {}, protocol = deployedLog, onSent, onWrote, onReceived } = options;
   const moves: LogMove[] = [];
   const network = newLogNetwork();
-  const journal = new LogChecker(() => moves.length);
+  const checker = new LogChecker(() => moves.length);
   const push = (packet: InFlightPacket): void => {
     network.push(packet);
     onSent?.(packet);
@@ -65,9 +65,9 @@ export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): L
     timing,
     limits,
     protocol,
-    journal,
+    checker,
     send: (from: NodeId, to: NodeId, message: InFlightPacket['message']) => push({ from, to, message }),
-    wrote: (node: NodeId) => onWrote?.(node),
+    onWrite: (node: NodeId) => onWrote?.(node),
   };
   const hosts = new Map(cluster.acceptors.map((id) => [id, new LogNode(id, env)]));
   const node = (id: NodeId): LogNode => {
@@ -75,20 +75,20 @@ export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): L
     if (host === undefined) throw new RangeError(`unknown node ${id} in cluster ${cluster.name}.`);
     return host;
   };
-  const context = { hosts, network, journal, push, received: onReceived ?? (() => {}) };
+  const context = { hosts, network, checker, push, onReceived: onReceived ?? (() => {}) };
   return {
     cluster,
     network,
-    journal,
+    journal: checker,
     node,
     apply(move) {
       const host = hosts.get('node' in move ? move.node : move.to);
-      if (host === undefined || !host.attempt(journal, () => applyMove(context, host, move))) return false;
+      if (host === undefined || !host.attempt(checker, () => applyMove(context, host, move))) return false;
       moves.push(move);
       return true;
     },
     run(seed) {
-      const { events, log, answers, violations } = journal;
+      const { events, log, answers, violations } = checker;
       const seedField = seed === undefined ? {} : { seed };
       const schedule = { cluster, timing, limits, moves: [...moves], ...seedField };
       return { schedule, events: [...events], log: [...log], answers, violations: [...violations] };
@@ -109,19 +109,19 @@ export function replayLog(
 interface MoveContext {
   readonly hosts: ReadonlyMap<NodeId, LogNode>;
   readonly network: LogNetwork;
-  readonly journal: LogChecker;
+  readonly checker: LogChecker;
   readonly push: (packet: InFlightPacket) => void;
-  readonly received: (packet: InFlightPacket) => void;
+  readonly onReceived: (packet: InFlightPacket) => void;
 }
 
 /** @param host the move's node, or the receiver of its message */
 function applyMove(context: MoveContext, host: LogNode, move: LogMove): boolean {
-  const { hosts, network, journal, push } = context;
+  const { hosts, network, checker, push } = context;
   switch (move.move) {
     case 'propose':
-      return host.up && submit(host, journal, move.commands);
+      return host.up && submit(host, checker, move.commands);
     case 'read':
-      return host.up && submit(host, journal, [undefined]);
+      return host.up && submit(host, checker, [undefined]);
     case 'tick':
       if (host.up) host.step({ type: 'tick', chance: move.chance ?? 0 });
       return host.up;
@@ -137,15 +137,15 @@ function applyMove(context: MoveContext, host: LogNode, move: LogMove): boolean 
       return packet !== undefined;
     }
     case 'snapshot':
-      return host.up && saveSnapshot(host, journal, move.behind ?? 0);
+      return host.up && saveSnapshot(host, checker, move.behind ?? 0);
     default:
       return host.make(move, hosts);
   }
 }
 
-function submit(host: LogNode, journal: LogChecker, commands: readonly (string | undefined)[]): boolean {
+function submit(host: LogNode, checker: LogChecker, commands: readonly (string | undefined)[]): boolean {
   const inputs = commands.flatMap((command): LogInput[] => {
-    const id = journal.ask(host.id, command);
+    const id = checker.ask(host.id, command);
     if (id === undefined) return [];
     return [
       command === undefined
@@ -159,14 +159,14 @@ function submit(host: LogNode, journal: LogChecker, commands: readonly (string |
 }
 
 function deliver(
-  { network, received }: MoveContext,
+  { network, onReceived }: MoveContext,
   host: LogNode,
   packet: InFlightPacket | undefined,
 ): boolean {
   if (packet === undefined || !host.up || !network.take(packet)) return false;
   const { from, message } = packet;
   if (!host.listensTo(from)) return true;
-  received(packet);
+  onReceived(packet);
   if (message.type === 'state') host.receive(message);
   else host.step({ type: 'message', from, message });
   return true;

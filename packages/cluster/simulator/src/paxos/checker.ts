@@ -11,7 +11,7 @@ export interface EventOrigin {
 
 /** Records a run of single-decree Paxos, and checks each safety property whenever an event could violate it. */
 export class PaxosChecker {
-  readonly mapped: PaxosMapping;
+  readonly mapping: PaxosMapping;
   readonly events: SimulatedEvent[] = [];
   readonly learned: Run['learned'][number][] = [];
   readonly proposed: string[] = [];
@@ -24,34 +24,34 @@ export class PaxosChecker {
    * @param recordsFullState whether each event includes the whole mapped state
    */
   constructor(cluster: Cluster, moves: () => number, recordsFullState: boolean) {
-    this.mapped = new PaxosMapping(cluster);
+    this.mapping = new PaxosMapping(cluster);
     this.moves = moves;
     this.recordsFullState = recordsFullState;
   }
 
   action({ process, seq, clock }: EventOrigin, action: Action): void {
-    const violation = this.mapped.take(action);
+    const violation = this.mapping.apply(action);
     if (violation !== undefined) this.violate('refinement', violation);
     const { params = {}, state: localState = {} } = actionEvent(action);
-    const state = this.recordsFullState ? { ...this.mapped.state() } : localState;
+    const state = this.recordsFullState ? { ...this.mapping.state() } : localState;
     this.events.push({ action: action.action, params, state, process, seq, clock });
   }
 
   learn(origin: EventOrigin, bal: number, val: string): void {
     const { process: node } = origin;
-    const state = this.recordsFullState ? { state: { ...this.mapped.state() } } : {};
+    const state = this.recordsFullState ? { state: { ...this.mapping.state() } } : {};
     this.events.push({ ...learnedEvent(val), ...state, ...origin });
-    const conflicting = this.learned.find((before) => before.val !== val);
+    const conflicting = this.learned.find((earlier) => earlier.val !== val);
     this.learned.push({ node, val, bal });
-    const knows = `${node} learned that ${val} is chosen,`;
+    const prefix = `${node} learned that ${val} is chosen,`;
     if (conflicting !== undefined)
-      this.violate('agreement', `${knows} but ${conflicting.node} had learned ${conflicting.val}.`);
-    if (!this.proposed.includes(val)) this.violate('validity', `${knows} but it was never proposed.`);
-    if (!isChosen(this.mapped, val)) this.violate('refinement', `${knows} but no quorum voted for it.`);
+      this.violate('agreement', `${prefix} but ${conflicting.node} had learned ${conflicting.val}.`);
+    if (!this.proposed.includes(val)) this.violate('validity', `${prefix} but it was never proposed.`);
+    if (!isChosen(this.mapping, val)) this.violate('refinement', `${prefix} but no quorum voted for it.`);
   }
 
   violate(type: Violation['type'], message: string): void {
-    if (this.violations.some((before) => before.type === type)) return;
+    if (this.violations.some((earlier) => earlier.type === type)) return;
     this.violations.push({ type, message, moves: this.moves() + 1 });
   }
 }

@@ -27,12 +27,12 @@ type ReleasedEffect = Exclude<Effect, { readonly type: 'persist' }>;
 
 /** The services that the world provides to a node. */
 export interface NodeEnvironment {
-  readonly journal: PaxosChecker;
+  readonly checker: PaxosChecker;
   send(from: NodeId, to: NodeId, message: Message, clock: Clock): void;
-  /** Called when a timer is set. `wrote` is called when a record needs a sync, and `took` when an effect runs. */
-  timer(node: NodeId, roleName: 'proposer' | 'learner', id: number, delay: number): void;
-  wrote(node: NodeId, record: LedgerRecord): void;
-  took(node: NodeId, effect: ReleasedEffect): void;
+  /** Called when a timer is set. `onWrite` is called when a record needs a sync, and `onEffect` when an effect runs. */
+  onTimer(node: NodeId, roleName: 'proposer' | 'learner', id: number, delay: number): void;
+  onWrite(node: NodeId, record: LedgerRecord): void;
+  onEffect(node: NodeId, effect: ReleasedEffect): void;
 }
 
 function recordsOf({ entries }: LedgerReading): readonly LedgerRecord[] {
@@ -145,16 +145,16 @@ export class PaxosNode extends SimulatedNode {
   }
 
   restart(): void {
-    const { journal } = this.env;
+    const { checker } = this.env;
     const records = this.recover();
     this.state = records.reduce((state, record) => this.role.restore(state, record), this.role.initial);
     this.up = true;
     for (const action of this.protocol.missingActions(this.id, records, this.traced))
       this.traceAction(action);
-    this.known?.restart();
-    if (this.hasLost) return;
-    const violation = checkDurability(this.id, this.state, journal.mapped, this.traced);
-    if (violation !== undefined) journal.violate('durability', violation);
+    this.handshake?.restart();
+    if (this.hasLostLedger) return;
+    const violation = checkDurability(this.id, this.state, checker.mapping, this.traced);
+    if (violation !== undefined) checker.violate('durability', violation);
   }
 
   /** The complete records on the disk. */
@@ -179,7 +179,7 @@ export class PaxosNode extends SimulatedNode {
     return this.protocol.effectQueue<undefined>((_, record) => {
       this.disk.write(() => this.protocol.encodeEntry({ record }));
       this.written += 1;
-      this.env.wrote(this.id, record);
+      this.env.onWrite(this.id, record);
     });
   }
 
@@ -188,36 +188,36 @@ export class PaxosNode extends SimulatedNode {
     if (released.length === 0) return;
     this.traceEffects(released);
     for (const { effect } of released) {
-      this.env.took(this.id, effect);
+      this.env.onEffect(this.id, effect);
       if (effect.type === 'send') this.send(effect.to, effect.message);
       if (effect.type === 'timer') {
         this.timers[effect.timer.of] = effect.timer.id;
-        this.env.timer(this.id, effect.timer.of, effect.timer.id, effect.delay);
+        this.env.onTimer(this.id, effect.timer.of, effect.timer.id, effect.delay);
       }
     }
-    if (this.queue.size > 0 || this.hasLost) return;
-    const { journal } = this.env;
-    const violation = checkAcceptorState(this.id, this.state, journal.mapped);
-    if (violation !== undefined) journal.violate('refinement', violation);
+    if (this.queue.size > 0 || this.hasLostLedger) return;
+    const { checker } = this.env;
+    const violation = checkAcceptorState(this.id, this.state, checker.mapping);
+    if (violation !== undefined) checker.violate('refinement', violation);
   }
 
   private send(to: NodeId, message: Message): void {
-    const { journal } = this.env;
-    const violation = checkSend(this.id, message, journal.mapped);
-    if (violation !== undefined) journal.violate('refinement', violation);
+    const { checker } = this.env;
+    const violation = checkSend(this.id, message, checker.mapping);
+    if (violation !== undefined) checker.violate('refinement', violation);
     this.env.send(this.id, to, message, this.clock);
   }
 
   private traceEffects(released: readonly Released<undefined>[]): void {
     for (const { effect } of released) {
       if (effect.type === 'action') this.traceAction(effect);
-      if (effect.type === 'learned') this.env.journal.learn(this.nextOrigin(), effect.bal, effect.val);
+      if (effect.type === 'learned') this.env.checker.learn(this.nextOrigin(), effect.bal, effect.val);
     }
   }
 
   private traceAction(action: Action): void {
     this.traced = traced(this.traced, action);
-    this.env.journal.action(this.nextOrigin(), action);
+    this.env.checker.action(this.nextOrigin(), action);
   }
 
   private nextOrigin(): EventOrigin {

@@ -26,7 +26,7 @@ export class PaxosMapping {
   }
 
   /** Applies an action. Returns a message if the specification does not allow it. */
-  take(action: Action): string | undefined {
+  apply(action: Action): string | undefined {
     const violation = checkAction(this, action);
     const { sent } = action;
     if (!wasSent(this, sent)) this.msgs.push(sent);
@@ -52,13 +52,13 @@ export class PaxosMapping {
 export function checkDurability(
   id: NodeId,
   { acceptor, proposer }: NodeState,
-  mapped: PaxosMapping,
+  mapping: PaxosMapping,
   traced: Traced,
 ): string | undefined {
   if (proposer !== undefined && proposer.ballot < traced.ballot) {
     return `${id} had started ballot ${traced.ballot}, but restarted with ballot ${proposer.ballot}.`;
   }
-  const before = mapped.acceptors.get(id);
+  const before = mapping.acceptors.get(id);
   if (acceptor === undefined || before === undefined) return undefined;
   if (acceptor.maxBal < before.maxBal) {
     return `${id} had promised ballot ${before.maxBal}, but restarted with maxBal ${acceptor.maxBal}.`;
@@ -71,9 +71,9 @@ export function checkDurability(
 export function checkAcceptorState(
   id: NodeId,
   { acceptor }: NodeState,
-  mapped: PaxosMapping,
+  mapping: PaxosMapping,
 ): string | undefined {
-  const expected = mapped.acceptors.get(id);
+  const expected = mapping.acceptors.get(id);
   if (acceptor === undefined || expected === undefined) return undefined;
   const { maxBal, maxVBal, maxVal } = acceptor;
   if (maxBal === expected.maxBal && maxVBal === expected.maxVBal && maxVal === expected.maxVal)
@@ -86,8 +86,8 @@ function formatAcceptor({ maxBal, maxVBal, maxVal }: AcceptorState): string {
 }
 
 /** Checks that a Paxos message is sent only if an action has added it to `msgs`. */
-export function checkSend(id: NodeId, message: Message, mapped: PaxosMapping): string | undefined {
-  if (!isPaxosMessage(message) || wasSent(mapped, message)) return undefined;
+export function checkSend(id: NodeId, message: Message, mapping: PaxosMapping): string | undefined {
+  if (!isPaxosMessage(message) || wasSent(mapping, message)) return undefined;
   return `${id} sent a ${message.type} message for ballot ${message.bal} without a corresponding specification step.`;
 }
 
@@ -173,9 +173,9 @@ export function isChosen({ msgs, quorums }: Omit<StateBefore, 'acceptors'>, val:
     if (ballotVoters === undefined) voters.set(message.bal, [message.acc]);
     else ballotVoters.push(message.acc);
   }
-  const all = [...voters.values()];
+  const voterLists = [...voters.values()];
   return quorums.some((quorum) =>
-    all.some((ballotVoters) => quorum.every((acceptor) => ballotVoters.includes(acceptor))),
+    voterLists.some((ballotVoters) => quorum.every((acceptor) => ballotVoters.includes(acceptor))),
   );
 }
 

@@ -72,15 +72,24 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
     const ledgerRandom = seededRandom((seed + 2 ** 52) % 2 ** 53);
     // No ledger is lost if ballots are bounded: those runs aim at state coverage, and losing a node reduces it.
     const losesLedger =
-      faults.has('lost-ledger') && cluster.lastBallot === undefined && ledgerRandom.happens(256);
+      faults.has('lost-ledger') && cluster.lastBallot === undefined && ledgerRandom.bernoulli(256);
     const rates = drawFaultRates(random, faults, nodes.length, cluster.lastBallot !== undefined);
-    const crashing = faults.has('crash') && random.happens(128) ? oneOf(random, nodes) : undefined;
-    const amnesiac = losesLedger ? (crashing ?? oneOf(ledgerRandom, nodes)) : undefined;
-    super({ seed, cluster, nodes, random, faults, rates, staysDown: crashing ?? amnesiac, count });
+    const crashingNode = faults.has('crash') && random.bernoulli(128) ? oneOf(random, nodes) : undefined;
+    const diskLossNode = losesLedger ? (crashingNode ?? oneOf(ledgerRandom, nodes)) : undefined;
+    super({
+      seed,
+      cluster,
+      nodes,
+      random,
+      faults,
+      rates,
+      permanentlyDown: crashingNode ?? diskLossNode,
+      count,
+    });
     this.values = values;
     this.world = openWorldWithHooks(cluster, { observe, protocol }, this);
-    if (amnesiac !== undefined)
-      this.queue.add(this.drawTime(ledgerRandom), { type: 'replace', node: amnesiac });
+    if (diskLossNode !== undefined)
+      this.queue.add(this.drawTime(ledgerRandom), { type: 'replace', node: diskLossNode });
     this.scheduleClients();
     this.scheduleFaults();
   }
@@ -89,7 +98,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
     const { world, queue, rates, cluster } = this;
     const deadlineMs = runDeadlineMs(rates.faultsEndMs, cluster);
     while (this.moves < maxMoves) {
-      const next = queue.take();
+      const next = queue.pop();
       if (next === undefined || next.time > deadlineMs) break;
       this.now = next.time;
       this.handle(next.event);
@@ -109,7 +118,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
     const contentionWindowMs =
       1 + (rates.latencyMs << (random.below(5) + (lastBallot === undefined ? 0 : 1)));
     for (const node of proposers)
-      if (random.happens(rates.contention)) this.scheduleProposal(random.below(contentionWindowMs), node);
+      if (random.bernoulli(rates.contention)) this.scheduleProposal(random.below(contentionWindowMs), node);
     repeat(random.below(3), () => this.scheduleProposal(this.drawTime(), oneOf(random, proposers)));
     repeat(random.below(3), () =>
       queue.add(this.drawTime(), { type: 'query', node: oneOf(random, learners) }),
@@ -121,12 +130,14 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
   }
 
   /** Schedules the expiry of a timer. */
-  timer(node: NodeId, of: 'proposer' | 'learner', id: number, delay: number): void {
+  onTimer(node: NodeId, of: 'proposer' | 'learner', id: number, delay: number): void {
     const { rates, random, faultsEnded } = this;
     const speed = faultsEnded ? 100 : (rates.clockSpeedPercent[this.nodes.indexOf(node)] ?? 100);
     if (speed !== 100) this.onFault('skew');
     const delayMs =
-      rates.isChaotic && !faultsEnded ? random.wait(rates.latencyMs) : Math.floor((delay * 100) / speed);
+      rates.isChaotic && !faultsEnded
+        ? random.exponential(rates.latencyMs)
+        : Math.floor((delay * 100) / speed);
     const time = this.now + (faultsEnded ? delayMs : delayMs * 2 ** rates.slowTimers);
     this.queue.add(time, { type: 'timer', node, of, id, incarnation: this.incarnations.get(node) ?? 0 });
   }
@@ -155,7 +166,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
   /** Restarts a node. Its client may retry, because it may not have received a response. */
   private restartWithClient(node: NodeId): void {
     const { random, values } = this;
-    if (!this.restart(node) || !this.cluster.proposers.includes(node) || !random.happens(512)) return;
+    if (!this.restart(node) || !this.cluster.proposers.includes(node) || !random.bernoulli(512)) return;
     this.applyMove({ move: 'propose', node, value: oneOf(random, values) });
   }
 
@@ -163,13 +174,13 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
     super.replaceDisk(node);
     // A lost vote only shows if a different value is proposed afterwards.
     for (const proposer of this.cluster.proposers)
-      this.scheduleProposal(this.now + this.random.wait(4 * this.rates.latencyMs), proposer);
+      this.scheduleProposal(this.now + this.random.exponential(4 * this.rates.latencyMs), proposer);
   }
 
   /** Restores the conditions under which a value can be chosen and every learner can learn it. */
   protected recover(): void {
     const { world, queue, random, cluster, now } = this;
-    const up = this.nodes.filter((node) => world.node(node).up || node !== this.staysDown);
+    const up = this.nodes.filter((node) => world.node(node).up || node !== this.permanentlyDown);
     for (const node of up) {
       if (!world.node(node).up) this.restart(node);
       if (world.node(node).state.learner?.chosen === undefined && cluster.learners.includes(node))
@@ -188,7 +199,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
   }
 
   protected drawDownTime(): number {
-    return this.random.wait(this.rates.latencyMs << this.random.below(6));
+    return this.random.exponential(this.rates.latencyMs << this.random.below(6));
   }
 }
 

@@ -67,12 +67,12 @@ export interface World {
 
 /** Notifies a scheduler of sends, timers and writes, so that it can schedule their completion. */
 export interface Hooks {
-  sent(packet: InFlight): void;
-  timer(node: NodeId, role: 'proposer' | 'learner', id: number, delay: number): void;
-  wrote(node: NodeId): void;
+  onSend(packet: InFlight): void;
+  onTimer(node: NodeId, role: 'proposer' | 'learner', id: number, delay: number): void;
+  onWrite(node: NodeId): void;
 }
 
-const noHooks: Hooks = { sent: () => {}, timer: () => {}, wrote: () => {} };
+const noHooks: Hooks = { onSend: () => {}, onTimer: () => {}, onWrite: () => {} };
 
 /**
  * Creates a simulated cluster with all nodes running.
@@ -89,27 +89,27 @@ export function openWorldWithHooks(cluster: Cluster, options: WorldOptions, hook
   const { nodes } = clusterInfo(cluster);
   const moves: Move[] = [];
   const messages: InFlight[] = [];
-  const journal = new PaxosChecker(cluster, () => moves.length, observe === 'all');
+  const checker = new PaxosChecker(cluster, () => moves.length, observe === 'all');
   let written: LedgerRecord[] = [];
   let effects: MoveResult['effects'][number][] = [];
   const push = (packet: InFlight): void => {
     messages.push(packet);
-    hooks.sent(packet);
+    hooks.onSend(packet);
   };
   const env: NodeEnvironment = {
-    journal,
+    checker,
     send: (from, to, message, clock) => push({ from, to, message, clock }),
-    timer: (node, role, id, delay) => hooks.timer(node, role, id, delay),
-    wrote(node, record) {
+    onTimer: (node, role, id, delay) => hooks.onTimer(node, role, id, delay),
+    onWrite(node, record) {
       if (onMove !== undefined) written.push(record);
-      hooks.wrote(node);
+      hooks.onWrite(node);
     },
-    took(_, effect) {
+    onEffect(_, effect) {
       if (onMove !== undefined) effects.push(effect);
     },
   };
   const hosts = new Map(nodes.map((id) => [id, new PaxosNode(id, cluster, protocol, env)]));
-  const context = { hosts, cluster, messages, push, journal };
+  const context = { hosts, cluster, messages, push, checker };
   const node = (id: NodeId): PaxosNode => {
     const host = hosts.get(id);
     if (host === undefined) throw new RangeError(`unknown node ${id} in cluster ${cluster.name}.`);
@@ -119,41 +119,41 @@ export function openWorldWithHooks(cluster: Cluster, options: WorldOptions, hook
     cluster,
     nodes,
     messages,
-    violations: journal.violations,
+    violations: checker.violations,
     apply(move) {
-      const { length } = journal.events;
+      const { length } = checker.events;
       written = [];
       effects = [];
       const target =
         onMove !== undefined && 'type' in move ? messages[findMessage(messages, move)] : undefined;
       const host = hosts.get('node' in move ? move.node : move.to);
-      if (host === undefined || !host.attempt(journal, () => applyMove(context, host, move))) return false;
+      if (host === undefined || !host.attempt(checker, () => applyMove(context, host, move))) return false;
       moves.push(move);
-      onMove?.(move, { message: target?.message, written, effects, events: journal.events.slice(length) });
+      onMove?.(move, { message: target?.message, written, effects, events: checker.events.slice(length) });
       return true;
     },
     node,
-    state: () => journal.mapped.state(),
-    run: (seed) => buildRun(cluster, moves, journal, seed),
+    state: () => checker.mapping.state(),
+    run: (seed) => buildRun(cluster, moves, checker, seed),
   };
 }
 
 function buildRun(
   cluster: Cluster,
   moves: readonly Move[],
-  journal: PaxosChecker,
+  checker: PaxosChecker,
   seed: number | undefined,
 ): Run {
   const { header } = clusterInfo(cluster);
   const { Acceptor, Quorum } = header.constants;
-  const proposed = [...journal.proposed];
+  const proposed = [...checker.proposed];
   return {
     schedule: { cluster, moves: [...moves], ...(seed === undefined ? {} : { seed }) },
     header: { ...header, constants: { Acceptor, Value: proposed, Quorum } },
-    events: [...journal.events],
-    learned: [...journal.learned],
+    events: [...checker.events],
+    learned: [...checker.learned],
     proposed,
-    violations: [...journal.violations],
+    violations: [...checker.violations],
   };
 }
 
@@ -170,16 +170,16 @@ interface MoveContext {
   readonly cluster: Cluster;
   readonly messages: InFlight[];
   readonly push: (packet: InFlight) => void;
-  readonly journal: PaxosChecker;
+  readonly checker: PaxosChecker;
 }
 
 /** @param host the move's node, or the receiver of its message */
 function applyMove(context: MoveContext, host: PaxosNode, move: Move): boolean {
-  const { hosts, cluster, messages, push, journal } = context;
+  const { hosts, cluster, messages, push, checker } = context;
   switch (move.move) {
     case 'propose':
       if (!host.up || !cluster.proposers.includes(host.id)) return false;
-      if (!journal.proposed.includes(move.value)) journal.proposed.push(move.value);
+      if (!checker.proposed.includes(move.value)) checker.proposed.push(move.value);
       host.step({ type: 'propose', value: move.value, chance: move.chance ?? 0 });
       return true;
     case 'query':

@@ -34,7 +34,7 @@ class Timeline {
    * @throws Error if there is none
    */
   next(): void {
-    const event = this.queue.take();
+    const event = this.queue.pop();
     if (event === undefined) throw new Error('the event queue is empty, but the run has not finished');
     this.now = event.time;
     event.event();
@@ -57,7 +57,7 @@ export function costOfValue({ cluster, protocol = deployed, moves }: ValueScenar
     cluster,
     { protocol },
     {
-      sent(packet) {
+      onSend(packet) {
         const isLoopback = packet.from === packet.to;
         if (!isLoopback && timeline.now >= 0) messages += 1;
         timeline.at(timeline.now + (isLoopback ? 0 : messageDelayMs), () => {
@@ -66,13 +66,13 @@ export function costOfValue({ cluster, protocol = deployed, moves }: ValueScenar
           if (!world.apply({ move: 'deliver', ...name, chance })) world.apply({ move: 'lose', ...name });
         });
       },
-      timer(node, of, id, delay) {
+      onTimer(node, of, id, delay) {
         timeline.at(timeline.now + delay, () => {
           if (world.node(node).timer(of) !== id) return;
           world.apply({ move: 'timeout', node, of, chance: drawChance(random) });
         });
       },
-      wrote: (node) => timeline.at(timeline.now, () => world.apply({ move: 'sync', node })),
+      onWrite: (node) => timeline.at(timeline.now, () => world.apply({ move: 'sync', node })),
     },
   );
   for (const { time, move } of moves) timeline.at(time, () => world.apply(move));

@@ -130,17 +130,17 @@ function costWithQuorums(promises: number, votes: number): Cost {
 
 /** All subsets of the given size. */
 function combinations(size: number, candidates: readonly NodeId[]): readonly (readonly NodeId[])[] {
-  const [head, ...others] = candidates;
+  const [head, ...tail] = candidates;
   if (size === 0) return [[]];
   if (head === undefined) return [];
-  return [...combinations(size - 1, others).map((set) => [head, ...set]), ...combinations(size, others)];
+  return [...combinations(size - 1, tail).map((set) => [head, ...set]), ...combinations(size, tail)];
 }
 
 /** Acceptors that ignore a stale ballot instead of rejecting it. */
 const silentAcceptors: Protocol = {
   ...deployed,
-  node(id, field) {
-    const role = deployed.node(id, field);
+  node(id, nodeCluster) {
+    const role = deployed.node(id, nodeCluster);
     return {
       ...role,
       step(state, input) {

@@ -9,7 +9,7 @@ export interface FieldReader {
   strings(name: string): readonly string[];
   /** Reads a nested object. `read` must read all of its fields. */
   object<T>(name: string, read: (fields: FieldReader) => T): T;
-  list<T>(name: string, readItem: (value: unknown, where: string) => T): readonly T[];
+  list<T>(name: string, readItem: (value: unknown, path: string) => T): readonly T[];
   has(name: string): boolean;
   value(name: string): unknown;
   names(): readonly string[];
@@ -20,8 +20,8 @@ export interface FieldReader {
 /** @param prefix the object's path for error messages, with a trailing dot; empty at the top level */
 export function fieldReader(value: unknown, line: number, prefix = ''): FieldReader {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    const what = prefix === '' ? 'each line' : prefix.slice(0, -1);
-    throw new ScheduleError('field', `${what} must be a JSON object.`, line);
+    const subject = prefix === '' ? 'each line' : prefix.slice(0, -1);
+    throw new ScheduleError('field', `${subject} must be a JSON object.`, line);
   }
   const all = new Map<string, unknown>(Object.entries(value));
   const consumed = new Set<string>();
@@ -40,38 +40,38 @@ export function fieldReader(value: unknown, line: number, prefix = ''): FieldRea
     value: get,
     names: () => [...all.keys()],
     string(name) {
-      const found = get(name);
-      if (typeof found !== 'string') throw invalid(name, 'a string');
-      return found;
+      const result = get(name);
+      if (typeof result !== 'string') throw invalid(name, 'a string');
+      return result;
     },
     integer(name, min) {
-      const found = get(name);
-      if (!Number.isSafeInteger(found) || (found as number) < min) {
+      const result = get(name);
+      if (!Number.isSafeInteger(result) || (result as number) < min) {
         throw invalid(name, `an integer >= ${min}`);
       }
-      return found as number;
+      return result as number;
     },
     nonNegative(name) {
-      const found = get(name);
-      if (typeof found !== 'number' || !(found >= 0)) throw invalid(name, 'a non-negative number');
-      return found;
+      const result = get(name);
+      if (typeof result !== 'number' || !(result >= 0)) throw invalid(name, 'a non-negative number');
+      return result;
     },
     oneOf(name, choices) {
-      const found = choices.find((item) => item === get(name));
-      if (found === undefined) throw invalid(name, `one of ${choices.join(', ')}`);
-      return found;
+      const result = choices.find((item) => item === get(name));
+      if (result === undefined) throw invalid(name, `one of ${choices.join(', ')}`);
+      return result;
     },
-    strings: (name) => fields.list(name, (item, at) => expectString(item, at, line)),
+    strings: (name) => fields.list(name, (item, path) => expectString(item, path, line)),
     object(name, read) {
       const inner = fieldReader(get(name), line, `${prefix}${name}.`);
-      const found = read(inner);
+      const result = read(inner);
       inner.end();
-      return found;
+      return result;
     },
-    list(name, each) {
-      const found = get(name);
-      if (!Array.isArray(found)) throw invalid(name, 'an array');
-      return found.map((item, at) => each(item, `${prefix}${name}[${at}]`));
+    list(name, readItem) {
+      const result = get(name);
+      if (!Array.isArray(result)) throw invalid(name, 'an array');
+      return result.map((item, index) => readItem(item, `${prefix}${name}[${index}]`));
     },
     end() {
       const unknown = [...all.keys()].find((name) => !consumed.has(name));

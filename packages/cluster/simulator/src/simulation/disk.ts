@@ -55,17 +55,17 @@ export class Disk {
     this.sync();
   }
 
-  /** Crashes the machine. Only the first `kept` unsynced bytes survive. */
-  crash(kept: number): void {
+  /** Crashes the machine. Only the first `keptBytes` unsynced bytes survive. */
+  crash(keptBytes: number): void {
     const { chunks, synced } = this.linked;
-    const rest = concat(encodeChunks(chunks.slice(synced))).slice(0, kept);
-    const certain = encodeChunks(chunks.slice(0, synced)).map((bytes, i) =>
+    const rest = concat(encodeChunks(chunks.slice(synced))).slice(0, keptBytes);
+    const syncedChunks = encodeChunks(chunks.slice(0, synced)).map((bytes, i) =>
       chunks[i]?.lost ? new Uint8Array(bytes.length) : bytes,
     );
     // A lost chunk leaves a hole if data follows it, and otherwise shortens the file.
-    while (rest.length === 0 && chunks[certain.length - 1]?.lost) certain.pop();
-    const left = concat([...certain, rest]);
-    this.replace(left, ['write', 'sync', 'rename', 'sync-folder']);
+    while (rest.length === 0 && chunks[syncedChunks.length - 1]?.lost) syncedChunks.pop();
+    const surviving = concat([...syncedChunks, rest]);
+    this.replace(surviving, ['write', 'sync', 'rename', 'sync-folder']);
   }
 
   /** Replaces the file's content, using the given sequence of file operations. */

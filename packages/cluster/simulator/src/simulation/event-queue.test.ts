@@ -7,10 +7,10 @@ it('returns events in time order, and first in, first out at equal times', () =>
   const queue = new EventQueue<number>();
   const added = Array.from({ length: 500 }, (_, event) => ({ time: random.below(50), what: event }));
   for (const { time, what: event } of added) queue.add(time, event);
-  const taken = added.map(() => {
-    const next = queue.take();
+  const popped = added.map(() => {
+    const next = queue.pop();
     return next === undefined ? undefined : { time: next.time, what: next.event };
   });
-  expect(taken).toEqual(added.toSorted((a, b) => a.time - b.time || a.what - b.what));
-  expect(queue.take()).toBeUndefined();
+  expect(popped).toEqual(added.toSorted((a, b) => a.time - b.time || a.what - b.what));
+  expect(queue.pop()).toBeUndefined();
 });

@@ -23,7 +23,7 @@ export class EventQueue<T> {
   }
 
   /** Removes and returns the earliest event. */
-  take(): ScheduledEvent<T> | undefined {
+  pop(): ScheduledEvent<T> | undefined {
     return this.entries.pop();
   }
 }

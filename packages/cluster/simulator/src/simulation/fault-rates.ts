@@ -84,8 +84,8 @@ const paxosTypes = ['1a', '1b', '2a', '2b', 'rejected', 'chosen', 'ask', 'finish
 
 /** Draws the loss rate of one message type: the base rate, total loss, or an independent rate. */
 function drawLossRate(random: Random, baseRate: number): number {
-  if (baseRate === 0 || random.happens(640)) return baseRate;
-  return random.happens(384) ? 1024 : 1 << random.below(10);
+  if (baseRate === 0 || random.bernoulli(640)) return baseRate;
+  return random.bernoulli(384) ? 1024 : 1 << random.below(10);
 }
 
 /**
@@ -106,19 +106,19 @@ export function drawFaultRates(
   const perType = (draw: () => number): Readonly<Record<string, number>> =>
     Object.fromEntries(types.map((type) => [type, draw()]));
   const drawIfEnabled = (fault: Parameters<Faults['has']>[0], draw: () => number): number => {
-    const drawn = random.happens(640) ? draw() : 0;
+    const drawn = random.bernoulli(640) ? draw() : 0;
     return faults.has(fault) ? drawn : 0;
   };
-  const isChaotic = random.happens(fewBallots ? 768 : 512) && faults.size > 0;
+  const isChaotic = random.bernoulli(fewBallots ? 768 : 512) && faults.size > 0;
   const latencyMs = 1 << random.below(7);
   const perNode = (draw: () => number): readonly number[] => Array.from({ length: nodes }, draw);
   const baseSyncMs = 1 + random.below(4);
   const baseLoss = drawIfEnabled('loss', () => 1 << random.below(fewBallots ? 8 : 10));
-  const dropsRejections = faults.has('loss') && random.happens(fewBallots ? 896 : 512);
-  const noCrashes = fewBallots && random.happens(832);
-  const unevenLatency = faults.has('delay') && random.happens(fewBallots ? 832 : 512);
+  const dropsRejections = faults.has('loss') && random.bernoulli(fewBallots ? 896 : 512);
+  const noCrashes = fewBallots && random.bernoulli(832);
+  const unevenLatency = faults.has('delay') && random.bernoulli(fewBallots ? 832 : 512);
   const drawSlowdown = (): number =>
-    unevenLatency && random.happens(fewBallots ? 384 : 256) ? random.below(6) : 0;
+    unevenLatency && random.bernoulli(fewBallots ? 384 : 256) ? random.below(6) : 0;
   return {
     isChaotic,
     latencyMs,
@@ -127,12 +127,12 @@ export function drawFaultRates(
       // A proposer that receives no rejection continues its ballot. Only then do ballots overlap often.
       ...(dropsRejections ? { rejected: 1024 } : {}),
       // Dropping 1a messages makes some acceptors vote without having promised.
-      ...(fewBallots && dropsRejections && random.happens(896) ? { '1a': 64 << random.below(4) } : {}),
-      ...(dropsRejections && random.happens(fewBallots ? 704 : 512) ? { '2b': 1024, chosen: 1024 } : {}),
+      ...(fewBallots && dropsRejections && random.bernoulli(896) ? { '1a': 64 << random.below(4) } : {}),
+      ...(dropsRejections && random.bernoulli(fewBallots ? 704 : 512) ? { '2b': 1024, chosen: 1024 } : {}),
     },
     slowTimers: isChaotic
       ? (fewBallots ? 3 : 1) + random.below(6)
-      : faults.has('skew') && random.happens(256)
+      : faults.has('skew') && random.bernoulli(256)
         ? random.below(4)
         : 0,
     slowTypes: perType(drawSlowdown),
@@ -151,7 +151,7 @@ export function drawFaultRates(
     crashAtSync: noCrashes ? 0 : drawIfEnabled('crash', () => 1 << random.below(8)),
     faultsEndMs:
       faults.size === 0 ? 0 : random.below(48) * latencyMs + random.below(isChaotic ? 4 * latencyMs : 1000),
-    drains: random.happens(256),
+    drains: random.bernoulli(256),
   };
 }
 
@@ -164,8 +164,8 @@ export interface Partition {
 }
 
 export function drawPartition(random: Random, faults: Faults, nodes: readonly NodeId[]): Partition {
-  const side = new Set(nodes.filter(() => random.happens(512)));
-  const oneWay = faults.has('one-way') && (!faults.has('partition') || random.happens(512));
+  const side = new Set(nodes.filter(() => random.bernoulli(512)));
+  const oneWay = faults.has('one-way') && (!faults.has('partition') || random.bernoulli(512));
   return { side, oneWay };
 }
 
@@ -181,6 +181,6 @@ export function isBlocked(partition: Partition | undefined, from: NodeId, to: No
  */
 export function syncFailureInjector(seed: number, faults: Faults): () => boolean {
   const random = seededRandom(2 ** 53 - 1 - seed);
-  const rate = random.happens(256) ? 16 << random.below(4) : 0;
-  return () => faults.has('failed-sync') && random.happens(rate);
+  const rate = random.bernoulli(256) ? 16 << random.below(4) : 0;
+  return () => faults.has('failed-sync') && random.bernoulli(rate);
 }

@@ -37,9 +37,9 @@ export abstract class SimulatedNode {
   up = true;
   disk: Disk = new Disk();
   /** Whether the node has lost a ledger, and with it promises that others rely on. */
-  protected hasLost = false;
+  protected hasLostLedger = false;
   /** Created lazily, because in most runs no node's identity changes. */
-  protected known: Handshake | undefined;
+  protected handshake: Handshake | undefined;
   private readonly newHandshake: () => Handshake;
 
   constructor(id: NodeId, cluster: Cluster, protocol: Pick<Protocol, 'acquaintance'>) {
@@ -57,18 +57,18 @@ export abstract class SimulatedNode {
 
   /** The state of the node's identity handshake. */
   get standing(): Handshake {
-    this.known ??= this.newHandshake();
-    return this.known;
+    this.handshake ??= this.newHandshake();
+    return this.handshake;
   }
 
   /** Whether the node is a voter, so that it may promise, vote and start ballots. */
   get takesPart(): boolean {
-    return this.known?.takesPart ?? true;
+    return this.handshake?.takesPart ?? true;
   }
 
   /** Whether the node accepts messages from a peer. */
   listensTo(peer: NodeId): boolean {
-    return this.known?.listensTo(peer) ?? true;
+    return this.handshake?.listensTo(peer) ?? true;
   }
 
   /** Receives a peer's handshake message. The node stops if the message shows that it has lost its state. */
@@ -85,17 +85,17 @@ export abstract class SimulatedNode {
   /** Wipes the node's data directory. */
   empty(): void {
     this.standing.lose();
-    this.hasLost = true;
+    this.hasLostLedger = true;
     this.disk = new Disk();
   }
 
   /** Runs `act`. If the protocol code throws, reports a violation and crashes the node. */
-  attempt(journal: { violate(type: 'crash', message: string): void }, act: () => boolean): boolean {
+  attempt(checker: { violate(type: 'crash', message: string): void }, action: () => boolean): boolean {
     try {
-      return act();
+      return action();
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      journal.violate('crash', `${this.id} failed: ${reason}`);
+      checker.violate('crash', `${this.id} failed: ${reason}`);
       this.crash(0, undefined);
       return true;
     }

@@ -22,17 +22,17 @@ it('below(n) returns every integer in [0, n) and no other', () => {
   expect([...new Set(drawn)].toSorted()).toEqual([0, 1, 2, 3, 4, 5, 6]);
 });
 
-it('happens() has the given probability', () => {
+it('bernoulli() has the given probability', () => {
   const random = seededRandom(4);
-  expect(draw(500, () => random.happens(0))).not.toContain(true);
-  expect(draw(500, () => random.happens(1024))).not.toContain(false);
-  const half = draw(4000, () => random.happens(512)).filter(Boolean).length;
+  expect(draw(500, () => random.bernoulli(0))).not.toContain(true);
+  expect(draw(500, () => random.bernoulli(1024))).not.toContain(false);
+  const half = draw(4000, () => random.bernoulli(512)).filter(Boolean).length;
   expect(Math.abs(half - 2000)).toBeLessThan(200);
 });
 
-it('wait() returns integers with the given mean and a long tail', () => {
+it('exponential() returns integers with the given mean and a long tail', () => {
   const random = seededRandom(5);
-  const waits = draw(4000, () => random.wait(100));
+  const waits = draw(4000, () => random.exponential(100));
   const mean = waits.reduce((total, wait) => total + wait, 0) / waits.length;
   expect(waits.every(Number.isSafeInteger)).toBe(true);
   expect(Math.abs(mean - 100)).toBeLessThan(10);

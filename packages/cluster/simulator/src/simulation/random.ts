@@ -5,9 +5,9 @@ export interface Random {
   /** An integer in [0, n), for `n` up to 2^16. */
   below(n: number): number;
   /** Returns true with probability `rate` / 1024. */
-  happens(rate: number): boolean;
+  bernoulli(rate: number): boolean;
   /** An integer delay with the given mean and an approximately exponential distribution. */
-  wait(mean: number): number;
+  exponential(mean: number): number;
 }
 
 /**
@@ -36,8 +36,8 @@ export function seededRandom(seed: number): Random {
   return {
     next,
     below: (n) => Math.floor(((next() >>> 16) * n) / 65536),
-    happens: (rate) => next() >>> 22 < rate,
-    wait(mean) {
+    bernoulli: (rate) => next() >>> 22 < rate,
+    exponential(mean) {
       // -ln(u) is approximately ln 2 times the number of leading zeros of u, with linear interpolation in between.
       const drawn = next();
       const halvings = Math.clz32(drawn | 1) + (next() >>> 16) / 65536;

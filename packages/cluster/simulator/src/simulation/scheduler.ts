@@ -49,7 +49,7 @@ export interface SchedulerOptions<R> {
   readonly faults: Faults;
   readonly rates: R;
   /** The node, if any, that is not restarted after a crash. If a node loses its ledger, it is this one. */
-  readonly staysDown: NodeId | undefined;
+  readonly permanentlyDown: NodeId | undefined;
   readonly count: ((fault: FaultName) => void) | undefined;
 }
 
@@ -67,7 +67,7 @@ export abstract class Scheduler<
   protected readonly nodes: readonly NodeId[];
   protected readonly random: Random;
   protected readonly rates: R;
-  protected readonly staysDown: NodeId | undefined;
+  protected readonly permanentlyDown: NodeId | undefined;
   protected readonly onFault: (fault: FaultName) => void;
   protected readonly queue: EventQueue<SharedEvent<F> | E> = new EventQueue();
   /** The simulated time, in milliseconds since the start. */
@@ -92,7 +92,7 @@ export abstract class Scheduler<
     random,
     faults,
     rates,
-    staysDown,
+    permanentlyDown,
     count: onFault,
   }: SchedulerOptions<R>) {
     this.cluster = cluster;
@@ -100,7 +100,7 @@ export abstract class Scheduler<
     this.random = random;
     this.faults = faults;
     this.rates = rates;
-    this.staysDown = staysDown;
+    this.permanentlyDown = permanentlyDown;
     this.onFault = onFault ?? (() => {});
     this.incarnations = new Map(nodes.map((node) => [node, 0]));
     this.shouldFailSync = syncFailureInjector(seed, faults);
@@ -177,7 +177,7 @@ export abstract class Scheduler<
   }
 
   /** Schedules the arrival of a message. */
-  sent(packet: F): void {
+  onSend(packet: F): void {
     const link = `${packet.from} ${packet.to}`;
     const lastArrival = this.lastArrivals.get(link) ?? 0;
     const time = this.drawArrival(packet, lastArrival);
@@ -193,10 +193,10 @@ export abstract class Scheduler<
     const { isChaotic, delayed, reorders, slowTypes, slowNodes } = this.rates;
     const slowness = Math.max(slowTypes[message.type] ?? 0, slowNodes[this.nodes.indexOf(to)] ?? 0);
     const latency = this.rates.latencyMs << slowness;
-    let time = now + (isChaotic ? random.wait(latency) : 1 + random.below(2 * latency));
-    if (random.happens(delayed)) {
+    let time = now + (isChaotic ? random.exponential(latency) : 1 + random.below(2 * latency));
+    if (random.bernoulli(delayed)) {
       this.onFault('delay');
-      time += random.wait(32 * latency);
+      time += random.exponential(32 * latency);
     }
     if (!reorders) return Math.max(time, lastArrival);
     if (time < lastArrival) this.onFault('reordering');
@@ -204,7 +204,7 @@ export abstract class Scheduler<
   }
 
   /** Schedules a sync for a node, unless one is pending. */
-  wrote(node: NodeId): void {
+  onWrite(node: NodeId): void {
     const { syncing, faultsEnded } = this;
     if (syncing.has(node)) return;
     syncing.add(node);
@@ -220,9 +220,9 @@ export abstract class Scheduler<
   private drawFaultySyncTime(node: NodeId): number {
     const { rates, random } = this;
     const meanMs = rates.syncMs[this.nodes.indexOf(node)] ?? 1;
-    const hangs = rates.hangs !== undefined && random.happens(rates.hangs.rate);
+    const hangs = rates.hangs !== undefined && random.bernoulli(rates.hangs.rate);
     if (meanMs > 4 || hangs) this.onFault('slow-disk');
-    const time = rates.isChaotic ? random.wait(rates.latencyMs) : random.below(2 * meanMs);
+    const time = rates.isChaotic ? random.exponential(rates.latencyMs) : random.below(2 * meanMs);
     return time + (hangs ? rates.hangs.unitMs * random.below(200) : 0);
   }
 
@@ -231,14 +231,14 @@ export abstract class Scheduler<
     const { from, to, message } = packet;
     const isPartitioned = !faultsEnded && isBlocked(this.partition, from, to);
     if (isPartitioned) this.onFault(this.partition?.oneWay === true ? 'one-way' : 'partition');
-    const isLost = !faultsEnded && from !== to && random.happens(rates.loss[message.type] ?? 0);
+    const isLost = !faultsEnded && from !== to && random.bernoulli(rates.loss[message.type] ?? 0);
     if (isLost) this.onFault('loss');
     const name = this.nameOf(packet);
     if (isPartitioned || isLost || !this.world.node(to).up) {
       this.applyMove({ move: 'lose', ...name });
       return;
     }
-    if (!faultsEnded && from !== to && random.happens(rates.duplicated)) {
+    if (!faultsEnded && from !== to && random.bernoulli(rates.duplicated)) {
       this.onFault('duplication');
       this.applyMove({ move: 'duplicate', ...name });
     }
@@ -250,7 +250,7 @@ export abstract class Scheduler<
     this.syncing.delete(node);
     const { random, rates, faultsEnded } = this;
     if (!faultsEnded && this.shouldFailSync()) this.failSync(node);
-    else if (faultsEnded || !random.happens(rates.crashAtSync)) this.applyMove({ move: 'sync', node });
+    else if (faultsEnded || !random.bernoulli(rates.crashAtSync)) this.applyMove({ move: 'sync', node });
     else this.crash(node, oneOf(random, ['ledger', 'trace', 'disk'] as const));
   }
 
@@ -259,9 +259,12 @@ export abstract class Scheduler<
     const { random, rates } = this;
     if (!this.applyMove({ move: 'crash', node, sync: 'failed' })) return;
     this.onFault('failed-sync');
-    const restartTime = this.goDown(node);
+    const restartTime = this.markDown(node);
     if (restartTime === undefined || !this.faults.has('crash')) return;
-    this.queue.add(restartTime + random.wait(rates.latencyMs << random.below(6)), { type: 'crash', node });
+    this.queue.add(restartTime + random.exponential(rates.latencyMs << random.below(6)), {
+      type: 'crash',
+      node,
+    });
   }
 
   /**
@@ -276,14 +279,14 @@ export abstract class Scheduler<
     if (!this.applyMove({ move: 'crash', node, ...details })) return;
     this.onFault('crash');
     if (kept > 0 && kept < unsynced) this.onFault('torn');
-    this.goDown(node);
+    this.markDown(node);
   }
 
   /** @returns the restart time, or undefined if the node stays down */
-  private goDown(node: NodeId): number | undefined {
+  private markDown(node: NodeId): number | undefined {
     this.incarnations.set(node, (this.incarnations.get(node) ?? 0) + 1);
     this.syncing.delete(node);
-    if (node === this.staysDown) return undefined;
+    if (node === this.permanentlyDown) return undefined;
     const time = this.now + this.drawDownTime();
     this.queue.add(time, { type: 'restart', node });
     return time;
@@ -297,12 +300,12 @@ export abstract class Scheduler<
   protected replaceDisk(node: NodeId): void {
     if (this.world.node(node).up) {
       this.applyMove({ move: 'crash', node });
-      this.goDown(node);
+      this.markDown(node);
     }
     this.applyMove({ move: 'empty', node });
     this.onFault('lost-ledger');
     this.restart(node);
-    this.queue.add(this.now + this.random.wait(this.rates.latencyMs), { type: 'greet', node });
+    this.queue.add(this.now + this.random.exponential(this.rates.latencyMs), { type: 'greet', node });
   }
 
   /** Runs the identity handshake with all reachable peers, and retries until the node is a voter. */
@@ -314,7 +317,7 @@ export abstract class Scheduler<
     }
     const { up, takesPart } = this.world.node(node);
     if (!up || takesPart) return;
-    this.queue.add(this.now + 1 + random.wait(8 * rates.latencyMs), { type: 'greet', node });
+    this.queue.add(this.now + 1 + random.exponential(8 * rates.latencyMs), { type: 'greet', node });
   }
 }
 

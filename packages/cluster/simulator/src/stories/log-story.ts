@@ -21,8 +21,8 @@ export interface LogStory {
 export type LogStoryPart =
   | { readonly type: 'scene'; readonly play: (world: LogWorld) => void }
   /** A sentence that is checked against the run. Narration throws if it is false. */
-  | { readonly type: 'claim'; readonly text: string; readonly holds: (now: LogStoryState) => boolean }
-  | { readonly type: 'table'; readonly rows: (now: LogStoryState) => readonly (readonly string[])[] };
+  | { readonly type: 'claim'; readonly text: string; readonly holds: (state: LogStoryState) => boolean }
+  | { readonly type: 'table'; readonly rows: (state: LogStoryState) => readonly (readonly string[])[] };
 
 const width = 96;
 
@@ -37,10 +37,10 @@ export function narrateLogStory(
 ): string {
   const { title, name } = story;
   const blocks = [`${title}\n${'='.repeat(title.length)}`];
-  play(story, protocol, (part, now) => {
-    if (part.type === 'table') blocks.push(table(part.rows(now)));
+  play(story, protocol, (part, state) => {
+    if (part.type === 'table') blocks.push(table(part.rows(state)));
     if (part.type !== 'claim') return;
-    if (!part.holds(now)) throw new Error(`false claim in story ${name}: ${part.text}`);
+    if (!part.holds(state)) throw new Error(`false claim in story ${name}: ${part.text}`);
     blocks.push(wrap(part.text, width));
   });
   return `${blocks.join('\n\n')}\n`;
@@ -54,7 +54,7 @@ export function logStorySchedule(story: LogStory): LogSchedule {
 function play(
   { cluster, timing, limits, parts }: LogStory,
   protocol: LogProtocol | undefined,
-  onPart: (part: LogStoryPart, now: LogStoryState) => void,
+  onPart: (part: LogStoryPart, state: LogStoryState) => void,
 ): LogWorld {
   const received: InFlightPacket[] = [];
   const world = openLogWorld(cluster, {
@@ -91,9 +91,9 @@ function logStoryState(world: LogWorld, received: readonly InFlightPacket[]): Lo
   const quorums = quorumSystem(cluster.quorums, cluster.acceptors);
   const actionsNamed = <N extends LogAction['action']>(name: N): readonly (LogAction & { action: N })[] =>
     journal.events.filter((event): event is typeof event & { action: N } => event.action === name);
-  const byQuorum = (votes: readonly { readonly slot: number; readonly by: NodeId }[]): readonly number[] =>
+  const byQuorum = (votes: readonly { readonly slot: number; readonly voter: NodeId }[]): readonly number[] =>
     sorted(votes.map(({ slot }) => slot)).filter((slot) =>
-      quorums.isQuorum(new Set(votes.filter((vote) => vote.slot === slot).map(({ by }) => by))),
+      quorums.isQuorum(new Set(votes.filter((vote) => vote.slot === slot).map(({ voter }) => voter))),
     );
   const promises = (node: NodeId, bal: number) =>
     received.flatMap(({ from, to, message }) =>
@@ -102,8 +102,8 @@ function logStoryState(world: LogWorld, received: readonly InFlightPacket[]): Lo
   return {
     world,
     named(bal, slot) {
-      const found = actionsNamed('Phase2a').find(({ params }) => params.b === bal && params.s === slot);
-      return found === undefined ? undefined : commandOf(world, found.params.v);
+      const proposal = actionsNamed('Phase2a').find(({ params }) => params.b === bal && params.s === slot);
+      return proposal === undefined ? undefined : commandOf(world, proposal.params.v);
     },
     votes: (acceptor, bal) =>
       sorted(
@@ -114,14 +114,14 @@ function logStoryState(world: LogWorld, received: readonly InFlightPacket[]): Lo
     chosen: (bal) =>
       byQuorum(
         actionsNamed('Phase2b').flatMap(({ params }) =>
-          params.b === bal ? [{ slot: params.s, by: params.a }] : [],
+          params.b === bal ? [{ slot: params.s, voter: params.a }] : [],
         ),
       ),
     knows: (node, bal) =>
       byQuorum(
         received.flatMap(({ from, to, message }) =>
           to === node && message.type === '2b' && message.bal === bal
-            ? [{ slot: message.slot, by: from }]
+            ? [{ slot: message.slot, voter: from }]
             : [],
         ),
       ),

@@ -5,8 +5,8 @@ import type { Protocol } from '../simulation/protocols.js';
 import { applyAndDescribe } from './describe-move.js';
 import type { Fact, TimedFact } from './fact.js';
 import { wrap } from './layout.js';
-import { parliamentWords } from './parliament-vocabulary.js';
-import { paxosWords } from './paxos-vocabulary.js';
+import { parliamentVocabulary } from './parliament-vocabulary.js';
+import { paxosVocabulary } from './paxos-vocabulary.js';
 import { canMerge, list, mergePhrases, type Phrase, type Vocabulary } from './phrases.js';
 import { openView, type View } from './view.js';
 
@@ -30,14 +30,19 @@ export function narrateSchedule(schedule: Schedule, options: NarrateOptions = {}
   const { cluster, moves, seed } = schedule;
   const view = openView(cluster, { protocol });
   let reported = 0;
-  const remarks = (): readonly string[] => {
-    const fresh = view.world.violations.slice(reported);
-    reported += fresh.length;
-    return fresh.map(({ type, message }) => `Violation (${type}): ${message}`);
+  const extraSentences = (): readonly string[] => {
+    const newViolations = view.world.violations.slice(reported);
+    reported += newViolations.length;
+    return newViolations.map(({ type, message }) => `Violation (${type}): ${message}`);
   };
-  const scheduleNarrator = createNarrator(view, cluster, words === 'paxos' ? paxosWords : parliamentWords, {
-    remarks,
-  });
+  const scheduleNarrator = createNarrator(
+    view,
+    cluster,
+    words === 'paxos' ? paxosVocabulary : parliamentVocabulary,
+    {
+      extraSentences,
+    },
+  );
   const sentences = scheduleNarrator.narrate(moves).map(({ text }) => wrap(text, width, '  - '));
   const seedNote = seed === undefined ? '' : ` Generated from seed ${seed}.`;
   return `${[wrap(describeCluster(cluster) + seedNote, width), '', ...sentences, '', wrap(describeOutcome(view.world.run()), width)].join('\n')}\n`;
@@ -50,11 +55,11 @@ function describeCluster({ name, acceptors, proposers, learners, quorums }: Clus
 
 function describeOutcome({ learned, violations }: Run): string {
   const learners = learned.map(({ node, val }) => `${node} (${val})`);
-  const known =
+  const summary =
     learners.length === 0
       ? 'No node learned a chosen value.'
       : `The chosen value was learned by ${list(learners)}.`;
-  return violations.length === 0 ? known : `${known} Violations: ${violations.length}.`;
+  return violations.length === 0 ? summary : `${summary} Violations: ${violations.length}.`;
 }
 
 /** A ledger record and the node that wrote it. */
@@ -84,16 +89,16 @@ interface NarratedPart {
 interface NarratorOptions {
   readonly onFact?: (fact: Fact) => void;
   /** Called after each move for additional sentences. */
-  readonly remarks?: () => readonly string[];
+  readonly extraSentences?: () => readonly string[];
 }
 
 export function createNarrator(
   view: View,
   cluster: Cluster,
-  words: Vocabulary,
+  vocabulary: Vocabulary,
   options: NarratorOptions = {},
 ): Narrator {
-  const { onFact, remarks } = options;
+  const { onFact, extraSentences } = options;
   // For each node, the facts that are waiting for a sync.
   const waiting = new Map<NodeId, readonly TimedFact[]>();
   return {
@@ -104,9 +109,9 @@ export function createNarrator(
         const result = applyAndDescribe(view, cluster, move, moves[i + 1]);
         if (result === undefined) continue;
         if (result.synced) i += 1;
-        parts.push(...phrasesOf(move, result.described, waiting, words));
+        parts.push(...phrasesOf(move, result.described, waiting, vocabulary));
         if (result.described !== undefined) onFact?.(result.described.fact);
-        for (const text of remarks?.() ?? [])
+        for (const text of extraSentences?.() ?? [])
           parts.push({ phrase: { who: '', singular: text }, entries: [] });
       }
       return mergeSentences(parts);
@@ -119,9 +124,9 @@ function phrasesOf(
   move: Move,
   timed: TimedFact | undefined,
   waiting: Map<NodeId, readonly TimedFact[]>,
-  words: Vocabulary,
+  vocabulary: Vocabulary,
 ): readonly NarratedPart[] {
-  if (move.move === 'sync') return flushWaiting(move.node, waiting, words);
+  if (move.move === 'sync') return flushWaiting(move.node, waiting, vocabulary);
   if (timed === undefined) return [];
   const { fact, records, when } = timed;
   const { who } = fact;
@@ -132,23 +137,23 @@ function phrasesOf(
     (before !== undefined && records.length === 0 && observableFacts.has(fact.type))
   ) {
     waiting.set(who, [...(before ?? []), timed]);
-    return records.length === 0 ? [] : [{ phrase: words.describeUnsynced(who, records), entries: [] }];
+    return records.length === 0 ? [] : [{ phrase: vocabulary.describeUnsynced(who, records), entries: [] }];
   }
   // This sync also covers the node's earlier writes, so narrate their facts first.
-  const earlier = records.length > 0 ? flushWaiting(who, waiting, words) : [];
-  return [...earlier, { phrase: words.describe(fact, records), entries: entriesOf(timed) }];
+  const earlier = records.length > 0 ? flushWaiting(who, waiting, vocabulary) : [];
+  return [...earlier, { phrase: vocabulary.describe(fact, records), entries: entriesOf(timed) }];
 }
 
 function flushWaiting(
   who: NodeId,
   waiting: Map<NodeId, readonly TimedFact[]>,
-  words: Vocabulary,
+  vocabulary: Vocabulary,
 ): readonly NarratedPart[] {
   const held = waiting.get(who) ?? [];
   waiting.delete(who);
   return held.map((timed) => {
-    const { singular } = words.describe(timed.fact, timed.records);
-    return { phrase: { who: `${words.afterSyncPrefix} ${who}`, singular }, entries: entriesOf(timed) };
+    const { singular } = vocabulary.describe(timed.fact, timed.records);
+    return { phrase: { who: `${vocabulary.afterSyncPrefix} ${who}`, singular }, entries: entriesOf(timed) };
   });
 }
 

@@ -1,12 +1,12 @@
 import type { LedgerRecord } from '@synod/roles';
 import { paxosPhrases } from './paxos-vocabulary.js';
-import { list, type Phrase, type Phrases, phraseOf, type Vocabulary, whose } from './phrases.js';
+import { list, type Phrase, type Phrases, phraseOf, possessive, type Vocabulary } from './phrases.js';
 
 /**
  * The vocabulary of Lamport's "The Part-Time Parliament", ACM TOCS 16 (1998). A proposer is the president of a ballot,
  * and an acceptor is a legislator with a ledger.
  */
-export const parliamentWords: Vocabulary = {
+export const parliamentVocabulary: Vocabulary = {
   describe: (fact, records) => phraseOf(parliamentPhrases, fact, ledgerSuffix(records)),
   describeUnsynced: (who, records) => ({
     who,
@@ -19,30 +19,30 @@ export const parliamentWords: Vocabulary = {
 const parliamentPhrases: Phrases = {
   ...paxosPhrases,
   begins({ bal, value }, ledger) {
-    const why = value === undefined ? 'is asked what the law is' : `wants to pass "${value}"`;
-    return `${why}, and calls an election: NextBallot(${bal}).${ledger}`;
+    const reason = value === undefined ? 'is asked what the law is' : `wants to pass "${value}"`;
+    return `${reason}, and calls an election: NextBallot(${bal}).${ledger}`;
   },
-  hears: (fact) => `receives ${whose(fact, 'their own')} LastVote: no majority yet.`,
+  hears: (fact) => `receives ${possessive(fact, 'their own')} LastVote: no majority yet.`,
   proposes({ bal, val, highest, answers }) {
-    const why =
+    const reason =
       highest === undefined
         ? 'None of them has voted before, so the bill can be any decree'
         : `Their latest vote was in ballot ${highest.bal}, so the bill must be the decree of that ballot`;
     const voters = list(answers.map(({ acceptor }) => acceptor));
-    return `has received LastVote from a majority (${voters}), and becomes president of ballot ${bal}. ${why}: BeginBallot(${bal}, "${val}").`;
+    return `has received LastVote from a majority (${voters}), and becomes president of ballot ${bal}. ${reason}: BeginBallot(${bal}, "${val}").`;
   },
   waits: ({ bal, delay }) => `abandons ballot ${bal} and waits ${delay} ms.`,
   promises({ bal, vote, again }, ledger) {
-    const once = again ? ' again' : '';
+    const repetition = again ? ' again' : '';
     const last = vote === undefined ? 'none' : `"${vote.val}" in ballot ${vote.bal}`;
-    return inflect('answers', 'answer', ` NextBallot(${bal})${once} with LastVote: ${last}.${ledger}`);
+    return inflect('answers', 'answer', ` NextBallot(${bal})${repetition} with LastVote: ${last}.${ledger}`);
   },
   refuses: ({ bal, maxBal }) => `has promised ballot ${maxBal}, and declines to take part in ballot ${bal}.`,
   votes({ bal, val, again }, ledger) {
-    const what = ` for "${val}" in ballot ${bal}.${ledger}`;
-    return again ? inflect('repeats the vote', 'repeat the vote', what) : inflect('votes', 'vote', what);
+    const detail = ` for "${val}" in ballot ${bal}.${ledger}`;
+    return again ? inflect('repeats the vote', 'repeat the vote', detail) : inflect('votes', 'vote', detail);
   },
-  counts: (fact) => `counts ${whose(fact, 'their own')} vote for "${fact.val}": no majority yet.`,
+  counts: (fact) => `counts ${possessive(fact, 'their own')} vote for "${fact.val}": no majority yet.`,
   learns: ({ from, bal, val, voters }) =>
     voters === undefined
       ? `receives Success from ${from}: "${val}" is law.`

@@ -1,9 +1,9 @@
 import type { LedgerRecord, Message } from '@synod/roles';
 import type { Fact } from './fact.js';
-import { list, type Phrases, phraseOf, type Vocabulary, whose } from './phrases.js';
+import { list, type Phrases, phraseOf, possessive, type Vocabulary } from './phrases.js';
 
 /** The vocabulary of Paxos.tla and the roles. */
-export const paxosWords: Vocabulary = {
+export const paxosVocabulary: Vocabulary = {
   describe: (fact) => phraseOf(paxosPhrases, fact, ''),
   describeUnsynced: (who, records) => ({
     who,
@@ -27,8 +27,8 @@ export const paxosPhrases: Phrases = {
   'is at it': ({ from }) =>
     `receives a request for a proposal from ${from}, but is already running a ballot.`,
   hears: (fact) => ({
-    singular: `receives ${whose(fact)} promise: no quorum yet.`,
-    from: { name: fact.from, all: 'receives promises from %: no quorum yet.' },
+    singular: `receives ${possessive(fact)} promise: no quorum yet.`,
+    from: { name: fact.from, template: 'receives promises from %: no quorum yet.' },
   }),
   proposes: proposal,
   'finds nothing': ({ bal }) =>
@@ -37,40 +37,40 @@ export const paxosPhrases: Phrases = {
     higher === undefined
       ? `times out in ballot ${bal} and backs off for ${delay} ms.`
       : `is preempted by ballot ${higher}, abandons ballot ${bal} and backs off for ${delay} ms.`,
-  'asks again': ({ for: what, bal }) => `times out and resends its request for ${what} in ballot ${bal}.`,
+  'asks again': ({ for: detail, bal }) => `times out and resends its request for ${detail} in ballot ${bal}.`,
 
   // Acceptors
   promises({ vote, bal, again }) {
     const voted = vote === undefined ? 'no previous vote' : `last vote: ${vote.val} in ballot ${vote.bal}`;
-    const what = `ballot ${bal}${again ? ' again' : ''}`;
-    return { singular: `promises ${what} (${voted}).`, plural: `promise ${what} (${voted}).` };
+    const detail = `ballot ${bal}${again ? ' again' : ''}`;
+    return { singular: `promises ${detail} (${voted}).`, plural: `promise ${detail} (${voted}).` };
   },
   refuses: ({ bal, maxBal }) => ({
     singular: `rejects ballot ${bal}, having promised ballot ${maxBal}.`,
     plural: `reject ballot ${bal}, having promised ballot ${maxBal}.`,
   }),
   votes({ val, bal, again }) {
-    const what = `for ${val} in ballot ${bal}.`;
+    const detail = `for ${val} in ballot ${bal}.`;
     return again
-      ? { singular: `resends its vote ${what}`, plural: `resend their votes ${what}` }
-      : { singular: `votes ${what}`, plural: `vote ${what}` };
+      ? { singular: `resends its vote ${detail}`, plural: `resend their votes ${detail}` }
+      : { singular: `votes ${detail}`, plural: `vote ${detail}` };
   },
 
   // Learners, and responses to their queries
   counts(fact) {
-    const what = `for ${fact.val} in ballot ${fact.bal}: no quorum yet.`;
+    const detail = `for ${fact.val} in ballot ${fact.bal}: no quorum yet.`;
     return {
-      singular: `receives ${whose(fact)} vote ${what}`,
-      from: { name: fact.from, all: `receives votes from % ${what}` },
+      singular: `receives ${possessive(fact)} vote ${detail}`,
+      from: { name: fact.from, template: `receives votes from % ${detail}` },
     };
   },
   learns(fact) {
     const { from, bal, val, voters } = fact;
     if (voters === undefined) {
-      const what = `from ${from} that ${val} is chosen.`;
-      return { singular: `learns ${what}`, plural: `learn ${what}` };
+      const detail = `from ${from} that ${val} is chosen.`;
+      return { singular: `learns ${detail}`, plural: `learn ${detail}` };
     }
-    const counted = `${whose(fact)} vote for ${val} in ballot ${bal}, which completes a quorum (${list(voters)}). ${val} is chosen.`;
+    const counted = `${possessive(fact)} vote for ${val} in ballot ${bal}, which completes a quorum (${list(voters)}). ${val} is chosen.`;
     return { singular: `receives ${counted}`, plural: `receive ${counted}` };
   },
   inquires({ client, helper }) {
@@ -95,11 +95,11 @@ export const paxosPhrases: Phrases = {
       : `ignores ${describeMessage(message)} from ${from}.`,
   idles: () => 'ignores a stale timer.',
   lost({ message, from }) {
-    const what = describeMessage(message);
+    const detail = describeMessage(message);
     return {
-      singular: `never receives ${what} from ${from}: the message is lost.`,
-      plural: `never receive ${what} from ${from}: the messages are lost.`,
-      from: { name: from, all: `never receives ${what} from %: the messages are lost.` },
+      singular: `never receives ${detail} from ${from}: the message is lost.`,
+      plural: `never receive ${detail} from ${from}: the messages are lost.`,
+      from: { name: from, template: `never receives ${detail} from %: the messages are lost.` },
     };
   },
   doubled: ({ message, from }) => `will receive ${describeMessage(message)} from ${from} twice.`,
@@ -120,19 +120,19 @@ function proposal({
   answers,
   highest,
 }: Fact & { readonly type: 'proposes' }): string {
-  const others = answers.map(({ acceptor }) => acceptor).filter((acceptor) => acceptor !== from);
-  const quorum = others.length === 0 ? from : list([...others, from]);
-  const received = `receives ${whose({ who, from })} promise, which completes a quorum (${quorum}).`;
+  const earlierResponders = answers.map(({ acceptor }) => acceptor).filter((acceptor) => acceptor !== from);
+  const quorum = earlierResponders.length === 0 ? from : list([...earlierResponders, from]);
+  const received = `receives ${possessive({ who, from })} promise, which completes a quorum (${quorum}).`;
   const request = `proposes ${val} in ballot ${bal}`;
   if (highest === undefined) return `${received} No votes are reported, so any value is safe. It ${request}.`;
   if (highest.val !== val) return `${received} It ${request}.`;
   const votes = answers.filter(({ vote }) => vote !== undefined).length;
-  const why =
+  const reason =
     votes === 1
       ? `The only reported vote is for ${val} in ballot ${highest.bal}`
       : `The highest reported vote is for ${val} in ballot ${highest.bal}`;
   const instead = wanted === undefined || wanted === val ? '' : ` instead of its client's value, ${wanted}`;
-  return `${received} ${why}, so it ${request}${instead}.`;
+  return `${received} ${reason}, so it ${request}${instead}.`;
 }
 
 function crash({ forgotten, kept, between, sync }: Fact & { readonly type: 'crashes' }): string {

@@ -7,8 +7,8 @@ export interface Phrase {
   readonly singular: string;
   /** The plural form, for several subjects. */
   readonly plural?: string;
-  /** The form for several senders. In `all`, `%` is the placeholder for their names. */
-  readonly from?: { readonly name: NodeId; readonly all: string };
+  /** The form for several senders. In `template`, `%` is the placeholder for their names. */
+  readonly from?: { readonly name: NodeId; readonly template: string };
 }
 
 /** A narration vocabulary. */
@@ -45,7 +45,7 @@ export function list(names: readonly string[]): string {
 }
 
 /** `its own` if the sender is the node itself, and otherwise `a1's`. */
-export function whose(
+export function possessive(
   { who, from }: { readonly who: NodeId; readonly from: NodeId },
   own = 'its own',
 ): string {
@@ -64,7 +64,7 @@ export function mergePhrases(phrases: readonly Phrase[]): string {
   if (phrases.length === 1) return `${first.who} ${first.singular}`.trim();
   if (differOnlyInSubject(phrases)) return `${list(phrases.map(({ who }) => who))} ${first.plural}`;
   const names = list(phrases.map(({ from }) => from?.name ?? ''));
-  return `${first.who} ${first.from?.all.replace('%', () => names)}`;
+  return `${first.who} ${first.from?.template.replace('%', () => names)}`;
 }
 
 function differOnlyInSubject(phrases: readonly Phrase[]): boolean {
@@ -81,6 +81,8 @@ function differOnlyInSender(phrases: readonly Phrase[]): boolean {
   const names = new Set(phrases.map(({ from }) => from?.name));
   return (
     names.size === phrases.length &&
-    phrases.every(({ who, from }) => who === first?.who && from !== undefined && from.all === first.from?.all)
+    phrases.every(
+      ({ who, from }) => who === first?.who && from !== undefined && from.template === first.from?.template,
+    )
   );
 }

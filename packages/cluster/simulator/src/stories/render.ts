@@ -5,8 +5,8 @@ import { deployed, type Protocol } from '../simulation/protocols.js';
 import type { Fact } from './fact.js';
 import { acceptorTable, table, wrap } from './layout.js';
 import { createNarrator, type Entry, type Narrator } from './narrator.js';
-import { parliamentWords } from './parliament-vocabulary.js';
-import { paxosWords } from './paxos-vocabulary.js';
+import { parliamentVocabulary } from './parliament-vocabulary.js';
+import { paxosVocabulary } from './paxos-vocabulary.js';
 import { storyState } from './state.js';
 import type { Part, Story } from './story.js';
 import { openView, type View } from './view.js';
@@ -20,7 +20,7 @@ interface Narration {
   readonly narrator: Narrator;
   readonly facts: Fact[];
   readonly savedStates: Map<string, string>;
-  readonly pages: Page[];
+  readonly steps: NarratedStep[];
   readonly applied: Move[];
 }
 
@@ -64,43 +64,43 @@ function mergeMoves<P extends Part>(parts: readonly P[]): readonly P[] {
 function startNarration(story: Story, options: { readonly protocol?: Protocol }): Narration {
   const view = openView(story.cluster, { protocol: options.protocol ?? story.protocol ?? deployed });
   const facts: Fact[] = [];
-  const words = story.words === 'paxos' ? paxosWords : parliamentWords;
-  const narrator = createNarrator(view, story.cluster, words, { onFact: (fact) => facts.push(fact) });
-  return { story, view, narrator, facts, savedStates: new Map(), pages: [], applied: [] };
+  const vocabulary = story.words === 'paxos' ? paxosVocabulary : parliamentVocabulary;
+  const narrator = createNarrator(view, story.cluster, vocabulary, { onFact: (fact) => facts.push(fact) });
+  return { story, view, narrator, facts, savedStates: new Map(), steps: [], applied: [] };
 }
 
 function renderPart(
   narration: Narration,
   part: Exclude<Part, { readonly type: 'branch' }>,
 ): readonly string[] {
-  const { story, view, facts, savedStates, pages } = narration;
-  const now = () => storyState(view, story.cluster, facts, savedStates);
+  const { story, view, facts, savedStates, steps } = narration;
+  const currentState = () => storyState(view, story.cluster, facts, savedStates);
   switch (part.type) {
     case 'prose':
       return [wrap(part.text, width)];
     case 'moves':
       return [narrateMoves(narration, part.moves).join('\n')];
     case 'holdings':
-      return [acceptorTable(now(), story.cluster.acceptors)];
+      return [acceptorTable(currentState(), story.cluster.acceptors)];
     case 'ledgers':
-      return [ledgerTable(pages, story.cluster)];
+      return [ledgerTable(steps, story.cluster)];
     case 'remember':
-      savedStates.set(part.name, now().everything());
+      savedStates.set(part.name, currentState().everything());
       return [];
     case 'claim':
-      if (!part.holds(now())) throw new Error(`false claim in story ${story.name}: ${part.text}`);
+      if (!part.holds(currentState())) throw new Error(`false claim in story ${story.name}: ${part.text}`);
       return [wrap(part.text, width)];
   }
 }
 
 function narrateMoves(
-  { story, narrator, pages, applied }: Narration,
+  { story, narrator, steps, applied }: Narration,
   next: readonly Move[],
 ): readonly string[] {
   applied.push(...next);
   return narrator.narrate(next).map(({ text, entries }) => {
-    pages.push({ entries });
-    return wrap(text, width, story.words === 'paxos' ? '  - ' : `${String(pages.length).padStart(4)}. `);
+    steps.push({ entries });
+    return wrap(text, width, story.words === 'paxos' ? '  - ' : `${String(steps.length).padStart(4)}. `);
   });
 }
 
@@ -109,21 +109,21 @@ function heading(title: string, line: string): string {
 }
 
 /** The records written during one sentence. */
-interface Page {
+interface NarratedStep {
   readonly entries: readonly Entry[];
 }
 
 /** Tabulates each ledger's records, with the number of the sentence in which each was written. */
-function ledgerTable(pages: readonly Page[], { acceptors }: Cluster): string {
+function ledgerTable(steps: readonly NarratedStep[], { acceptors }: Cluster): string {
   const lines = acceptors.flatMap((node) => {
-    const written = pages.flatMap(({ entries }, i) =>
+    const written = steps.flatMap(({ entries }, i) =>
       entries.filter((entry) => entry.node === node).map(({ record }) => [i + 1, record] as const),
     );
     if (written.length === 0) return [[node, '', '(empty)']];
     return written.map(([step, record], i) => [
       i === 0 ? node : '',
       `${step}`,
-      parliamentWords.record(record),
+      parliamentVocabulary.record(record),
     ]);
   });
   return table([['ledger', 'step', 'entry'], ...lines]);

@@ -55,7 +55,7 @@ export function storyState(
     knows: (id) => view.inspect(id).state.learner?.chosen?.val,
     facts,
     remembered: (name) => savedStates.get(name),
-    everything: (ballotOffset = 0) => everything(view, cluster, ballotOffset),
+    everything: (ballotOffset = 0) => serializeState(view, cluster, ballotOffset),
   };
 }
 
@@ -81,7 +81,7 @@ function chosenValues(
   return [...new Set(chosen.map(([key]) => (JSON.parse(key) as [number, string])[1]))];
 }
 
-function everything(view: View, { acceptors, proposers }: Cluster, ballotOffset: number): string {
+function serializeState(view: View, { acceptors, proposers }: Cluster, ballotOffset: number): string {
   const shift = (bal: number): number => (bal < 0 ? bal : bal - ballotOffset);
   const up = (id: NodeId): boolean => !view.inspect(id).down;
   const replacer = (key: string, value: unknown): unknown => {

@@ -55,14 +55,14 @@ const textOf = ({ type, to, of }: StudyMove): string => `${type} ${to} ${of ?? '
 
 /** The non-stuttering transitions from a state, as a map from move to target state. */
 function stepsOf(graph: StateGraph, state: number): ReadonlyMap<string, number> {
-  const found = new Map<string, number>();
+  const targets = new Map<string, number>();
   for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
     const { action, parameters } = graph.labels[graph.stepLabels[step] as number] as Label;
     const [move] = studyMovesOf(action, parameters.map(key));
     const to = graph.targets[step] as number;
-    if (to !== state && move !== undefined) found.set(textOf(move), to);
+    if (to !== state && move !== undefined) targets.set(textOf(move), to);
   }
-  return found;
+  return targets;
 }
 
 /**
@@ -109,8 +109,8 @@ describe.each(algorithms.filter(({ model }) => !left.has(model)))('$model', ({ m
       AlwaysPossible: 'no answer',
     };
     for (const [property, failure] of Object.entries(failures)) {
-      const found = findStudyFailure(system, failure, fails[property] === undefined ? 60 : 300);
-      expect([property, found?.moves.length]).toEqual([property, fails[property]]);
+      const finding = findStudyFailure(system, failure, fails[property] === undefined ? 60 : 300);
+      expect([property, finding?.moves.length]).toEqual([property, fails[property]]);
     }
   });
 });

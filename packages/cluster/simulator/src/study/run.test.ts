@@ -11,8 +11,8 @@ const systemOf = (name: string): StudySystem => ({
 });
 
 it('finds the minimal run in which a crash before the last vote blocks all progress', () => {
-  const found = findStudyFailure(systemOf('Majority'), 'no answer', 100);
-  const types = found?.moves.map(({ type }) => type).toSorted();
+  const finding = findStudyFailure(systemOf('Majority'), 'no answer', 100);
+  const types = finding?.moves.map(({ type }) => type).toSorted();
   expect(types).toEqual(['Crash', 'Propose', 'Propose']);
   expect(findStudyFailure(systemOf('Majority'), 'two answers', 100)).toBeUndefined();
 });

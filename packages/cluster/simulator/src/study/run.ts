@@ -37,14 +37,14 @@ export function replayStudy(
   moves: readonly StudyMove[],
 ): StudyRun {
   let world = openStudy(system, proposed);
-  const taken: StudyMove[] = [];
+  const applied: StudyMove[] = [];
   for (const move of moves) {
     const next = successor(system, world, move);
     if (next === undefined) continue;
     world = next;
-    taken.push(move);
+    applied.push(move);
   }
-  return { proposed, moves: taken, world };
+  return { proposed, moves: applied, world };
 }
 
 /** Whether a run shows the given failure. */
@@ -108,16 +108,17 @@ export function findStudyFailure(
   failure: StudyFailure,
   seeds: number = 2000,
 ): StudyFinding | undefined {
-  let found: StudyFinding | undefined;
+  let shortest: StudyFinding | undefined;
   let count = 0;
   for (let seed = 0; seed < seeds && count < 8; seed++) {
     const run = simulateStudy(system, seed);
     if (!hasFailed(system, run, failure)) continue;
     count++;
     const shorter = shrinkRun(system, run, failure);
-    if (found === undefined || shorter.moves.length < found.moves.length) found = { ...shorter, seed };
+    if (shortest === undefined || shorter.moves.length < shortest.moves.length)
+      shortest = { ...shorter, seed };
   }
-  return found;
+  return shortest;
 }
 
 function shrinkRun(system: StudySystem, { proposed, moves }: StudyRun, failure: StudyFailure): StudyRun {

@@ -91,8 +91,8 @@ export function openStudy<S>(
 /** The distinct results that a client can get in this state. */
 export function answersIn<S>({ program, cluster }: StudySystem<S>, world: StudyWorld<S>): readonly string[] {
   const up = new Map(cluster.nodes.filter(isUp(world)).map((node) => [node, world.states.get(node) as S]));
-  const found = program.query(up, cluster).filter((value): value is string => value !== undefined);
-  return [...new Set(found)];
+  const results = program.query(up, cluster).filter((value): value is string => value !== undefined);
+  return [...new Set(results)];
 }
 
 /** The state after a move, or undefined if the move is not enabled or changes nothing. */

@@ -70,8 +70,8 @@ export function createScenario(options: LogWorldOptions = {}): Scenario {
         }
         deliverAll(world, {
           outcome({ from, to, message }) {
-            if (scenario.blocked.has(`${from}>${to}`)) return 'lost';
-            return scenario.paused.has(to) || scenario.held.has(message.type) ? 'stays' : 'comes';
+            if (scenario.blocked.has(`${from}>${to}`)) return 'drop';
+            return scenario.paused.has(to) || scenario.held.has(message.type) ? 'hold' : 'deliver';
           },
           syncs: (node) => !scenario.paused.has(node) && !scenario.hanging.has(node) && !fails(node),
         });

@@ -32,9 +32,9 @@ const forgetful: LogProtocol = {
 describe('simulateLog', () => {
   it('conforms with all faults and with none', () => {
     for (let seed = 1; seed <= 8; seed += 1) expectConforms(run(seed));
-    const calm = run(1, { faults: noFaults, cluster: clusterOf([...nodes, 'n4', 'n5']) });
-    expectConforms(calm);
-    expect(calm.log.length).toBeGreaterThanOrEqual(5);
+    const faultFree = run(1, { faults: noFaults, cluster: clusterOf([...nodes, 'n4', 'n5']) });
+    expectConforms(faultFree);
+    expect(faultFree.log.length).toBeGreaterThanOrEqual(5);
   });
 
   it('is deterministic, and replays from a schedule file', () => {
@@ -49,8 +49,8 @@ describe('simulateLog', () => {
     const isForgotten = ({ violations }: LogRun): boolean => violations[0]?.type === 'durability';
     let seed = 1;
     while (!isForgotten(run(seed, { protocol: forgetful }))) seed += 1;
-    const found = run(seed, { protocol: forgetful });
-    const { run: short } = shrinkLog(found, isForgotten, { protocol: forgetful, replays: 300 });
+    const candidate = run(seed, { protocol: forgetful });
+    const { run: short } = shrinkLog(candidate, isForgotten, { protocol: forgetful, replays: 300 });
     expect(short.violations[0]?.message).toMatch(/^n\d had (?:voted for|promised) .* but restarted with/);
     expect(short.schedule.moves.length).toBeLessThan(100);
   });

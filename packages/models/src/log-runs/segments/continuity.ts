@@ -27,7 +27,7 @@ export class Continuity {
    *
    * @returns the reason if it is rejected. If `lane.steps` is set, the events of other members may still enable it
    */
-  take(lane: Lane, entry: HeaderEntry): Problem | undefined {
+  consumeHeader(lane: Lane, entry: HeaderEntry): Problem | undefined {
     const { header } = entry;
     if (lane.header === undefined) return this.#trust(lane, entry);
     if (header.disk !== lane.header.disk) rejectOtherDisk(lane, entry);
@@ -38,10 +38,10 @@ export class Continuity {
     if (count < lane.count)
       throw new InputError('trace-order', `the clock of ${lane.member} goes backwards here.`, entry);
     const checkpoint = checkpointOf(header);
-    const lost = this.#window.checkKept(lane.member, checkpoint);
+    const lostState = this.#window.checkDurability(lane.member, checkpoint);
     lane.steps = undefined;
-    if (lost !== undefined) return lost;
-    if (reason !== undefined) return this.takeAfterGap(lane, entry, reason);
+    if (lostState !== undefined) return lostState;
+    if (reason !== undefined) return this.consumeAfterGap(lane, entry, reason);
     const steps = this.#window.stepsTo(lane.member, checkpoint);
     if (header.cause === 'start') return this.#reconcile(lane, entry, steps.toReversed());
     if (steps.length > 0 || this.#window.stateOf(lane.member).done !== checkpoint.done)
@@ -54,7 +54,7 @@ export class Continuity {
     return undefined;
   }
 
-  takeAfterGap(lane: Lane, entry: HeaderEntry, reason: string): Problem | undefined {
+  consumeAfterGap(lane: Lane, entry: HeaderEntry, reason: string): Problem | undefined {
     const problem = this.#trust(lane, entry);
     if (problem === undefined) this.#reportGap(lane, entry, reason);
     return problem;
@@ -127,7 +127,7 @@ export class Continuity {
     lane.header = header;
     lane.segment = entry.number;
     lane.count = count;
-    lane.isBroken = false;
+    lane.isCorrupt = false;
   }
 
   /** A restart that looked complete turns out to follow missing events. */
@@ -150,7 +150,7 @@ function gapReason(lane: Lane, { header, number }: HeaderEntry): string | undefi
   const { cause, error, clock } = header;
   const count = clock[lane.index] as number;
   if (cause === 'gap') return `it could not write its trace (${String(error)})`;
-  if (lane.isBroken) return 'the previous file is damaged';
+  if (lane.isCorrupt) return 'the previous file is corrupt';
   if (cause === 'rotation') return count === lane.count ? undefined : 'a file was deleted or truncated';
   // The clock jumps at a restart, so it cannot show this.
   if (number > lane.segment + 1) return 'the previous file was deleted or is empty';

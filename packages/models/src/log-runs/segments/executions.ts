@@ -104,8 +104,8 @@ export class ExecutionCheck {
   }
 
   #recordOf(s: number): SlotRecord {
-    const known = this.#slots.get(s);
-    if (known !== undefined) return known;
+    const existing = this.#slots.get(s);
+    if (existing !== undefined) return existing;
     if (this.#slots.size >= this.#sweepAt) {
       const { first } = this.#window;
       for (const slot of this.#slots.keys()) if (slot < first) this.#slots.delete(slot);
@@ -128,7 +128,7 @@ export function blameLateVotes(diverged: Lane, lanes: readonly Lane[]): void {
   const event = diverged.head?.type === 'event' ? diverged.head.event : undefined;
   if (event?.action !== 'Execute' || !isUnchosen(diverged.violation, event.s)) return;
   const voters = lanes.filter(
-    (lane) => lane !== diverged && lane.violation === undefined && votesNext(lane, event),
+    (lane) => lane !== diverged && lane.violation === undefined && hasUpcomingVote(lane, event),
   );
   if (voters.length > 0) diverged.violation = lateVotes(diverged, event.v, voters);
 }
@@ -139,7 +139,7 @@ function isUnchosen(violation: Violation | undefined, s: number): boolean {
 }
 
 /** Reads ahead, so the lane cannot continue afterwards. */
-function votesNext(lane: Lane, { s, v }: Execute): boolean {
+function hasUpcomingVote(lane: Lane, { s, v }: Execute): boolean {
   for (
     let entry = lane.head, read = 0;
     entry?.type === 'event' && read < 1000;

@@ -31,7 +31,7 @@ export class Lane {
   head: Entry | undefined;
   /** The most recently consumed entries, for the report. */
   readonly recent: Entry[] = [];
-  taken = 0;
+  consumedCount = 0;
   /** The member's own clock entry in the last consumed entry. */
   count = 0;
   /** The clock of the last consumed event. */
@@ -50,8 +50,8 @@ export class Lane {
   violation: Violation | undefined;
   /** The time at which the head was first found blocked with no lane able to advance. */
   blockedSince: number | undefined;
-  /** Set after a damaged line, until the next header. */
-  isBroken = false;
+  /** Set after a corrupt line, until the next header. */
+  isCorrupt = false;
   /** Why the validator stopped waiting for this member's events. Set only while the member is absent. */
   absence: string | undefined;
   /** A peer received a message without a clock from this member, after this clock entry. */
@@ -69,7 +69,7 @@ export class Lane {
 
   advance(): void {
     if (this.recent.push(this.head as Entry) > 64) this.recent.splice(0, 56);
-    this.taken += 1;
+    this.consumedCount += 1;
     this.head = this.steps = this.violation = this.blockedSince = undefined;
   }
 }

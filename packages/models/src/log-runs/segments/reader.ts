@@ -14,7 +14,7 @@ export interface Place {
   readonly line: number;
 }
 
-/** A line of a segment. After a damaged one, the rest of its file is skipped. */
+/** A line of a segment. After a corrupt one, the rest of its file is skipped. */
 export type Entry = Place &
   (
     | { readonly type: 'header'; readonly header: SegmentHeader; readonly number: number }

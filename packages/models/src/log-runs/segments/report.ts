@@ -88,11 +88,19 @@ function divergenceOf(
   let index = events;
   return {
     first,
-    prefixes: [{ matched: events, cut: lanes.map(({ taken }) => taken), states: [], stateCount: 1, next }],
+    prefixes: [
+      {
+        matched: events,
+        cut: lanes.map(({ consumedCount }) => consumedCount),
+        states: [],
+        stateCount: 1,
+        next,
+      },
+    ],
     prefixCount: 1,
     lanes: lanes.map((lane) => {
       const recent = lane.recent.slice(-contextEvents).map((entry) => eventReport(lane, entry, (index += 1)));
-      const earlier = lane.taken - recent.length;
+      const earlier = lane.consumedCount - recent.length;
       return {
         process: lane.member,
         events: lane === diverged ? [...recent, first] : recent,

@@ -25,7 +25,7 @@ const maxGaps = 20;
 
 /**
  * Validates the segments of one configuration. It merges the members' events in an order that their clocks allow;
- * `Merge` explains why one order suffices. Only one entry of each member is in memory.
+ * `EventMerger` explains why one order suffices. Only one entry of each member is in memory.
  */
 export class ConfigurationRun {
   readonly header: SegmentHeader;
@@ -76,8 +76,8 @@ export class ConfigurationRun {
 
   /** @param segments the configuration's files that exist now, in order */
   update(segments: readonly SegmentName[], isLast: boolean): void {
-    const stranger = segments.find(({ member }) => !this.header.members.includes(member));
-    if (stranger !== undefined) this.#rejectOtherCluster(stranger);
+    const foreignSegment = segments.find(({ member }) => !this.header.members.includes(member));
+    if (foreignSegment !== undefined) this.#rejectOtherCluster(foreignSegment);
     for (const { member, reader } of this.lanes)
       reader.update(
         segments.filter((name) => name.member === member),
@@ -90,10 +90,10 @@ export class ConfigurationRun {
     let hasProgressed = false;
     // Events are checked against the bounds that checkpoints set, so the first checkpoints precede all events.
     for (const lane of this.lanes)
-      if (lane.header === undefined && this.#takeNext(lane)) hasProgressed = true;
+      if (lane.header === undefined && this.#consumeNext(lane)) hasProgressed = true;
     if (hasProgressed) return true;
     for (const lane of this.lanes)
-      for (let turn = 0; turn < turnEntries && this.#takeNext(lane); turn += 1) hasProgressed = true;
+      for (let turn = 0; turn < turnEntries && this.#consumeNext(lane); turn += 1) hasProgressed = true;
     return hasProgressed;
   }
 
@@ -103,18 +103,20 @@ export class ConfigurationRun {
   }
 
   /**
-   * Call it when all lanes are blocked. It accepts one gap that may be the cause. If there is none, the run diverges.
+   * Called when all lanes are blocked. Accepts one gap that may be the cause. If there is none, the run diverges.
    *
    * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
    */
   resolveStall(isExpected: (member: string) => boolean): void {
-    if (this.#stopWaiting() || this.#giveUpRestart() || this.#skipUncheckable()) return;
+    if (this.#markAwaitedMemberAbsent() || this.#treatRestartAsGap() || this.#skipUncheckable()) return;
     const suspect = this.lanes.find(
       (lane) =>
-        lane.absence === undefined && lane.head === undefined && missingText(lane, isExpected) !== undefined,
+        lane.absence === undefined &&
+        lane.head === undefined &&
+        incompleteTraceReason(lane, isExpected) !== undefined,
     );
     if (suspect !== undefined)
-      return this.#continuity.markAbsent(suspect, missingText(suspect, isExpected) as string);
+      return this.#continuity.markAbsent(suspect, incompleteTraceReason(suspect, isExpected) as string);
     // Prefer an invariant or checkpoint violation: a guard may be false only because that member is blocked.
     const rejected = this.lanes.filter(({ violation }) => violation !== undefined);
     this.diverged =
@@ -130,27 +132,27 @@ export class ConfigurationRun {
     for (const { reader } of this.lanes) reader.close();
   }
 
-  #stopWaiting(): boolean {
+  #markAwaitedMemberAbsent(): boolean {
     for (const { head, index } of this.lanes) {
       if (head?.type !== 'event') continue;
       const awaited = this.lanes.find(
         (lane) => lane.head === undefined && isAwaited(lane, index, head.event),
       );
       if (awaited === undefined) continue;
-      const message = `${placeText(head)}: this event depends on events of ${awaited.member} that are in no file.`;
+      const message = `${placeText(head)}: this event depends on events of ${awaited.member} that are missing from the trace files.`;
       this.#continuity.markAbsent(awaited, message);
       return true;
     }
     return false;
   }
 
-  #giveUpRestart(): boolean {
+  #treatRestartAsGap(): boolean {
     const lane = this.lanes.find(({ steps }) => steps !== undefined);
     if (lane?.head?.type !== 'header') return false;
-    const problem = this.#continuity.takeAfterGap(
+    const problem = this.#continuity.consumeAfterGap(
       lane,
       lane.head,
-      'its disk is further ahead than a crash explains',
+      'its recovered state includes more unrecorded steps than a crash can explain',
     );
     if (problem === undefined) lane.advance();
     else lane.violation = { module: 'ReplicatedLog', problem };
@@ -172,29 +174,29 @@ export class ConfigurationRun {
     if ('s' in event) this.lastAssumedSlot = Math.max(this.lastAssumedSlot, event.s);
   }
 
-  #takeNext(lane: Lane): boolean {
+  #consumeNext(lane: Lane): boolean {
     const entry = lane.peek();
     if (entry === undefined) return false;
-    if (entry.type === 'header') return this.#takeHeader(lane, entry);
+    if (entry.type === 'header') return this.#consumeHeader(lane, entry);
     if (entry.type === 'event' && entry.event.clock[lane.index] === lane.count + 1)
-      return this.#takeEvent(lane, entry);
+      return this.#consumeEvent(lane, entry);
     const problem =
-      entry.type === 'event' ? 'events are missing or repeated before this line' : 'this line is damaged';
+      entry.type === 'event' ? 'events are missing or repeated before this line' : 'this line is corrupt';
     this.#onGap(`${placeText(entry)}: ${problem}, so the rest of the file was skipped.`);
     lane.reader.close();
-    lane.isBroken = true;
+    lane.isCorrupt = true;
     lane.head = undefined;
     return true;
   }
 
-  #takeHeader(lane: Lane, entry: Entry & { readonly type: 'header' }): boolean {
+  #consumeHeader(lane: Lane, entry: Entry & { readonly type: 'header' }): boolean {
     const { members, configuration: number, before, untraced, clock } = entry.header;
     this.#checkCluster(entry.header, entry.file);
     if (members.join() !== this.header.members.join()) this.#rejectOtherCluster(entry);
     // Only the steps of a restart can become enabled later.
     if (lane.violation !== undefined && lane.steps === undefined) return false;
     const isFirst = lane.header === undefined;
-    const problem = this.#continuity.take(lane, entry);
+    const problem = this.#continuity.consumeHeader(lane, entry);
     if (problem !== undefined) {
       lane.violation = { module: 'ReplicatedLog', problem };
       return false;
@@ -212,7 +214,7 @@ export class ConfigurationRun {
     return true;
   }
 
-  #takeEvent(lane: Lane, entry: EventEntry): boolean {
+  #consumeEvent(lane: Lane, entry: EventEntry): boolean {
     const { event } = entry;
     for (const other of this.lanes) {
       if (isAwaited(other, lane.index, event)) return false;
@@ -281,7 +283,10 @@ function isAwaited(lane: Lane, index: number, { clock }: SegmentEvent): boolean 
 }
 
 /** Why a member's trace is incomplete at its end, if it is. */
-export function missingText(lane: Lane, isExpected: (member: string) => boolean): string | undefined {
+export function incompleteTraceReason(
+  lane: Lane,
+  isExpected: (member: string) => boolean,
+): string | undefined {
   const { member, untraced, header, absence } = lane;
   if (untraced !== undefined)
     return `${placeText(untraced)}: ${member} is running without recording a trace.`;

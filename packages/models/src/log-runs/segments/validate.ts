@@ -9,7 +9,7 @@ import { type ConfigurationBoundaries, reconfigurationReports } from '../reconfi
 import { type SegmentHeader, type SegmentName, segmentName } from './format.js';
 import { SegmentReader } from './reader.js';
 import { runReport } from './report.js';
-import { ConfigurationRun, missingText } from './run.js';
+import { ConfigurationRun, incompleteTraceReason } from './run.js';
 import { createClusterCheck } from './same-cluster.js';
 
 export interface SegmentOptions {
@@ -63,7 +63,7 @@ async function follow(cluster: ClusterValidation, options: SegmentOptions, stop:
     cluster.update();
     let isIdle = true;
     for (const run of cluster.runs.values()) {
-      if (work(run, () => false)) isIdle = false;
+      if (runTimeSlice(run, () => false)) isIdle = false;
       if (isStalled(run, graceMs)) cluster.resolveStall(run);
     }
     cluster.retire();
@@ -92,7 +92,7 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
     while (!run.isAtInitialEnd && run.diverged === undefined) {
       cluster.update();
       // A member writes its events before others can depend on them, so one more listing finds them.
-      if (!work(run, () => run.isAtInitialEnd)) cluster.resolveStall(run);
+      if (!runTimeSlice(run, () => run.isAtInitialEnd)) cluster.resolveStall(run);
       progress?.(`${counted(cluster.events, 'event')} checked`);
       if (expired?.() === true)
         throw new InputError(
@@ -106,7 +106,7 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
 }
 
 /** Validates entries for one time slice. @returns whether there were any */
-function work(run: ConfigurationRun, isDone: () => boolean): boolean {
+function runTimeSlice(run: ConfigurationRun, isDone: () => boolean): boolean {
   const deadline = performance.now() + sliceMs;
   if (!run.step()) return false;
   while (!isDone() && performance.now() < deadline && run.step());
@@ -180,8 +180,8 @@ class ClusterValidation {
   retire(complete?: ConfigurationRun): void {
     const latest = Math.max(...this.runs.keys());
     for (const [number, run] of this.runs) {
-      const isOver = number + 2 <= latest && run.lanes.every((lane) => lane.peek() === undefined);
-      if (run.diverged !== undefined || (complete === undefined ? !isOver : run !== complete)) continue;
+      const isSuperseded = number + 2 <= latest && run.lanes.every((lane) => lane.peek() === undefined);
+      if (run.diverged !== undefined || (complete === undefined ? !isSuperseded : run !== complete)) continue;
       run.close();
       const report = runReport(run, [...this.#missing(run), ...this.#missingSuccessor(run)], undefined);
       this.#retired.set(number, {
@@ -210,7 +210,7 @@ class ClusterValidation {
       reports.push(runReport(run, [], { file: relative(process.cwd(), path), text }));
     }
     const damaged = [...this.#unreadable.values()].map(
-      (file) => `${file}:1: this is not the header of a trace segment.`,
+      (file) => `${file}:1: expected the header of a trace segment.`,
     );
     const [problem] = failure === undefined ? damaged : [failure];
     if (problem !== undefined) return [...reports, inconclusive(this.#options.list(), problem)];
@@ -246,10 +246,12 @@ class ClusterValidation {
     const isTraced = (member: string): boolean => this.#firstTraced.has(member);
     // A member whose trace starts in a later configuration has no gap. This one only precedes the covered range.
     const startsLater = (member: string): boolean => (this.#firstTraced.get(member) ?? 0) > configuration;
-    return lanes.flatMap((lane) => (startsLater(lane.member) ? [] : (missingText(lane, isTraced) ?? [])));
+    return lanes.flatMap((lane) =>
+      startsLater(lane.member) ? [] : (incompleteTraceReason(lane, isTraced) ?? []),
+    );
   }
 
-  /** A stop command shows that another configuration has followed, even if none of its files is there. */
+  /** A stop command shows that another configuration has followed, even if none of its files exists. */
   #missingSuccessor({ ends: [end] }: ConfigurationRun): readonly string[] {
     if (end === undefined) return [];
     const { number, members } = end;

@@ -31,8 +31,8 @@ const arithmetic: MutationOperator = {
     const { right } = node;
     if (right.type !== 'Literal' || typeof right.value !== 'number') return;
     yield { node, text: left, from: text(node), to: left };
-    const further = `${left} ${node.operator} ${right.value + 1}`;
-    yield { node, text: further, from: text(node), to: further };
+    const offByOne = `${left} ${node.operator} ${right.value + 1}`;
+    yield { node, text: offByOne, from: text(node), to: offByOne };
   },
 };
 

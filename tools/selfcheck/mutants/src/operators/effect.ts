@@ -41,13 +41,13 @@ const unchanged: MutationOperator = {
   name: 'a variable left as it was',
   *mutate({ node, ancestors, text }) {
     if (node.type !== 'Property' || node.key.type !== 'Identifier' || node.computed) return;
-    const within = ancestors.at(-3)?.type ?? '';
+    const enclosingType = ancestors.at(-3)?.type ?? '';
     // The state parameter is called `state` where `s` is a slot.
     const state = ['state', 's'].find((name) => hasParameter(ancestors, name));
-    if (!['YieldExpression', 'ReturnStatement'].includes(within) || state === undefined) return;
-    const same = `${state}.${node.key.name}`;
-    if (text(node.value) === same) return;
-    yield { node: node.value, text: same, from: text(node), to: same };
+    if (!['YieldExpression', 'ReturnStatement'].includes(enclosingType) || state === undefined) return;
+    const unchangedValue = `${state}.${node.key.name}`;
+    if (text(node.value) === unchangedValue) return;
+    yield { node: node.value, text: unchangedValue, from: text(node), to: unchangedValue };
   },
 };
 

@@ -8,17 +8,17 @@ import { mutationOperators } from '../catalogue.js';
  */
 function mutate(kind: string, code: string, module = 'Paxos'): readonly string[] {
   const operator = mutationOperators.find(({ name }) => name === kind);
-  const found: string[] = [];
+  const results: string[] = [];
   const text = ({ start, end }: AnyNode): string => code.slice(start, end);
   fullAncestor(parse(code, { ecmaVersion: 2023, sourceType: 'module' }), (node, _, ancestors) => {
     const site = { module, node, parent: ancestors.at(-2), ancestors, text };
     for (const mutation of operator?.mutate(site) ?? []) {
       const { start, end } = mutation.node;
       const after = code.slice(0, start) + mutation.text + code.slice(end);
-      found.push(`${mutation.from}→${mutation.to}: ${after}`);
+      results.push(`${mutation.from}→${mutation.to}: ${after}`);
     }
   });
-  return found;
+  return results;
 }
 
 describe('a mutation operator', () => {
@@ -117,8 +117,8 @@ describe('a mutation operator', () => {
     ['function* f(k) { return a && b; }', []],
     ["switch (x) { case 'a': return false; }", ["case 'a' return false→TRUE"]],
   ])('a formula that is constant, in a definition: %s', (code, expected) => {
-    const inside = code.startsWith('switch') ? `function f(x) { ${code} }` : code;
-    const ids = mutate('a formula that is constant', inside).map((each) => each.replace(/: .*/, ''));
+    const wrapped = code.startsWith('switch') ? `function f(x) { ${code} }` : code;
+    const ids = mutate('a formula that is constant', wrapped).map((each) => each.replace(/: .*/, ''));
     expect(ids).toEqual(expected);
   });
 

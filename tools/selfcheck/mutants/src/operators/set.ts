@@ -10,9 +10,14 @@ const firstElementOnly: MutationOperator = {
   *mutate({ node, text }) {
     const domain = domainOf(node);
     if (domain === undefined) return;
-    const all = text(domain);
-    const what = callee(node) ?? 'for';
-    yield { node: domain, text: `[...${all}].slice(0, 1)`, from: `${what}(${all})`, to: 'the first only' };
+    const domainText = text(domain);
+    const construct = callee(node) ?? 'for';
+    yield {
+      node: domain,
+      text: `[...${domainText}].slice(0, 1)`,
+      from: `${construct}(${domainText})`,
+      to: 'the first only',
+    };
   },
 };
 
@@ -31,9 +36,9 @@ function isNamed(node: AnyNode, name: string): boolean {
 const including: MutationOperator = {
   name: 'a union forgotten',
   *mutate({ node, text }) {
-    const [within, added] = argumentsOf(node);
-    if (callee(node) !== 'including' || !within || !added) return;
-    yield { node, text: text(within), from: text(node), to: 'what was there' };
+    const [baseSet, added] = argumentsOf(node);
+    if (callee(node) !== 'including' || !baseSet || !added) return;
+    yield { node, text: text(baseSet), from: text(node), to: 'what was there' };
     yield { node, text: `$set([${text(added)}])`, from: text(node), to: 'what is new' };
   },
 };
@@ -42,9 +47,9 @@ const including: MutationOperator = {
 const filter: MutationOperator = {
   name: 'a condition of a set dropped',
   *mutate({ node, text }) {
-    const [within] = argumentsOf(node);
-    if (callee(node) !== 'filter' || !within) return;
-    yield { node, text: text(within), from: `filter(${text(within)})`, to: 'all' };
+    const [baseSet] = argumentsOf(node);
+    if (callee(node) !== 'filter' || !baseSet) return;
+    yield { node, text: text(baseSet), from: `filter(${text(baseSet)})`, to: 'all' };
   },
 };
 

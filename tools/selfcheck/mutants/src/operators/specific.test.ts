@@ -4,7 +4,7 @@ import { specificMutationsFor } from './specific.js';
 
 const files = await sourceFiles('paxos');
 const file = files.find((each) => each.file === 'Phase2a.js');
-const special = { definition: 'Paxos!Phase2a', damage: 'damage', by: 'x', to: 'x' };
+const specific = { definition: 'Paxos!Phase2a', damage: 'damage', by: 'x', to: 'x' };
 
 describe('a definition-specific mutation', () => {
   it.each([
@@ -13,11 +13,11 @@ describe('a definition-specific mutation', () => {
   ])('throws unless its text occurs exactly once: %s', (replace, message) => {
     const [definition] = file === undefined ? [] : definitions(file);
     if (file === undefined || definition === undefined) throw new Error('Phase2a.js not found');
-    expect(() => specificMutationsFor(file, 'Paxos!Phase2a', definition, [{ ...special, replace }])).toThrow(
+    expect(() => specificMutationsFor(file, 'Paxos!Phase2a', definition, [{ ...specific, replace }])).toThrow(
       message,
     );
     const once = specificMutationsFor(file, 'Paxos!Phase2a', definition, [
-      { ...special, replace: 'k.Quorum' },
+      { ...specific, replace: 'k.Quorum' },
     ]);
     expect(once).toHaveLength(1);
   });

@@ -69,7 +69,7 @@ export function specificMutationsFor(
   list: readonly SpecificMutation[] = specificMutations,
 ): readonly { readonly damage: string; readonly mutation: Mutation }[] {
   return list
-    .filter((special) => special.definition === definition)
+    .filter((specific) => specific.definition === definition)
     .map(({ damage, replace, by, to }) => {
       const nodes = findNodes(node, (candidate) => file.textOf(candidate) === replace);
       const [only] = nodes;
@@ -81,9 +81,9 @@ export function specificMutationsFor(
 }
 
 function findNodes(definition: AnyNode, matches: (node: AnyNode) => boolean): readonly AnyNode[] {
-  const found: AnyNode[] = [];
+  const nodes: AnyNode[] = [];
   full(definition, (node) => {
-    if (matches(node)) found.push(node);
+    if (matches(node)) nodes.push(node);
   });
-  return found;
+  return nodes;
 }

@@ -17,7 +17,7 @@ export interface Task {
 }
 
 /** The result of testing one seeded bug. */
-export interface Judgement {
+export interface BugEvaluation {
   readonly trial: Trial;
   /**
    * For an undetectable bug with a witness: the number of cases compared with the production code, and the first that
@@ -35,7 +35,7 @@ export async function evaluateBug(
   { bug, bounds }: Task,
   guards?: GuardsOf,
   scratch?: string,
-): Promise<Judgement> {
+): Promise<BugEvaluation> {
   const { id, scenario } = bug;
   if (scenario.check !== undefined)
     return { trial: await runServiceCheck(await loadServices(bug, scratch), scenario.check) };
@@ -61,7 +61,7 @@ const checkTimeoutMs = 20_000;
  * Runs one check of the services. Only a failed assertion, or an error that the service returns to a client, kills the
  * bug.
  */
-async function runServiceCheck(parts: ServiceInternals, name: string): Promise<Trial> {
+async function runServiceCheck(internals: ServiceInternals, name: string): Promise<Trial> {
   const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
   if (check === undefined) throw notEvaluated(`cannot run the check "${name}"`, 'no such check');
   const cancelTimeout = new AbortController();
@@ -70,7 +70,7 @@ async function runServiceCheck(parts: ServiceInternals, name: string): Promise<T
     throw new Error(`timed out after ${checkTimeoutMs / 1000} s`);
   };
   try {
-    await Promise.race([check(parts), timeout()]);
+    await Promise.race([check(internals), timeout()]);
     return { runs: 1, violations: {} };
   } catch (error) {
     rethrowUnlessFromMutant(error);

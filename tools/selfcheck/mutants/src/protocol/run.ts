@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { type JobPool, jobPool } from '@synod/tla/node';
 import type { WorkerData } from '../worker.js';
 import type { HiddenMistake, Mistake } from './bug.js';
-import type { Judgement, Task } from './evaluate.js';
+import type { BugEvaluation, Task } from './evaluate.js';
 import type { Scenario } from './scenario.js';
 import { type Bounds, isKilled, type Trial } from './simulate.js';
 
-type Pool = JobPool<Task, Judgement>;
+type Pool = JobPool<Task, BugEvaluation>;
 
 /** The result for one seeded bug. */
-export interface ProtocolResult extends Judgement {
+export interface ProtocolResult extends BugEvaluation {
   readonly mistake: Mistake | HiddenMistake;
   /**
    * `caught`: killed. `hidden`: undetected, as its proof claims. `stale`: killed despite a proof that it cannot be.
@@ -96,7 +96,10 @@ async function evaluateAll(pool: Pool, options: ProtocolRunOptions): Promise<rea
   ]);
 }
 
-function outcomeOf(bug: Mistake | HiddenMistake, { trial, witness }: Judgement): ProtocolResult['outcome'] {
+function outcomeOf(
+  bug: Mistake | HiddenMistake,
+  { trial, witness }: BugEvaluation,
+): ProtocolResult['outcome'] {
   if (!('proof' in bug)) return isKilled(trial) ? 'caught' : 'survived';
   if (isKilled(trial)) return 'stale';
   return witness?.difference === undefined ? 'hidden' : 'refuted';

@@ -12,9 +12,9 @@ import { isKilled, type Trial, testPaxos } from './simulate.js';
 const bounds = { seeds: 2000, agreementRuns: 0 };
 
 function findBug(id: string): Mistake {
-  const found = [...mistakes, ...hiddenMistakes].find((bug) => bug.id === id);
-  if (found === undefined) throw new Error(`unknown bug ${id}`);
-  return found;
+  const match = [...mistakes, ...hiddenMistakes].find((bug) => bug.id === id);
+  if (match === undefined) throw new Error(`unknown bug ${id}`);
+  return match;
 }
 
 async function trial(bug: Mistake, seeds: number = bounds.seeds): Promise<Trial> {
@@ -60,18 +60,18 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
   });
 
   it('a patch that no longer applies is an error that names the bug', async () => {
-    const gone = {
+    const stalePatch = {
       ...findBug('acceptor/vote-below-promise'),
       patches: [{ file: 'ballot.js', find: 'no such text', replace: '' }],
     };
-    await expect(trial(gone)).rejects.toMatchObject({
+    await expect(trial(stalePatch)).rejects.toMatchObject({
       code: 'file-changed',
       message: expect.stringMatching(
         /the source has changed: "no such text" does not occur; .* acceptor\/vote-below-promise/,
       ),
       place: { file: 'roles/dist/ballot.js' },
     });
-    const missing = { ...gone, patches: [{ file: 'none.js', find: 'a', replace: 'b' }] };
+    const missing = { ...stalePatch, patches: [{ file: 'none.js', find: 'a', replace: 'b' }] };
     await expect(trial(missing)).rejects.toMatchObject({
       code: 'file-changed',
       place: { file: 'roles/dist/none.js' },

@@ -12,7 +12,7 @@ import {
   type Violation,
 } from '@synod/simulator';
 import type { Scenario } from './scenario.js';
-import { createPaxosValidator, type Disagreement, type GuardsOf } from './validate-paxos.js';
+import { createPaxosValidator, type GuardsOf, type TraceMismatch } from './validate-paxos.js';
 
 /** The first run in which a check failed. */
 export interface Found {
@@ -27,7 +27,7 @@ export interface Trial {
   /** The number of runs. */
   readonly runs: number;
   /** Set if a trace is not a behaviour of the specification. */
-  readonly validation?: Found & Omit<Disagreement, 'sentence'>;
+  readonly validation?: Found & Omit<TraceMismatch, 'sentence'>;
   /** The violations that the simulator's own checks found, by type. */
   readonly violations: { readonly [type in ViolationType]?: Found };
 }
@@ -37,7 +37,7 @@ type ViolationType = Violation['type'] | LogViolation['type'];
 /** One run, and a function that validates its trace. */
 export interface SimulatedRun {
   readonly violations: readonly { readonly type: ViolationType; readonly message: string }[];
-  disagreement(): Disagreement | undefined;
+  validate(): TraceMismatch | undefined;
 }
 
 /** Limits on the number of runs. */
@@ -64,10 +64,10 @@ function violates(violations: Trial['violations']): boolean {
 /** Simulates single-decree Paxos with the seeds 1, 2, … until a check fails. */
 export function testPaxos(protocol: Protocol, scenario: Scenario, bounds: Bounds, guards?: GuardsOf): Trial {
   const { cluster, values, faults = allFaults } = scenario;
-  const disagreement = createPaxosValidator(scenario, guards);
+  const validate = createPaxosValidator(scenario, guards);
   return runSeeds(bounds, (seed) => {
     const run = simulate(seed, { cluster, values, faults: new Set<FaultName>(faults), protocol });
-    return { violations: run.violations, disagreement: () => disagreement(run) };
+    return { violations: run.violations, validate: () => validate(run) };
   });
 }
 
@@ -85,8 +85,8 @@ function runSeeds({ seeds, agreementRuns }: Bounds, simulateSeed: (seed: number)
     const run = simulateSeed(seed);
     for (const { type, message } of run.violations) violations[type] ??= { seed, sentence: message };
     if (validation !== undefined) continue;
-    const found = run.disagreement();
-    if (found !== undefined) validation = { seed, ...found };
+    const mismatch = run.validate();
+    if (mismatch !== undefined) validation = { seed, ...mismatch };
   }
   return { runs, violations, ...(validation === undefined ? {} : { validation }) };
 }
@@ -96,24 +96,24 @@ export function testLog(protocol: LogProtocol, scenario: Scenario, bounds: Bound
   const { cluster, faults = allFaults } = scenario;
   return runSeeds(bounds, (seed) => {
     const run = simulateLog(seed, { cluster, faults: new Set<FaultName>(faults), protocol });
-    return { violations: run.violations, disagreement: () => validateLogRun(run) };
+    return { violations: run.violations, validate: () => validateLogRun(run) };
   });
 }
 
 /** Validates a run against ReplicatedLog.tla. */
-function validateLogRun({ events, schedule }: LogRun): Disagreement | undefined {
+function validateLogRun({ events, schedule }: LogRun): TraceMismatch | undefined {
   const { acceptors, quorums } = schedule.cluster;
   const window = newWindow({ acceptors, quorums: quorumSystem(quorums, acceptors).smallest() });
   for (const [at, event] of events.entries()) {
     const problem = window.take(event);
     if (problem === undefined) continue;
     const text = `${event.action}(${Object.values(event.params).join(', ')})`;
-    return { kind: 'action', sentence: `event ${at + 1}, ${text}: ${sentence(problem)}`, decides: [] };
+    return { kind: 'action', sentence: `event ${at + 1}, ${text}: ${problemText(problem)}`, decides: [] };
   }
   return undefined;
 }
 
-function sentence(problem: Problem): string {
+function problemText(problem: Problem): string {
   if (problem.type === 'refused')
     return problem.guards.map(({ guard, because }: FalseGuard) => `${guard} is false: ${because}`).join('; ');
   return problem.type === 'violated'

@@ -21,7 +21,7 @@ import type { Scenario } from './scenario.js';
 export type GuardsOf = (constants: Constants, space: StateSpace) => ExplainGuards;
 
 /** Why a run is not a behaviour of Paxos.tla. */
-export interface Disagreement {
+export interface TraceMismatch {
   /** What does not match: the initial state, the action, its parameters, or the observed values. */
   readonly kind: 'init' | 'action' | 'parameters' | 'observation';
   /** A one-sentence description. */
@@ -40,7 +40,7 @@ const runsPerCache = 8;
 export function createPaxosValidator(
   { values }: Scenario,
   guards: GuardsOf | undefined,
-): (run: Run) => Disagreement | undefined {
+): (run: Run) => TraceMismatch | undefined {
   // Keyed by `Ballot`, the only constant that differs between runs.
   const spaces = new Map<string, StateSpace>();
   let runs = 0;
@@ -77,7 +77,7 @@ export function createPaxosValidator(
   };
 }
 
-function toLocation({ text, file, line }: Conjunct): Disagreement['decides'][number] {
+function toLocation({ text, file, line }: Conjunct): TraceMismatch['decides'][number] {
   return { text, file, line };
 }
 

@@ -1,7 +1,7 @@
 import { workerData } from 'node:worker_threads';
 import { serveJobs } from '@synod/tla/node';
 import type { WorkerData } from '../worker.js';
-import { evaluateBug, type Judgement, type Task } from './evaluate.js';
+import { type BugEvaluation, evaluateBug, type Task } from './evaluate.js';
 import type { GuardsOf } from './validate-paxos.js';
 
 /** The exports of the module that `WorkerData.host` names. */
@@ -13,7 +13,7 @@ const { host: url, project, scratch } = workerData as WorkerData;
 const host = (await import(url)) as ProtocolHost;
 let guards: Promise<GuardsOf> | undefined;
 
-serveJobs<Task, Judgement>(async (task) => {
+serveJobs<Task, BugEvaluation>(async (task) => {
   guards ??= host.guards(project);
   return evaluateBug(task, await guards, scratch);
 });

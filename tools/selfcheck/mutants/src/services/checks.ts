@@ -10,8 +10,8 @@ const lockTimeoutMs = 500;
 /** Checks of the services from a client's point of view. Each throws `CheckFailure` if it observes a violation. */
 export const checks: Readonly<Record<string, ServiceCheck>> = {
   /** Each command must execute exactly once and get its response, despite lost responses and duplicate entries. */
-  async 'retried commands'(parts) {
-    const service = createMemoryService(parts, { isUnreliable: true });
+  async 'retried commands'(internals) {
+    const service = createMemoryService(internals, { isUnreliable: true });
     const { client } = service;
     let count = 0;
     for (const batchSize of [6, 6, 6]) {
@@ -28,29 +28,32 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /** A keep-alive must keep a session open, and an expired session must execute no more commands. */
-  async 'ended sessions'({ encodeData, ...parts }) {
-    const { machine, client, put } = createMemoryService({ encodeData, ...parts });
-    const session = put({ type: 'open', ttl: 1000 });
+  async 'ended sessions'({ encodeData, ...internals }) {
+    const { machine, client, applyEntry } = createMemoryService({ encodeData, ...internals });
+    const session = applyEntry({ type: 'open', ttl: 1000 });
     await client.put('leased', 'v', { lease: session });
-    const early = machine.sessions.get(session)?.activity ?? 0;
-    put({ type: 'renew', sessions: [session] });
-    put({ type: 'expire', sessions: [{ session, activity: early }] });
+    const staleActivity = machine.sessions.get(session)?.activity ?? 0;
+    applyEntry({ type: 'renew', sessions: [session] });
+    applyEntry({ type: 'expire', sessions: [{ session, activity: staleActivity }] });
     verify((await client.get('leased')) !== undefined, 'a lease expired despite an earlier keep-alive');
-    put({ type: 'expire', sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }] });
+    applyEntry({
+      type: 'expire',
+      sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }],
+    });
     verify((await client.get('leased')) === undefined, 'a lease without keep-alives did not expire');
     const command = encodeData({ type: 'put', key: Buffer.from('late'), value: Buffer.from('v') });
-    put({ type: 'run', session, sequence: 1, forget: 0, command });
+    applyEntry({ type: 'run', session, sequence: 1, forget: 0, command });
     verify((await client.get('late')) === undefined, 'a command from an expired session was executed');
   },
 
   /** Only the leader tracks session TTLs, and a new leader must restart them. */
   'times of sessions'({ createLeaseExpiry }) {
-    const member = { isLeading: true, ends: 0 };
-    const times = createLeaseExpiry({
+    const member = { isLeading: true, expiries: 0 };
+    const leaseExpiry = createLeaseExpiry({
       sessions: new Map([[7, { ttl: 1000, activity: 3 }]]),
       isLeading: () => member.isLeading,
       propose: async () => {
-        member.ends += 1;
+        member.expiries += 1;
       },
       tickMs: 100,
     });
@@ -60,8 +63,8 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
      * @returns the total number of expiries proposed
      */
     const expiriesAfter = (ticks: number): number => {
-      for (let at = 0; at < ticks; at += 1) times.tick();
-      return member.ends;
+      for (let at = 0; at < ticks; at += 1) leaseExpiry.tick();
+      return member.expiries;
     };
     expiriesAfter(8);
     member.isLeading = false;
@@ -75,26 +78,26 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   async 'waiting reads'({ createService }) {
     let acknowledged = 5;
     let applied = 4;
-    const answers: (() => void)[] = [];
+    const pendingReplies: (() => void)[] = [];
     /** Resolves later with the current value. */
-    const later = <T>(now: T): Promise<T> =>
+    const deferred = <T>(value: T): Promise<T> =>
       new Promise((resolve) => {
-        answers.push(() => resolve(now));
+        pendingReplies.push(() => resolve(value));
       });
     const log = {
-      barrier: (): Promise<number> => later(acknowledged),
+      barrier: (): Promise<number> => deferred(acknowledged),
       async applied(index: number): Promise<void> {
-        await later(undefined);
+        await deferred(undefined);
         applied = Math.max(applied, index);
       },
     };
     const service = createService(undefined, log, { members: [] });
     const read = async (): Promise<void> => {
-      const known = acknowledged;
+      const acknowledgedAtStart = acknowledged;
       await service.readBarrier();
       verify(
-        applied >= known,
-        `a read was served with ${applied} commands applied, but ${known} had been acknowledged`,
+        applied >= acknowledgedAtStart,
+        `a read was served with ${applied} commands applied, but ${acknowledgedAtStart} had been acknowledged`,
       );
     };
     const first = read();
@@ -106,7 +109,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     all.catch(() => {});
     for (let turns = 0; turns < 20; turns += 1) {
       await turn();
-      answers.shift()?.();
+      pendingReplies.shift()?.();
     }
     await all;
   },
@@ -114,8 +117,8 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   ...memberChecks,
 
   /** A transaction must be one revision, and be observed atomically. */
-  async transactions(parts) {
-    const { client } = createMemoryService(parts);
+  async transactions(internals) {
+    const { client } = createMemoryService(internals);
     const { revision: before } = await client.put('a', '1');
     const signal = AbortSignal.timeout(1000);
     const changes = client.watch({ prefix: '' }, { revision: before + 1, signal });
@@ -132,8 +135,8 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /** A watcher must receive every revision from the one that it asked for. */
-  async watches(parts) {
-    const { client } = createMemoryService(parts);
+  async watches(internals) {
+    const { client } = createMemoryService(internals);
     const { revision: first } = await client.put('k', '1');
     await client.put('k', '2');
     const signal = AbortSignal.timeout(1000);
@@ -151,14 +154,14 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /** Compaction must discard the older revisions and nothing else. */
-  async compaction(parts) {
-    const { client } = createMemoryService(parts);
+  async compaction(internals) {
+    const { client } = createMemoryService(internals);
     const { revision: old } = await client.put('k', '1');
     const { revision } = await client.put('k', '2');
     await client.put('other', '1');
     await client.compact(revision);
-    const kept = await client.get('k', { revision }).catch(() => undefined);
-    verify(kept?.value.toString() === '2', `compaction at revision ${revision} discarded that revision`);
+    const retained = await client.get('k', { revision }).catch(() => undefined);
+    verify(retained?.value.toString() === '2', `compaction at revision ${revision} discarded that revision`);
     const signal = AbortSignal.timeout(1000);
     for await (const { revision: seen } of client.watch({ prefix: '' }, { revision, signal })) {
       verify(
@@ -167,13 +170,13 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       );
       break;
     }
-    const forgotten = await client.get('k', { revision: old }).catch(() => undefined);
-    verify(forgotten === undefined, 'a compacted revision could still be read');
+    const compacted = await client.get('k', { revision: old }).catch(() => undefined);
+    verify(compacted === undefined, 'a compacted revision could still be read');
   },
 
   /** A snapshot must capture one point in time, although commands continue to execute. */
-  async snapshots(parts) {
-    const service = createMemoryService(parts);
+  async snapshots(internals) {
+    const service = createMemoryService(internals);
     const { client, machine } = service;
     await client.put('k', 'before');
     await client.put('gone', 'v');
@@ -184,22 +187,22 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     await client.put('k', 'after');
     await client.delete('gone');
     await client.put('new', 'v');
-    const other = parts.createStateMachine(parts.store());
+    const other = internals.createStateMachine(internals.store());
     await other.restore(toByteChunks(chunks));
     const all = { type: 'range', key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
     const { kvs } = other.query(all) as {
       readonly kvs: readonly { readonly key: Uint8Array; readonly value: Uint8Array }[];
     };
-    const found = kvs
+    const actual = kvs
       .map(({ key, value }) => [key, value].map((bytes) => Buffer.from(bytes).toString()).join('='))
       .join(', ');
     const expected = 'gone=v, k=before, last=v';
-    verify(found === expected, `expected the snapshot to contain "${expected}", got "${found}"`);
+    verify(actual === expected, `expected the snapshot to contain "${expected}", got "${actual}"`);
   },
 
   /** Locks must be granted in arrival order with increasing fencing tokens, and a release must wake only one waiter. */
-  async locks(parts) {
-    const { client, queries } = createMemoryService(parts);
+  async locks(internals) {
+    const { client, queries } = createMemoryService(internals);
     const held: Lock[] = [];
     for (let at = 0; at < 4; at += 1) {
       // After a failed check, the remaining waiters are eventually rejected because their sessions expire.
@@ -214,11 +217,11 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       while (held.length <= at && performance.now() < until) await delay(1);
       verify(held.length > at, 'no waiter acquired a released lock');
       verify(held.length === at + 1, 'two clients held a lock at the same time');
-      const [before, now] = [held[at - 1], held[at]] as const;
-      const isHigher = before === undefined || (now?.token ?? 0) > before.token;
-      verify(isHigher, `a lock's fencing token did not increase: ${before?.token}, then ${now?.token}`);
+      const [before, current] = [held[at - 1], held[at]] as const;
+      const isHigher = before === undefined || (current?.token ?? 0) > before.token;
+      verify(isHigher, `a lock's fencing token did not increase: ${before?.token}, then ${current?.token}`);
       const queriesBefore = queries.length;
-      await now?.release();
+      await current?.release();
       await delay(5);
       const woken = queries.slice(queriesBefore).filter(({ type }) => type === 'range').length;
       verify(woken <= 1, `a release woke ${woken} waiters`);
@@ -226,26 +229,31 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /** A waiter whose session has expired must not believe that it holds the lock. */
-  async 'lost places in a queue'(parts) {
-    const { client, machine, put } = createMemoryService(parts);
+  async 'lost places in a queue'(internals) {
+    const { client, machine, applyEntry } = createMemoryService(internals);
     const first = await client.lock('l');
-    const known = new Set(machine.sessions.keys());
+    const existingSessions = new Set(machine.sessions.keys());
     const second = client.lock('l').then(
       () => 'held',
       () => 'lost',
     );
     await delay(5);
-    const session = [...machine.sessions.keys()].find((id) => !known.has(id)) ?? 0;
-    put({ type: 'expire', sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }] });
+    const session = [...machine.sessions.keys()].find((id) => !existingSessions.has(id)) ?? 0;
+    applyEntry({
+      type: 'expire',
+      sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }],
+    });
     await first.release();
     const outcome = await Promise.race([second, delay(lockTimeoutMs, 'nothing')]);
     verify(outcome === 'lost', 'a client whose session had expired did not report the lock as lost');
   },
 
   /** If two clients propose a value for a name, one must win and both must learn the winner. */
-  async 'decided names'(parts) {
-    const { client } = createMemoryService(parts);
-    const [one, other] = await Promise.all(['ann', 'bob'].map((who) => client.variable('name').propose(who)));
+  async 'decided names'(internals) {
+    const { client } = createMemoryService(internals);
+    const [one, other] = await Promise.all(
+      ['ann', 'bob'].map((claimant) => client.variable('name').propose(claimant)),
+    );
     verify(one === other, `two clients both claimed the same name successfully: ${one} and ${other}`);
   },
 };

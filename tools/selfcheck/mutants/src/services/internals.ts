@@ -36,13 +36,13 @@ export interface ServiceInternals {
   readonly decodeResult: (bytes: Uint8Array) => unknown;
   readonly createMemberConnection: (channel: object) => MemberConnection;
   readonly createQuorumReader: (dial: (address: string) => Promise<object>) => {
-    read(leader: MemberConnection, question: Uint8Array): Promise<{ readonly body?: Uint8Array } | undefined>;
+    read(leader: MemberConnection, query: Uint8Array): Promise<{ readonly body?: Uint8Array } | undefined>;
     close(): Promise<void>;
   };
 }
 
 /** Throws if it observes a violation that a client of the services could observe. */
-export type ServiceCheck = (parts: ServiceInternals) => Promise<void> | void;
+export type ServiceCheck = (internals: ServiceInternals) => Promise<void> | void;
 
 /** A client's connection to a member. */
 export interface MemberConnection {
@@ -56,8 +56,8 @@ export interface MemberConnection {
 /** The replicated state of a service: its application and its clients' sessions. */
 export interface Machine {
   apply(index: number, entry: Uint8Array): void;
-  query(question: unknown): unknown;
-  subscribe(question: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
+  query(query: unknown): unknown;
+  subscribe(query: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
   outcomeOf(index: number, entry: Uint8Array): Awaited<ReturnType<Send>>;
   readonly sessions: ReadonlyMap<number, { readonly activity: number }>;
   snapshot(): AsyncIterable<Uint8Array | string>;

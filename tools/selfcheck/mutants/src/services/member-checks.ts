@@ -64,7 +64,9 @@ async function openCluster(
       onClose: () => {},
       // Deliver asynchronously, as a network would.
       send: (bytes: Uint8Array) =>
-        setImmediate(() => channel.onRequest?.(bytes, (answer) => client.onAnswer(answer), closed.signal)),
+        setImmediate(() =>
+          channel.onRequest?.(bytes, (response) => client.onAnswer(response), closed.signal),
+        ),
       async close() {
         closed.abort();
         client.onClose();
@@ -76,8 +78,8 @@ async function openCluster(
     members,
     async leader(except) {
       for (const until = performance.now() + timeoutMs; performance.now() < until; await delay(5)) {
-        const found = members.find((member) => member !== except && member.status().role === 'leading');
-        if (found !== undefined) return found;
+        const leader = members.find((member) => member !== except && member.status().role === 'leading');
+        if (leader !== undefined) return leader;
       }
       throw new Error('no leader was elected');
     },
@@ -103,7 +105,7 @@ const put = (key: string, value: string, lease = 0): StoreCommand => ({
 /** Reads a key. Returns undefined if it does not exist, or if the read fails or does not complete promptly. */
 async function readValue(
   key: string,
-  query: (question: StoreQuestion) => unknown,
+  query: (request: StoreQuestion) => unknown,
 ): Promise<string | undefined> {
   const reply = await Promise.race([query({ type: 'range', key: Buffer.from(key) }), delay(quietMs)]).catch(
     () => undefined,
@@ -116,21 +118,21 @@ async function readValue(
 /** Checks that run three members with partitions and leader changes. */
 export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
   /** A partitioned member must neither serve stale reads nor acknowledge writes. */
-  async 'members that are cut off'(parts) {
-    const cluster = await openCluster(parts);
+  async 'members that are cut off'(internals) {
+    const cluster = await openCluster(internals);
     try {
       const old = await cluster.leader();
       await old.execute(put('k', 'old'));
       cluster.partition(old);
       const next = await cluster.leader(old);
       await next.execute(put('k', 'new'));
-      const seen = await readValue('k', (question) => old.read(question));
+      const seen = await readValue('k', (request) => old.read(request));
       verify(seen !== 'old', 'a deposed leader served a stale read');
       cluster.partition(undefined);
       const follower = cluster.members.find((member) => member !== old && member !== next) as Member;
       cluster.partition(follower);
       await next.execute(put('k', 'newer'));
-      const read = await readValue('k', (question) => follower.read(question));
+      const read = await readValue('k', (request) => follower.read(request));
       verify(read !== 'new' && read !== 'old', 'a partitioned follower served a read from its local state');
       const written = await Promise.race([follower.execute(put('mine', 'v')), delay(quietMs)]);
       verify(written === undefined, 'a partitioned follower acknowledged a write');
@@ -144,21 +146,21 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
    * The leader is partitioned from its peers but not from clients, and believes for a while that it still leads. A
    * client that confirms its reads with a second member must not get stale data.
    */
-  async 'a leader that was replaced'(parts) {
-    const cluster = await openCluster(parts, { min: 6, max: 60 });
-    const reads = parts.createQuorumReader((address) => cluster.dial(address));
+  async 'a leader that was replaced'(internals) {
+    const cluster = await openCluster(internals, { min: 6, max: 60 });
+    const reads = internals.createQuorumReader((address) => cluster.dial(address));
     const links: MemberConnection[] = [];
     const read = async (link: MemberConnection): Promise<string | undefined> =>
-      readValue('k', async (question) => {
-        const answer = await reads.read(link, parts.encodeData(question));
-        return answer?.body && parts.decodeResult(answer.body);
+      readValue('k', async (request) => {
+        const response = await reads.read(link, internals.encodeData(request));
+        return response?.body && internals.decodeResult(response.body);
       });
     try {
       // Retry, because the old leader may step down before a new one is elected, and then nothing is tested.
       for (let tries = 0, isStillLeading = false; !isStillLeading && tries < 10; tries += 1) {
         const old = await cluster.leader();
         await old.execute(put('k', 'old'));
-        const link = parts.createMemberConnection(await cluster.dial(addressOf(old)));
+        const link = internals.createMemberConnection(await cluster.dial(addressOf(old)));
         links.push(link);
         for (let at = 0; at < 10; at += 1) await read(link);
         cluster.partition(old);
@@ -183,11 +185,14 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /** A lease must expire at the same log position on all members, never by a member's own clock. */
-  async 'leases on all members'(parts) {
-    const cluster = await openCluster(parts);
+  async 'leases on all members'(internals) {
+    const cluster = await openCluster(internals);
     try {
       const leader = await cluster.leader();
-      const session = await parts.openSession(cluster.send(leader), { ttl: 2 * quietMs, timeout: timeoutMs });
+      const session = await internals.openSession(cluster.send(leader), {
+        ttl: 2 * quietMs,
+        timeout: timeoutMs,
+      });
       await leader.execute(put('leased', 'v', session.id));
       const other = cluster.members.find((member) => member !== leader) as Member;
       cluster.partition(other);
@@ -195,10 +200,10 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
       cluster.partition(undefined);
       for (const until = performance.now() + timeoutMs; performance.now() < until; await delay(5))
         if (other.status().applied >= leader.status().applied) break;
-      const [here, there] = [leader, other].map((member) =>
+      const [leaderReply, followerReply] = [leader, other].map((member) =>
         member.readStale({ type: 'range', key: Buffer.from('leased') }),
       );
-      const counts = [here, there].map((reply) => (reply as { readonly count: number }).count);
+      const counts = [leaderReply, followerReply].map((reply) => (reply as { readonly count: number }).count);
       verify(counts[0] === counts[1], 'a lease expired on one member but not on another');
       await session.close();
     } finally {

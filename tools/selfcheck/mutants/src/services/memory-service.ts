@@ -15,7 +15,7 @@ export interface MemoryService {
    *
    * @returns its index, which is also the id of a session that it opens
    */
-  readonly put: (entry: Entry) => number;
+  readonly applyEntry: (entry: Entry) => number;
   /** Replaces the member with a new one that is restored from a snapshot. */
   restoreFromSnapshot(): Promise<void>;
 }
@@ -28,11 +28,11 @@ export interface MemoryServiceOptions {
 }
 
 export function createMemoryService(
-  parts: ServiceInternals,
+  internals: ServiceInternals,
   { isUnreliable = false, timeout = 2000 }: MemoryServiceOptions = {},
 ): MemoryService {
   const { createStateMachine, store, openSession, encodeEntry, encodeData, decodeResult, createStoreClient } =
-    parts;
+    internals;
   let member = createStateMachine(store());
   let index = 0;
   const queries: { readonly type: string }[] = [];
@@ -45,7 +45,7 @@ export function createMemoryService(
   const send: Send = async (entry) => {
     const at = execute(entry);
     const outcome = member.outcomeOf(at, entry);
-    if (!isUnreliable || entry[0] !== encodeEntry(someCommand)[0]) return outcome;
+    if (!isUnreliable || entry[0] !== encodeEntry(sampleRunEntry)[0]) return outcome;
     sent.push(entry);
     if (sent.length % 5 === 0) execute(sent[sent.length - 3] as Uint8Array);
     return sent.length % 3 === 0 ? { type: 'unknown' } : outcome;
@@ -53,12 +53,12 @@ export function createMemoryService(
   const session = openSession(send, { ttl: 60_000, timeout });
   const service = {
     execute: async (command: unknown) => (await session).execute(command),
-    async read(question: { readonly type: string }) {
-      queries.push(question);
-      return decodeResult(encodeData({ answer: member.query(question) }));
+    async read(query: { readonly type: string }) {
+      queries.push(query);
+      return decodeResult(encodeData({ answer: member.query(query) }));
     },
-    subscribe: (question: () => unknown, signal?: AbortSignal) =>
-      changes((onEvent) => member.subscribe(question(), onEvent, () => {}), signal),
+    subscribe: (query: () => unknown, signal?: AbortSignal) =>
+      toAsyncIterator((onEvent) => member.subscribe(query(), onEvent, () => {}), signal),
     openSession: (ttl: number) => openSession(send, { ttl, timeout }),
     close: async () => (await session).close(),
   };
@@ -68,7 +68,7 @@ export function createMemoryService(
     },
     client: createStoreClient(service),
     queries,
-    put: (entry) => execute(encodeEntry(entry)),
+    applyEntry: (entry) => execute(encodeEntry(entry)),
     async restoreFromSnapshot() {
       const next = createStateMachine(store());
       await next.restore(toByteChunks(member.snapshot()));
@@ -77,7 +77,7 @@ export function createMemoryService(
   };
 }
 
-const someCommand: Entry = { type: 'run', session: 0, sequence: 0, forget: 0, command: new Uint8Array() };
+const sampleRunEntry: Entry = { type: 'run', session: 0, sequence: 0, forget: 0, command: new Uint8Array() };
 
 export async function* toByteChunks(
   chunks: AsyncIterable<Uint8Array | string>,
@@ -86,7 +86,7 @@ export async function* toByteChunks(
 }
 
 /** Adapts a subscription to an async iterator. */
-async function* changes(
+async function* toAsyncIterator(
   subscribe: (onEvent: (event: unknown) => boolean) => () => void,
   signal?: AbortSignal,
 ): AsyncGenerator<unknown, void, undefined> {

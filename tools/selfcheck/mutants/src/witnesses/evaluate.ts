@@ -2,7 +2,7 @@ import { type Constants, instantiate, type Specification, type TransitionSystem 
 import { InputError, isTuple, key, parseValue, set, type TlaValue } from '@synod/tla';
 import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
-import { loadSpecification, type MutatedTree, unapplied, withTree } from '../tree.js';
+import { identityMutant, loadSpecification, type MutatedTree, withTree } from '../tree.js';
 import type { Difference, StateWitness } from './witness.js';
 
 /**
@@ -18,12 +18,14 @@ export async function witnessDifference(
   beneath: Mutant | undefined,
   scratch: string | undefined,
 ): Promise<Difference | undefined> {
-  const below = beneath === undefined ? [] : [beneath];
-  const before = await withTree(beneath === undefined ? [unapplied(mutant)] : below, scratch, (tree) =>
-    evaluate(witness, tree),
+  const baseMutants = beneath === undefined ? [] : [beneath];
+  const before = await withTree(
+    beneath === undefined ? [identityMutant(mutant)] : baseMutants,
+    scratch,
+    (tree) => evaluate(witness, tree),
   );
   if (before.error) throw notEvaluated(`the witness ${witness.call} fails without the mutant`, before.error);
-  const after = await withTree([...below, mutant], scratch, (tree) => evaluate(witness, tree));
+  const after = await withTree([...baseMutants, mutant], scratch, (tree) => evaluate(witness, tree));
   if (before.text === after.text) return undefined;
   return { test: witness.test?.title ?? witness.call, specified: before.text, damaged: after.text };
 }
@@ -38,7 +40,7 @@ async function evaluate(
   try {
     const text =
       witness.call === 'constants'
-        ? accepted(specification, constants)
+        ? checkConstants(specification, constants)
         : valueOf(witness, specification, constants);
     return { text };
   } catch (error) {
@@ -47,7 +49,7 @@ async function evaluate(
   }
 }
 
-function accepted(specification: Specification, constants: Constants): string {
+function checkConstants(specification: Specification, constants: Constants): string {
   try {
     specification.constants(constants);
     return 'accepted';
@@ -59,12 +61,12 @@ function accepted(specification: Specification, constants: Constants): string {
 
 function valueOf(witness: StateWitness, specification: Specification, constants: Constants): string {
   // A witness may violate the module's assumptions, which have witnesses of their own.
-  const unchecked = { ...specification, constants: (given: Constants) => given };
+  const unchecked = { ...specification, constants: (assignment: Constants) => assignment };
   const system: TransitionSystem = instantiate(unchecked, constants);
   const state = values(witness.state ?? {});
   const [, name = '', text = ''] = /^(\w+)(?:\((.*)\))?$/.exec(witness.call) ?? [];
-  const read = text === '' ? [] : parseValue(`<<${text}>>`);
-  const parameters = isTuple(read) ? read : [];
+  const parsed = text === '' ? [] : parseValue(`<<${text}>>`);
+  const parameters = isTuple(parsed) ? parsed : [];
   const operator = system.operators.find((candidate) => candidate.name === name);
   if (operator !== undefined) return key(operator.value(state, parameters));
   const next = Array.from(system.perform(state, name, parameters), (after) => system.decode(after));

@@ -9,8 +9,8 @@ import { InputError, key, type TlaValue } from '@synod/tla';
 import { packageFolder } from '../compiled-source.js';
 import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
-import { importCopy, type MutatedTree, unapplied, withTree } from '../tree.js';
-import { takeTests } from './vitest-subset.js';
+import { identityMutant, importCopy, type MutatedTree, withTree } from '../tree.js';
+import { drainTests } from './vitest-subset.js';
 import type { Difference } from './witness.js';
 
 /**
@@ -41,19 +41,19 @@ interface Result {
  */
 export function createUnitTestRunner(scratch: string): UnitTests {
   let compiled: string | undefined;
-  const before = new Map<string, readonly Result[]>();
+  const baselines = new Map<string, readonly Result[]>();
 
   return async (file, mutant, tree, beneath) => {
     compiled ??= compile(scratch);
     const tests = { compiled, name: mutant.transcription, file };
-    const below = beneath === undefined ? [] : [beneath];
+    const baseMutants = beneath === undefined ? [] : [beneath];
     const cacheKey = [tests.name, file, beneath?.id].join(' ');
     const baseline =
-      before.get(cacheKey) ??
-      (await withTree([unapplied(mutant), ...below], scratch, (mutatedTree) =>
+      baselines.get(cacheKey) ??
+      (await withTree([identityMutant(mutant), ...baseMutants], scratch, (mutatedTree) =>
         allResults(tests, mutatedTree),
       ));
-    before.set(cacheKey, baseline);
+    baselines.set(cacheKey, baseline);
     const broken = baseline.find(({ failure }) => failure !== undefined);
     if (beneath === undefined && broken !== undefined) {
       throw new Error(`the test "${broken.title}" in ${file} fails without any mutation`);
@@ -74,11 +74,11 @@ async function allResults(tests: Tests, tree: MutatedTree): Promise<readonly Res
 async function firstDifference(
   tests: Tests,
   tree: MutatedTree,
-  before: readonly Result[],
+  baseline: readonly Result[],
 ): Promise<Difference | undefined> {
   let index = 0;
   for await (const { title, failure } of runTests(tests, tree)) {
-    const earlier = before[index++]?.failure;
+    const earlier = baseline[index++]?.failure;
     const isSame = (failure === undefined) === (earlier === undefined);
     if (isSame && isDeepStrictEqual(failure?.actual, earlier?.actual)) continue;
     // For a passing test, the actual value equals the expected one.
@@ -109,9 +109,9 @@ async function* runTests({ compiled, name, file }: Tests, tree: MutatedTree): As
   const vitest = new URL('vitest-subset.js', import.meta.url).href;
   writeFileSync(join(copy, 'dist', script), text.replace("'vitest'", `'${vitest}'`));
   // Discard any tests that a failed import left behind.
-  takeTests();
+  drainTests();
   await importCopy(pathToFileURL(join(copy, 'dist', script)).href, file);
-  for (const { title, run } of takeTests()) yield await runTest(title, run);
+  for (const { title, run } of drainTests()) yield await runTest(title, run);
 }
 
 /** Compiles the tests to a new directory. */
@@ -138,10 +138,10 @@ function compile(scratch: string): string {
   const compiler = join(packages, '../node_modules/typescript/bin/tsc');
   const options =
     '--ignoreConfig --noCheck --noResolve --verbatimModuleSyntax --module nodenext --target es2023';
-  const places = ['--rootDir', packages, '--outDir', folder];
+  const directoryOptions = ['--rootDir', packages, '--outDir', folder];
   const { status, stdout } = spawnSync(
     process.execPath,
-    [compiler, ...options.split(' '), ...places, ...sources],
+    [compiler, ...options.split(' '), ...directoryOptions, ...sources],
     { encoding: 'utf8' },
   );
   if (status !== 0) throw new Error(`the unit tests cannot be compiled: ${stdout}`);
@@ -162,8 +162,8 @@ async function runTest(title: string, run: () => unknown): Promise<Result> {
 /** Formats two values. For two arrays, formats the first elements that differ. */
 function differingText(specified: unknown, damaged: unknown): Omit<Difference, 'test'> {
   if (Array.isArray(specified) && Array.isArray(damaged)) {
-    const places = specified.length < damaged.length ? damaged : specified;
-    const index = places.findIndex((_, at) => !isDeepStrictEqual(specified[at], damaged[at]));
+    const longer = specified.length < damaged.length ? damaged : specified;
+    const index = longer.findIndex((_, at) => !isDeepStrictEqual(specified[at], damaged[at]));
     if (index >= 0) return differingText(specified[index], damaged[index]);
   }
   return { specified: formatValue(specified), damaged: formatValue(damaged) };

@@ -18,7 +18,7 @@ type Define = ((title: string, body: Body) => void) & {
 const definedTests: UnitTest[] = [];
 
 /** Returns and clears the tests that have been defined since the last call. */
-export function takeTests(): readonly UnitTest[] {
+export function drainTests(): readonly UnitTest[] {
   return definedTests.splice(0);
 }
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { catalogue } from '../catalogue.js';
 import { packageFolder } from '../compiled-source.js';
 import { witnesses } from './index.js';
-import { expect as small, describe as smallDescribe, it as smallIt, takeTests } from './vitest-subset.js';
+import { drainTests, expect as small, describe as smallDescribe, it as smallIt } from './vitest-subset.js';
 
 const mutants = new Map((await catalogue()).map((mutant) => [mutant.id, mutant]));
 
@@ -36,7 +36,7 @@ describe('the witnesses', () => {
 });
 
 describe('the vitest subset', () => {
-  const refuse = (): never => {
+  const reject = (): never => {
     throw Object.assign(new Error('no such ballot'), { code: 'assumption' });
   };
 
@@ -47,12 +47,12 @@ describe('the vitest subset', () => {
     ['toHaveLength', () => small([1]).toHaveLength(1), () => small([1]).toHaveLength(2)],
     [
       'toThrow, with a message',
-      () => small(refuse).toThrow({ code: 'assumption', message: 'ballot' }),
-      () => small(refuse).toThrow({ code: 'assumption', message: 'quorum' }),
+      () => small(reject).toThrow({ code: 'assumption', message: 'ballot' }),
+      () => small(reject).toThrow({ code: 'assumption', message: 'quorum' }),
     ],
     [
       'toThrow, with a code',
-      () => small(refuse).toThrow({ code: 'assumption' }),
+      () => small(reject).toThrow({ code: 'assumption' }),
       () => small(() => 1).toThrow({ code: 'assumption' }),
     ],
   ])('%s passes and fails', (_, passes, fails) => {
@@ -68,7 +68,7 @@ describe('the vitest subset', () => {
         ['no ballot', -1],
       ])('%s', (...row) => seen.push([round, ...row])),
     );
-    const tests = takeTests();
+    const tests = drainTests();
     for (const { run } of tests) run();
     expect(tests.map(({ title }) => title)).toEqual(['a ballot', 'no ballot', 'a ballot', 'no ballot']);
     expect(seen.slice(1, 3)).toEqual([

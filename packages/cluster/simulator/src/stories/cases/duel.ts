@@ -12,27 +12,27 @@ import {
 } from '../script.js';
 import { claim, moves, prose, type Story } from '../story.js';
 
-const two = ['a1', 'a2'];
+const quorum = ['a1', 'a2'];
 
 /** A proposer's 2a messages are rejected. It backs off, and its next ballot preempts the other proposer's. */
 function preempt(proposer: string, old: number, next: number, chance = 0): readonly Move[] {
   const rejected = [
-    ...deliverRequests('2a', old, proposer, two),
-    ...deliverResponses('rejected', old, two, proposer),
+    ...deliverRequests('2a', old, proposer, quorum),
+    ...deliverResponses('rejected', old, quorum, proposer),
   ];
   const withChance = rejected.map(
     (move): Move => (move.move === 'deliver' && chance > 0 ? { ...move, chance } : move),
   );
-  return [...withChance, ...fireTimer(proposer), ...prepare(next, proposer, two)];
+  return [...withChance, ...fireTimer(proposer), ...prepare(next, proposer, quorum)];
 }
 
 /** Both proposers have started, and p1's ballot 1 has preempted p0's ballot 0. */
 const opening: readonly Move[] = [
   ...crash('a3'),
   ...propose('p0', 'A'),
-  ...prepare(0, 'p0', two),
+  ...prepare(0, 'p0', quorum),
   ...propose('p1', 'B'),
-  ...prepare(1, 'p1', two),
+  ...prepare(1, 'p1', quorum),
 ];
 
 export const duel: Story = {
@@ -58,7 +58,7 @@ export const duel: Story = {
     ),
     claim(
       'The same steps can therefore repeat forever. Every step follows the protocol, but no acceptor votes and no value is ever chosen. Paxos never chooses two values, but it may choose none: with unbounded message delays, no algorithm can guarantee both safety and termination.',
-      ({ chosen, vote }) => chosen.length === 0 && two.every((acceptor) => vote(acceptor) === undefined),
+      ({ chosen, vote }) => chosen.length === 0 && quorum.every((acceptor) => vote(acceptor) === undefined),
     ),
   ],
 };

@@ -2,7 +2,7 @@ import { type NodeId, safeValue } from '@synod/roles';
 import { crash, deliverRequests, deliverResponses, lose, prepare, propose, storyCluster } from '../script.js';
 import { claim, moves, type Part, prose, type Story } from '../story.js';
 
-const all = ['a1', 'a2', 'a3', 'a4', 'a5'];
+const acceptors = ['a1', 'a2', 'a3', 'a4', 'a5'];
 
 /**
  * A branch in which the leader crashes after its 2a has reached the acceptors in `reached`. The new leader then runs
@@ -16,7 +16,7 @@ function crashBranch(
   val: string,
   explanation: string,
 ): Part {
-  const rest = all.filter((acceptor) => !reached.includes(acceptor));
+  const rest = acceptors.filter((acceptor) => !reached.includes(acceptor));
   return {
     type: 'branch',
     name,

@@ -18,7 +18,7 @@ const receivers: Readonly<Record<number, readonly string[]>> = {
   16: ['a3'],
 };
 
-const claim = (text: string, holds: (now: LogStoryState) => boolean): LogStoryPart => ({
+const claim = (text: string, holds: (state: LogStoryState) => boolean): LogStoryPart => ({
   type: 'claim',
   text,
   holds,
@@ -33,9 +33,9 @@ function tick(world: LogWorld, node: string, times: number, chance: number): voi
   for (let remaining = times; remaining > 0; remaining -= 1) world.apply({ move: 'tick', node, chance });
 }
 
-/** Ticks p until it is the leader (or, if `leads` is false, until it is not). */
-function tickUntil(world: LogWorld, leads: boolean, options: DeliveryOptions = {}): void {
-  const isDone = (): boolean => (world.node('p').replica.status.role === 'leading') === leads;
+/** Ticks p until it is the leader (or, if `isLeader` is false, until it is not). */
+function tickUntil(world: LogWorld, isLeader: boolean, options: DeliveryOptions = {}): void {
+  const isDone = (): boolean => (world.node('p').replica.status.role === 'leading') === isLeader;
   for (let time = 0; time < 50 && !isDone(); time += 1) {
     tick(world, 'p', 1, 0);
     deliverAll(world, options);
@@ -75,49 +75,49 @@ const newLeader: LogStory = {
     }),
     claim(
       'p has run phase 1 of ballot 0 once for all slots, so each command needs only phase 2. Commands c1 to c10 are chosen in slots 1 to 10, and every member has executed them.',
-      (now) =>
-        sameList(now.chosen(0), slots(1, 10)) && executed(now, 10) && now.reported('p', 0).length === 0,
+      (state) =>
+        sameList(state.chosen(0), slots(1, 10)) && executed(state, 10) && state.reported('p', 0).length === 0,
     ),
     scene((world) => {
       propose(world, 11, 16);
       deliverAll(world, {
         outcome: ({ to, message }) =>
-          message.type === '2a' && receivers[message.slot]?.includes(to) !== true ? 'lost' : 'comes',
+          message.type === '2a' && receivers[message.slot]?.includes(to) !== true ? 'drop' : 'deliver',
       });
     }),
     claim(
       'The leader can propose in a slot before the previous one is chosen. It sends 2a messages for c11 to c16, and most of them are lost.',
-      (now) => slots(11, 16).every((slot) => now.named(0, slot) === `c${slot}`),
+      (state) => slots(11, 16).every((slot) => state.named(0, slot) === `c${slot}`),
     ),
-    { type: 'table', rows: (now) => votesTable(now, 0) },
+    { type: 'table', rows: (state) => votesTable(state, 0) },
     claim(
       'p has received a quorum of votes for slots 13 and 15. It has learned commands 1 to 10, 13 and 15, but cannot execute the last two because of the gaps before them.',
-      (now) => sameList(now.knows('p', 0), [...slots(1, 10), 13, 15]) && executed(now, 10),
+      (state) => sameList(state.knows('p', 0), [...slots(1, 10), 13, 15]) && executed(state, 10),
     ),
     scene((world) => {
-      tickUntil(world, false, { outcome: () => 'lost' });
+      tickUntil(world, false, { outcome: () => 'drop' });
       for (const node of acceptors) tick(world, node, 3, 0.99);
       // Hold back p's new proposals until the next scene.
       tickUntil(world, true, {
         outcome: ({ from, to, message }) =>
-          message.type === '2a' ? 'stays' : from === 'a2' || to === 'a2' ? 'lost' : 'comes',
+          message.type === '2a' ? 'hold' : from === 'a2' || to === 'a2' ? 'drop' : 'deliver',
       });
     }),
     claim(
       'p is then partitioned from the others, and steps down. When it can reach a1 and a3 again, it becomes the new leader in ballot 4. It runs phase 1 once for all slots after slot 10, the last that it executed. a1 and a3 promise, and report their votes.',
-      (now) => sameList(now.promised('p', 4), ['a1', 'a3']) && now.named(4, 11) !== undefined,
+      (state) => sameList(state.promised('p', 4), ['a1', 'a3']) && state.named(4, 11) !== undefined,
     ),
     claim(
       'The reported votes are for slots 13 to 16. p must propose c14 and c16 again, because they may have been chosen. The votes for slots 13 and 15 confirm what p has learned. No votes are reported for slots 11 and 12.',
-      (now) =>
-        sameList(now.reported('p', 4), [13, 14, 15, 16]) &&
-        slots(13, 16).every((slot) => now.named(4, slot) === `c${slot}`),
+      (state) =>
+        sameList(state.reported('p', 4), [13, 14, 15, 16]) &&
+        slots(13, 16).every((slot) => state.named(4, slot) === `c${slot}`),
     ),
     claim(
       'p could put new commands in those two slots, but they would then be ordered before commands that were proposed earlier. Instead, it immediately fills the gap with no-ops.',
-      (now) =>
+      (state) =>
         sameList(
-          [11, 12].map((slot) => now.named(4, slot) ?? ''),
+          [11, 12].map((slot) => state.named(4, slot) ?? ''),
           ['no-op', 'no-op'],
         ),
     ),
@@ -126,17 +126,17 @@ const newLeader: LogStory = {
       tick(world, 'p', 1, 0);
       deliverAll(world);
     }),
-    { type: 'table', rows: (now) => votesTable(now, 4) },
+    { type: 'table', rows: (state) => votesTable(state, 4) },
     claim(
       'All slots are now chosen, and every member executes the log up to slot 16.',
-      (now) => sameList(now.chosen(4), slots(11, 16)) && executed(now, 16),
+      (state) => sameList(state.chosen(4), slots(11, 16)) && executed(state, 16),
     ),
     claim(
       'The clients of c11 and c12 are notified that their commands were not executed and never will be, so it is safe to retry them.',
       ({ world }) => {
-        const denied = world.journal.requests.filter(({ outcome }) => outcome?.type === 'not-executed');
+        const notExecuted = world.journal.requests.filter(({ outcome }) => outcome?.type === 'not-executed');
         return sameList(
-          denied.map(({ command = '' }) => command),
+          notExecuted.map(({ command = '' }) => command),
           ['c11', 'c12'],
         );
       },
@@ -147,20 +147,20 @@ const newLeader: LogStory = {
     }),
     claim(
       'The next command, c17, again needs only phase 2.',
-      (now) =>
-        sameList(now.chosen(4), slots(11, 17)) &&
-        now.world.journal.events.filter(({ action }) => action === 'Phase1a').length === 2,
+      (state) =>
+        sameList(state.chosen(4), slots(11, 17)) &&
+        state.world.journal.events.filter(({ action }) => action === 'Phase1a').length === 2,
     ),
   ],
 };
 
-function votesTable(now: LogStoryState, bal: number): readonly (readonly string[])[] {
+function votesTable(state: LogStoryState, bal: number): readonly (readonly string[])[] {
   return [
     ['slot', `proposed in ballot ${bal}`, 'votes'],
     ...slots(11, 16).map((slot) => {
-      const voters = acceptors.filter((acceptor) => now.votes(acceptor, bal).includes(slot));
-      const chosen = now.chosen(bal).includes(slot) ? ' (chosen)' : '';
-      return [`${slot}`, now.named(bal, slot) ?? '', `${voters.join(', ') || 'none'}${chosen}`];
+      const voters = acceptors.filter((acceptor) => state.votes(acceptor, bal).includes(slot));
+      const chosen = state.chosen(bal).includes(slot) ? ' (chosen)' : '';
+      return [`${slot}`, state.named(bal, slot) ?? '', `${voters.join(', ') || 'none'}${chosen}`];
     }),
   ];
 }

@@ -1,7 +1,7 @@
 import { deliverRequests, deliverResponses, lose, prepare, propose, storyCluster } from '../script.js';
 import { claim, moves, prose, type Story } from '../story.js';
 
-const all = ['a1', 'a2', 'a3', 'a4', 'a5', 'a6'];
+const acceptors = ['a1', 'a2', 'a3', 'a4', 'a5', 'a6'];
 
 export const sixAcceptors: Story = {
   name: 'six-acceptors',
@@ -44,7 +44,10 @@ export const sixAcceptors: Story = {
     ),
     prose('The remaining 2a messages of ballot 3 arrive too late:'),
     moves(deliverRequests('2a', 3, 'p3', ['a1', 'a2', 'a3', 'a4', 'a5'])),
-    moves(deliverRequests('2a', 4, 'p4', all), deliverResponses('2b', 4, ['a1', 'a2', 'a3', 'a4'], 'l')),
+    moves(
+      deliverRequests('2a', 4, 'p4', acceptors),
+      deliverResponses('2b', 4, ['a1', 'a2', 'a3', 'a4'], 'l'),
+    ),
     claim('K is chosen.', ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K'),
   ],
 };

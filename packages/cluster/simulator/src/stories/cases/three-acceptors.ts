@@ -21,7 +21,7 @@ function quorumBranch(quorum: readonly [NodeId, NodeId], val: string, explanatio
   };
 }
 
-const sameAnswers: Part = {
+const samePromisesBranch: Part = {
   type: 'branch',
   name: 'same-answers',
   title: 'Why two promises must determine the value',
@@ -42,7 +42,7 @@ const sameAnswers: Part = {
         return (
           proposal?.type === 'proposes' &&
           proposal.val === 'K' &&
-          JSON.stringify(proposal.answers) === twoAnswers &&
+          JSON.stringify(proposal.answers) === twoPromises &&
           chosen.join() === 'K'
         );
       },
@@ -50,7 +50,7 @@ const sameAnswers: Part = {
   ],
 };
 
-const twoAnswers = JSON.stringify([
+const twoPromises = JSON.stringify([
   { acceptor: 'a1', vote: { bal: 1, val: 'A' } },
   { acceptor: 'a2', vote: { bal: 2, val: 'K' } },
 ]);
@@ -112,6 +112,6 @@ export const threeAcceptors: Story = {
         ),
       ],
     },
-    sameAnswers,
+    samePromisesBranch,
   ],
 };

@@ -56,9 +56,9 @@ learner/majority-of-learners (five nodes): Counts a majority of the learners ins
 learner/tells-one-vote (one distinguished learner): The distinguished learner announces a value as chosen after receiving a single vote.
 @ learner.js
 - return waitForVotes(context, counted);
-+ const more = waitForVotes(context, counted);
-+     const told = context.cluster.learners.filter((other) => other !== context.id).map((to) => ({ type: 'send', to, message: { type: 'chosen', bal, val } }));
-+     return { ...more, effects: [...more.effects, ...told] };
++ const waiting = waitForVotes(context, counted);
++     const notifications = context.cluster.learners.filter((other) => other !== context.id).map((to) => ({ type: 'send', to, message: { type: 'chosen', bal, val } }));
++     return { ...waiting, effects: [...waiting.effects, ...notifications] };
 
 learner/stale-chosen (five nodes): If queried before it has learned a value, reports the last vote it received as chosen, and the other learner accepts it.
 @ learner.js
@@ -72,13 +72,13 @@ learner/stale-chosen (five nodes): If queried before it has learned a value, rep
 
 host/does-not-wait (three nodes): Sends messages before the records they depend on are durable.
 @ effect-queue.js
-- after: appended
-+ after: 0
+- requiredRecords: appended
++ requiredRecords: 0
 
 host/waits-for-one-less (three nodes): Releases effects one record early, before the last record they depend on is durable.
 @ effect-queue.js
-- after > durable
-+ after > durable + 1
+- requiredRecords > durable
++ requiredRecords > durable + 1
 
 host/trace-not-completed (three nodes): After a crash, does not add the steps that are in the WAL but missing from the trace.
 @ refinement.js

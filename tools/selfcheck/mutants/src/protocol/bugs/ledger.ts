@@ -42,8 +42,8 @@ ledger/compaction-keeps-first (three nodes, ledgers compacted): Compaction keeps
 @ ledger/rewrite.js
 - export function compactEntries(entries) {
 + export function compactEntries(entries) {
-+     const kept = new Set();
-+     return entries.filter(({ record: { type } }) => !kept.has(type) && kept.add(type));
++     const seenTypes = new Set();
++     return entries.filter(({ record: { type } }) => !seenTypes.has(type) && seenTypes.add(type));
 
 ledger/compaction-drops-promises (three nodes, ledgers compacted): Compaction keeps the last vote but drops later promises.
 @ ledger/rewrite.js
@@ -75,9 +75,9 @@ ledger/torn-record-accepted (three nodes): Accepts a torn record as if it were c
 
 ledger/torn-tail-cuts-more (three nodes): Truncates the last complete record along with the torn tail.
 @ ledger/read.js
-- if (found.type !== 'frame') {
-+ if (found.type !== 'frame') {
-+             if (found.type === 'torn')
+- if (frameResult.type !== 'frame') {
++ if (frameResult.type !== 'frame') {
++             if (frameResult.type === 'torn')
 +                 entries.pop();
 
 ledger/believed-after-sync (three nodes whose disks fail): On startup, syncs the WAL instead of rewriting it, and trusts its contents even though an earlier sync failed.

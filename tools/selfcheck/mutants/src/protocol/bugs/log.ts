@@ -60,7 +60,7 @@ log-restart/checkpoint-without-votes (a log on three nodes): Starts a new WAL se
 
 log-restart/last-vote-is-chosen (a log on three nodes that are cut off and crash): On restart, treats its own vote as the chosen batch, although it had learned that a different batch was chosen.
 @ recovery.js
-- learned.get(known + 1) ??
+- learned.get(chosenThrough + 1) ??
 
 # Elections
 
@@ -80,7 +80,7 @@ log-election/timeout-never-grows (a log on three nodes): Does not increase its e
 
 log-leader/first-report-wins (a log on three nodes): Proposes the batch of the first reported vote instead of the vote with the highest ballot.
 @ leader.js becomeLeader
-- voted > (highestVotes.get(slot)?.bal ?? -1)
+- voteBal > (highestVotes.get(slot)?.bal ?? -1)
 + !highestVotes.has(slot)
 
 log-leader/no-op-over-vote (a log on three nodes): Proposes a no-op in every slot before the last reported vote, including slots that have a vote.

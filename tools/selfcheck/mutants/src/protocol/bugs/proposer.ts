@@ -49,10 +49,10 @@ proposer/value-of-nobody (three nodes with slow disks): When it is only checking
 proposer/counts-messages (three nodes): Counts promises instead of acceptors, so a duplicated promise counts twice.
 @ proposer/proposer.js
 - quorumAmong(context.quorums, promises.keys())
-+ 2 * updated.phase.heard > context.cluster.acceptors.length ? new Set(promises.keys()) : undefined
++ 2 * updated.phase.promiseCount > context.cluster.acceptors.length ? new Set(promises.keys()) : undefined
 @ proposer/proposer.js
 - phase: { ...phase, promises }
-+ phase: { ...phase, promises, heard: (phase.heard ?? 0) + 1 }
++ phase: { ...phase, promises, promiseCount: (phase.promiseCount ?? 0) + 1 }
 
 proposer/stale-promise (three nodes): Counts a delayed promise for one of its earlier ballots.
 @ proposer/proposer.js
@@ -87,7 +87,7 @@ proposer/first-promise-is-enough (three nodes): Starts phase 2 after a single pr
 proposer/no-first-phase (three nodes): Starts phase 2 without waiting for any promise.
 @ proposer/proposer.js
 - state.phase.type === 'idle' ? startBallot(context, state)
-+ state.phase.type === 'idle' ? ((begun) => state.value === undefined || begun.state.phase.type !== 'preparing' ? begun : ((asked) => ({ state: asked.state, effects: [...begun.effects, ...asked.effects] }))(propose(context, begun.state, state.value)))(startBallot(context, state))
++ state.phase.type === 'idle' ? ((started) => state.value === undefined || started.state.phase.type !== 'preparing' ? started : ((proposed) => ({ state: proposed.state, effects: [...started.effects, ...proposed.effects] }))(propose(context, started.state, state.value)))(startBallot(context, state))
 
 proposer/proposes-again (five nodes): On every additional promise, proposes again in the same ballot, based on the votes reported so far.
 @ proposer/proposer.js
@@ -135,8 +135,8 @@ quorum/exactly-half (four nodes): Accepts exactly half of the acceptors as a quo
 
 quorum/half-of-the-weight (weights 2, 1, 1): Accepts exactly half of the total weight as a quorum.
 @ quorums.js
-- > all
-+ >= all
+- > totalWeight
++ >= totalWeight
 
 quorum/weights-ignored (weights 2, 1, 1): Ignores the configured weights, and weights all acceptors equally.
 @ quorums.js
@@ -145,8 +145,8 @@ quorum/weights-ignored (weights 2, 1, 1): Ignores the configured weights, and we
 
 quorum/row-or-column (a grid of 2 by 2): Accepts a single row or column of the grid as a quorum, although two rows do not intersect.
 @ quorums.js
-- containsOneOf(rows, among) && containsOneOf(columns, among)
-+ containsOneOf(rows, among) || containsOneOf(columns, among)
+- containsOneOf(rows, members) && containsOneOf(columns, members)
++ containsOneOf(rows, members) || containsOneOf(columns, members)
 
 quorum/one-of-a-set (explicit quorums): Accepts any one acceptor of an explicit quorum as the whole quorum.
 @ quorums.js
@@ -155,6 +155,6 @@ quorum/one-of-a-set (explicit quorums): Accepts any one acceptor of an explicit 
 
 quorum/one-less (three nodes): Accepts one acceptor fewer than a majority as a quorum, although such sets need not intersect.
 @ quorums.js
-- return (among) => 2 * count(acceptors, among) > acceptors.length
-+ return (among) => 2 * (count(acceptors, among) + 1) > acceptors.length
+- return (members) => 2 * count(acceptors, members) > acceptors.length
++ return (members) => 2 * (count(acceptors, members) + 1) > acceptors.length
 `);

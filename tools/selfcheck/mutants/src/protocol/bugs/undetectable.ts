@@ -39,10 +39,10 @@ host/picks-what-is-ready (three nodes): Scans all pending effects instead of sto
 Proof: Each effect waits for all records appended before it, so no effect waits for fewer records than an earlier one. The ready effects therefore always form a prefix of the queue.
 @ effect-queue.js
 - first === -1 ? waiting : waiting.slice(0, first)
-+ waiting.filter(({ after }) => after <= durable)
++ waiting.filter(({ requiredRecords }) => requiredRecords <= durable)
 @ effect-queue.js
 - first === -1 ? [] : waiting.slice(first)
-+ waiting.filter(({ after }) => after > durable)
++ waiting.filter(({ requiredRecords }) => requiredRecords > durable)
 `) as readonly HiddenMistake[];
 
 /** Bugs that affect only liveness. Whatever they omit, the steps that remain are a behaviour of Paxos.tla. */
@@ -86,8 +86,8 @@ Proof: The only effect is that it learns less.
 host/waits-for-all (three nodes): Holds a message until all records are durable, including those appended after it.
 Proof: Messages are sent later, but in the same order.
 @ effect-queue.js
-- after > durable
-+ after > durable || appended > durable
+- requiredRecords > durable
++ requiredRecords > durable || appended > durable
 `) as readonly HiddenMistake[];
 
 const livenessNote =

@@ -1,6 +1,6 @@
 import type { StateWitness } from '../witness.js';
 import { threeAcceptors } from './constants.js';
-import { assumed } from './reasons.js';
+import { assumptionReason } from './reasons.js';
 
 const file = 'packages/voting/src/assumptions.test.ts';
 const paxosFile = 'packages/paxos/src/constants.test.ts';
@@ -9,7 +9,7 @@ const paxosFile = 'packages/paxos/src/constants.test.ts';
 export const assumptions: readonly StateWitness[] = [
   {
     module: 'Voting',
-    why: assumed,
+    why: assumptionReason,
     test: { file, title: 'two disjoint quorums' },
     constants: { ...threeAcceptors, Quorum: '{{a1}, {a2}, {a1, a2, a3}}' },
     call: 'constants',
@@ -25,7 +25,7 @@ export const assumptions: readonly StateWitness[] = [
   },
   {
     module: 'Voting',
-    why: assumed,
+    why: assumptionReason,
     test: { file, title: 'a quorum with a member that is not an acceptor' },
     constants: { ...threeAcceptors, Quorum: '{{a1, a2}, {a1, a4}}' },
     call: 'constants',
@@ -36,7 +36,7 @@ export const assumptions: readonly StateWitness[] = [
   },
   {
     module: 'Voting',
-    why: assumed,
+    why: assumptionReason,
     test: { file, title: 'a ballot below 0' },
     constants: { ...threeAcceptors, Ballot: '{-1, 0}' },
     call: 'constants',
@@ -49,7 +49,7 @@ export const assumptions: readonly StateWitness[] = [
   },
   {
     module: 'Voting',
-    why: assumed,
+    why: assumptionReason,
     test: { file, title: 'a gap in Ballot' },
     constants: { ...threeAcceptors, Ballot: '{0, 2}' },
     call: 'constants',
@@ -63,7 +63,7 @@ export const assumptions: readonly StateWitness[] = [
   },
   {
     module: 'Voting',
-    why: assumed,
+    why: assumptionReason,
     test: { file, title: 'no ballot 0' },
     constants: { ...threeAcceptors, Ballot: '{1}' },
     call: 'constants',
@@ -80,7 +80,7 @@ export const assumptions: readonly StateWitness[] = [
   },
   {
     module: 'Paxos',
-    why: assumed,
+    why: assumptionReason,
     test: { file: paxosFile, title: 'two disjoint quorums' },
     constants: { ...threeAcceptors, None: 'None', Quorum: '{{a1}, {a2}}' },
     call: 'constants',
@@ -88,7 +88,7 @@ export const assumptions: readonly StateWitness[] = [
   },
   {
     module: 'Paxos',
-    why: assumed,
+    why: assumptionReason,
     test: { file: paxosFile, title: 'None is a value' },
     constants: { ...threeAcceptors, None: 'v1' },
     call: 'constants',

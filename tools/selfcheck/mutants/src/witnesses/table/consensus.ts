@@ -1,5 +1,5 @@
 import type { StateWitness } from '../witness.js';
-import { invariant, typed } from './reasons.js';
+import { invariantReason, typeInvariantReason } from './reasons.js';
 
 const file = 'packages/consensus/src/definitions.test.ts';
 const constants = { Value: '{v1, v2, v3}' };
@@ -8,7 +8,7 @@ const constants = { Value: '{v1, v2, v3}' };
 export const consensus: readonly StateWitness[] = [
   {
     module: 'Consensus',
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a value outside Value' },
     constants,
     state: { chosen: '{v4}' },
@@ -29,7 +29,7 @@ export const consensus: readonly StateWitness[] = [
   },
   {
     module: 'Consensus',
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: two values are chosen' },
     constants,
     state: { chosen: '{v1, v2}' },
@@ -42,7 +42,7 @@ export const consensus: readonly StateWitness[] = [
   },
   {
     module: 'Consensus',
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a value outside Value' },
     constants,
     state: { chosen: '{v4}' },

@@ -1,15 +1,15 @@
 import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
-import { assumed, twoBallots } from './reasons.js';
+import { assumptionReason, twoBallotsReason } from './reasons.js';
 
-const byOne =
+const specOneReason =
   'No model uses SpecOne as its specification. It is only checked as a refinement in the models of ReplicatedLog.';
 
-const oneQuorum = 'The models of this module have only one quorum, or only two slots.';
+const oneQuorumReason = 'The models of this module have only one quorum, or only two slots.';
 
 /** Witnesses for mutants of the actions and assumptions of Log, MultiPaxos and MultiPaxosLeader. */
 export const multiPaxosActions: readonly StateWitness[] = [
-  ...logWitnesses(byOne, [
+  ...logWitnesses(specOneReason, [
     {
       title: 'NextOne: a log grows by any one command',
       module: 'Log',
@@ -32,7 +32,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['Log!NextOne:if(!(s.log.length<k.MaxLen))→dropped', 'Log!NextOne:s.log.length<→<='],
     },
   ]),
-  ...logWitnesses(twoBallots, [
+  ...logWitnesses(twoBallotsReason, [
     {
       title: 'the command of the highest vote is allowed',
       module: 'MultiPaxos',
@@ -60,7 +60,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
   ]),
-  ...logWitnesses(assumed, [
+  ...logWitnesses(assumptionReason, [
     {
       title: 'None is a command',
       module: 'MultiPaxos',
@@ -151,7 +151,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxos!SlotAssumption:range(1,s)→without its last'],
     },
   ]),
-  ...logWitnesses(oneQuorum, [
+  ...logWitnesses(oneQuorumReason, [
     {
       title: 'Propose: the second of two earlier slots has no proposal',
       module: 'MultiPaxosLeader',

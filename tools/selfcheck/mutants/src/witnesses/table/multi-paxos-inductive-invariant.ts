@@ -1,14 +1,14 @@
 import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
-import { invariant } from './reasons.js';
+import { invariantReason } from './reasons.js';
 
 const common = { module: 'MultiPaxos', file: 'MultiPaxos/inductive-invariant' } as const;
-const implied =
+const impliedReason =
   'The other conjuncts imply NamedSafe, by induction on the ballot. It is listed so that a prover need not do that induction.';
 
 /** Witnesses for mutants of the inductive invariant of MultiPaxos. */
 export const multiPaxosInductiveInvariant: readonly StateWitness[] = [
-  ...logWitnesses(invariant, [
+  ...logWitnesses(invariantReason, [
     {
       ...common,
       title: 'a recorded vote above maxBal',
@@ -190,7 +190,7 @@ export const multiPaxosInductiveInvariant: readonly StateWitness[] = [
       mutants: ['MultiPaxos!InductiveInv:Phase2aInv(k,state)→dropped'],
     },
   ]),
-  ...logWitnesses(implied, [
+  ...logWitnesses(impliedReason, [
     {
       ...common,
       call: 'InductiveInv',

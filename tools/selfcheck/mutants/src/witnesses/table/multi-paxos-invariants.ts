@@ -1,13 +1,13 @@
 import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
-import { invariant } from './reasons.js';
+import { invariantReason } from './reasons.js';
 
-const announced =
+const matchingProposalReason =
   'In every reachable state, each 2b message has a matching 2a message, and only 2b messages have both an acceptor and a slot.';
 
 /** Witnesses for mutants of the invariants of Log, MultiPaxos and MultiPaxosLeader. */
 export const multiPaxosInvariants: readonly StateWitness[] = [
-  ...logWitnesses(invariant, [
+  ...logWitnesses(invariantReason, [
     {
       title: 'two commands chosen for a slot',
       module: 'MultiPaxos',
@@ -123,7 +123,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       mutants: ['MultiPaxos!Agreement:forAll(Chosen(k,state,s))→the first only#2'],
     },
   ]),
-  ...logWitnesses(announced, [
+  ...logWitnesses(matchingProposalReason, [
     {
       title: 'a vote is not a proposal',
       module: 'MultiPaxos',

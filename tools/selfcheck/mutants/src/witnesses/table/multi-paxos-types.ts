@@ -1,10 +1,10 @@
 import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
-import { typed } from './reasons.js';
+import { typeInvariantReason } from './reasons.js';
 
 /** Witnesses for mutants of the type invariants of Log, MultiPaxos and MultiPaxosLeader. */
 export const multiPaxosTypes: readonly StateWitness[] = [
-  ...logWitnesses(typed, [
+  ...logWitnesses(typeInvariantReason, [
     {
       title: 'TypeOK: a command outside Command',
       module: 'Log',

@@ -1,6 +1,6 @@
 import type { StateWitness } from '../witness.js';
 import { perAcceptor, threeAcceptors } from './constants.js';
-import { twoBallots } from './reasons.js';
+import { twoBallotsReason } from './reasons.js';
 
 const file = 'packages/paxos/src/actions.test.ts';
 const common = { module: 'Paxos', constants: { ...threeAcceptors, None: 'None' } } as const;
@@ -34,7 +34,7 @@ export const paxosActions: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: twoBallots,
+    why: twoBallotsReason,
     test: {
       file,
       title: 'Phase2a: a quorum has voted in two ballots, and the value is that of the lower one',
@@ -56,7 +56,7 @@ export const paxosActions: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: twoBallots,
+    why: twoBallotsReason,
     test: {
       file,
       title: 'Phase2a: a quorum has voted in two ballots, and the value is that of the higher one',

@@ -1,6 +1,6 @@
 import type { StateWitness } from '../witness.js';
 import { perAcceptor, threeAcceptors } from './constants.js';
-import { invariant } from './reasons.js';
+import { invariantReason } from './reasons.js';
 
 const file = 'packages/paxos/src/Inv.test.ts';
 const inductiveFile = 'packages/paxos/src/InductiveInv.test.ts';
@@ -16,7 +16,7 @@ const initial = {
 export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: TypeOK alone is false' },
     state: { ...initial, msgs: '{[type |-> "1a", bal |-> 7]}' },
     call: 'Inv',
@@ -27,7 +27,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a last vote above maxBal' },
     state: {
       ...initial,
@@ -46,7 +46,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a value without a last vote' },
     state: { ...initial, maxVal: perAcceptor('v1', 'None', 'None') },
     call: 'Inv',
@@ -57,7 +57,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a promise above maxBal' },
     state: {
       ...initial,
@@ -72,7 +72,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a reported vote that was not cast' },
     state: {
       ...initial,
@@ -89,7 +89,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a proposal that no quorum shows to be safe' },
     state: { ...initial, msgs: '{[type |-> "1a", bal |-> 0], [type |-> "2a", bal |-> 1, val |-> v1]}' },
     call: 'Inv',
@@ -103,7 +103,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: two proposals in one ballot' },
     state: {
       ...initial,
@@ -122,7 +122,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a 2b message above maxVBal' },
     state: {
       ...initial,
@@ -138,7 +138,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a vote for a value that was not proposed' },
     state: {
       ...initial,
@@ -157,7 +157,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a vote for a value that was proposed in another ballot' },
     state: {
       ...initial,
@@ -175,7 +175,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: a vote for a value other than the proposed one' },
     state: {
       ...initial,
@@ -193,7 +193,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file: inductiveFile, title: 'LastVote: a reported vote in the promised ballot' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> 1, mval |-> v1]}' },
     call: 'LastVote',
@@ -205,7 +205,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file: inductiveFile, title: 'LastVote: an unreported vote in the lowest ballot' },
     state: {
       ...initial,
@@ -222,7 +222,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file: inductiveFile, title: 'LastVote: an unreported vote just below the promised ballot' },
     state: {
       ...initial,
@@ -236,7 +236,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file: inductiveFile, title: 'InductiveInv: only Inv is false' },
     state: { ...initial, msgs: '{[type |-> "1a", bal |-> 7]}' },
     call: 'InductiveInv',
@@ -247,7 +247,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file: inductiveFile, title: 'InductiveInv: only LastVote is false' },
     state: {
       ...initial,

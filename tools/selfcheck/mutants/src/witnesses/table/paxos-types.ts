@@ -1,6 +1,6 @@
 import type { StateWitness } from '../witness.js';
 import { perAcceptor, threeAcceptors } from './constants.js';
-import { typed } from './reasons.js';
+import { typeInvariantReason } from './reasons.js';
 
 const file = 'packages/paxos/src/TypeOK.test.ts';
 const common = { module: 'Paxos', constants: { ...threeAcceptors, None: 'None' } } as const;
@@ -15,7 +15,7 @@ const initial = {
 export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a promise of a ballot outside Ballot' },
     state: { ...initial, maxBal: perAcceptor(-1, 7, -1) },
     call: 'TypeOK',
@@ -28,7 +28,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a last vote in a ballot outside Ballot' },
     state: { ...initial, maxVBal: perAcceptor(-1, 7, -1) },
     call: 'TypeOK',
@@ -40,7 +40,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a last vote for a value outside Value' },
     state: { ...initial, maxVal: perAcceptor('None', 'v9', 'None') },
     call: 'TypeOK',
@@ -51,7 +51,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: one valid and one invalid message' },
     state: { ...initial, msgs: '{[type |-> "1a", bal |-> 0], [type |-> "1a", bal |-> 7]}' },
     call: 'TypeOK',
@@ -64,7 +64,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 1b message from a non-acceptor' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a9, bal |-> 1, mbal |-> 0, mval |-> v1]}' },
     call: 'TypeOK',
@@ -75,7 +75,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 1b message of a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 7, mbal |-> 0, mval |-> v1]}' },
     call: 'TypeOK',
@@ -83,7 +83,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 1b message with a vote in a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> 7, mval |-> v1]}' },
     call: 'TypeOK',
@@ -94,7 +94,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 1b message with a vote for a value outside Value' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> 0, mval |-> v9]}' },
     call: 'TypeOK',
@@ -102,7 +102,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 2a message of a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "2a", bal |-> 7, val |-> v1]}' },
     call: 'TypeOK',
@@ -113,7 +113,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 2a message for a value outside Value' },
     state: { ...initial, msgs: '{[type |-> "2a", bal |-> 0, val |-> v9]}' },
     call: 'TypeOK',
@@ -121,7 +121,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 2b message from a non-acceptor' },
     state: { ...initial, msgs: '{[type |-> "2b", acc |-> a9, bal |-> 0, val |-> v1]}' },
     call: 'TypeOK',
@@ -132,7 +132,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 2b message of a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "2b", acc |-> a1, bal |-> 7, val |-> v1]}' },
     call: 'TypeOK',
@@ -140,7 +140,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a 2b message for a value outside Value' },
     state: { ...initial, msgs: '{[type |-> "2b", acc |-> a1, bal |-> 0, val |-> v9]}' },
     call: 'TypeOK',
@@ -148,7 +148,7 @@ export const paxosTypes: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a message of an unknown type' },
     state: { ...initial, msgs: '{[type |-> "3a", bal |-> 0]}' },
     call: 'TypeOK',

@@ -1,12 +1,12 @@
 import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
-import { assumed, twoBallots } from './reasons.js';
+import { assumptionReason, twoBallotsReason } from './reasons.js';
 
-const oneQuorum = 'The models of this module have only one quorum, or only two slots.';
+const oneQuorumReason = 'The models of this module have only one quorum, or only two slots.';
 
 /** Witnesses for mutants of the actions and assumptions of ReplicatedLog. */
 export const replicatedLogActions: readonly StateWitness[] = [
-  ...logWitnesses(twoBallots, [
+  ...logWitnesses(twoBallotsReason, [
     {
       title: 'the command of the highest vote is allowed',
       module: 'ReplicatedLog',
@@ -34,7 +34,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
       ],
     },
   ]),
-  ...logWitnesses(oneQuorum, [
+  ...logWitnesses(oneQuorumReason, [
     {
       title: 'Phase2a: the second of two earlier slots has no proposal',
       module: 'ReplicatedLog',
@@ -72,7 +72,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
       },
     ],
   ),
-  ...logWitnesses(assumed, [
+  ...logWitnesses(assumptionReason, [
     {
       title: 'None is a command',
       module: 'ReplicatedLog',

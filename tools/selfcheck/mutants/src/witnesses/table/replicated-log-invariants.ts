@@ -1,13 +1,13 @@
 import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
-import { invariant } from './reasons.js';
+import { invariantReason } from './reasons.js';
 
-const implied =
+const impliedReason =
   'The conjunct is implied by the others: compacted slots are executed, and executed slots are chosen.';
 
 /** Witnesses for mutants of the invariants of ReplicatedLog. */
 export const replicatedLogInvariants: readonly StateWitness[] = [
-  ...logWitnesses(invariant, [
+  ...logWitnesses(invariantReason, [
     {
       title: 'an executed command that is not chosen',
       module: 'ReplicatedLog',
@@ -172,7 +172,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       ],
     },
   ]),
-  ...logWitnesses(implied, [
+  ...logWitnesses(impliedReason, [
     {
       module: 'ReplicatedLog',
       call: 'Inv',

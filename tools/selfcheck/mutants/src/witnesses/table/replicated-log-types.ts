@@ -1,10 +1,10 @@
 import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
-import { typed } from './reasons.js';
+import { typeInvariantReason } from './reasons.js';
 
 /** Witnesses for mutants of the type invariant of ReplicatedLog. */
 export const replicatedLogTypes: readonly StateWitness[] = [
-  ...logWitnesses(typed, [
+  ...logWitnesses(typeInvariantReason, [
     {
       title: 'an executed command outside Command',
       module: 'ReplicatedLog',

@@ -1,6 +1,6 @@
 import type { StateWitness } from '../witness.js';
 import { perAcceptor, threeAcceptors } from './constants.js';
-import { invariant, theorem, typed } from './reasons.js';
+import { invariantReason, theoremReason, typeInvariantReason } from './reasons.js';
 
 const file = 'packages/voting/src/invariants.test.ts';
 const theorems = 'packages/voting/src/theorems.test.ts';
@@ -20,7 +20,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a vote in a ballot outside Ballot' },
     state: { votes: perAcceptor('{<<0, v1>>, <<7, v1>>}', '{}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'TypeOK',
@@ -35,7 +35,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a vote for a value outside Value' },
     state: { votes: perAcceptor('{<<0, v9>>}', '{}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'TypeOK',
@@ -43,7 +43,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: typed,
+    why: typeInvariantReason,
     test: { file, title: 'TypeOK: a promise of a ballot outside Ballot' },
     state: { votes: none, maxBal: perAcceptor(0, 7, -1) },
     call: 'TypeOK',
@@ -54,7 +54,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'VotesSafe: a vote while others can still vote in a lower ballot' },
     state: { votes: perAcceptor('{<<1, v1>>}', '{}', '{}'), maxBal: perAcceptor(1, -1, -1) },
     call: 'VotesSafe',
@@ -68,7 +68,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'OneVote: two votes of one acceptor in one ballot' },
     state: { votes: perAcceptor('{<<0, v1>>, <<0, v2>>}', '{}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'OneVote',
@@ -84,7 +84,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'OneValuePerBallot: votes of two acceptors for two values' },
     state: { votes: perAcceptor('{<<0, v1>>}', '{<<0, v2>>}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'OneValuePerBallot',
@@ -102,7 +102,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: TypeOK alone is false' },
     state: { votes: none, maxBal: perAcceptor(0, 7, -1) },
     call: 'Inv',
@@ -113,7 +113,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: VotesSafe alone is false' },
     state: { votes: perAcceptor('{<<1, v1>>}', '{}', '{}'), maxBal: perAcceptor(1, -1, -1) },
     call: 'Inv',
@@ -121,7 +121,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: invariant,
+    why: invariantReason,
     test: { file, title: 'Inv: OneValuePerBallot alone is false' },
     state: { votes: perAcceptor('{<<0, v1>>}', '{<<0, v2>>}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'Inv',
@@ -129,7 +129,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: theorem,
+    why: theoremReason,
     state: { votes: perAcceptor('{<<0, v1>>}', '{<<0, v1>>}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'AllSafeAtZero',
     file: 'theorems.test.ts',
@@ -142,7 +142,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: theorem,
+    why: theoremReason,
     state: { votes: perAcceptor('{<<0, v1>>}', '{<<0, v1>>}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'ChoosableThm',
     file: 'theorems.test.ts',
@@ -208,7 +208,7 @@ export const voting: readonly StateWitness[] = [
   },
   {
     ...common,
-    why: theorem,
+    why: theoremReason,
     state: { votes: perAcceptor('{<<0, v1>>}', '{}', '{}'), maxBal: perAcceptor(1, 1, -1) },
     call: 'ShowsSafety',
     file: 'theorems.test.ts',

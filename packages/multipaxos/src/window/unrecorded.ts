@@ -3,7 +3,7 @@ import type { Acceptor, AcceptorSet, PromiseSummary, WindowState } from './state
 // A trace that starts from checkpoints lacks some steps. These functions decide whether those steps could have made a
 // guard true. If they could not, the guard is false, and the event is rejected as in a complete trace.
 
-/** Notes that the current event relies on unseen steps, if `isPossible`. */
+/** Records that the current event relies on unrecorded steps, if `isPossible`. */
 export function assume(state: WindowState, isPossible: boolean): boolean {
   if (isPossible) state.isAssuming = true;
   return isPossible;
@@ -14,41 +14,45 @@ function leadersOf({ acceptors, leaderOf }: WindowState, b: number): readonly Ac
 }
 
 export function mayHaveStarted(state: WindowState, b: number): boolean {
-  return leadersOf(state, b).some(({ unseen }) => b <= unseen.ballot);
+  return leadersOf(state, b).some(({ unrecorded }) => b <= unrecorded.ballot);
 }
 
 /** A leader that crashed may have sent a proposal that is not on its disk, so `slot` bounds only a ballot that it still led. */
 export function mayHaveProposed(state: WindowState, b: number, s: number): boolean {
   return leadersOf(state, b).some(
-    ({ unseen }) => b <= unseen.ballot && (s <= unseen.slot || (b !== unseen.led && b !== unseen.leads)),
+    ({ unrecorded }) =>
+      b <= unrecorded.ballot &&
+      (s <= unrecorded.slot ||
+        (b !== unrecorded.checkpointLeaderBallot && b !== unrecorded.recordedLeaderBallot)),
   );
 }
 
-/** Notes a recorded proposal in a ballot that its leader may have started before its checkpoint. */
+/** Registers a recorded proposal in a ballot that its leader may have started before its checkpoint. */
 export function noteProposal(state: WindowState, b: number): void {
-  if (b > state.unseen.ballot || state.leaderOf === undefined) return;
+  if (b > state.unrecorded.ballot || state.leaderOf === undefined) return;
   const leader = state.acceptors.get(state.leaderOf(b) ?? '');
-  if (leader !== undefined && leader.unseen.leads !== b) leader.unseen = { ...leader.unseen, leads: b };
+  if (leader !== undefined && leader.unrecorded.recordedLeaderBallot !== b)
+    leader.unrecorded = { ...leader.unrecorded, recordedLeaderBallot: b };
 }
 
 export function mayHaveSnapshot({ acceptors }: WindowState, a: string, s: number): boolean {
-  return [...acceptors.values()].some(({ name, unseen }) => name !== a && s <= unseen.base);
+  return [...acceptors.values()].some(({ name, unrecorded }) => name !== a && s <= unrecorded.base);
 }
 
-/** Whether the recorded votes for `v`, and unseen votes, could form a quorum in one ballot. */
+/** Whether the recorded votes for `v`, and unrecorded votes, could form a quorum in one ballot. */
 export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: number, v: string): boolean {
   const slot = slots.get(s);
   if (slot?.chosen !== undefined) return false;
   const proposals = slot?.proposals ?? [];
   const isPossible = (bal: number, voters: AcceptorSet): boolean => {
     let possible = voters;
-    for (const { bit, unseen } of acceptors.values()) {
-      if (s > unseen.slot || bal > unseen.ballot) continue;
-      // Above `done`, a checkpoint has the acceptor's last vote. Only a vote that it has replaced can be unseen.
+    for (const { bit, unrecorded } of acceptors.values()) {
+      if (s > unrecorded.slot || bal > unrecorded.ballot) continue;
+      // Above `done`, a checkpoint has the acceptor's last vote. Only a vote that it has replaced can be unrecorded.
       const isReplaced = proposals.some(
-        (p) => (p.voters & bit) !== 0 && p.bal > bal && p.bal <= unseen.ballot,
+        (p) => (p.voters & bit) !== 0 && p.bal > bal && p.bal <= unrecorded.ballot,
       );
-      if (s <= unseen.done || isReplaced) possible |= bit;
+      if (s <= unrecorded.done || isReplaced) possible |= bit;
     }
     return quorums.some((quorum) => (possible & quorum) === quorum);
   };
@@ -57,28 +61,28 @@ export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: numbe
 
 /**
  * The quorums that have promised a ballot, or may have. An acceptor whose checkpoint has this ballot or a higher one
- * counts as having promised it. For the slots above its unseen ones, that is as good as a promise without votes: it had
+ * counts as having promised it. For the slots above its unrecorded ones, that is as good as a promise without votes: it had
  * not voted in them, and can no longer do so in a lower ballot.
  */
 export function possibleQuorums(state: WindowState, b: number): readonly PromiseSummary[] {
   const ballot = state.ballots.get(b);
-  if (state.unseen.ballot < 0 && state.unseen.slot === 0) return ballot?.quorums ?? [];
-  const found: PromiseSummary[] = [];
+  if (state.unrecorded.ballot < 0 && state.unrecorded.slot === 0) return ballot?.quorums ?? [];
+  const summaries: PromiseSummary[] = [];
   for (const members of state.quorums) {
     const summary = { members, base: 0, lastVotedSlot: 0, unknownThrough: 0 };
     let isAnswered = true;
-    for (const { bit, unseen } of state.acceptors.values()) {
+    for (const { bit, unrecorded } of state.acceptors.values()) {
       if ((members & bit) === 0) continue;
       const promise = ballot?.promises.find((one) => one.members === bit);
-      isAnswered &&= promise !== undefined || b <= unseen.ballot;
+      isAnswered &&= promise !== undefined || b <= unrecorded.ballot;
       summary.base = Math.max(summary.base, promise?.base ?? 0);
       summary.lastVotedSlot = Math.max(summary.lastVotedSlot, promise?.lastVotedSlot ?? 0);
       summary.unknownThrough = Math.max(
         summary.unknownThrough,
-        b <= unseen.ballot ? unseen.slot : unseen.done,
+        b <= unrecorded.ballot ? unrecorded.slot : unrecorded.done,
       );
     }
-    if (isAnswered) found.push(summary);
+    if (isAnswered) summaries.push(summary);
   }
-  return found;
+  return summaries;
 }
