@@ -7,7 +7,7 @@ import { dirname, resolve } from 'node:path';
 const namespace = 'names';
 
 /** Returns a transform that rewrites these imports, both static and dynamic. It expects the output of `tsc`. */
-export function withoutEntryPoint({ onResolve, onLoad, find }) {
+export function createImportRewriter({ onResolve, onLoad, find }) {
   const cache = new Map();
 
   async function definingFiles(specifier, resolveDir) {

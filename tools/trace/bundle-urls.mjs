@@ -9,7 +9,7 @@ import { dirname, join, relative, resolve } from 'node:path';
  * @param entries maps the name of each bundle entry to its file, relative to the workspace
  * @param dependencies the packages that the bundle can resolve
  */
-export function withUrls({ workspace, bundle, entries, dependencies }) {
+export function createUrlRewriter({ workspace, bundle, entries, dependencies }) {
   const names = new Map(Object.entries(entries).map(([name, file]) => [resolve(workspace, file), name]));
   const pattern = /new URL\((['"])(\.[^'"]+)\1, import\.meta\.url\)|import\.meta\.url/g;
 
@@ -21,7 +21,7 @@ export function withUrls({ workspace, bundle, entries, dependencies }) {
     const { name } = JSON.parse(readFileSync(join(workspace, folder, 'package.json'), 'utf8'));
     if (!Object.hasOwn(dependencies, name)) {
       throw new Error(
-        `${file} asks for its URL: name ${name} in the dependencies of tools/trace/package.json`,
+        `${file} uses import.meta.url: add ${name} to the dependencies of tools/trace/package.json`,
       );
     }
     return [`import.meta.resolve('${name}/package.json')`, inPackage];

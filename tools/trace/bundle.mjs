@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { builtinModules } from 'node:module';
 import { basename, join, relative, resolve } from 'node:path';
 import { build } from 'esbuild';
-import { withoutEntryPoint } from './bundle-imports.mjs';
-import { withUrls } from './bundle-urls.mjs';
+import { createImportRewriter } from './bundle-imports.mjs';
+import { createUrlRewriter } from './bundle-urls.mjs';
 
 const workspace = resolve(import.meta.dirname, '../..');
 const bundle = join(import.meta.dirname, 'dist/bundle');
@@ -48,18 +48,18 @@ for (const name of readdirSync(bundle)) if (!written.has(name)) rmSync(join(bund
 
 /** The esbuild hooks that resolve and load modules. */
 function setup({ onResolve, onLoad, resolve: find }) {
-  const imports = withoutEntryPoint({ onResolve, onLoad, find });
+  const rewriteImports = createImportRewriter({ onResolve, onLoad, find });
   onResolve({ filter: /^[^./#]/ }, ({ path, importer, kind }) => {
     if (kind === 'entry-point' || path.startsWith('@synod/')) return undefined;
     const name = /^(?:@[^/]+\/)?[^/]+/.exec(path)[0];
-    const isThere =
+    const isAvailable =
       name.startsWith('node:') || builtinModules.includes(name) || Object.hasOwn(dependencies, name);
-    if (isThere) return { path, external: true };
-    const text = `${relative(workspace, importer)} imports ${name}: name it in the dependencies of tools/trace/package.json`;
+    if (isAvailable) return { path, external: true };
+    const text = `${relative(workspace, importer)} imports ${name}: add it to the dependencies of tools/trace/package.json`;
     return { errors: [{ text }] };
   });
-  const urls = withUrls({ workspace, bundle, entries, dependencies });
+  const rewriteUrls = createUrlRewriter({ workspace, bundle, entries, dependencies });
   onLoad({ filter: /\.js$/, namespace: 'file' }, async ({ path }) => ({
-    contents: await imports(urls(readFileSync(path, 'utf8'), path), path),
+    contents: await rewriteImports(rewriteUrls(readFileSync(path, 'utf8'), path), path),
   }));
 }

@@ -1,7 +1,7 @@
 import { type Command, CommanderError } from 'commander';
 import { commandLine } from './command-line.js';
 import { commandLoaders } from './command-table.js';
-import { hasJsonFlag } from './terminal/json-frame.js';
+import { hasJsonFlag } from './terminal/json-result.js';
 
 /**
  * Runs the command named in `process.argv` and sets the exit code.
@@ -58,9 +58,9 @@ function rewriteNestedHelp(argv: readonly string[], synod: Command): readonly st
     // Drop the arguments after a leaf command, so that they cannot make it run.
     if (parent.commands.length === 0) break;
     path.push(name);
-    const found = parent.commands.find((command) => command.name() === name);
-    if (found === undefined) return path;
-    parent = found;
+    const subcommand = parent.commands.find((command) => command.name() === name);
+    if (subcommand === undefined) return path;
+    parent = subcommand;
   }
   return [...path, '--help'];
 }

@@ -5,23 +5,28 @@ import { synod } from './synod.js';
 
 /**
  * A regression case: a small specification or trace that once got a wrong result. If synod rejects an input that TLC
- * handles, the case checks that it says so, and `right` records TLC's result.
+ * handles, the case checks that it says so, and `rationale` records TLC's result.
  */
 interface Case {
   readonly command: string;
   readonly exit: number;
   /** Substrings of the expected output. */
-  readonly says: readonly string[];
-  readonly right: string;
+  readonly output: readonly string[];
+  readonly rationale: string;
 }
 
 const folder = join(import.meta.dirname, 'cases');
 
 it.each(readdirSync(folder))('%s', async (name) => {
   const cwd = join(folder, name);
-  const { command, exit, says, right } = JSON.parse(readFileSync(join(cwd, 'case.json'), 'utf8')) as Case;
+  const {
+    command,
+    exit,
+    output: expected,
+    rationale,
+  } = JSON.parse(readFileSync(join(cwd, 'case.json'), 'utf8')) as Case;
   const { status, stdout, stderr } = await synod(command.split(' '), { cwd });
   const output = stdout + stderr;
-  for (const part of says) expect(output, right).toContain(part);
-  expect(status, `${output}\n${right}`).toBe(exit);
+  for (const part of expected) expect(output, rationale).toContain(part);
+  expect(status, `${output}\n${rationale}`).toBe(exit);
 });

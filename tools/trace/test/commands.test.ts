@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../src/cluster/local/ports.js';
 import { program } from '../src/program.js';
 import { start, threeNodes } from './cluster/nodes.js';
-import { expectChecked } from './paxos/checked.js';
+import { expectChecked } from './paxos/check-table.js';
 import { type RunOptions, synod } from './synod.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-commands-'));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hasJsonFlag } from '../src/terminal/json-frame.js';
+import { hasJsonFlag } from '../src/terminal/json-result.js';
 import { expectOneLine, synod } from './synod.js';
 
 describe('a command that fails with --json', () => {

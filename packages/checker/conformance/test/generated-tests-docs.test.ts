@@ -11,7 +11,7 @@ it.each([
   'lock.ts',
   'lock-adapter.ts',
   'lock.test.ts',
-  'lock-log.test.ts',
+  'lock-trace.test.ts',
   'lock-specification.ts',
   'lock-specification.test.ts',
 ])('the page shows %s, which runs here', (name) => {

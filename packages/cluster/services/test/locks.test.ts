@@ -143,12 +143,12 @@ describe('a lock', () => {
 
   it('does not stop a paused holder, which the resource must reject by its fencing token', async () => {
     const page = readFileSync(new URL('../../../../docs/locks.md', import.meta.url), 'utf8');
-    const code = /```js\n([^`]*export function protectedLines.*?)```/su.exec(page)?.[1] ?? '';
-    const { protectedLines } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+    const code = /```js\n([^`]*export function fencedResource.*?)```/su.exec(page)?.[1] ?? '';
+    const { fencedResource } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
     const service = memoryService(store);
     const paused = await runTimers(storeClientOf(service).lock('door'));
     const [lease = 0] = service.machine.sessions.keys();
-    const { lines, write } = protectedLines();
+    const { lines, write } = fencedResource();
     write(paused.token, 'first');
     expire(service, lease);
     const next = await runTimers(storeClientOf(service).lock('door'));

@@ -9,11 +9,11 @@ it('the subscription example from the documentation delivers changes across lost
     new URL('../../../../docs/replicate-a-state-machine.md', import.meta.url),
     'utf8',
   );
-  const code = /```js\n([^`]*export function announced.*?)```/su.exec(page)?.[1] ?? '';
-  const { announced } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
-    readonly announced: (create: () => StateMachine<string>) => () => unknown;
+  const code = /```js\n([^`]*export function withSubscriptions.*?)```/su.exec(page)?.[1] ?? '';
+  const { withSubscriptions } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
+    readonly withSubscriptions: (create: () => StateMachine<string>) => () => unknown;
   };
-  const service = memoryService(announced(() => list()));
+  const service = memoryService(withSubscriptions(() => list()));
   const client = clientOf(service);
   const received: unknown[] = [];
   for await (const texts of client.subscribe(() => undefined)) {

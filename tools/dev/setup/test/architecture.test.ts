@@ -226,6 +226,6 @@ it('the CLI loads the self-check packages only on demand', () => {
   const isSelfCheckHandler = (file: string) =>
     /^tools\/trace\/src\/selfcheck\/.*(?<!\/command\.ts)$/.test(file);
   expect([...eager].filter((file) => !isSelfCheckHandler(file))).toEqual([
-    'tools/trace/src/cluster/local/trial.ts',
+    'tools/trace/src/cluster/local/fault-injection.ts',
   ]);
 });

@@ -155,13 +155,13 @@ interface Spans {
 /** Finds the spans of the innermost nodes that contain the first difference between two syntax trees. */
 function firstTreeDifference(spec: unknown, code: unknown, enclosing: Spans): Spans | undefined {
   if (!isTree(spec) || !isTree(code)) return spec === code ? undefined : enclosing;
-  const here = {
+  const spans = {
     spec: (spec['span'] as Span | undefined) ?? enclosing.spec,
     code: (code['span'] as Span | undefined) ?? enclosing.code,
   };
   for (const field of new Set([...Object.keys(spec), ...Object.keys(code)])) {
-    const found = field === 'span' ? undefined : firstTreeDifference(spec[field], code[field], here);
-    if (found !== undefined) return found;
+    const inner = field === 'span' ? undefined : firstTreeDifference(spec[field], code[field], spans);
+    if (inner !== undefined) return inner;
   }
   return undefined;
 }

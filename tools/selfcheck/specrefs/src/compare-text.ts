@@ -67,18 +67,24 @@ export async function compareText(
   const claims = transcriptions.map((transcription) =>
     collectClaims(transcription, definitions, packageFolders),
   );
-  const claimed = (key: string) => claims.flatMap(({ counterparts }) => counterparts.get(key) ?? []);
-  const excepted = (key: string) => exceptions.find((exception) => exception.definitions.includes(key));
+  const counterpartsOf = (key: string) => claims.flatMap(({ counterparts }) => counterparts.get(key) ?? []);
+  const exceptionFor = (key: string) => exceptions.find((exception) => exception.definitions.includes(key));
 
   const entries: Entry[] = [];
   const problems: Problem[] = [];
   for (const [key, definition] of definitions) {
     const transcription = transcriptions.find(({ module }) => module === definition.module);
     if (transcription === undefined) continue;
-    const [counterparts, exception] = [claimed(key), excepted(key)];
+    const [counterparts, exception] = [counterpartsOf(key), exceptionFor(key)];
     const inModule = (module: string) => definitions.get(`${module}!${definition.name}`);
     problems.push(
-      ...(await checkDefinition({ definition, counterparts, exception, transcription, in: inModule })),
+      ...(await checkDefinition({
+        definition,
+        counterparts,
+        exception,
+        transcription,
+        findInModule: inModule,
+      })),
     );
     entries.push(toEntry(definition, counterparts, exception));
   }
@@ -172,18 +178,18 @@ interface DefinitionCheck {
   readonly exception: Exception | undefined;
   readonly transcription: Transcription;
   /** Looks up the definition of the same name in another module. */
-  readonly in: (module: string) => SpecDefinition | undefined;
+  readonly findInModule: (module: string) => SpecDefinition | undefined;
 }
 
 async function checkDefinition(check: DefinitionCheck): Promise<readonly Problem[]> {
   switch (check.exception?.type) {
     case undefined:
-      return checkOne(check);
+      return checkSingleCounterpart(check);
     case 'names':
       return checkNames(check, check.exception.names);
     case 'none':
     case 'taken over':
-      return checkNone(check);
+      return checkNoCounterpart(check);
   }
 }
 
@@ -193,11 +199,11 @@ function problem(type: Problem['type'], { definition }: DefinitionCheck, message
   return { type, file, line, message, ...definitionFields(definition) };
 }
 
-async function checkOne(check: DefinitionCheck): Promise<readonly Problem[]> {
+async function checkSingleCounterpart(check: DefinitionCheck): Promise<readonly Problem[]> {
   const { definition, counterparts, transcription } = check;
   const [counterpart, second] = counterparts;
   if (counterpart === undefined) return [problem('missing', check, missingMessage(check))];
-  if (second !== undefined) return [claimedTwice(check, counterpart, second)];
+  if (second !== undefined) return [duplicateProblem(check, counterpart, second)];
   if (counterpart.name !== definition.name) return [wrongName(check, counterpart)];
   const problems = checkDeclaration(definition, counterpart, transcription);
   if (counterpart.kind !== 'function') return problems;
@@ -209,18 +215,18 @@ function missingMessage({ definition, transcription }: DefinitionCheck): string 
   const declared = kind === 'constant' || kind === 'variable';
   for (const { file, declarations } of transcription.sources) {
     const expected = declared ? 'field' : 'function';
-    const found = declarations.find(
+    const untagged = declarations.find(
       (declaration) => declaration.name === name && declaration.kind === expected,
     );
-    if (found !== undefined) {
-      return `${name} has no counterpart; is "@spec ${module}!${name}" missing at ${file}:${found.line}?`;
+    if (untagged !== undefined) {
+      return `${name} has no counterpart; is "@spec ${module}!${name}" missing at ${file}:${untagged.line}?`;
     }
   }
   const expected = declared ? 'a field' : 'an exported function';
   return `${name} has no counterpart in ${transcription.folder}; add ${expected} of that name tagged "@spec ${module}!${name}", or an exception in ${exceptionsFile}`;
 }
 
-function claimedTwice(
+function duplicateProblem(
   { definition }: DefinitionCheck,
   first: Counterpart,
   { file, line, name }: Counterpart,
@@ -243,7 +249,7 @@ async function checkNames(check: DefinitionCheck, names: readonly string[]): Pro
       problem(
         'exception',
         check,
-        `${definition.name} has a single counterpart with the same name: ${unneeded}`,
+        `${definition.name} has a single counterpart with the same name: ${removalAdvice}`,
       ),
     ];
   }
@@ -273,18 +279,18 @@ function checkExported(
   return checkDeclaration(definition, counterpart, transcription).filter(({ type }) => type !== 'kind');
 }
 
-const unneeded = `remove its exception from ${exceptionsFile}`;
+const removalAdvice = `remove its exception from ${exceptionsFile}`;
 
 /** Checks a definition whose exception says that it has no counterpart of its own. */
-function checkNone(check: DefinitionCheck): readonly Problem[] {
+function checkNoCounterpart(check: DefinitionCheck): readonly Problem[] {
   const { definition, counterparts, exception } = check;
   const [counterpart] = counterparts;
   if (counterpart !== undefined) {
     const { name, file, line } = counterpart;
-    return [problem('exception', check, `${name} at ${file}:${line} transcribes it: ${unneeded}`)];
+    return [problem('exception', check, `${name} at ${file}:${line} transcribes it: ${removalAdvice}`)];
   }
   if (exception?.type !== 'taken over') return [];
-  const other = check.in(exception.from);
+  const other = check.findInModule(exception.from);
   const { module, name, kind, formals, text } = definition;
   if (other === undefined || other.kind !== kind) {
     const message = `${module}!${name} is listed as identical to ${exception.from}!${name}, but there is no such ${kind}`;
@@ -292,10 +298,10 @@ function checkNone(check: DefinitionCheck): readonly Problem[] {
   }
   const difference = firstDifference(text, other.text);
   if (difference === undefined && formals.join() === other.formals.join()) return [];
-  const [own, others] = [
+  const [ownText, otherText] = [
     difference?.spec.text ?? formals.join(),
     difference?.code.text ?? other.formals.join(),
   ];
-  const message = `${module}!${name} is listed as identical to ${exception.from}!${name}, but has "${own}" where ${other.file}:${difference?.code.line ?? other.line} has "${others}"`;
+  const message = `${module}!${name} is listed as identical to ${exception.from}!${name}, but has "${ownText}" where ${other.file}:${difference?.code.line ?? other.line} has "${otherText}"`;
   return [problem('exception', check, message)];
 }

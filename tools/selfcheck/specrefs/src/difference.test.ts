@@ -65,8 +65,8 @@ describe('firstDifference', () => {
   it('ignores whitespace and line breaks', () => {
     fc.assert(
       fc.property(words, fc.array(fc.constantFrom(' ', '   ', '\n', '\n  ')), (text, blanks) => {
-        const laidOut = text.map((each, index) => `${blanks[index] ?? ' '}${each}`).join('');
-        expect(firstDifference(tokens(text.join(' ')), tokens(...laidOut.split('\n')))).toBeUndefined();
+        const spaced = text.map((each, index) => `${blanks[index] ?? ' '}${each}`).join('');
+        expect(firstDifference(tokens(text.join(' ')), tokens(...spaced.split('\n')))).toBeUndefined();
       }),
     );
   });
@@ -84,8 +84,8 @@ describe('firstDifference', () => {
   it('finds any deleted token', () => {
     fc.assert(
       fc.property(words, fc.nat(), (text, chosen) => {
-        const fewer = text.toSpliced(chosen % text.length, 1);
-        expect(firstDifference(tokens(text.join(' ')), tokens(fewer.join(' ')))).toBeDefined();
+        const shortened = text.toSpliced(chosen % text.length, 1);
+        expect(firstDifference(tokens(text.join(' ')), tokens(shortened.join(' ')))).toBeDefined();
       }),
     );
   });

@@ -51,7 +51,7 @@ export function markdownPage(comparison: Comparison, root: string, page: string)
       const { specFile, specLine, reason } = entry;
       const code = [
         transcribedBy(entry, comparison)
-          .map((found) => codeLink(found, bases))
+          .map((reference) => codeLink(reference, bases))
           .join(', '),
         reason ?? '',
       ];

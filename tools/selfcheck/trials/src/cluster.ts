@@ -33,7 +33,7 @@ export type MemberMessage =
   | { readonly question: number; readonly key: string };
 
 /** A JSON line from a member: the response to a read. `value` is absent if the read failed. */
-export interface MemberAnswer {
+export interface ReadResponse {
   readonly question: number;
   readonly value?: string | null;
 }
@@ -92,20 +92,20 @@ export interface MembersOptions extends Pick<MemberTask, 'program'> {
 }
 
 /** The time limits for a read at one member, for a status request, and for the election of a leader. */
-const timeoutsMs = { answer: 3000, status: 200, leader: 30_000 };
+const timeoutsMs = { read: 3000, status: 200, leader: 30_000 };
 
 /** Allocates ports for a local cluster, without starting its members. */
 export async function trialMembers(options: MembersOptions): Promise<Members> {
   const { host, folder, program, count = 3, snapshotEvery, kept, isTraced = true, earlier } = options;
-  const ids = Array.from({ length: count }, (_, at) => `a${at + 1}`);
+  const ids = Array.from({ length: count }, (_, i) => `a${i + 1}`);
   const ports = await host.freePorts(count);
-  const addresses = Object.fromEntries(ids.map((id, at) => [id, `127.0.0.1:${ports[at]}`]));
+  const addresses = Object.fromEntries(ids.map((id, i) => [id, `127.0.0.1:${ports[i]}`]));
   const entry = new URL('./member-process.js', import.meta.url);
   const earlierEntry = earlier === undefined ? entry : findEarlierEntry(earlier);
   const commands = (id: string): string => join(folder, `${id}.commands`);
-  const processes = superviseProcesses<StartOptions>(host, (id, { isEarlier = false, ...more } = {}) => {
+  const processes = superviseProcesses<StartOptions>(host, (id, { isEarlier = false, ...overrides } = {}) => {
     const memberOptions: MemberTask['options'] = {
-      ...more,
+      ...overrides,
       members: addresses,
       data: join(folder, id),
       snapshotEvery,
@@ -161,11 +161,11 @@ function createClientPool(
     status,
     async leader(except) {
       const others = Object.keys(addresses).filter((id) => id !== except);
-      const found = await eventually(async () => {
+      const leaderId = await eventually(async () => {
         const reported = await Promise.all(others.map(reportedLeader));
         return reported.find((id) => id !== undefined && id !== except);
       }, timeoutsMs.leader);
-      if (found !== undefined) return found;
+      if (leaderId !== undefined) return leaderId;
       throw new Error(`no leader for ${timeoutsMs.leader / 1000} s, although a majority is healthy.`);
     },
     async close() {
@@ -176,36 +176,39 @@ function createClientPool(
 
 /** Exchanges JSON lines with faulty stores over standard input and output. */
 function createControlChannel(
-  tell: (id: string, message: MemberMessage) => void,
+  send: (id: string, message: MemberMessage) => void,
 ): Pick<Members, 'trouble' | 'ask'> & { readonly attach: (child: Child) => void } {
   const faults = new Map<string, Trouble>();
-  const pendingReads = new Map<number, (answer: MemberAnswer) => void>();
+  const pendingReads = new Map<number, (response: ReadResponse) => void>();
   let readCount = 0;
   return {
     attach(child) {
       faults.delete(child.id);
       child.onSaid = (line) => {
         if (!line.startsWith('{')) return;
-        const answer = JSON.parse(line) as MemberAnswer;
-        pendingReads.get(answer.question)?.(answer);
+        const response = JSON.parse(line) as ReadResponse;
+        pendingReads.get(response.question)?.(response);
       };
     },
     trouble(id, change) {
       const trouble = { ...(faults.get(id) ?? noFaults), ...change };
       faults.set(id, trouble);
-      tell(id, { trouble });
+      send(id, { trouble });
     },
     async ask(id, key) {
       readCount += 1;
       const question = readCount;
-      const answered = new Promise<MemberAnswer>((resolve) => {
+      const pendingResponse = new Promise<ReadResponse>((resolve) => {
         pendingReads.set(question, resolve);
       });
-      tell(id, { question, key });
-      const answer = await Promise.race([answered, delay(timeoutsMs.answer, undefined, { ref: false })]);
+      send(id, { question, key });
+      const response = await Promise.race([
+        pendingResponse,
+        delay(timeoutsMs.read, undefined, { ref: false }),
+      ]);
       pendingReads.delete(question);
-      if (answer?.value === undefined) throw new Error(`${id} did not return a result`);
-      return answer.value;
+      if (response?.value === undefined) throw new Error(`${id} did not return a result`);
+      return response.value;
     },
   };
 }
@@ -218,8 +221,8 @@ function findEarlierEntry(folder: string): URL {
     'tools/selfcheck/trials/dist/member-process.js',
     'tools/trace/dist/cluster/log/member-process.js',
   ];
-  const found = files.map((file) => join(folder, file)).find((file) => existsSync(file));
-  if (found !== undefined) return pathToFileURL(found);
+  const entry = files.map((file) => join(folder, file)).find((file) => existsSync(file));
+  if (entry !== undefined) return pathToFileURL(entry);
   throw new InputError(
     'options',
     `${folder} is not a built clone of synod; run "node tools/dev/setup/earlier.mjs" to create one and print its path`,

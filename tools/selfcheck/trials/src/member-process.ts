@@ -11,7 +11,7 @@ import type {
   StoreQuestion,
   StoreReply,
 } from '@synod/services';
-import type { MemberAnswer, MemberMessage, MemberTask } from './cluster.js';
+import type { MemberMessage, MemberTask, ReadResponse } from './cluster.js';
 import { faultyDisk, faultyTransport, installClockSkew, noFaults } from './faults/in-process.js';
 
 type Store = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
@@ -59,9 +59,9 @@ async function runLog(task: MemberTask): Promise<void> {
     id,
     log: await pinoLog(id, 'warn'),
     *snapshot() {
-      const piece = 10_000;
-      for (let from = 0; from < lines.length; from += piece)
-        yield `${lines.slice(from, from + piece).join('\n')}\n`;
+      const batchSize = 10_000;
+      for (let from = 0; from < lines.length; from += batchSize)
+        yield `${lines.slice(from, from + batchSize).join('\n')}\n`;
     },
   });
   const apply = async (): Promise<void> => {
@@ -71,7 +71,7 @@ async function runLog(task: MemberTask): Promise<void> {
         continue;
       }
       const chunks: Uint8Array[] = [];
-      for await (const piece of entry.chunks) chunks.push(piece);
+      for await (const chunk of entry.chunks) chunks.push(chunk);
       lines = Buffer.concat(chunks).toString().split('\n').slice(0, -1);
     }
   };
@@ -83,14 +83,14 @@ async function runLog(task: MemberTask): Promise<void> {
 /** Runs a store. A faulty store reads fault settings and queries from standard input, one JSON object per line. */
 async function runStore(task: MemberTask): Promise<void> {
   const { id, program, commands, options } = task;
-  let trouble = noFaults;
+  let faults = noFaults;
   let member: Store | undefined;
-  const currentFaults = (): typeof trouble => trouble;
+  const currentFaults = (): typeof faults => faults;
   const isFaulty = program === 'faulty store';
   if (isFaulty) {
     createInterface(process.stdin).on('line', (line) => {
       const message = JSON.parse(line) as MemberMessage;
-      if ('trouble' in message) trouble = message.trouble;
+      if ('trouble' in message) faults = message.trouble;
       else void respond(member, message);
     });
     installClockSkew(currentFaults);
@@ -110,8 +110,8 @@ async function runStore(task: MemberTask): Promise<void> {
   });
   member = started;
   let divergence: unknown;
-  started.events.once('different', (found) => {
-    divergence = found;
+  started.events.once('different', (details) => {
+    divergence = details;
     void started.stop();
   });
   await untilStopped(task, started);
@@ -165,7 +165,7 @@ async function respond(
   member: Store | undefined,
   { question, key }: Exclude<MemberMessage, { readonly trouble: unknown }>,
 ): Promise<void> {
-  let response: MemberAnswer = { question };
+  let response: ReadResponse = { question };
   try {
     const reply = (await member?.read({ type: 'range', key: Buffer.from(key) })) as RangeReply | undefined;
     const value = reply?.kvs[0]?.value;

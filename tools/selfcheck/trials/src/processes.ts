@@ -82,8 +82,8 @@ export async function eventually<T>(
 ): Promise<T | undefined> {
   const deadline = performance.now() + timeoutMs;
   while (performance.now() < deadline) {
-    const answer = await poll();
-    if (answer !== undefined) return answer;
+    const value = await poll();
+    if (value !== undefined) return value;
     await delay(intervalMs);
   }
   return undefined;
@@ -96,8 +96,8 @@ export async function eventually<T>(
  */
 export function ensureEmptyDirectory(folder: string): void {
   makeFolder(folder);
-  const [found] = readdirSync(folder);
-  if (found === undefined) return;
-  const message = `the test needs a new or empty directory, but ${folder} contains ${found}. Choose another with --data.`;
+  const [firstEntry] = readdirSync(folder);
+  if (firstEntry === undefined) return;
+  const message = `the test needs a new or empty directory, but ${folder} contains ${firstEntry}. Choose another with --data.`;
   throw new InputError('folder', message);
 }

@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { formatError, InputError, isOutOfMemory, SynodError, whyUnreadable } from '@synod/tla';
 import { CommanderError } from 'commander';
-import { failureJson, hasJsonFlag } from './json-frame.js';
+import { failureJson, hasJsonFlag } from './json-result.js';
 
 /**
  * Prints an error as one line and returns the exit code. Anything other than a user error is a bug: its stack trace is

@@ -68,7 +68,7 @@ describe('synod types', () => {
     ]);
     expect([status, stderr]).toEqual([0, '']);
     expect(stdout).toBe(
-      readFileSync(join(root, 'packages/checker/conformance/test/lock/lock-words.ts'), 'utf8'),
+      readFileSync(join(root, 'packages/checker/conformance/test/lock/lock-types.ts'), 'utf8'),
     );
   });
 

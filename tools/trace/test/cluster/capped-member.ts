@@ -22,7 +22,7 @@ export interface CappedMember {
   readonly address: string;
   readonly ports: Readonly<Record<'native' | 'metrics' | 'etcd', number>>;
   /** Rejects as soon as the process exits, so that a test does not wait for a dead member. */
-  survives<T>(work: Promise<T>): Promise<T>;
+  rejectOnExit<T>(work: Promise<T>): Promise<T>;
   /** Returns the value of a metric. @param labels the start of its labels, such as `port="native"` */
   metric(name: string, labels?: string): Promise<number>;
 }
@@ -76,18 +76,18 @@ export async function cappedMember(options: CappedOptions = {}): Promise<CappedM
     await exited;
     rmSync(folder, { recursive: true });
   });
-  const survives = <T>(work: Promise<T>): Promise<T> =>
+  const rejectOnExit = <T>(work: Promise<T>): Promise<T> =>
     Promise.race([work, exited.then(() => Promise.reject(new Error(`the member exited: ${reason}`)))]);
   const metricsText = async (): Promise<string> =>
     (await fetch(`http://${localAddress(metrics)}/metrics`)).text();
   // This metric appears when the member serves clients.
-  while (!(await metricsText().catch(() => '')).includes('synod_state_keys')) await survives(delay(20));
+  while (!(await metricsText().catch(() => '')).includes('synod_state_keys')) await rejectOnExit(delay(20));
   return {
     child,
     config,
     address: localAddress(native),
     ports: { native, metrics, etcd },
-    survives,
+    rejectOnExit,
     async metric(name, labels = '') {
       const line = (await metricsText()).split('\n').find((sample) => sample.startsWith(`${name}{${labels}`));
       return Number(line?.split(' ').at(-1));
@@ -104,7 +104,7 @@ export async function openSocket(port: number): Promise<Socket> {
 }
 
 /** Opens a native connection that reads nothing, but keeps sending keep-alives. */
-export async function carelessClient(port: number): Promise<Socket> {
+export async function nonReadingClient(port: number): Promise<Socket> {
   const socket = await openSocket(port);
   socket.write(encodeFrame({ type: 'hello', as: 'client', version: 1 }));
   const timer = setInterval(() => socket.write(encodeFrame({ type: 'pong' })), 500);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Members, trialMembers } from '@synod/trials';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { trialHost } from '../../src/cluster/local/trial.js';
+import { trialHost } from '../../src/cluster/local/fault-injection.js';
 import { terminalProgress } from '../../src/terminal/display.js';
 import { run } from './nodes.js';
 
@@ -22,7 +22,7 @@ async function propose(members: Members, id: string, command: string): Promise<n
 }
 
 /** Polls until a condition holds. */
-async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
+async function waitUntil(condition: () => boolean | Promise<boolean>): Promise<void> {
   while (!(await condition())) await delay(20);
 }
 
@@ -66,9 +66,9 @@ describe('a replicated log of real processes', () => {
     await members.end(lost);
     rmSync(join(folder, lost), { recursive: true });
     void members.start(lost).catch(() => {});
-    await until(async () => (await members.status(lost))?.joining !== undefined);
+    await waitUntil(async () => (await members.status(lost))?.joining !== undefined);
     await propose(members, survivor, 'two are enough');
-    await until(async () => {
+    await waitUntil(async () => {
       const client = await members.client((await leaderOf(survivor)) ?? survivor);
       const changed = await client?.changeMembers({ type: 'replace', id: lost }).catch(() => undefined);
       return changed !== undefined;
@@ -82,7 +82,7 @@ describe('a replicated log of real processes', () => {
     // prlimit exists only on Linux.
     if (limited.status !== 0) return;
     void propose(members, full, 'x'.repeat(2000));
-    await until(() => members.failures.length > 0);
+    await waitUntil(() => members.failures.length > 0);
     expect(members.failures[0]).toMatch(
       new RegExp(`^${full} exited: .*segment\\.\\d+ could not be written \\(EFBIG\\)`),
     );

@@ -14,7 +14,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
   const project = join(scratch, 'two-phase-commit');
   const program = join(project, 'synod/tickets.mjs');
   let tarball = '';
-  let standIn = '';
+  let wrapperTarball = '';
   let printed = '';
   let original = '';
 
@@ -30,7 +30,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
   const repair = (): void => writeFileSync(program, original);
 
   /** Packs a small wrapper around the synod installed above, because installing it again would double the test time. */
-  const packStandIn = (): string => {
+  const packWrapper = (): string => {
     const folder = join(scratch, 'stand-in');
     const installed = join(project, 'node_modules/synod/dist/trace/dist/bundle/synod.cjs');
     mkdirSync(folder);
@@ -57,7 +57,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
       printed = output;
     }
     original = readFileSync(program, 'utf8');
-    standIn = packStandIn();
+    wrapperTarball = packWrapper();
   }, 600_000);
   afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
@@ -92,33 +92,33 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     expect([unknown.step, unknown.status === 0]).toEqual(['Install synod', false]);
 
     writeFileSync(workflow, text.replace(/SYNOD: ""(?= # <-)/, `SYNOD: ${JSON.stringify(tarball)}`));
-    const green = runWorkflow(workflow, job);
-    expect(green.status, green.output).toBe(0);
-    expect(green.skipped.map((action) => action.replace(/@.*/, ''))).toEqual([
+    const passing = runWorkflow(workflow, job);
+    expect(passing.status, passing.output).toBe(0);
+    expect(passing.skipped.map((action) => action.replace(/@.*/, ''))).toEqual([
       'actions/checkout',
       'actions/setup-node',
       'actions/upload-artifact',
     ]);
     injectBug();
-    const red = runWorkflow(workflow, { ...job, without: 'Install synod' });
+    const failing = runWorkflow(workflow, { ...job, without: 'Install synod' });
     repair();
-    expect([red.step, red.status]).toEqual(['Validate the trace against the specification', 1]);
-    expect(red.output).toMatch(/^::error file=synod\/trace\.ndjson,line=5[,:].*Pay\(alice, A1\)/m);
+    expect([failing.step, failing.status]).toEqual(['Validate the trace against the specification', 1]);
+    expect(failing.output).toMatch(/^::error file=synod\/trace\.ndjson,line=5[,:].*Pay\(alice, A1\)/m);
     expect(readFileSync(join(project, 'synod/report.xml'), 'utf8')).toContain('<failure');
     expect(readFileSync(join(project, 'synod/report.html'), 'utf8')).toContain('<html');
   });
 
   it('the GitHub Action validates one trace, or several traces of one run', () => {
     const env = { RUNNER_TEMP: join(scratch, 'runner') };
-    const act = (inputs: Readonly<Record<string, string>>, without?: string) =>
+    const runSynodAction = (inputs: Readonly<Record<string, string>>, without?: string) =>
       runAction(join(root, 'action.yml'), {
         folder: project,
         env,
-        inputs: { package: standIn, ...inputs },
+        inputs: { package: wrapperTarball, ...inputs },
         ...(without === undefined ? {} : { without }),
       });
     run('node synod/run.mjs');
-    const single = act({ traces: 'synod/trace.ndjson', spec: 'synod/Tickets.tla' });
+    const single = runSynodAction({ traces: 'synod/trace.ndjson', spec: 'synod/Tickets.tla' });
     expect(single.status, single.output).toBe(0);
     expect(single.output).toMatch(/ conforms$/m);
 
@@ -129,12 +129,12 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
       spec: 'TwoPhase.tla',
       cfg: 'MCTwoPhase.cfg',
     };
-    const several = act({ ...traceInputs, together: 'true' }, 'Install synod');
+    const several = runSynodAction({ ...traceInputs, together: 'true' }, 'Install synod');
     expect(several.status, several.output).toBe(1);
     expect(several.output).toMatch(/^::error file=traces\/coordinator\.ndjson,line=5[,:].*Decide\(commit\)/m);
     expect(readFileSync(join(project, 'synod-report/report.html'), 'utf8')).toContain('<html');
 
-    const mistyped = act({ ...traceInputs, together: 'yes' }, 'Install synod');
+    const mistyped = runSynodAction({ ...traceInputs, together: 'yes' }, 'Install synod');
     expect([mistyped.status, mistyped.output.trim().split('\n').at(-1)]).toEqual([
       2,
       'synod: together must be true or false, not yes',

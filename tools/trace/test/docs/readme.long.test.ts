@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { checkedTable, rowsOf } from '../paxos/checked.js';
+import { checkedTable, rowsOf } from '../paxos/check-table.js';
 import { root, synod } from '../synod.js';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');

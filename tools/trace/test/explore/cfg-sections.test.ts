@@ -15,9 +15,9 @@ interface Result {
   readonly path: readonly { readonly alias?: object }[];
 }
 
-async function told(units: string, cfg: string): Promise<Result> {
-  const whole = `${cfg.includes('SPECIFICATION') ? 'CHECK_DEADLOCK FALSE' : model}\n${cfg}`;
-  const { status, stdout } = await explore(`${count}\n${units}`, whole, { json: true });
+async function checkUnits(units: string, cfg: string): Promise<Result> {
+  const fullCfg = `${cfg.includes('SPECIFICATION') ? 'CHECK_DEADLOCK FALSE' : model}\n${cfg}`;
+  const { status, stdout } = await explore(`${count}\n${units}`, fullCfg, { json: true });
   const result = JSON.parse(stdout) as Result;
   expect(result.exitCode).toBe(status);
   return result;
@@ -31,16 +31,19 @@ Both == Low /\\ Ends
 Fair == WF_x(Next)`;
 
   it.each(['Ends', 'Answered', 'Both', 'Fair'])('%s holds only under fairness', async (name) => {
-    const result = await told(units, `PROPERTY Low ${name}`);
+    const result = await checkUnits(units, `PROPERTY Low ${name}`);
     expect(result).toMatchObject({ exitCode: 1, outcome: 'property', name, path: [{ state: { x: '0' } }] });
-    const fair = await told(`${units}\nSure == Spec /\\ Fair`, `PROPERTY Low ${name} SPECIFICATION Sure`);
+    const fair = await checkUnits(
+      `${units}\nSure == Spec /\\ Fair`,
+      `PROPERTY Low ${name} SPECIFICATION Sure`,
+    );
     expect(fair).toMatchObject({ exitCode: 0, checked: { properties: ['Low', name] }, unchecked: [] });
   });
 
   // The view merges states 1 and 2 into one, on which Next appears to loop forever.
   it('are checked on the unreduced graph if a VIEW merges states', async () => {
-    const more = `${units}\nSure == Spec /\\ Fair\nSeen == x \\in {1, 2}`;
-    const result = await told(more, 'PROPERTY Ends VIEW Seen SPECIFICATION Sure');
+    const extended = `${units}\nSure == Spec /\\ Fair\nSeen == x \\in {1, 2}`;
+    const result = await checkUnits(extended, 'PROPERTY Ends VIEW Seen SPECIFICATION Sure');
     expect(result).toMatchObject({ exitCode: 0, checked: { properties: ['Ends'] } });
   });
 
@@ -55,7 +58,7 @@ Fair == WF_x(Next)`;
   });
 
   it('do not hide a safety violation', async () => {
-    const result = await told(`${units}\nHigh == x < 2`, 'PROPERTY Ends INVARIANT High');
+    const result = await checkUnits(`${units}\nHigh == x < 2`, 'PROPERTY Ends INVARIANT High');
     expect(result).toMatchObject({ exitCode: 1, outcome: 'invariant', unchecked: [{ name: 'Ends' }] });
   });
 
@@ -80,7 +83,7 @@ describe('POSTCONDITION', () => {
     ['x = 3', 2],
     ['17', 2],
   ])('%s: exit code %i', async (formula, exitCode) => {
-    const { checked, unchecked, outcome, ...result } = await told(`P == ${formula}`, 'POSTCONDITION P');
+    const { checked, unchecked, outcome, ...result } = await checkUnits(`P == ${formula}`, 'POSTCONDITION P');
     expect(result.exitCode).toBe(exitCode);
     expect(outcome).toBe(exitCode === 1 ? 'postcondition' : 'complete');
     expect(checked).toMatchObject({ postconditions: exitCode < 2 ? ['P'] : [] });
@@ -89,7 +92,7 @@ describe('POSTCONDITION', () => {
 
   it('evaluates several in order until one is false', async () => {
     const units = 'A == TLCSet(1, 5)\nB == TLCGet(1) = 6\nC == FALSE';
-    expect(await told(units, 'POSTCONDITIONS A B C')).toMatchObject({
+    expect(await checkUnits(units, 'POSTCONDITIONS A B C')).toMatchObject({
       exitCode: 1,
       name: 'B',
       checked: { postconditions: ['A', 'B'] },
@@ -98,7 +101,7 @@ describe('POSTCONDITION', () => {
   });
 
   it('is evaluated only after a complete search', async () => {
-    const result = await told('P == FALSE\nLow == x < 2', 'POSTCONDITION P INVARIANT Low');
+    const result = await checkUnits('P == FALSE\nLow == x < 2', 'POSTCONDITION P INVARIANT Low');
     expect(result).toMatchObject({ exitCode: 1, outcome: 'invariant', unchecked: [{ name: 'P' }] });
   });
 });
@@ -107,7 +110,7 @@ describe('ALIAS', () => {
   const low = 'Low == x < 2';
 
   it('is evaluated on each state and its successor, and on the last state and itself', async () => {
-    const { path } = await told(`${low}\nA == [twice |-> 2 * x, next |-> x']`, 'INVARIANT Low ALIAS A');
+    const { path } = await checkUnits(`${low}\nA == [twice |-> 2 * x, next |-> x']`, 'INVARIANT Low ALIAS A');
     expect(path.map(({ alias }) => alias)).toEqual([
       { twice: '0', next: '1' },
       { twice: '2', next: '2' },
@@ -116,7 +119,7 @@ describe('ALIAS', () => {
   });
 
   it('falls back to the state if it is not a record or cannot be evaluated', async () => {
-    const { path } = await told(`${low}\nA == x`, 'INVARIANT Low ALIAS A');
+    const { path } = await checkUnits(`${low}\nA == x`, 'INVARIANT Low ALIAS A');
     expect(path[2]?.alias).toEqual({ x: '2' });
     const units = `${count}\n${low}\nA == [head |-> <<7>>[x + 1]]`;
     const { stdout } = await explore(units, `${model} INVARIANT Low ALIAS A`);

@@ -154,22 +154,24 @@ Lift: violation found
   });
 
   it('reports invalid input in one line', async () => {
-    const says = async (...args: readonly string[]): Promise<string> => {
+    const errorOutput = async (...args: readonly string[]): Promise<string> => {
       const { status, stdout, stderr } = await synod(['explore', ...args]);
       expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
       return stderr;
     };
-    expect(await says('MCPaxosTinny')).toBe(
+    expect(await errorOutput('MCPaxosTinny')).toBe(
       'synod: unknown model MCPaxosTinny; did you mean MCPaxosTiny? To check your own module, specify its file: FILE.tla\n',
     );
-    expect(await says('Elsewhere')).toBe(
+    expect(await errorOutput('Elsewhere')).toBe(
       'synod: unknown model Elsewhere; run "synod models" to list the bundled models. To check your own module, specify its file: FILE.tla\n',
     );
-    expect(await says('nowhere.tla')).toBe('synod: nowhere.tla: cannot read the module: no such file\n');
-    expect(await says('nowhere.tla', '--config', 'specs/MCVoting.cfg')).toBe(
+    expect(await errorOutput('nowhere.tla')).toBe(
       'synod: nowhere.tla: cannot read the module: no such file\n',
     );
-    expect(await says('MCVoting', '--workers', '0')).toBe('synod: --workers must be at least 1.\n');
+    expect(await errorOutput('nowhere.tla', '--config', 'specs/MCVoting.cfg')).toBe(
+      'synod: nowhere.tla: cannot read the module: no such file\n',
+    );
+    expect(await errorOutput('MCVoting', '--workers', '0')).toBe('synod: --workers must be at least 1.\n');
   });
 
   it.skipIf(!existsSync('/dev/full'))('reports an output error in one line', () => {

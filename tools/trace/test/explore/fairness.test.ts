@@ -10,6 +10,6 @@ Often == []<>(x # 3)`;
   const { status, stdout } = await explore(units, 'SPECIFICATION Spec PROPERTY Often');
   expect(status).toBe(2);
   expect(stdout).toMatch(/not checked[^]*Often/);
-  const fine = units.replace("x' = [item |-> 1]", "x' = {1}").replace('x # 3', 'x # {3}');
-  expect(await explore(fine, 'SPECIFICATION Spec PROPERTY Often')).toMatchObject({ status: 0 });
+  const comparable = units.replace("x' = [item |-> 1]", "x' = {1}").replace('x # 3', 'x # {3}');
+  expect(await explore(comparable, 'SPECIFICATION Spec PROPERTY Often')).toMatchObject({ status: 0 });
 });

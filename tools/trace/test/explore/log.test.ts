@@ -39,14 +39,14 @@ async function explore(
   return synod(['explore', join(folder, 'Door.tla')], { env: { DOOR_LOG: log } });
 }
 
-const right = ['open', 'knock', 'close', 'open'];
-const wrong = ['open', 'knock', 'open', 'close'];
+const validLog = ['open', 'knock', 'close', 'open'];
+const invalidLog = ['open', 'knock', 'open', 'close'];
 
 describe('a specification that reads a log', () => {
   it.each(['PROPERTY Matched', 'VIEW View POSTCONDITION Accepted', 'POSTCONDITION Last'])(
     'passes if the whole log is matched: %s',
     async (cfg) => {
-      const { status, stdout } = await explore(right, cfg);
+      const { status, stdout } = await explore(validLog, cfg);
       expect(stdout).toContain('5 distinct, 5 generated, depth 5');
       expect(status).toBe(0);
     },
@@ -55,7 +55,7 @@ describe('a specification that reads a log', () => {
   it.each(['PROPERTY Matched', 'VIEW View POSTCONDITION Accepted', 'POSTCONDITION Last'])(
     'reports the first unmatched line and the false condition: %s',
     async (cfg) => {
-      const { status, stdout } = await explore(wrong, cfg);
+      const { status, stdout } = await explore(invalidLog, cfg);
       expect(stdout).toContain('the trace matches up to line 2 of 4: no step matches Log[3]');
       expect(stdout).toContain('[event |-> "open"]');
       expect(stdout).toContain('false: ~open');
@@ -64,7 +64,7 @@ describe('a specification that reads a log', () => {
   );
 
   it('stops at TLCSet("exit", TRUE)', async () => {
-    const { status, stdout } = await explore(right, 'CONSTRAINT Enough');
+    const { status, stdout } = await explore(validLog, 'CONSTRAINT Enough');
     expect(stdout).toContain('stopped by TLCSet("exit", TRUE)');
     expect(stdout).toContain('4 distinct, 4 generated, depth 4');
     expect(status).toBe(0);

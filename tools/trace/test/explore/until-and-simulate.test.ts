@@ -57,8 +57,8 @@ describe('synod explore --until', () => {
   it('rejects an unknown definition, one with parameters, and --always-possible', async () => {
     await expect(explore(units, cfg, { until: 'Nothing' })).rejects.toThrow('has none named Nothing');
     await expect(explore(units, cfg, { until: 'Of' })).rejects.toThrow('without parameters');
-    const two = { until: 'High', alwaysPossible: 'High' };
-    await expect(explore(units, cfg, two)).rejects.toThrow('cannot be combined with --until');
+    const conflicting = { until: 'High', alwaysPossible: 'High' };
+    await expect(explore(units, cfg, conflicting)).rejects.toThrow('cannot be combined with --until');
   });
 });
 
@@ -68,8 +68,8 @@ describe('synod explore --simulate', () => {
     const { status, stdout } = await explore(units, cfg, options);
     expect(status).toBe(1);
     expect(stdout).toMatch(/invariant Low is violated[^]*x' = 7\n[^]*walks {4}1, [^]*--seed 5/);
-    const again = await explore(units, cfg, { ...options, json: true });
-    expect(JSON.parse(again.stdout)).toMatchObject({
+    const repeated = await explore(units, cfg, { ...options, json: true });
+    expect(JSON.parse(repeated.stdout)).toMatchObject({
       outcome: 'invariant',
       distinct: null,
       walks: { seed: 5 },

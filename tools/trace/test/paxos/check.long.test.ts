@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Run, synod, synodWith, withFolder, withProject } from '../synod.js';
-import { expectChecked } from './checked.js';
+import { expectChecked } from './check-table.js';
 
 const slow = { timeout: 120_000 };
 

@@ -1,6 +1,6 @@
 import type { NativeAdapter } from '@synod/conformance';
 import { FairLock } from './lock.js';
-import type { Lock } from './lock-words.js';
+import type { Lock } from './lock-types.js';
 
 export function adapter(create: () => FairLock = () => new FairLock()): NativeAdapter<Lock> {
   let lock = create();

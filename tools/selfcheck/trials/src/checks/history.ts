@@ -27,7 +27,7 @@ export interface Call<T> {
   readonly value?: unknown;
   readonly work: () => Promise<T>;
   /** Maps the result of `work` to the value of the response event. Defaults to the identity. */
-  readonly answer?: (result: T) => unknown;
+  readonly toResponse?: (result: T) => unknown;
 }
 
 /** The calls to one service, and the sequential model that they must be linearizable against. */
@@ -55,13 +55,13 @@ export function createHistory(name: string, model: Model<never>): History {
     name,
     model,
     events,
-    async call(caller, { f, key, value = null, work, answer = (result) => result }) {
+    async call(caller, { f, key, value = null, work, toResponse = (result) => result }) {
       const operation = key === undefined ? { f } : { f, key };
       const process = `${caller.name}.${caller.incarnation}`;
       record({ process, type: 'invoke', ...operation, value });
       try {
         const result = await work();
-        record({ process, type: 'ok', ...operation, value: answer(result) ?? null });
+        record({ process, type: 'ok', ...operation, value: toResponse(result) ?? null });
         return result;
       } catch (error) {
         const code = error instanceof Error && 'code' in error ? String(error.code) : '';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { compareLogs } from './members.js';
 
-const outcomes = (executed: Readonly<Record<string, number>>, refused: readonly string[] = []) => ({
+const outcomes = (executed: Readonly<Record<string, number>>, rejected: readonly string[] = []) => ({
   executed: new Map(Object.entries(executed)),
-  refused: new Set(refused),
+  rejected: new Set(rejected),
 });
 const logs = (...commands: readonly string[]): ReadonlyMap<string, readonly string[]> =>
   new Map(commands.map((log, at) => [`a${at + 1}`, log.split('')]));

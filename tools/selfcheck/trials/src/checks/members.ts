@@ -10,10 +10,10 @@ export interface Outcomes {
   /** The acknowledged commands, each with its index. */
   readonly executed: ReadonlyMap<string, number>;
   /** The commands that were rejected, and so must never execute. */
-  readonly refused: ReadonlySet<string>;
+  readonly rejected: ReadonlySet<string>;
 }
 
-const noOutcomes: Outcomes = { executed: new Map(), refused: new Set() };
+const noOutcomes: Outcomes = { executed: new Map(), rejected: new Set() };
 
 /**
  * Starts a cluster and runs `work` on it. Afterwards all members must have the same commands or keys, consistent with
@@ -74,7 +74,7 @@ async function awaitConvergence({
     const states = statuses.map(
       (current) => current && `${current.slot} slots, ${current.applied} of ${current.index} commands`,
     );
-    const now = ids.map((id, at) => `${id}: ${states[at] ?? 'no response'}`).join('; ');
+    const now = ids.map((id, i) => `${id}: ${states[i] ?? 'no response'}`).join('; ');
     // Two equal polls in a row show that nothing is in flight.
     const isSettled = states[0] !== undefined && new Set(states).size === 1 && now === previous;
     previous = now;
@@ -92,7 +92,7 @@ async function awaitConvergence({
  */
 export function compareLogs(
   logs: ReadonlyMap<string, readonly string[]>,
-  { executed, refused }: Outcomes,
+  { executed, rejected }: Outcomes,
 ): readonly string[] {
   const problems: string[] = [];
   const [first] = logs;
@@ -100,26 +100,26 @@ export function compareLogs(
   const [firstId, log] = first;
   for (const [id, other] of logs) {
     const length = Math.max(log.length, other.length);
-    let at = 0;
-    while (at < length && log[at] === other[at]) at += 1;
-    if (at === length) continue;
-    const [one, another] = [log[at] ?? 'nothing', other[at] ?? 'nothing'];
-    problems.push(`at index ${at + 1}, ${firstId} has ${one} but ${id} has ${another}.`);
+    let i = 0;
+    while (i < length && log[i] === other[i]) i += 1;
+    if (i === length) continue;
+    const [one, another] = [log[i] ?? 'nothing', other[i] ?? 'nothing'];
+    problems.push(`at index ${i + 1}, ${firstId} has ${one} but ${id} has ${another}.`);
   }
   const indexes = new Map<string, number>();
-  for (const [at, command] of log.entries()) {
+  for (const [i, command] of log.entries()) {
     const before = indexes.get(command);
     if (before !== undefined)
-      problems.push(`${command} appears twice in the log, at indexes ${before} and ${at + 1}.`);
-    indexes.set(command, at + 1);
+      problems.push(`${command} appears twice in the log, at indexes ${before} and ${i + 1}.`);
+    indexes.set(command, i + 1);
   }
   for (const [command, index] of executed) {
     const actual = indexes.get(command);
     if (actual === index) continue;
-    const found = actual === undefined ? 'it is not in the log' : `it is at index ${actual}`;
-    problems.push(`${command} was acknowledged at index ${index}, but ${found}.`);
+    const actualText = actual === undefined ? 'it is not in the log' : `it is at index ${actual}`;
+    problems.push(`${command} was acknowledged at index ${index}, but ${actualText}.`);
   }
-  for (const command of refused) {
+  for (const command of rejected) {
     const actual = indexes.get(command);
     if (actual !== undefined)
       problems.push(`${command} was reported as not executed, but it is at index ${actual}.`);

@@ -18,7 +18,7 @@ export interface CrashingNodes {
    * Makes sure that a node is killed in this round. Nodes with a crash point get until the proposals are answered to
    * reach it. If none does, and in some rounds regardless, a node is killed from outside.
    */
-  readonly killOne: (answered: Promise<unknown>) => Promise<void>;
+  readonly killOne: (responses: Promise<unknown>) => Promise<void>;
   /** Resolves when all nodes are up. */
   readonly allUp: () => Promise<void>;
   /** Milliseconds since the last kill, restart or start of a round. */
@@ -53,7 +53,7 @@ export async function startCrashingNodes(options: CrashingOptions): Promise<Cras
   /** The running nodes, with their crash points. */
   const up = new Map<string, DieAfter | undefined>();
   const killedFromOutside = new Set<string>();
-  const { changed, anyChange, stableForMs } = createChangeNotifier();
+  const { notifyChange, nextChange, stableForMs } = createChangeNotifier();
   const stopping = new AbortController();
   const isStopping = (): boolean => stopping.signal.aborted;
   let [killed, restarts] = [0, 0];
@@ -64,7 +64,7 @@ export async function startCrashingNodes(options: CrashingOptions): Promise<Cras
     void restartOnExit(id, dieAfter?.moment ?? 'any');
     await ready;
     up.set(id, dieAfter);
-    changed();
+    notifyChange();
   };
   const restartOnExit = async (id: string, moment: keyof typeof kills): Promise<void> => {
     const { code, signal, lastWords } = await processes.untilEnded(id);
@@ -72,12 +72,12 @@ export async function startCrashingNodes(options: CrashingOptions): Promise<Cras
     if (isStopping()) return;
     if (signal !== 'SIGKILL') {
       failures.push(`${id} exited with ${signal ?? `exit code ${code}`}: ${lastWords}`);
-      return changed();
+      return notifyChange();
     }
     kills[killedFromOutside.delete(id) ? 'any' : moment] += 1;
     killed += 1;
     checkLedger(id);
-    changed();
+    notifyChange();
     await delay(random() * 150);
     if (isStopping()) return;
     restarts += 1;
@@ -93,19 +93,19 @@ export async function startCrashingNodes(options: CrashingOptions): Promise<Cras
     },
     startRound() {
       killed = 0;
-      changed();
+      notifyChange();
     },
-    async killOne(answered) {
-      const moment = delay(random() * 300);
+    async killOne(responses) {
+      const randomDelay = delay(random() * 300);
       const target = pickRandom(random, cluster.ids as [string, ...string[]]);
-      await (random() < 0.75 && [...up.values()].some(Boolean) ? answered : moment);
+      await (random() < 0.75 && [...up.values()].some(Boolean) ? responses : randomDelay);
       if (killed > 0 || !up.has(target)) return;
       killedFromOutside.add(target);
       processes.signal(target, 'SIGKILL');
-      await anyChange();
+      await nextChange();
     },
     async allUp() {
-      while (failures.length === 0 && up.size < cluster.ids.length) await anyChange();
+      while (failures.length === 0 && up.size < cluster.ids.length) await nextChange();
     },
     stableForMs,
     async stop() {
@@ -122,17 +122,17 @@ function randomCrashPoint(random: Random): DieAfter {
 
 /** Lets callers wait for the next change, and tracks the time since the last one. */
 function createChangeNotifier(): Pick<CrashingNodes, 'stableForMs'> & {
-  readonly changed: () => void;
-  readonly anyChange: () => Promise<void>;
+  readonly notifyChange: () => void;
+  readonly nextChange: () => Promise<void>;
 } {
   const waiting: (() => void)[] = [];
   let last = performance.now();
   return {
-    changed() {
+    notifyChange() {
       last = performance.now();
       for (const resume of waiting.splice(0)) resume();
     },
-    anyChange: () => new Promise((resolve) => waiting.push(resolve)),
+    nextChange: () => new Promise((resolve) => waiting.push(resolve)),
     stableForMs: () => performance.now() - last,
   };
 }

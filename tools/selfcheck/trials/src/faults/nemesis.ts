@@ -4,7 +4,7 @@ import { pickRandom, type Random } from '../random.js';
 import { countFault, type Findings } from '../report.js';
 
 /** A temporary fault of one member. */
-type Fault = 'kill' | 'pause' | 'partition' | 'slow disk' | 'failing disk' | 'wrong clock';
+type Fault = 'kill' | 'pause' | 'partition' | 'slow disk' | 'failing disk' | 'clock skew';
 
 /** The maximum duration of a fault. It is longer than an election. */
 const maxFaultMs = 1500;
@@ -58,7 +58,7 @@ const faults: Readonly<Record<Fault, (target: Required<FaultTarget>) => Promise<
     await faults.kill({ members, id, durationMs, variant: 0 });
   },
   /** The clock jumps by up to a day, and runs four times too fast or too slow. */
-  async 'wrong clock'({ members, id, durationMs, variant }) {
+  async 'clock skew'({ members, id, durationMs, variant }) {
     members.trouble(id, { jump: (variant - 0.5) * 2 * 86_400_000, speed: variant < 0.5 ? 0.25 : 4 });
     await delay(durationMs);
     members.trouble(id, { speed: 1 });

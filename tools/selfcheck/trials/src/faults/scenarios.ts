@@ -4,7 +4,7 @@ import { type Findings } from '../report.js';
 import { injectFault } from './nemesis.js';
 
 /** A scripted sequence of faults, as opposed to a random one. */
-export type Scenario = 'paused leader' | 'cut-off leader' | 'new leader' | 'lost answers';
+export type Scenario = 'paused leader' | 'partitioned leader' | 'new leader' | 'lost responses';
 
 /** The operations of the workload that scenarios use. */
 export interface Workload {
@@ -51,7 +51,7 @@ export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => 
       (id) => options.members.signal(id, 'SIGSTOP'),
       (id) => options.members.signal(id, 'SIGCONT'),
     ),
-  'cut-off leader': (options) => {
+  'partitioned leader': (options) => {
     const { members } = options;
     const others = (id: string): readonly string[] => members.ids.filter((other) => other !== id);
     return readFromDeposedLeader(
@@ -73,7 +73,7 @@ export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => 
     ]);
   },
   /** Kills two leaders while commands are in flight. Clients retry them, and each must execute exactly once. */
-  async 'lost answers'({ members, findings }) {
+  async 'lost responses'({ members, findings }) {
     for (let times = 0; times < 2; times += 1)
       await injectFault('kill', { members, id: await members.leader(), durationMs: 300 }, findings);
   },

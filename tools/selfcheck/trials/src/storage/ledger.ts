@@ -19,7 +19,7 @@ export function entryAt(index: number): LedgerEntry {
 
 /** Describes the first recovered entry that differs from the one that was written. */
 export function firstMismatch(recovered: readonly LedgerEntry[]): string | undefined {
-  const index = recovered.findIndex((entry, at) => !isSame(entry, entryAt(at)));
+  const index = recovered.findIndex((entry, i) => !isSame(entry, entryAt(i)));
   return index === -1
     ? undefined
     : `record ${index + 1} was recovered as ${JSON.stringify(recovered[index])}`;

@@ -27,7 +27,7 @@ function openLogOn(disk: MemoryDisk): Promise<LogStorage> {
 
 /** The vote for a slot. Its commands contain many zeros, as binary commands do. */
 function voteFor(slot: number): LogRecord {
-  const commands = Array.from({ length: slot % 3 }, (_, at) => new Uint8Array(3 * at).fill(at, 0, at));
+  const commands = Array.from({ length: slot % 3 }, (_, i) => new Uint8Array(3 * i).fill(i, 0, i));
   return { type: 'vote', bal: 300, slot, batch: { bal: 300, slot, commands }, chosen: slot - 1 };
 }
 
@@ -92,7 +92,7 @@ async function takeSnapshot(storage: LogStorage, written: WrittenLog, tail: numb
   await writer.write(stateAt(slot));
   await writer.commit();
   written.snapshot = slot;
-  storage.checkpoint(Array.from({ length: tail }, (_, at) => voteFor(slot + 1 + at)));
+  storage.checkpoint(Array.from({ length: tail }, (_, i) => voteFor(slot + 1 + i)));
 }
 
 /**

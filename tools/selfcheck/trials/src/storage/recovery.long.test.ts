@@ -5,9 +5,9 @@ import { storageText, testCorruption, testCrashes, testIoErrors } from './recove
 
 test('log storage loses nothing after a crash at any byte, any I/O error or any corrupt byte', async () => {
   for (const trial of [testCrashes, testIoErrors, testCorruption]) {
-    const tried = await trial(logStorage, { records: 6 });
-    expect(tried).toMatchObject({ wrong: 0, examples: [] });
-    expect(tried.tried).toBeGreaterThan(50);
+    const result = await trial(logStorage, { records: 6 });
+    expect(result).toMatchObject({ wrong: 0, examples: [] });
+    expect(result.tried).toBeGreaterThan(50);
   }
 });
 

@@ -83,17 +83,17 @@ class RecoveryChecker<W extends Written> {
    */
   async open(
     { disk, written, when }: FaultedDisk<W>,
-    damage: readonly string[] = [],
+    corruptionCodes: readonly string[] = [],
   ): Promise<W | undefined> {
     try {
-      const found = await this.storage.open(disk, written);
-      if (typeof found === 'string') return this.fail(`${when}, ${found}`);
+      const recovered = await this.storage.open(disk, written);
+      if (typeof recovered === 'string') return this.fail(`${when}, ${recovered}`);
       this.counts.kept += 1;
-      return found;
+      return recovered;
     } catch (error) {
       const { code, message } = error as Error & { readonly code?: string };
       // A node must be able to restart after any crash.
-      if (!damage.includes(code ?? '')) return this.fail(`${when}, recovery failed: ${message}`);
+      if (!corruptionCodes.includes(code ?? '')) return this.fail(`${when}, recovery failed: ${message}`);
       this.counts.refused += 1;
       return undefined;
     }
@@ -119,13 +119,13 @@ class RecoveryChecker<W extends Written> {
    *
    * @param disk the disk with the complete workload
    */
-  async result(what: string, records: number, disk: MemoryDisk): Promise<StorageTrial> {
+  async result(testName: string, records: number, disk: MemoryDisk): Promise<StorageTrial> {
     const { counts, examples, storage } = this;
     const tried = counts.kept + counts.refused + counts.wrong;
     const files = await readAllFiles(disk, storage.folder);
     const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
     const seconds = (performance.now() - this.started) / 1000;
-    return { name: storage.name + what, records, bytes, tried, ...counts, examples, seconds };
+    return { name: storage.name + testName, records, bytes, tried, ...counts, examples, seconds };
   }
 }
 
@@ -221,23 +221,23 @@ export async function testCorruption<W extends Written>(
   await storage.write(disk, records, written, async () => {});
   const files = await readAllFiles(disk, storage.folder);
   for (const [path, bytes] of files)
-    for (const [at, original] of bytes.entries()) {
+    for (const [offset, original] of bytes.entries()) {
       const values = everyValue
         ? bytesOf(256, (value) => value)
         : [0, 255, ...bytesOf(8, (bit) => original ^ (1 << bit))];
       for (const value of new Set(values)) {
         if (value === original) continue;
-        const corrupted = memoryDisk({ files: new Map(files).set(path, bytes.with(at, value)) });
-        const when = `with byte ${at} of ${path} set to ${value}`;
+        const corrupted = memoryDisk({ files: new Map(files).set(path, bytes.with(offset, value)) });
+        const when = `with byte ${offset} of ${path} set to ${value}`;
         await checker.open({ disk: corrupted, written, when }, storage.corruptionCodes);
       }
-      progress?.(`corrupting byte ${at} of ${bytes.length} in ${path}`);
+      progress?.(`corrupting byte ${offset} of ${bytes.length} in ${path}`);
     }
   return checker.result('one corrupt byte', records, disk);
 }
 
-const bytesOf = (length: number, value: (at: number) => number): readonly number[] =>
-  Array.from({ length }, (_, at) => value(at));
+const bytesOf = (length: number, value: (i: number) => number): readonly number[] =>
+  Array.from({ length }, (_, i) => value(i));
 
 /** Formats the results as a table with one row per test, followed by examples of failures. */
 export function storageText(

@@ -42,18 +42,18 @@ export async function tryLife(options: LifeTrialOptions): Promise<TrialResult> {
     const clients = await openClients(members);
     const events = lifecycleEvents({ host, members, folder, isUpgraded: earlier !== undefined });
     eventCount = events.length;
-    for (const [at, event] of events.entries()) {
+    for (const [i, event] of events.entries()) {
       if (signal.aborted || failures.length > 0 || members.failures.length > 0) break;
-      progress(`${at + 1} of ${eventCount}: ${event.name}`);
-      const until = startedAt + ((at + 1) * minutes * 60_000) / eventCount;
+      progress(`${i + 1} of ${eventCount}: ${event.name}`);
+      const deadline = startedAt + ((i + 1) * minutes * 60_000) / eventCount;
       const dir = join(folder, event.name.replaceAll(' ', '-'));
       let maxLatencyMs = 0;
       const nemesis = async (): Promise<void> => {
-        maxLatencyMs = await measureWriteLatency(clients.writer.client, `r${seed + at}/pulse`, () =>
-          runEvent(event, until),
+        maxLatencyMs = await measureWriteLatency(clients.writer.client, `r${seed + i}/pulse`, () =>
+          runEvent(event, deadline),
         );
       };
-      await runWorkload({ clients, members, seed: seed + at, folder: dir }, nemesis, findings);
+      await runWorkload({ clients, members, seed: seed + i, folder: dir }, nemesis, findings);
       latencies.push([event.name, `${(maxLatencyMs / 1000).toFixed(2)} s`]);
     }
     await clients.close();
@@ -74,14 +74,14 @@ export async function tryLife(options: LifeTrialOptions): Promise<TrialResult> {
   });
 }
 
-async function runEvent({ name, run }: LifecycleEvent, until: number): Promise<void> {
+async function runEvent({ name, run }: LifecycleEvent, deadline: number): Promise<void> {
   await delay(settleMs);
   try {
     await run();
   } catch (error) {
     throw new Error(`${name}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
   }
-  await delay(Math.max(settleMs, until - performance.now()));
+  await delay(Math.max(settleMs, deadline - performance.now()));
 }
 
 /**
@@ -144,25 +144,25 @@ const statusTimeoutMs = 60_000;
 /** Lists all events. Most are applied to each member in turn. */
 function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEvent[] {
   const { members, isUpgraded } = options;
-  const each = (name: string, run: (id: string) => Promise<void>): readonly LifecycleEvent[] =>
+  const perMember = (name: string, run: (id: string) => Promise<void>): readonly LifecycleEvent[] =>
     members.ids.map((id) => ({ name: `${id} is ${name}`, run: () => run(id) }));
   const restart = async (id: string, isEarlier: boolean = false): Promise<void> => {
     await members.end(id, 'SIGTERM');
     await members.start(id, { isEarlier });
   };
   return [
-    ...each(isUpgraded ? 'upgraded' : 'restarted', (id) => restart(id)),
+    ...perMember(isUpgraded ? 'upgraded' : 'restarted', (id) => restart(id)),
     ...(isUpgraded
       ? [
           { name: 'a1 is downgraded', run: () => restart('a1', true) },
           { name: 'a1 is upgraded again', run: () => restart('a1') },
         ]
       : []),
-    ...each('killed', (id) => injectFault('kill', { members, id, durationMs: 3000 }, createFindings())),
-    ...each('paused', (id) => injectFault('pause', { members, id, durationMs: 2000 }, createFindings())),
-    ...each('replaced', (id) => replace(options, id)),
+    ...perMember('killed', (id) => injectFault('kill', { members, id, durationMs: 3000 }, createFindings())),
+    ...perMember('paused', (id) => injectFault('pause', { members, id, durationMs: 2000 }, createFindings())),
+    ...perMember('replaced', (id) => replace(options, id)),
     { name: 'a2 runs out of disk space', run: () => fillDisk(options, 'a2') },
-    { name: 'a backup is restored to a new cluster', run: () => restoreElsewhere(options) },
+    { name: 'a backup is restored to a new cluster', run: () => restoreToNewCluster(options) },
   ];
 }
 
@@ -225,7 +225,7 @@ async function fillDisk({ members, folder }: LifecycleEventOptions, id: string):
  * Backs up the running store and restores it as a new cluster, which must contain a write acknowledged before the
  * backup.
  */
-async function restoreElsewhere({ host, members, folder }: LifecycleEventOptions): Promise<void> {
+async function restoreToNewCluster({ host, members, folder }: LifecycleEventOptions): Promise<void> {
   const addresses = Object.values(members.addresses);
   const client = await connectStore(addresses);
   const { revision } = await client.put('before the backup', 'yes');
@@ -240,10 +240,10 @@ async function restoreElsewhere({ host, members, folder }: LifecycleEventOptions
   await restoreBackup(store, file, { id: 'b1', data, address, cluster: 'restored' });
   const member = await replicate(store, { id: 'b1', members: { b1: address }, cluster: 'restored', data });
   try {
-    const other = await connectStore([address]);
-    const found = await other.get('before the backup');
-    await other.close();
-    if (found?.value.toString() !== 'yes')
+    const restoredClient = await connectStore([address]);
+    const entry = await restoredClient.get('before the backup');
+    await restoredClient.close();
+    if (entry?.value.toString() !== 'yes')
       throw new Error(
         `the restored store is missing revision ${revision}, which was acknowledged before the backup.`,
       );

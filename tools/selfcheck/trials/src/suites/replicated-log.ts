@@ -46,7 +46,7 @@ export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
       return outcomes;
     },
   );
-  const { executed, refused, unknown } = outcomes;
+  const { executed, rejected, unknown } = outcomes;
   const faultCount = (fault: string): string => thousands(findings.faults.get(fault) ?? 0);
   const rate = thousands(Math.round(executed.size / seconds));
   const equal =
@@ -60,7 +60,7 @@ export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
       ['members', `${faultCount('kill')} killed and restarted, ${faultCount('pause')} paused`],
       [
         'clients',
-        `${counted(refused.size, 'command')} rejected, ${thousands(unknown)} with unknown outcome; ${rate} executed per second`,
+        `${counted(rejected.size, 'command')} rejected, ${thousands(unknown)} with unknown outcome; ${rate} executed per second`,
       ],
       ['log', `${thousands(length)} commands, ${equal}`],
       [
@@ -83,7 +83,7 @@ interface LogOutcomes extends Outcomes {
   readonly unknown: number;
 }
 
-const noOutcomes: LogOutcomes = { executed: new Map(), refused: new Set(), unknown: 0 };
+const noOutcomes: LogOutcomes = { executed: new Map(), rejected: new Set(), unknown: 0 };
 
 /** Proposes commands at all members until enough are acknowledged or a member exits unexpectedly. */
 async function propose(
@@ -92,7 +92,7 @@ async function propose(
 ): Promise<LogOutcomes> {
   const { ids } = members;
   const executed = new Map<string, number>();
-  const refused = new Set<string>();
+  const rejected = new Set<string>();
   let [proposed, unknown] = [0, 0];
   const runClient = async (): Promise<void> => {
     // Clients rotate through the members, and never wait for one that is down.
@@ -108,12 +108,12 @@ async function propose(
         }
       } catch (error) {
         if (!(error instanceof LogError)) throw error;
-        if (error.code === 'not-executed') refused.add(command);
+        if (error.code === 'not-executed') rejected.add(command);
         else unknown += 1;
       }
       await delay(20);
     }
   };
   await Promise.all(Array.from({ length: clientCount }, runClient));
-  return { executed, refused, unknown };
+  return { executed, rejected, unknown };
 }

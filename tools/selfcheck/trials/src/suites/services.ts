@@ -29,7 +29,12 @@ export interface ServiceTrialOptions extends TrialOptions {
 const maxRoundsPerCluster = 20;
 
 /** Every second round runs a scripted scenario, in this order. */
-const scenarioOrder: readonly Scenario[] = ['paused leader', 'new leader', 'cut-off leader', 'lost answers'];
+const scenarioOrder: readonly Scenario[] = [
+  'paused leader',
+  'new leader',
+  'partitioned leader',
+  'lost responses',
+];
 
 /**
  * Runs `synod cluster --services`: in each round, clients use all services while faults are injected. Checks the

@@ -63,7 +63,7 @@ export async function tryValues(options: ValueTrialOptions): Promise<TrialResult
   const { conforming, ballot } = await validateInstances(run);
   const roundCount = thousands(run.instances.length);
   const killCount = Object.values(kills).reduce((sum, times) => sum + times, 0);
-  const answers = findings.services.get('values')?.operations ?? 0;
+  const responseCount = findings.services.get('values')?.operations ?? 0;
   return formatReport({
     title: `${counted(run.instances.length, 'round')}, seed ${seed}`,
     lines: [
@@ -77,7 +77,7 @@ export async function tryValues(options: ValueTrialOptions): Promise<TrialResult
       ],
       [
         'responses',
-        `${thousands(answers)} to clients, ${findings.failures.length === 0 ? 'all consistent' : 'see below'}`,
+        `${thousands(responseCount)} to clients, ${findings.failures.length === 0 ? 'all consistent' : 'see below'}`,
       ],
       [
         'slowest',
@@ -132,16 +132,16 @@ async function runRound(
   const failures: string[] = [];
   const isExpired = (): boolean => signal.aborted || nodes.failures.length > 0 || nodes.stableForMs() > bound;
   const query = async (queried: string, node: number): Promise<void> => {
-    if (!(await request(queried, undefined, node, run, isExpired))) failures.push(unanswered(queried));
+    if (!(await request(queried, undefined, node, run, isExpired))) failures.push(noResponseMessage(queried));
   };
   const values = random() < 0.3 ? ['A', 'B', 'C'] : ['A', 'B'];
   const first = Math.floor(random() * count);
   nodes.startRound();
-  const answered = Promise.all(
-    values.map((value, at) => request(instance, `${value}${instance}`, first + at, run, isExpired)),
+  const responses = Promise.all(
+    values.map((value, i) => request(instance, `${value}${instance}`, first + i, run, isExpired)),
   );
-  await nodes.killOne(answered);
-  await answered;
+  await nodes.killOne(responses);
+  await responses;
   await nodes.allUp();
   await Promise.all(cluster.ids.map((_, node) => query(instance, node)));
   const durationMs = nodes.stableForMs();
@@ -154,7 +154,8 @@ async function runRound(
   return { failures, durationMs };
 }
 
-const unanswered = (instance: string): string => `${instance}: no node reported the chosen value in time`;
+const noResponseMessage = (instance: string): string =>
+  `${instance}: no node reported the chosen value in time`;
 
 /** Restarts all nodes and queries every instance again. */
 async function queryAfterRestart(run: TestRun): Promise<void> {
@@ -165,16 +166,16 @@ async function queryAfterRestart(run: TestRun): Promise<void> {
   try {
     await Promise.all(nodes.map(({ ready }) => ready));
     for (const instance of instances) {
-      const until = performance.now() + 20_000;
-      const isExpired = (): boolean => signal.aborted || performance.now() > until;
-      const isAnswered = await request(
+      const deadline = performance.now() + 20_000;
+      const isExpired = (): boolean => signal.aborted || performance.now() > deadline;
+      const hasResponded = await request(
         instance,
         undefined,
         Math.floor(random() * nodes.length),
         run,
         isExpired,
       );
-      if (!isAnswered && performance.now() > until) findings.failures.push(unanswered(instance));
+      if (!hasResponded && performance.now() > deadline) findings.failures.push(noResponseMessage(instance));
     }
   } finally {
     await host.stopChildren(nodes);
@@ -203,7 +204,7 @@ async function validateInstances(
 /** How long a client waits for one node before it tries the next. */
 const requestTimeoutMs = 2000;
 
-let callers = 0;
+let callerCount = 0;
 
 /**
  * Sends a proposal or a query to the nodes in turn until one responds.
@@ -227,8 +228,8 @@ async function request(
         connectTimeout: requestTimeoutMs,
         requestTimeout: requestTimeoutMs,
       });
-      const answer = await (value === undefined ? client.query(instance) : client.propose(instance, value));
-      return answer.type === 'chosen' ? answer.val : null;
+      const response = await (value === undefined ? client.query(instance) : client.propose(instance, value));
+      return response.type === 'chosen' ? response.val : null;
     } catch (error) {
       // For example, the node is down.
       if (error instanceof RuntimeError) return undefined;
@@ -237,25 +238,25 @@ async function request(
       await client?.close();
     }
   };
-  const untilAnswered = async (): Promise<string | null> => {
+  const retryUntilResponse = async (): Promise<string | null> => {
     for (let turn = first; !isExpired(); turn += 1) {
       const address = addresses[ids[turn % ids.length] ?? ''];
-      const answer = address && (await attempt(address));
+      const response = address && (await attempt(address));
       // Ignore a late response, because a node that is shutting down may have discarded state.
-      if (answer !== undefined && !isExpired()) return answer;
+      if (response !== undefined && !isExpired()) return response;
       await delay(50);
     }
     // The proposed value may still be chosen.
     throw Object.assign(new Error('no node responded'), { code: 'outcome-unknown' });
   };
-  callers += 1;
-  const caller = { name: `client-${callers}`, incarnation: 0 };
-  const answer = await history.call(caller, {
+  callerCount += 1;
+  const caller = { name: `client-${callerCount}`, incarnation: 0 };
+  const response = await history.call(caller, {
     ...(value === undefined ? { f: 'read' } : { f: 'propose', value }),
     key: instance,
-    work: untilAnswered,
+    work: retryUntilResponse,
   });
-  return answer !== undefined;
+  return response !== undefined;
 }
 
 /**

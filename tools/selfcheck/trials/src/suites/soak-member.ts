@@ -37,11 +37,11 @@ try {
 
 async function run({ id, configuration, data }: SoakTask): Promise<void> {
   const member = await serveStore(configuration, await pinoLog(id, 'warn'));
-  const report = (more: Partial<SoakReport> = {}): void => {
+  const report = (extra: Partial<SoakReport> = {}): void => {
     const { applied, role, ballot, snapshot } = member.status();
     const peakRssBytes = 1024 * process.resourceUsage().maxRSS;
     console.log(
-      JSON.stringify({ peakRssBytes, applied, isLeader: role === 'leading', ballot, snapshot, ...more }),
+      JSON.stringify({ peakRssBytes, applied, isLeader: role === 'leading', ballot, snapshot, ...extra }),
     );
   };
   const stop = (): void => void member.stop().catch(() => {});
@@ -58,9 +58,9 @@ async function run({ id, configuration, data }: SoakTask): Promise<void> {
 async function countWrongKeys(member: ServedStore, data: SoakData): Promise<number> {
   let wrong = 0;
   for (let index = 0; index < data.keys; index += 1) {
-    const [found] = (member.readStale({ type: 'range', key: Buffer.from(soakKey(index)) }) as RangeReply).kvs;
+    const [kv] = (member.readStale({ type: 'range', key: Buffer.from(soakKey(index)) }) as RangeReply).kvs;
     // A write whose outcome was unknown is repeated, so there may be more versions than passes.
-    if (found === undefined || found.version < passes || !soakValue(data, index, passes).equals(found.value))
+    if (kv === undefined || kv.version < passes || !soakValue(data, index, passes).equals(kv.value))
       wrong += 1;
     if (data.valueBytes > 65_536 || index % 256 === 0) await nextTurn();
   }

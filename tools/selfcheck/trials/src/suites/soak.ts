@@ -96,19 +96,19 @@ async function soak(
     await client.quota({ bytes: quotaBytes });
     const load = { ...options, ...workload, client, data, members };
     const startedAt = performance.now();
-    const slowestMs = await writeAll(load);
+    const maxLatencyMs = await writeAll(load);
     const seconds = (performance.now() - startedAt) / 1000;
     if (signal.aborted) return undefined;
     const size = await client.quota();
     const bytes = size.bytes + size.history;
     progress('verifying every key on every member');
     failures.push(...(await verify(members, bytes)));
-    const { peakRssBytes, snapshots, ballots } = members.seen;
+    const { peakRssBytes, snapshots, ballots } = members.observed;
     return [
       `${thousands(valueBytes)} B`,
       megabytes(bytes),
       `${megabytes((passes * data.keys * valueBytes) / seconds)}/s`,
-      `${(slowestMs / 1000).toFixed(1)} s`,
+      `${(maxLatencyMs / 1000).toFixed(1)} s`,
       String(snapshots.size),
       String(ballots.size),
       megabytes(Math.max(...peakRssBytes.values())),
@@ -127,7 +127,7 @@ async function soak(
 interface SoakMembers extends Processes<never> {
   readonly addresses: readonly string[];
   readonly latest: ReadonlyMap<string, SoakReport>;
-  readonly seen: {
+  readonly observed: {
     readonly peakRssBytes: Map<string, number>;
     readonly wrongKeys: Map<string, number>;
     readonly snapshots: Set<string>;
@@ -139,9 +139,9 @@ interface SoakMembers extends Processes<never> {
 async function soakMembers({ host, folder }: SoakTrialOptions, data: SoakData): Promise<SoakMembers> {
   const ports = (await host.freePorts(2 * ids.length)).map((port) => `127.0.0.1:${port}`);
   const addresses = ports.slice(0, ids.length);
-  const members = Object.fromEntries(ids.map((id, at) => [id, addresses[at] as string]));
+  const members = Object.fromEntries(ids.map((id, i) => [id, addresses[i] as string]));
   const latest = new Map<string, SoakReport>();
-  const seen: SoakMembers['seen'] = {
+  const observed: SoakMembers['observed'] = {
     peakRssBytes: new Map(),
     wrongKeys: new Map(),
     snapshots: new Set(),
@@ -155,14 +155,14 @@ async function soakMembers({ host, folder }: SoakTrialOptions, data: SoakData): 
     child.onSaid = (line) => {
       const report = JSON.parse(line) as SoakReport;
       latest.set(id, report);
-      seen.peakRssBytes.set(id, Math.max(seen.peakRssBytes.get(id) ?? 0, report.peakRssBytes));
-      if (report.wrongKeys !== undefined) seen.wrongKeys.set(id, report.wrongKeys);
-      if (report.snapshot > 0) seen.snapshots.add(`${id} ${report.snapshot}`);
-      if (report.isLeader) seen.ballots.add(report.ballot);
+      observed.peakRssBytes.set(id, Math.max(observed.peakRssBytes.get(id) ?? 0, report.peakRssBytes));
+      if (report.wrongKeys !== undefined) observed.wrongKeys.set(id, report.wrongKeys);
+      if (report.snapshot > 0) observed.snapshots.add(`${id} ${report.snapshot}`);
+      if (report.isLeader) observed.ballots.add(report.ballot);
     };
     return child;
   });
-  return { ...processes, addresses, latest, seen };
+  return { ...processes, addresses, latest, observed };
 }
 
 interface Load extends SoakTrialOptions, Workload {
@@ -178,7 +178,7 @@ interface Load extends SoakTrialOptions, Workload {
  */
 async function writeAll(load: Load): Promise<number> {
   const { data, keysPerRequest, members, seed, signal, progress } = load;
-  let slowestMs = 0;
+  let maxLatencyMs = 0;
   let restarted: Promise<void> | undefined;
   for (let pass = 1; pass <= passes; pass += 1) {
     let next = 0;
@@ -188,18 +188,18 @@ async function writeAll(load: Load): Promise<number> {
         next = Math.min(first + keysPerRequest, data.keys);
         progress(`values of ${data.valueBytes} bytes, pass ${pass} of ${passes}: ${thousands(next)} keys`);
         if (pass === 2 && next > data.keys / 2) restarted ??= restartLeader(members);
-        const indexes = Array.from({ length: next - first }, (_, at) =>
-          scatter(first + at, seed + pass, data.keys),
+        const indexes = Array.from({ length: next - first }, (_, i) =>
+          scatter(first + i, seed + pass, data.keys),
         );
         const startedAt = performance.now();
         await put(load, indexes, pass);
-        slowestMs = Math.max(slowestMs, performance.now() - startedAt);
+        maxLatencyMs = Math.max(maxLatencyMs, performance.now() - startedAt);
       }
     };
     await Promise.all(Array.from({ length: concurrency }, write));
   }
   await restarted;
-  return slowestMs;
+  return maxLatencyMs;
 }
 
 /** A permutation of the keys, so that overwrites touch the whole store: the step is a prime that exceeds their number. */
@@ -213,7 +213,7 @@ async function put(
   pass: number,
 ): Promise<void> {
   const success = indexes.map(
-    (at) => ({ type: 'put', key: soakKey(at), value: soakValue(data, at, pass) }) as const,
+    (i) => ({ type: 'put', key: soakKey(i), value: soakValue(data, i, pass) }) as const,
   );
   const deadline = performance.now() + timeoutMs;
   for (;;) {
@@ -242,19 +242,22 @@ function restartLeader(members: SoakMembers): Promise<void> {
  *
  * @returns one sentence per problem
  */
-async function verify({ latest, seen, tell }: SoakMembers, storedBytes: number): Promise<readonly string[]> {
-  const until = (holds: () => boolean): Promise<true | undefined> =>
+async function verify(
+  { latest, observed, tell }: SoakMembers,
+  storedBytes: number,
+): Promise<readonly string[]> {
+  const waitUntil = (holds: () => boolean): Promise<true | undefined> =>
     eventually(async () => holds() || undefined, timeoutMs, 200);
   // Reports lag: wait for one from each member that was made after the last write.
   const before = new Map(latest);
-  await until(() => ids.every((id) => latest.get(id) !== before.get(id)));
+  await waitUntil(() => ids.every((id) => latest.get(id) !== before.get(id)));
   const applied = Math.max(...ids.map((id) => latest.get(id)?.applied ?? 0));
-  if (!(await until(() => ids.every((id) => (latest.get(id)?.applied ?? 0) >= applied))))
+  if (!(await waitUntil(() => ids.every((id) => (latest.get(id)?.applied ?? 0) >= applied))))
     return [`the members did not catch up within ${timeoutMs / 1000} s.`];
   for (const id of ids) tell(id, 'verify');
-  await until(() => seen.wrongKeys.size === ids.length);
+  await waitUntil(() => observed.wrongKeys.size === ids.length);
   return ids.flatMap((id) => {
-    const [wrongKeys, rss = 0] = [seen.wrongKeys.get(id), seen.peakRssBytes.get(id)];
+    const [wrongKeys, rss = 0] = [observed.wrongKeys.get(id), observed.peakRssBytes.get(id)];
     const limit = maxRssBytes(storedBytes);
     return [
       ...(wrongKeys === undefined ? [`${id} did not verify its keys in time.`] : []),

@@ -20,7 +20,7 @@ interface ServiceClient {
 
 /** The clients that generate the workload. */
 export interface Clients {
-  readonly users: readonly ServiceClient[];
+  readonly serviceClients: readonly ServiceClient[];
   /** An extra client that writes to the store on demand. */
   readonly writer: ServiceClient;
   close(): Promise<void>;
@@ -34,7 +34,7 @@ const requestTimeoutsMs = [10_000, 10_000, 400] as const;
  */
 const [maxThinkTimeMs, progressTimeoutMs] = [20, 30_000];
 
-const names = Object.keys(services) as ServiceName[];
+const serviceNames = Object.keys(services) as ServiceName[];
 
 /** Connects clients to all members. */
 export async function openClients({ addresses }: Pick<Members, 'addresses'>): Promise<Clients> {
@@ -43,15 +43,17 @@ export async function openClients({ addresses }: Pick<Members, 'addresses'>): Pr
       connectStore(Object.values(addresses), { ttl: 5000, timeout });
     return { name, caller: { name: callerName, incarnation: 0 }, client: await connect(), connect };
   };
-  const users = await Promise.all(
-    names.flatMap((name) => requestTimeoutsMs.map((timeout, at) => open(name, `${name}-${at + 1}`, timeout))),
+  const serviceClients = await Promise.all(
+    serviceNames.flatMap((name) =>
+      requestTimeoutsMs.map((timeout, i) => open(name, `${name}-${i + 1}`, timeout)),
+    ),
   );
   const writer = await open('store', 'writer', requestTimeoutsMs[0]);
   return {
-    users,
+    serviceClients,
     writer,
     async close() {
-      await Promise.all([...users, writer].map(({ client }) => client.close().catch(() => {})));
+      await Promise.all([...serviceClients, writer].map(({ client }) => client.close().catch(() => {})));
     },
   };
 }
@@ -66,21 +68,21 @@ export interface WorkloadOptions {
 
 /** Runs all clients and a watcher while `nemesis` injects faults, then checks what they observed. */
 export async function runWorkload(
-  { clients: { users, writer }, members, seed, folder }: WorkloadOptions,
+  { clients: { serviceClients, writer }, members, seed, folder }: WorkloadOptions,
   nemesis: (load: Workload) => Promise<void>,
   findings: Findings,
 ): Promise<void> {
   // Prefixes all keys of this round.
   const keyPrefix = `r${seed}/`;
-  const histories = new Map(names.map((name) => [name, createHistory(name, services[name].model)]));
+  const histories = new Map(serviceNames.map((name) => [name, createHistory(name, services[name].model)]));
   const historyOf = (name: ServiceName): History => histories.get(name) as History;
   const stop = new AbortController();
-  const work = async (user: ServiceClient, at: number): Promise<void> => {
-    const random = randomNumbers(seed * 100 + at);
-    const { randomOperation, keys } = services[user.name];
+  const work = async (client: ServiceClient, i: number): Promise<void> => {
+    const random = randomNumbers(seed * 100 + i);
+    const { randomOperation, keys } = services[client.name];
     while (!stop.signal.aborted) {
       await randomOperation(
-        createWorker(user, historyOf(user.name), {
+        createWorker(client, historyOf(client.name), {
           random,
           keyPrefix,
           key: pickRandom(random, keys),
@@ -89,23 +91,23 @@ export async function runWorkload(
       await delay(random() * maxThinkTimeMs);
     }
   };
-  const working = Promise.all(users.map(work));
+  const working = Promise.all(serviceClients.map(work));
   // The rejection is handled where `working` is awaited.
   working.catch(() => {});
   const watching = watchChanges(writer.client, keyPrefix);
-  const retryUntilSuccess = async (user: ServiceClient, key: string, call: typeof write): Promise<void> => {
-    const worker = createWorker(user, historyOf(user.name), { random: Math.random, keyPrefix, key });
+  const retryUntilSuccess = async (client: ServiceClient, key: string, call: typeof write): Promise<void> => {
+    const worker = createWorker(client, historyOf(client.name), { random: Math.random, keyPrefix, key });
     if ((await eventually(() => call(worker), progressTimeoutMs, maxThinkTimeMs)) === undefined)
-      throw noProgressError(user.name, key);
+      throw noProgressError(client.name, key);
   };
   const load: Workload = {
     awaitWrite: () => retryUntilSuccess(writer, 's1', write),
     async readFrom(member, durationMs) {
-      const until = performance.now() + durationMs;
+      const deadline = performance.now() + durationMs;
       const readRepeatedly = async (key: string): Promise<void> => {
         const caller = { name: `${member}-${key}`, incarnation: 0 };
         const call = { f: 'get', key, work: () => members.ask(member, keyPrefix + key) };
-        for (; performance.now() < until; await delay(1)) await historyOf('store').call(caller, call);
+        for (; performance.now() < deadline; await delay(1)) await historyOf('store').call(caller, call);
       };
       await Promise.all(services.store.keys.map(readRepeatedly));
     },
@@ -115,11 +117,13 @@ export async function runWorkload(
     stop.abort();
     await working;
     // Finish by reading every key.
-    const readAll = async (user: ServiceClient): Promise<void> => {
-      const { keys, read } = services[user.name];
-      for (const key of keys) await retryUntilSuccess(user, key, read);
+    const readAll = async (client: ServiceClient): Promise<void> => {
+      const { keys, read } = services[client.name];
+      for (const key of keys) await retryUntilSuccess(client, key, read);
     };
-    await Promise.all(Array.from(new Map(users.map((user) => [user.name, user])).values(), readAll));
+    await Promise.all(
+      Array.from(new Map(serviceClients.map((client) => [client.name, client])).values(), readAll),
+    );
     findings.failures.push(...(await watching.end()));
   } catch (error) {
     // A call timed out, a member failed to restart, or a client received an unexpected error.

@@ -21,7 +21,7 @@ export interface Worker {
   readonly call: <T>(
     f: string,
     work: () => Promise<T>,
-    more?: Partial<Pick<Call<T>, 'key' | 'value' | 'answer'>>,
+    overrides?: Partial<Pick<Call<T>, 'key' | 'value' | 'toResponse'>>,
   ) => Promise<T | undefined>;
 }
 
@@ -102,17 +102,17 @@ const keyValues: ServiceWorkload = {
     const work = () =>
       client.txn({
         compare: [{ key: keyPrefix + key, ...condition }],
-        success: changes.map((at) => ({ type: 'put', key: keyPrefix + at, value })),
+        success: changes.map((changedKey) => ({ type: 'put', key: keyPrefix + changedKey, value })),
         failure: [{ type: 'range', keys: keyPrefix + other }],
       });
     return call('txn', work, {
       key: undefined,
       value: {
         compare: [{ key, ...condition }],
-        success: changes.map((at) => ({ type: 'put', key: at, value })),
+        success: changes.map((changedKey) => ({ type: 'put', key: changedKey, value })),
         failure: [{ type: 'get', key: other }],
       },
-      answer: ({ revision, succeeded, responses }) => ({
+      toResponse: ({ revision, succeeded, responses }) => ({
         revision,
         succeeded,
         responses: responses.map((response) =>
@@ -122,11 +122,11 @@ const keyValues: ServiceWorkload = {
     });
   },
   async read({ client, caller, call, keyPrefix, key }) {
-    const found = await call('get', () => client.range(keyPrefix + key), {
-      answer: ({ revision, kvs }) => ({ revision, kvs: kvs.map(toHistoryValue) }),
+    const result = await call('get', () => client.range(keyPrefix + key), {
+      toResponse: ({ revision, kvs }) => ({ revision, kvs: kvs.map(toHistoryValue) }),
     });
-    for (const { value } of found?.kvs ?? []) caller.lastRead = value.toString();
-    return found;
+    for (const { value } of result?.kvs ?? []) caller.lastRead = value.toString();
+    return result;
   },
 };
 
@@ -136,7 +136,7 @@ const counts: ServiceWorkload = {
   keys: ['c1', 'c2'],
   randomOperation: ({ client, call, keyPrefix, key }) =>
     call('add', () => client.put(keyPrefix + key, '+', { prevKv: true }), {
-      answer: ({ prevKv }) => (prevKv?.version ?? 0) + 1,
+      toResponse: ({ prevKv }) => (prevKv?.version ?? 0) + 1,
     }),
   read: ({ client, call, keyPrefix, key }) =>
     call('read', async () => (await client.get(keyPrefix + key))?.version ?? 0),
@@ -152,7 +152,7 @@ const variables: ServiceWorkload = {
     const roll = random();
     if (roll < 0.4) return variables.read(worker);
     const value = uniqueValue();
-    if (roll < 0.6) return call('set', () => variable.set(value), { value, answer: () => null });
+    if (roll < 0.6) return call('set', () => variable.set(value), { value, toResponse: () => null });
     const before = caller.lastRead;
     return call('cas', () => variable.compareAndSet(before, value), { value: [before ?? null, value] });
   },
@@ -166,7 +166,7 @@ const variables: ServiceWorkload = {
 /** Write-once names: one proposal wins, and all clients learn the winner. */
 const names: ServiceWorkload = {
   model: writeOnceRegister as Model<never>,
-  keys: Array.from({ length: 40 }, (_, at) => `n${at}`) as [string, ...string[]],
+  keys: Array.from({ length: 40 }, (_, i) => `n${i}`) as [string, ...string[]],
   randomOperation({ client, call, keyPrefix, key }) {
     const value = uniqueValue();
     return call('propose', () => client.variable(keyPrefix + key).propose(value), { value });
@@ -186,7 +186,7 @@ const locks: ServiceWorkload = {
       'acquire',
       () =>
         (doomedClient ?? client).lock(keyPrefix + key, { ttl: 2000, signal: AbortSignal.timeout(10_000) }),
-      { answer: ({ token }) => token },
+      { toResponse: ({ token }) => token },
     );
     if (held === undefined) return doomedClient?.close();
     const { token: value } = held;
@@ -194,10 +194,10 @@ const locks: ServiceWorkload = {
     for (let times = 3 * random(); times > 0; times -= 1)
       await call('holds', () => client.txn({ compare: [held.held], success }), {
         value,
-        answer: ({ succeeded }) => succeeded,
+        toResponse: ({ succeeded }) => succeeded,
       });
     if (doomedClient !== undefined) await doomedClient.close();
-    else await call('release', () => held.release(), { value, answer: () => null });
+    else await call('release', () => held.release(), { value, toResponse: () => null });
     return held;
   },
   read: (worker) => locks.randomOperation({ ...worker, random: () => 0.5 }),

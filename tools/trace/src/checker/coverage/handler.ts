@@ -4,17 +4,17 @@ import {
   coverageSuite,
   eventCount,
   explainTrace,
-  headOf,
   type Judgement,
-  judgementOf,
   type Model,
   type SearchOptions,
+  traceReportFields,
+  validateAgainstSpace,
 } from '@synod/conformance/internal';
 import { headline, visible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { formatError, InputError, jsonFault } from '@synod/tla';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { quoted } from '../../terminal/quoted.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
@@ -184,7 +184,7 @@ async function countTraces(
 function addExecution(suite: CoverageSuite, execution: Execution, search: SearchOptions, model: Model): void {
   const { files, trace } = execution;
   try {
-    const result = judgementOf(trace, model, search);
+    const result = validateAgainstSpace(trace, model, search);
     if (result.reason !== undefined) {
       suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: result.reason });
       return;
@@ -207,7 +207,7 @@ function divergenceText(
   const { conforms, matched } = validation.outcome;
   if (conforms) return undefined;
   return headline({
-    ...headOf(files, trace),
+    ...traceReportFields(files, trace),
     against: name,
     engine: 'graph',
     matched,
@@ -230,8 +230,8 @@ async function readEarlierReport(file: string): Promise<EarlierReport> {
   try {
     return { file, json: JSON.parse(text) };
   } catch (cause) {
-    const why = jsonFault(text)?.cause;
-    const reason = why === undefined ? '' : ` (${why})`;
+    const syntaxCause = jsonFault(text)?.cause;
+    const reason = syntaxCause === undefined ? '' : ` (${syntaxCause})`;
     const message = `--merge expects reports from "synod coverage --json", but this file is not a JSON object${reason}. List traces before --merge.`;
     throw new InputError('coverage-report', message, { file }, { cause });
   }

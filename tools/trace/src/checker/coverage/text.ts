@@ -8,8 +8,8 @@ import { actionNote, percentText, tracesText } from './summary.js';
 export function coverageText(rawReport: CoverageReport, all: boolean, colours: Colours): string {
   const report = visible(rawReport);
   const parts = [totalsTable(report, colours)];
-  const never = uncoveredActionLines(report, colours);
-  if (never.length > 0) parts.push(never.join('\n'));
+  const uncovered = uncoveredActionLines(report, colours);
+  if (uncovered.length > 0) parts.push(uncovered.join('\n'));
   if (report.byAction.length > 0) parts.push(actionTable(report, colours));
   if (report.missing.length > 0) parts.push(missingText(report.missing, all, colours));
   parts.push(tracesText(report.traces));
@@ -30,10 +30,12 @@ function totalsTable({ actions, steps, states, against }: CoverageReport, colour
 function uncoveredActionLines(report: CoverageReport, colours: Colours): readonly string[] {
   const actionsWithNote = (note: string): readonly string[] =>
     report.byAction.filter((action) => actionNote(action, report) === note).map(({ action }) => action);
-  const [never, perhaps] = [actionsWithNote('not covered'), actionsWithNote('possibly covered')];
+  const [uncovered, possiblyCovered] = [actionsWithNote('not covered'), actionsWithNote('possibly covered')];
   return [
-    ...(never.length === 0 ? [] : [`${colours.red('actions not covered:')} ${never.join(', ')}`]),
-    ...(perhaps.length === 0 ? [] : [`${colours.yellow('actions possibly covered:')} ${perhaps.join(', ')}`]),
+    ...(uncovered.length === 0 ? [] : [`${colours.red('actions not covered:')} ${uncovered.join(', ')}`]),
+    ...(possiblyCovered.length === 0
+      ? []
+      : [`${colours.yellow('actions possibly covered:')} ${possiblyCovered.join(', ')}`]),
   ];
 }
 

@@ -9,7 +9,7 @@ import {
 } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { coverNoun } from '../generate/options.js';
 import { assertSpecificationOptions, openFromOptions, rejectOptions } from '../open/specification.js';
@@ -69,7 +69,7 @@ async function run(
     return await driveBehaviours(model, implementation.adapter, behaviours, {
       refusals,
       shrink,
-      onProgress: (soFar) => progress(`behaviour ${soFar.behaviours} of ${count}, ${soFar.steps} steps`),
+      onProgress: (counts) => progress(`behaviour ${counts.behaviours} of ${count}, ${counts.steps} steps`),
       onFailure: (message) => progress(`shrinking: ${message}`),
       onStep: (from, { label, to }) => void coveredSteps.add(`${from} ${to} ${label.key}`),
     });

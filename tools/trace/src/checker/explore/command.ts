@@ -31,9 +31,9 @@ synod explore MCPaxosOne --until 'V!chosen'`,
   async ({ project, color }, model: string, options: ParsedFlags) => {
     const { exploreCommand } = await import('./handler.js');
     const { cfgOf } = await import('../open/specification.js');
-    const { cfg: _, config: __, ...others } = options;
+    const { cfg: _, config: __, ...rest } = options;
     const config = cfgOf(options);
-    return exploreCommand(project, model, { ...others, ...(config === undefined ? {} : { config }), color });
+    return exploreCommand(project, model, { ...rest, ...(config === undefined ? {} : { config }), color });
   },
   {
     check: (option) =>

@@ -42,10 +42,11 @@ export const flagNames: Readonly<Record<OptionName, string>> = {
 /** @throws InputError `options` for a flag that is given without the flag it modifies */
 export function toOptions(flags: ExploreFlags): CheckModelOptions {
   const { check, timeout, alwaysPossible, without = [], simulate = false, walks, depth, seed } = flags;
-  const stray = simulate
+  const ineffectiveFlag = simulate
     ? undefined
     : (['seed', 'walks', 'depth'] as const).find((name) => flags[name] !== undefined);
-  if (stray !== undefined) throw new InputError('options', `--${stray} requires --simulate`);
+  if (ineffectiveFlag !== undefined)
+    throw new InputError('options', `--${ineffectiveFlag} requires --simulate`);
   if (alwaysPossible === undefined && without.length > 0)
     throw new InputError('options', '--without requires --always-possible');
   return {

@@ -1,7 +1,7 @@
 import type { AlwaysPossibleResult, Loop, TraceStep, UnfairLoop } from '@synod/explorer';
 import { formatError } from '@synod/tla';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { alternatives } from './alternatives.js';
 import {
   evaluatedChecks,

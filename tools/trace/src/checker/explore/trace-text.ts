@@ -114,7 +114,7 @@ function alwaysPossibleLines(result: AlwaysPossibleResult, paint: Colours): read
   const excluding = without.length === 0 ? '' : ` without ${without.join(' or ')}`;
   if (verdict === 'holds') return [`always possible: ${name} is reachable from every state${excluding}`];
   if (counterexample === undefined) return [`always possible: inconclusive for ${name}: ${reason}`];
-  const others =
+  const othersNote =
     deadEnds === 1
       ? ''
       : ` It is also unreachable from ${thousands(deadEnds - 1)} other ${deadEnds === 2 ? 'state' : 'states'}.`;
@@ -123,6 +123,6 @@ function alwaysPossibleLines(result: AlwaysPossibleResult, paint: Colours): read
       `${name} can become unreachable: no path${excluding} leads to it from the last state of this behaviour`,
     ),
     ...traceLines(counterexample, paint),
-    `  ${paint.bold('unreachable:')} ${name}.${others}`,
+    `  ${paint.bold('unreachable:')} ${name}.${othersNote}`,
   ];
 }

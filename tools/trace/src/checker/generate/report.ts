@@ -1,7 +1,7 @@
 import type { Cover, Generated, Model, SpaceBehaviour, Uncovered } from '@synod/conformance';
 import { counted, thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
-import { doneJson } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-result.js';
 import { coverNoun, type GenerateCommandOptions } from './options.js';
 
 /** Limits for the terminal report. Behaviours are shown only without `--out`. */

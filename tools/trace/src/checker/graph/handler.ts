@@ -15,7 +15,7 @@ import {
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { doneJson } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-result.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { findState } from './find-state.js';
 import { statisticsText } from './text.js';

@@ -57,14 +57,14 @@ exit code 1`,
 });
 
 it('notes that the counterexample may not be minimal if minimization times out', async () => {
-  const hurried = file('hurried.txt', stale);
-  expect(await run([hurried])).toContain(
+  const timedOut = file('hurried.txt', stale);
+  expect(await run([timedOut])).toContain(
     'these 2 operations cannot be linearized, regardless of the others:',
   );
   let now = 0;
   // Every reading of the clock advances it by an hour.
   vi.spyOn(Date, 'now').mockImplementation(() => (now += 3_600_000));
-  expect(await run([hurried])).toContain(
+  expect(await run([timedOut])).toContain(
     'these 3 operations cannot be linearized, regardless of the others (may not',
   );
 });

@@ -1,7 +1,7 @@
 import { drawSvg } from '@synod/linearizable';
 import { formatError, InputError } from '@synod/tla';
 import { colours } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
   type CustomModel,

@@ -21,10 +21,10 @@ const ranges = new Map<string, keyof Mentions>([
 ]);
 
 export function findMentions(trace: Trace): Mentions {
-  const found: Mentions = { Acceptor: new Set(), Ballot: new Set(), Value: new Set() };
+  const mentions: Mentions = { Acceptor: new Set(), Ballot: new Set(), Value: new Set() };
   const add = (name: string, json: Json): void => {
     const constant = ranges.get(name);
-    if (constant !== undefined) found[constant].add(json);
+    if (constant !== undefined) mentions[constant].add(json);
   };
   const observe = (name: string, json: Json): void => {
     if (name === 'chosen') for (const value of elements(json)) add('v', value);
@@ -45,7 +45,7 @@ export function findMentions(trace: Trace): Mentions {
       add(typeof name === 'string' ? name : (formals[action]?.[name] ?? ''), json);
     for (const [name, { json }] of [...state, ...derived]) observe(name.replace(/^.*!/, ''), json);
   }
-  return found;
+  return mentions;
 }
 
 /** The elements of an array, `#set`, `#contains`, `#tup` or `#map`. */

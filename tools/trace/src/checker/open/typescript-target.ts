@@ -3,11 +3,11 @@ import {
   headerConstants,
   type Judgement,
   type Judging,
-  judgementOf,
   modelSpace,
   type SearchOptions,
   type Trace,
   type Validation,
+  validateAgainstSpace,
 } from '@synod/conformance/internal';
 import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { type Constants, instantiate } from '@synod/spec';
@@ -38,9 +38,11 @@ export async function typeScriptTarget(
     // Ballots are widened to fit the trace, so they are not a bound here.
     const { Ballot: _, ...bounds } = constants;
     const target = { space, guards: guardsWith(constants, space), constants: bounds };
-    return judgementOf(trace, target, options, (name, value) => headerAdvice(module, bounds, name, value));
+    return validateAgainstSpace(trace, target, options, (name, value) =>
+      headerAdvice(module, bounds, name, value),
+    );
   };
-  const judge = (trace: Trace, options: SearchOptions, inferred: Constants): Judgement => {
+  const validateWithBallots = (trace: Trace, options: SearchOptions, inferred: Constants): Judgement => {
     const fromHeader = headerConstants(trace, constantNames);
     const constants = { ...inferred, ...model?.constants, ...fromHeader };
     if (!constantNames.includes('Ballot')) return validateWith(trace, constants, options);
@@ -67,9 +69,9 @@ export async function typeScriptTarget(
       const given = { ...model?.constants, ...headerConstants(trace, constantNames) };
       const missing = constantNames.filter((name) => name !== 'Ballot' && given[name] === undefined);
       const inferred = missing.length === 0 ? undefined : inferConstants(trace, missing, module);
-      if (inferred === undefined) return judge(trace, options, {});
+      if (inferred === undefined) return validateWithBallots(trace, options, {});
       const constants = headerConstants({ header: { ...trace.header, constants: inferred } }, constantNames);
-      return { ...judge(trace, options, constants), assumptions: [inferredText(inferred)] };
+      return { ...validateWithBallots(trace, options, constants), assumptions: [inferredText(inferred)] };
     },
   };
 }

@@ -9,6 +9,6 @@ Open the web UI, which steps through a run alongside its specification and imple
 synod page
 synod page synod/trace.ndjson synod/Tickets.tla
 synod page duel --out duel.html`,
-  async (_, named: readonly string[], options: PageOptions) =>
-    (await import('./handler.js')).pageCommand(named, options),
+  async (_, args: readonly string[], options: PageOptions) =>
+    (await import('./handler.js')).pageCommand(args, options),
 );

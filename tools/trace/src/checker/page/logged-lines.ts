@@ -7,7 +7,7 @@ const maxLogBytes = 100_000_000;
 
 /** Adds the diverging line of each mapped log, as the program wrote it, to the results for the HTML report. */
 export function withLoggedLines(results: readonly JudgedLog[]): readonly JudgedLog[] {
-  return results.map((judged) => withLoggedLine(judged, readLog));
+  return results.map((result) => withLoggedLine(result, readLog));
 }
 
 /** Returns undefined for input that cannot be read again as text, such as a pipe or a compressed file. */

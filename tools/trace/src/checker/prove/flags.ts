@@ -22,8 +22,10 @@ const moduleFlags = ['invariant', 'spec', 'theorem', 'infer', 'cfg', 'library'] 
 /** @throws InputError `options` for a flag that would have no effect, or a name that is not an identifier */
 export function toOptions(file: string | undefined, flags: ProveFlags): ProveOptions {
   const { invariant, spec, theorem, infer, cfg, library, rounds, record } = flags;
-  const stray = file === undefined ? moduleFlags.find((name) => flags[name] !== undefined) : undefined;
-  if (stray !== undefined) reject(`--${stray} requires a file: synod prove FILE.tla --${stray} …`);
+  const ineffectiveFlag =
+    file === undefined ? moduleFlags.find((name) => flags[name] !== undefined) : undefined;
+  if (ineffectiveFlag !== undefined)
+    reject(`--${ineffectiveFlag} requires a file: synod prove FILE.tla --${ineffectiveFlag} …`);
   if (invariant !== undefined && theorem !== undefined)
     reject('use either --invariant or --theorem, not both');
   if (spec !== undefined && invariant === undefined) reject('--spec requires --invariant');

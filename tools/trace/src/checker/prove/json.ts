@@ -1,6 +1,6 @@
 import type { Counterexample, ProofResult } from '@synod/prover';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import type { Report } from './report.js';
 
 /** The output of `--json`. TLA+ values appear as canonical text. */
@@ -26,9 +26,9 @@ const verdictJson = (verdict: ProofResult['verdict']): string =>
   verdict === 'unknown' ? 'could not tell' : verdict;
 
 /** `path` has the same format as in the output of `synod explore`. */
-function counterexampleJson({ constants, states, ...others }: Counterexample): object {
+function counterexampleJson({ constants, states, ...rest }: Counterexample): object {
   return {
-    ...others,
+    ...rest,
     constants: stateJson(constants),
     path: states.map(({ action, values }) => ({ step: action, state: stateJson(values) })),
   };

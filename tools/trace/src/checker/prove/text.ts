@@ -21,9 +21,9 @@ export function rowText(row: Row, paint: Colours): string {
   const time = outcome === 'not attempted' ? '' : `${row.seconds.toFixed(1)} s`;
   const columns = `${label.padEnd(partlyProved.length)} ${time.padStart(timeWidth)}  `;
   // Rows are printed as they arrive, so the name, whose width is not known in advance, comes last.
-  const room = Math.max(name.length, terminalColumns() - columns.length - 2);
+  const maxTitleWidth = Math.max(name.length, terminalColumns() - columns.length - 2);
   const title = statement.endsWith(`[]${name}`) ? statement : `${name}: ${statement}`;
-  const shown = title.length <= room ? title : name;
+  const shown = title.length <= maxTitleWidth ? title : name;
   const details = [
     ...(using.length === 0 ? [] : [`using ${using.join(', ')}`]),
     ...(assuming.length === 0 ? [] : [`assuming ${assuming.join(', ')}`]),
@@ -96,6 +96,8 @@ function inferredLines(
 const sentences = (text: string | undefined): readonly string[] => text?.split(/(?<=\.) (?=[A-Z])/) ?? [];
 
 function placeText({ file = '', line }: Place): string {
-  const nearby = relative('.', file);
-  return [nearby.startsWith('..') ? file : nearby, line].filter((part) => part !== undefined).join(':');
+  const relativePath = relative('.', file);
+  return [relativePath.startsWith('..') ? file : relativePath, line]
+    .filter((part) => part !== undefined)
+    .join(':');
 }

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
+  getOrCreate,
   headerConstants,
   type Judging,
   type Model,
-  madeOnce,
   type TlcModel,
   type Trace,
 } from '@synod/conformance/internal';
@@ -39,7 +39,8 @@ export function createTargetChooser(
   options: ValidateOptions,
 ): (trace: Trace) => Promise<EngineChoice> {
   const targets = new Map<string, Promise<Target>>();
-  const once = (name: string, open: () => Promise<Target>): Promise<Target> => madeOnce(targets, name, open);
+  const once = (name: string, open: () => Promise<Target>): Promise<Target> =>
+    getOrCreate(targets, name, open);
   const { graph, spec, engine } = options;
   return async (trace) => {
     // Replicated log runs are separated and validated before this point.

@@ -9,7 +9,7 @@ export function coveredRangeText(covered: CoveredRange): string {
     ({ member, file, time, ballot, slot }) =>
       `the state of ${member} at ${time}, after slot ${thousands(slot)} in ballot ${ballot} (${file})`,
   );
-  const assumed = `${counted(assumedEvents, 'event')}, where they depend on steps that are in no file`;
+  const assumed = `${counted(assumedEvents, 'event')}, to the extent that they depend on unrecorded steps`;
   const counts = [
     counted(checked.reads, 'read'),
     counted(checked.resultDigests, 'result digest'),

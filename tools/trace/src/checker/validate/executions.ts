@@ -66,12 +66,12 @@ export async function* eachExecution(
   { map, together, uncertain }: ReadOptions,
 ): AsyncGenerator<ReadResult> {
   const mapping = map === undefined ? undefined : await loadMapping(map);
-  const part = together === true;
+  const isPart = together === true;
   // Position counters carry over when a process's log continues in another file.
   const counts = new Map<string, number>();
   const usedRules = new Set<string>();
   const read = async (file: string, rotated?: RotatedLog): Promise<Trace> => {
-    const source = { chunks: graphBytes(file), file: file === '-' ? standardInput : file, part };
+    const source = { chunks: graphBytes(file), file: file === '-' ? standardInput : file, part: isPart };
     if (mapping === undefined) return readExecution(source);
     const { readMappedLog } = await import('@synod/conformance');
     if (rotated === undefined) return readMappedLog(mapping, source);
@@ -81,7 +81,7 @@ export async function* eachExecution(
       ? trace
       : { ...trace, warnings: [...trace.warnings, rotated.warning] };
   };
-  if (!part) {
+  if (!isPart) {
     for (const file of files) {
       const result = await tryRead([file], () => read(file));
       yield isNonTrace(result, uncertain) ? { ...result, isNonTrace: true } : withAdvice(result, false);
@@ -177,7 +177,7 @@ export async function readOptionFile(file: string, code: string, failure: string
 /** A file in an input directory that was not validated. */
 export interface SkippedFile {
   readonly file: string;
-  /** Why it was skipped, such as `its name is not that of a trace`. */
+  /** Why it was skipped, such as `not a trace file name`. */
   readonly reason: string;
 }
 

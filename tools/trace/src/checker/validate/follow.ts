@@ -1,7 +1,6 @@
 import {
   followTrace,
   graphBytes,
-  judgedBy,
   type LeftOut,
   reportTrace,
   type SearchOptions,
@@ -10,6 +9,7 @@ import {
   type TraceEvent,
   type TraceHeader,
   tail,
+  validateAgainstModel,
   withoutViolations,
 } from '@synod/conformance/internal';
 import { visible } from '@synod/conformance/text';
@@ -37,7 +37,7 @@ export async function followCommand(
   process.once('SIGINT', interrupt);
   process.once('SIGTERM', interrupt);
   const { timeout } = options;
-  const timer = timeout === undefined ? undefined : setTimeout(() => stop.abort('late'), timeout * 1000);
+  const timer = timeout === undefined ? undefined : setTimeout(() => stop.abort('timeout'), timeout * 1000);
   const progress = terminalProgress();
   try {
     const report = await follow(openProject, file, options, stop, progress);
@@ -63,9 +63,12 @@ async function follow(
   stop: AbortController,
   progress: ReturnType<typeof terminalProgress>,
 ): Promise<Report> {
-  const hooks: { atEnd?: () => void } = {};
-  const losses = new Set<string>();
-  const listener = { onIdle: () => hooks.atEnd?.(), onLoss: (message: string) => void losses.add(message) };
+  const hooks: { onIdle?: () => void } = {};
+  const lossWarnings = new Set<string>();
+  const listener = {
+    onIdle: () => hooks.onIdle?.(),
+    onLoss: (message: string) => void lossWarnings.add(message),
+  };
   const chunks =
     file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
   const name = file === '-' ? standardInput : file;
@@ -75,7 +78,7 @@ async function follow(
   const trace = (): Trace => ({
     header,
     events: received,
-    warnings: [...warnings, ...losses],
+    warnings: [...warnings, ...lossWarnings],
     leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, leftOut) : leftOut,
   });
   const choice = await createTargetChooser(openProject, options)(trace());
@@ -95,12 +98,12 @@ async function follow(
   let satisfiesInvariants =
     options.invariants === false ? undefined : createInvariantValidator(header, target, search);
   let validatedEvents = 0;
-  hooks.atEnd = () => {
+  hooks.onIdle = () => {
     // In a partial order, events from a lagging process may still enable a step that is disabled now.
     if (validateEvent !== undefined || header.order !== 'total' || validatedEvents === received.length)
       return;
     validatedEvents = received.length;
-    const { outcome } = judgedBy(target, trace(), search).validation;
+    const { outcome } = validateAgainstModel(target, trace(), search).validation;
     if (!outcome.conforms || (options.invariants === true && reportNow().verdict === 'diverges'))
       stop.abort();
   };
@@ -117,17 +120,17 @@ async function follow(
     }
     progress(`${name}: ${received.length} events conform so far; waiting for more`);
     // After an interrupt, drain everything already written. After a timeout, stop immediately.
-    if (stop.signal.reason === 'late') break;
+    if (stop.signal.reason === 'timeout') break;
   }
   progress.done();
-  if (stop.signal.reason !== 'late')
-    return unlessIncomplete(reportNow(), options.strict === true ? [...losses][0] : undefined);
+  if (stop.signal.reason !== 'timeout')
+    return inconclusiveIfIncomplete(reportNow(), options.strict === true ? [...lossWarnings][0] : undefined);
   const timeoutReason = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
-  return unlessIncomplete(reportNow(), timeoutReason);
+  return inconclusiveIfIncomplete(reportNow(), timeoutReason);
 }
 
 /** Makes a conforming result inconclusive if part of the trace was not read. */
-function unlessIncomplete(report: Report, reason: string | undefined): Report {
+function inconclusiveIfIncomplete(report: Report, reason: string | undefined): Report {
   return reason !== undefined && report.verdict === 'conforms'
     ? { ...report, verdict: 'could not tell', reason }
     : report;

@@ -1,12 +1,17 @@
 import type { TraceReport } from '@synod/conformance';
-import { headOf, type Judgement, refusal, reportTrace } from '@synod/conformance/internal';
+import {
+  inconclusiveVerdict,
+  type Judgement,
+  reportTrace,
+  traceReportFields,
+} from '@synod/conformance/internal';
 import { eventCount } from '@synod/conformance/judge';
 import { type Project, segmentName } from '@synod/models/internal';
 import type { JudgedLog } from '@synod/page';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';
-import { optimiseLate } from '../optimise-late.js';
+import { raiseOptimisationThreshold } from '../optimisation-threshold.js';
 import { createTargetChooser, type EngineChoice } from './choose-target.js';
 import type { Engine, ValidateOptions } from './command.js';
 import { type ReadResult, readExecutions, searchOptions, separateReplicatedLogRuns } from './executions.js';
@@ -47,7 +52,7 @@ export async function validateCommand(
     return followCommand(openProject, files[0] as string, options);
   }
   // Parsing large traces is one hot loop, which benefits from early optimisation.
-  if (areSmall(files)) optimiseLate();
+  if (areSmall(files)) raiseOptimisationThreshold();
   const progress = terminalProgress();
   const search = searchOptions(options);
   try {
@@ -63,7 +68,7 @@ export async function validateCommand(
       separated.files.length === 0 ? [] : await readExecutions(separated.files, { ...options, uncertain });
     const { executions, skipped } = separateNonTraces(inputTraces);
     const viewerTraces: JudgedLog[] = [];
-    optimiseLate();
+    raiseOptimisationThreshold();
     const reports = await validateAll(openProject, executions, { options, search, progress }, viewerTraces);
     progress.done();
     const allSkipped = [...skippedByName(inputs), ...separated.skipped, ...skipped];
@@ -140,7 +145,7 @@ async function validateAll(
     const choice = await tryChoose(() => choose(input.trace), options);
     if (choice instanceof InputError) {
       const { files, trace } = input;
-      reports[index] = { ...unreadableReport(files, choice, engine), ...headOf(files, trace) };
+      reports[index] = { ...unreadableReport(files, choice, engine), ...traceReportFields(files, trace) };
     } else if (choice.engine === 'tlc') {
       tlcCases.push({ index, execution: input, ...choice });
     } else {
@@ -185,7 +190,7 @@ function unreadableReport(files: readonly string[], error: InputError, engine: E
     events: 0,
     matched: 0,
     warnings: [],
-    ...refusal(error),
+    ...inconclusiveVerdict(error),
     seconds: 0,
   };
 }

@@ -5,7 +5,7 @@ import { divergenceText, filesText, shorten, visible } from '@synod/conformance/
 import type { JudgedLog } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
@@ -58,11 +58,11 @@ export async function printReports(
   }
   if (options.html !== undefined) {
     const { judgedLog, pageText } = await import('@synod/page');
-    const judged = reports.map(
+    const logs = reports.map(
       (report) => viewerTraces.find((trace) => trace.report === report) ?? judgedLog(report, undefined),
     );
     const { withLoggedLines } = await import('../page/logged-lines.js');
-    const shown = options.map === undefined ? judged : withLoggedLines(judged);
+    const shown = options.map === undefined ? logs : withLoggedLines(logs);
     await writeReportFile(options.html, pageText({ judged: shown }));
   }
   return exitCode(reports, skipped, strict);

@@ -42,12 +42,12 @@ export function groupRotatedLogs(files: readonly string[]): readonly RotatedLog[
     .map((file) => {
       const older = (byCurrent.get(file) ?? []).filter((archive) => archived.has(archive.file));
       const isLast = older.every((archive) => files.indexOf(archive.file) < files.indexOf(file));
-      return inOrder(file, older, isLast);
+      return orderRotatedLog(file, older, isLast);
     });
 }
 
 /** @param isExplicit whether the current file was named last, which a wildcard does not do for numbered archives */
-function inOrder(current: string, archives: readonly Archive[], isExplicit: boolean): RotatedLog {
+function orderRotatedLog(current: string, archives: readonly Archive[], isExplicit: boolean): RotatedLog {
   const indices = new Set(archives.flatMap(({ index }) => index ?? []));
   const afterGap = [...indices].find((index) => index > 1 && !indices.has(index - 1));
   if (afterGap !== undefined) {

@@ -2,17 +2,17 @@ import {
   divergenceOf,
   explainWithTlc,
   gapReason,
-  headOf,
+  getOrCreate,
+  inconclusiveVerdict,
   type Judgement,
-  judgedBy,
-  madeOnce,
-  refusal,
   type SearchOptions,
   strictReason,
   type TlcModel,
   type TlcRunner,
   type TlcTraceOutcome,
   type TraceReport,
+  traceReportFields,
+  validateAgainstModel,
   validateEachWithTlc,
   withInvariants,
 } from '@synod/conformance/internal';
@@ -70,7 +70,7 @@ function groupByModel(cases: readonly TlcCase[]): readonly (readonly TlcCase[])[
   for (const tlcCase of cases) {
     const { folder, module, cfg, constants = [] } = tlcCase.model;
     const name = JSON.stringify([folder, module, cfg, ...constants]);
-    madeOnce(groups, name, () => []).push(tlcCase);
+    getOrCreate(groups, name, () => []).push(tlcCase);
   }
   return [...groups.values()];
 }
@@ -98,9 +98,9 @@ async function createReport(
   context: ValidationContext,
 ): Promise<Omit<TraceReport, 'seconds'>> {
   const { files, trace } = execution;
-  const common = { ...headOf(files, trace), against: model.module, engine: 'tlc' } as const;
+  const common = { ...traceReportFields(files, trace), against: model.module, engine: 'tlc' } as const;
   if (outcome instanceof InputError) {
-    return { ...common, matched: 0, warnings: trace.warnings, ...refusal(outcome) };
+    return { ...common, matched: 0, warnings: trace.warnings, ...inconclusiveVerdict(outcome) };
   }
   const warnings = [...trace.warnings, ...outcome.warnings];
   const report = { ...common, matched: outcome.matched, warnings };
@@ -142,7 +142,7 @@ function tryOtherEngine(
   { search }: ValidationContext,
 ): Judgement | undefined {
   try {
-    return judgedBy(target, trace, search);
+    return validateAgainstModel(target, trace, search);
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;

@@ -34,12 +34,12 @@ describe('a directory expands to its traces', () => {
   writeFileSync(join(folder, 'a/report.json'), '{"format":1}');
   symlinkSync('..', join(folder, 'b/up'));
   symlinkSync('../b', join(folder, 'a/link'));
-  const found = traceFiles([folder], [join(folder, 'b/c/used.json'), undefined]);
+  const expanded = traceFiles([folder], [join(folder, 'b/c/used.json'), undefined]);
   const inFolder = (files: readonly string[]): readonly string[] =>
     files.map((file) => relative(folder, file));
 
   it('with any trace extension, without duplicates, in a deterministic order', () => {
-    expect(inFolder(found.files)).toEqual([
+    expect(inFolder(expanded.files)).toEqual([
       'a.txt',
       'run.ndjson',
       'a/report.json',
@@ -48,14 +48,14 @@ describe('a directory expands to its traces', () => {
       'b/run.jsonl',
       'b/c/RUN.NDJSON',
     ]);
-    expect(inFolder(found.skipped)).toEqual(['node_modules', 'notes.md', 'b/run.csv']);
+    expect(inFolder(expanded.skipped)).toEqual(['node_modules', 'notes.md', 'b/run.csv']);
   });
 
   it.each([false, true])('except files whose content is not a trace (together: %s)', async (together) => {
-    const results = await readExecutions(found.files, { together, uncertain: found.uncertain });
+    const results = await readExecutions(expanded.files, { together, uncertain: expanded.uncertain });
     const { skipped } = separateNonTraces(results);
     expect(inFolder(skipped.map(({ file }) => file))).toEqual(['a/report.json']);
-    expect(skippedFilesText([...skippedByName(found), ...skipped])).toMatch(
+    expect(skippedFilesText([...skippedByName(expanded), ...skipped])).toMatch(
       /^4 files were skipped: .*notes\.md/,
     );
   });
@@ -69,9 +69,9 @@ describe('a directory expands to its traces', () => {
 
 it('a dangling symlink in a directory is included so that its error is reported', () => {
   const links = mkdtempSync(join(folder, 'links-'));
-  const gone = join(links, 'gone.ndjson');
-  symlinkSync('nowhere', gone);
-  expect(traceFiles([links], [undefined, join(links, 'none')]).files).toEqual([gone]);
+  const dangling = join(links, 'gone.ndjson');
+  symlinkSync('nowhere', dangling);
+  expect(traceFiles([links], [undefined, join(links, 'none')]).files).toEqual([dangling]);
 });
 
 it('with --strict, skipped lines make the result inconclusive', () => {

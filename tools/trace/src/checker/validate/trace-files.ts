@@ -143,7 +143,7 @@ export function separateNonTraces(results: readonly ReadResult[]): {
   return { executions, skipped };
 }
 
-/** Formats `2 files were left out: notes.md, run.bin`. Returns undefined if none were skipped. */
+/** Formats `2 files were skipped: notes.md, run.bin`. Returns undefined if none were skipped. */
 export function skippedFilesText(skipped: readonly SkippedFile[]): string | undefined {
   if (skipped.length === 0) return undefined;
   const names = skipped.slice(0, maxFilesListed).map(({ file }) => file);
@@ -151,7 +151,7 @@ export function skippedFilesText(skipped: readonly SkippedFile[]): string | unde
   return `${skipped.length === 1 ? '1 file was' : `${skipped.length} files were`} skipped: ${names.join(', ')}${more}`;
 }
 
-/** Formats `3 lines left out`, to print next to a verdict. Returns undefined if none were skipped. */
+/** Formats `3 lines skipped`, to print next to a verdict. Returns undefined if none were skipped. */
 export function skippedLinesText({ leftOut = [] }: Pick<TraceReport, 'leftOut'>): string | undefined {
   const count = leftOut.reduce((sum, lines) => sum + lines.count, 0);
   return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} skipped`;

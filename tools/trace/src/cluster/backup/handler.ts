@@ -1,6 +1,6 @@
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError, thousands } from '@synod/tla';
-import { printResult } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-result.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 
 /**

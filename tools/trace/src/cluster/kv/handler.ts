@@ -3,7 +3,7 @@ import type { Changes, Keys, NestedAnswer, Stored } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
-import { doneJson, printResult, resultJson } from '../../terminal/json-frame.js';
+import { doneJson, printResult, resultJson } from '../../terminal/json-result.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 import {
   bytesToJson,

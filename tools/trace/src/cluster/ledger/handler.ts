@@ -2,7 +2,7 @@ import { readLogsIn } from '@synod/log';
 import { readLedgerIn } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { doneJson, resultJson } from '../../terminal/json-frame.js';
+import { doneJson, resultJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { withUserErrors } from '../user-errors.js';
 import type { LedgerOptions } from './command.js';
@@ -27,7 +27,7 @@ export async function ledgerCommand(folder: string | undefined, options: LedgerO
         'options',
         '--verify checks a data directory or a backup, and cannot be used with --crash-test',
       );
-    return runStorageTrial(options);
+    return runCrashTest(options);
   }
   return withUserErrors(async () =>
     shouldVerify || (await isFile(folder)) ? verify(folder, json) : printRecords(folder, options),
@@ -65,7 +65,7 @@ async function printRecords(folder: string, { json = false }: LedgerOptions): Pr
   return 2;
 }
 
-async function runStorageTrial({ json = false, everyValue = false, color }: LedgerOptions): Promise<number> {
+async function runCrashTest({ json = false, everyValue = false, color }: LedgerOptions): Promise<number> {
   const { storageText, tryStorage } = await import('@synod/trials');
   const progress = terminalProgress();
   const trials = await tryStorage({ everyValue, progress });

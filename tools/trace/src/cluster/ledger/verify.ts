@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Backup, type LogIn, openBackup, readLogsIn } from '@synod/log';
 import { readLedgerIn } from '@synod/runtime';
 import { counted, thousands } from '@synod/tla';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { isUserError } from '../user-errors.js';
 import { formatName, tornText } from './text.js';
 

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
-import { askNodes } from '../propose/ask-nodes.js';
 import { defaultInstance } from '../propose/commands.js';
+import { sendToAnyNode } from '../propose/request.js';
 import { withUserErrors } from '../user-errors.js';
 import { createLocalCluster, type LocalCluster, withChildren } from './nodes.js';
 import type { LogLine } from './processes.js';
@@ -36,9 +36,9 @@ async function runInDataDir(options: ClusterCommandOptions, signal: AbortSignal)
 
 async function run(folder: string, options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
   const { nodes, propose } = options;
-  if (isTrial(options)) {
-    const { runTrial } = await import('./trial.js');
-    return runTrial(folder, options, signal);
+  if (isFaultInjection(options)) {
+    const { runFaultInjection } = await import('./fault-injection.js');
+    return runFaultInjection(folder, options, signal);
   }
   const cluster = await createLocalCluster(folder, { nodes });
   if (propose === undefined) return runUntilInterrupted(cluster, signal);
@@ -46,7 +46,7 @@ async function run(folder: string, options: ClusterCommandOptions, signal: Abort
 }
 
 /** Whether the options select a fault-injection test rather than a plain cluster. */
-function isTrial({ rounds, log, services, life, soak }: ClusterCommandOptions): boolean {
+function isFaultInjection({ rounds, log, services, life, soak }: ClusterCommandOptions): boolean {
   return (rounds ?? life ?? soak) !== undefined || log === true || services === true;
 }
 
@@ -82,7 +82,7 @@ function validateOptions(options: ClusterCommandOptions): void {
     );
   if (log !== true && commands !== undefined) throw new InputError('options', '--commands requires --log');
   if (commands === 0) throw new InputError('options', '--commands must be at least 1');
-  if (seed !== undefined && !isTrial(options))
+  if (seed !== undefined && !isFaultInjection(options))
     throw new InputError(
       'options',
       '--seed requires --rounds, --log, --services, --lifecycle or --soak: the other modes are not randomized',
@@ -174,22 +174,22 @@ async function runOnce(cluster: LocalCluster, values: readonly string[]): Promis
     async () => {
       await Promise.all(
         values.map((value, i) => {
-          const queried = rotatedFrom(i % nodes.length);
-          print(`a client proposes ${JSON.stringify(value)} to ${queried[0]?.id}`);
-          return askNodes({ cluster: name, nodes: queried, timeout: requestTimeoutMs }, (client) =>
+          const order = rotatedFrom(i % nodes.length);
+          print(`a client proposes ${JSON.stringify(value)} to ${order[0]?.id}`);
+          return sendToAnyNode({ cluster: name, nodes: order, timeout: requestTimeoutMs }, (client) =>
             client.propose(defaultInstance, value),
           );
         }),
       );
-      const answers = await Promise.all(
+      const results = await Promise.all(
         nodes.map((node) =>
-          askNodes({ cluster: name, nodes: [node], timeout: requestTimeoutMs }, (client) =>
+          sendToAnyNode({ cluster: name, nodes: [node], timeout: requestTimeoutMs }, (client) =>
             client.query(defaultInstance),
           ),
         ),
       );
-      const chosenValues = answers.map((queried) =>
-        queried.type === 'answer' && queried.answer.type === 'chosen' ? queried.answer.val : undefined,
+      const chosenValues = results.map((result) =>
+        result.type === 'answer' && result.answer.type === 'chosen' ? result.answer.val : undefined,
       );
       const [val] = chosenValues;
       const agree = val !== undefined && chosenValues.every((other) => other === val);

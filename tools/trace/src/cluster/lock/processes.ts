@@ -24,18 +24,18 @@ export function commandProcesses(
   child: number | undefined,
   preexisting: ReadonlySet<number>,
 ): readonly Process[] {
-  const all = new Map(listProcesses(preexisting).map((one) => [one.pid, one]));
+  const all = new Map(listProcesses(preexisting).map((entry) => [entry.pid, entry]));
   /** The depth of a process in the command's process tree, starting at 1, or 0 if it is not in the tree. */
   const depthOf = (pid: number): number => {
-    const found = all.get(pid);
-    const parentDepth = found === undefined || pid === process.pid ? 0 : depthOf(found.parent);
-    return parentDepth > 0 || pid === child || found?.isMarked === true ? parentDepth + 1 : 0;
+    const entry = all.get(pid);
+    const parentDepth = entry === undefined || pid === process.pid ? 0 : depthOf(entry.parent);
+    return parentDepth > 0 || pid === child || entry?.isMarked === true ? parentDepth + 1 : 0;
   };
   return [...all.values()]
-    .map((found) => ({ found, depth: depthOf(found.pid) }))
+    .map((entry) => ({ entry, depth: depthOf(entry.pid) }))
     .filter(({ depth }) => depth > 0)
-    .toSorted((one, other) => one.depth - other.depth)
-    .map(({ found }) => found);
+    .toSorted((a, b) => a.depth - b.depth)
+    .map(({ entry }) => entry);
 }
 
 export function listPids(): ReadonlySet<number> {

@@ -1,7 +1,7 @@
 import type { LockPlace } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { colours } from '../../terminal/display.js';
-import { doneJson, printResult } from '../../terminal/json-frame.js';
+import { doneJson, printResult } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 import { parseInteger } from '../client/values.js';

@@ -12,7 +12,7 @@ import { InputError } from '@synod/tla';
 import { isUserError } from '../user-errors.js';
 
 /** The configuration after a membership change, or the reason why the change was rejected. */
-export type ChangeResult = { readonly configuration: Configuration } | { readonly refused: string };
+export type ChangeResult = { readonly configuration: Configuration } | { readonly rejection: string };
 
 const retryDelayMs = 100;
 
@@ -43,7 +43,7 @@ export async function changeMembers(
       if (isOutcomeUnknown && isApplied(change, before, membership)) return { configuration: membership };
       const result = await requestChange(target, membership, change);
       if (typeof result === 'object') {
-        const mayHaveSucceeded = 'refused' in result && isOutcomeUnknown;
+        const mayHaveSucceeded = 'rejection' in result && isOutcomeUnknown;
         // The rejection may mean that an earlier attempt has just succeeded.
         const latest = mayHaveSucceeded ? await fetchMembership(target) : membership;
         return mayHaveSucceeded && isApplied(change, before, latest) ? { configuration: latest } : result;
@@ -55,22 +55,22 @@ export async function changeMembers(
   }
 }
 
-/** @returns `again` if the request had no effect, `unknown` if its outcome is unknown */
+/** @returns `retry` if the request had no effect, `unknown` if its outcome is unknown */
 async function requestChange(
   target: Target,
   { leader = '', members }: Membership,
   change: MemberChange,
-): Promise<ChangeResult | 'again' | 'unknown'> {
+): Promise<ChangeResult | 'retry' | 'unknown'> {
   const address = members[leader]?.address;
-  if (address === undefined) return 'again';
+  if (address === undefined) return 'retry';
   try {
     const request = (client: LogClient): Promise<Configuration> => client.changeMembers(change);
     return { configuration: await withMember(address, target, request, changeTimeoutMs) };
   } catch (error) {
-    if (isUserError(error) && error.code === 'members') return { refused: error.message };
-    if (isLogError(error)) return error.code === 'outcome-unknown' ? 'unknown' : 'again';
+    if (isUserError(error) && error.code === 'members') return { rejection: error.message };
+    if (isLogError(error)) return error.code === 'outcome-unknown' ? 'unknown' : 'retry';
     // The connection failed, so no request was sent.
-    if (isUserError(error)) return 'again';
+    if (isUserError(error)) return 'retry';
     throw error;
   }
 }
@@ -214,11 +214,11 @@ function newestStatus(all: readonly (LogStatus | undefined)[]): LogStatus | unde
 
 /** Explains why no response listed any members. Returns undefined if there was no response. */
 function noMemberError(all: readonly (LogStatus | undefined)[]): InputError | undefined {
-  const found = all.find((status) => status !== undefined);
-  if (found === undefined) return undefined;
+  const response = all.find((status) => status !== undefined);
+  if (response === undefined) return undefined;
   const message =
-    found.joining === undefined
-      ? `${found.member} runs a version that does not support membership changes. Upgrade it first.`
-      : `${found.member} is waiting to be added. Specify a current member with --endpoints.`;
+    response.joining === undefined
+      ? `${response.member} runs a version that does not support membership changes. Upgrade it first.`
+      : `${response.member} is waiting to be added. Specify a current member with --endpoints.`;
   return new InputError('no-member', message);
 }

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import type { Survivor } from '@synod/log';
 import { counted, thousands } from '@synod/tla';
-import { printResult } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-result.js';
 import { readMemberConfig, withUserErrors } from '../user-errors.js';
 
 export interface ForceOptions {

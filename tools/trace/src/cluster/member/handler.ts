@@ -1,7 +1,7 @@
 import type { LogStatus, MemberChange } from '@synod/log';
 import { thousands } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { printResult } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 import { stateText } from '../status/text.js';
@@ -38,8 +38,8 @@ function change(options: StoreOptions, request: MemberChange): Promise<0 | 1> {
   const { json } = options;
   return withMembers(options, async (addresses, { timeout, ...target }) => {
     const result = await changeMembers({ ...target, addresses }, request, timeout);
-    if ('refused' in result)
-      return printResult(json, 1, { verdict: 'refused', reason: result.refused }, result.refused);
+    if ('rejection' in result)
+      return printResult(json, 1, { verdict: 'refused', reason: result.rejection }, result.rejection);
     const { configuration } = result;
     const { number, members } = configuration;
     if (request.type !== 'remove') {

@@ -27,7 +27,7 @@ export function runNode(options: NodeCommandOptions): Promise<0> {
 
 async function run(options: NodeCommandOptions, defer: (close: () => void) => void): Promise<0> {
   const runtime = await import('@synod/runtime');
-  const { filesFor } = await import('@synod/runtime/internal');
+  const { tlsFilesFor } = await import('@synod/runtime/internal');
   const { config, id, data, trace, dieAfter } = options;
   if (data === '') throw new InputError('options', '--data is empty: specify a data directory.');
   if (trace === '') throw new InputError('options', '--trace is empty: specify a directory.');
@@ -61,7 +61,7 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
     addresses,
     log,
     ...(listenAddress && { listen: listenAddress }),
-    ...(tls && { tls: filesFor(id, tls) }),
+    ...(tls && { tls: tlsFilesFor(id, tls) }),
   });
   prometheus?.watch(transport.statistics);
   const node = await runtime.startNode({

@@ -1,10 +1,10 @@
 import { InputError } from '@synod/tla';
 import type { ClientCommandOptions } from '../propose/commands.js';
 import { readConfigFile } from '../user-errors.js';
-import type { RequestTarget } from './ask-nodes.js';
+import type { RequestTarget } from './request.js';
 
-export function bootstrapPendingMessage(waits: string): string {
-  return `${waits}; a new cluster cannot choose a value until all its acceptors have completed their first handshake`;
+export function bootstrapPendingMessage(waitingNodes: string): string {
+  return `${waitingNodes}; a new cluster cannot choose a value until all its acceptors have completed their first handshake`;
 }
 
 export async function resolveTarget(
@@ -12,7 +12,7 @@ export async function resolveTarget(
   { config, node, timeout }: ClientCommandOptions,
 ): Promise<RequestTarget> {
   const { readConfiguration } = await import('@synod/runtime');
-  const { filesFor } = await import('@synod/runtime/internal');
+  const { tlsFilesFor } = await import('@synod/runtime/internal');
   const { cluster, addresses, tls } = await readConfigFile(readConfiguration, config);
   if (node !== undefined && addresses[node] === undefined) {
     const message = `node ${node} is not in ${config}, which lists ${Object.keys(addresses).join(', ')}.`;
@@ -23,7 +23,7 @@ export async function resolveTarget(
     const address = addresses[id];
     return address === undefined ? [] : [{ id, address }];
   });
-  const tlsOption = tls && { tls: filesFor('client', tls) };
+  const tlsOption = tls && { tls: tlsFilesFor('client', tls) };
   return { cluster: cluster.name, nodes, timeout: timeout * 1000, ...tlsOption };
 }
 

@@ -1,9 +1,9 @@
 import { InputError } from '@synod/tla';
-import { doneJson } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-result.js';
 import { withUserErrors } from '../user-errors.js';
-import { askNodes } from './ask-nodes.js';
 import { bootstrapPendingMessage, print, resolveTarget } from './client.js';
 import type { ClientCommandOptions } from './commands.js';
+import { sendToAnyNode } from './request.js';
 
 /**
  * Runs `synod propose VALUE`, which proposes a value and prints the chosen one.
@@ -14,16 +14,16 @@ import type { ClientCommandOptions } from './commands.js';
 export function proposeCommand(value: string, options: ClientCommandOptions): Promise<0> {
   return withUserErrors<0>(async () => {
     const { instance, json, timeout } = options;
-    const result = await askNodes(await resolveTarget('proposers', options), (client) =>
+    const result = await sendToAnyNode(await resolveTarget('proposers', options), (client) =>
       client.propose(instance, value),
     );
     if (result.type === 'time-out') {
-      if (result.waits !== undefined)
-        throw new InputError('time-out', `${bootstrapPendingMessage(result.waits)}.`);
+      if (result.waitingNodes !== undefined)
+        throw new InputError('time-out', `${bootstrapPendingMessage(result.waitingNodes)}.`);
       const reason =
-        result.why === undefined
+        result.errors === undefined
           ? `timed out after ${timeout} s waiting for a chosen value in instance ${instance}. Is a majority of the nodes running?`
-          : `could not determine the chosen value of instance ${instance}: ${result.why}.`;
+          : `could not determine the chosen value of instance ${instance}: ${result.errors}.`;
       const message = `${reason} Your value may still be chosen; check with "synod query".`;
       throw new InputError('time-out', message);
     }

@@ -1,9 +1,9 @@
 import { InputError } from '@synod/tla';
-import { doneJson, resultJson } from '../../terminal/json-frame.js';
+import { doneJson, resultJson } from '../../terminal/json-result.js';
 import { withUserErrors } from '../user-errors.js';
-import { askNodes, type RequestResult } from './ask-nodes.js';
 import { bootstrapPendingMessage, print, resolveTarget } from './client.js';
 import type { ClientCommandOptions } from './commands.js';
+import { type RequestResult, sendToAnyNode } from './request.js';
 
 /**
  * Runs `synod query`, which prints the chosen value.
@@ -14,18 +14,18 @@ import type { ClientCommandOptions } from './commands.js';
 export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
   return withUserErrors(async () => {
     const { instance, json } = options;
-    const result = await askNodes(await resolveTarget('learners', options), (client) =>
+    const result = await sendToAnyNode(await resolveTarget('learners', options), (client) =>
       client.query(instance),
     );
     if (result.type === 'time-out' && result.failed === true) {
-      const message = `could not determine the chosen value of instance ${instance}: ${result.why}.`;
+      const message = `could not determine the chosen value of instance ${instance}: ${result.errors}.`;
       throw new InputError('instance-failed', message);
     }
     const chosen = chosenValue(result);
     if (chosen === undefined) {
       const note =
-        result.type === 'time-out' && result.waits !== undefined
-          ? `; ${bootstrapPendingMessage(result.waits)}`
+        result.type === 'time-out' && result.waitingNodes !== undefined
+          ? `; ${bootstrapPendingMessage(result.waitingNodes)}`
           : '';
       print(
         json,

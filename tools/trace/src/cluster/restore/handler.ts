@@ -1,5 +1,5 @@
 import { InputError, thousands } from '@synod/tla';
-import { printResult } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-result.js';
 import { startInstructions } from '../member/force.js';
 import { readMemberConfig, withUserErrors } from '../user-errors.js';
 

@@ -78,7 +78,7 @@ async function run(
   });
   try {
     await Promise.all(children.map(({ ready }) => ready));
-    for (const line of introduction(cluster, children, etcdEndpoints)) console.log(line);
+    for (const line of startupBanner(cluster, children, etcdEndpoints)) console.log(line);
     for (const [index, child] of children.entries())
       void reportExit(
         child,
@@ -113,7 +113,7 @@ function etcdAddresses(
 /** Under npx, the program is not on the shell's PATH. */
 const synodCommand = process.env['npm_lifecycle_event'] === 'npx' ? 'npx synod' : 'synod';
 
-function introduction(
+function startupBanner(
   { config, members, isDefault }: DevCluster,
   children: readonly Child[],
   etcdEndpoints: readonly string[],
@@ -136,7 +136,7 @@ function introduction(
 function electionFlags({ heartbeatIntervalMs, electionTimeoutMs }: ElectionSettings): string {
   const flags = { 'heartbeat-interval': heartbeatIntervalMs, 'election-timeout': electionTimeoutMs };
   return Object.entries(flags)
-    .flatMap(([clusterName, value]) => (value === undefined ? [] : [` --${clusterName} ${value}`]))
+    .flatMap(([flag, value]) => (value === undefined ? [] : [` --${flag} ${value}`]))
     .join('');
 }
 
@@ -151,11 +151,11 @@ async function reportExit(child: Child, options: string, signal: AbortSignal): P
 }
 
 /** Returns a log handler that announces each new leader once, and passes every line to `show`, if given. */
-function leaderAnnouncer(show: ((line: JsonLogLine) => void) | undefined): (line: JsonLogLine) => void {
+function leaderAnnouncer(printLine: ((line: JsonLogLine) => void) | undefined): (line: JsonLogLine) => void {
   let lastBallot = -1;
   return (line) => {
     const { event, ballot, leader } = line;
-    show?.(line);
+    printLine?.(line);
     if (event !== 'leader' || typeof ballot !== 'number' || ballot <= lastBallot || leader === 'nobody')
       return;
     lastBallot = ballot;

@@ -123,8 +123,8 @@ it('is healthy only if every member can serve linearizable reads and there is no
   expect(assessHealth([unreachable])).toMatchObject({ exitCode: 2 });
   const partitioned = member('a1', {}, 'no quorum');
   expect(problemTexts([partitioned, member('a2')])).toEqual(['a1 cannot serve clients: no quorum']);
-  const lost = { role: 'follower', leader: undefined } as const;
-  expect(problemTexts([member('a1', lost)])).toEqual(['no leader']);
+  const leaderless = { role: 'follower', leader: undefined } as const;
+  expect(problemTexts([member('a1', leaderless)])).toEqual(['no leader']);
   expect(problemTexts([member('a1', { troubles: ['disk-slow', 'far-behind'] }), member('a2')])).toEqual([
     'a1 has a slow disk, which is delaying commands',
     'a1 is far behind the leader',
@@ -146,15 +146,15 @@ it('is healthy only if every member can serve linearizable reads and there is no
     expect.stringContaining('too few members have free disk space'),
   ]);
   const waiting = { configuration: 0, leader: undefined, ballot: -1 };
-  const some = member('a2', { addresses: { a2: 'a2:7501', a3: 'a3:7501', a5: 'old:7501' } });
+  const withAddresses = member('a2', { addresses: { a2: 'a2:7501', a3: 'a3:7501', a5: 'old:7501' } });
   // A waiting node lists the members in its configuration file, which may be out of date.
   const all = { ...waiting, addresses: { a2: 'a2:7501', a3: 'a3:7501', a4: 'a4:7501' } };
-  expect(problemTexts([some, member('a3', all), member('a4', all), member('a5', waiting)])).toEqual([
+  expect(problemTexts([withAddresses, member('a3', all), member('a4', all), member('a5', waiting)])).toEqual([
     'a3 is waiting to be added: run "synod member replace a3"',
     'a4 is waiting to be added: run "synod member add a4 a4:7501"',
     'a5 is waiting to be added: run "synod member replace a5 a5:7501"',
   ]);
-  const [waits] = assessHealth([some, member('a3', all)], ' --config synod.json').problems;
+  const [waits] = assessHealth([withAddresses, member('a3', all)], ' --config synod.json').problems;
   expect(waits?.text).toMatch(/"synod member replace a3 --config synod.json"$/);
   const size = { revision: 1, compacted: 0, keys: 1, history: 0, historyQuota: 1 };
   const full = { ...member('a2'), store: { ...size, bytes: 0.95 * gib, quota: gib } };

@@ -35,7 +35,7 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
       problem.includes(address) ? problem : `${address}: ${problem}`,
     );
     const text = `no member is reachable: ${reasons.join('; ')}`;
-    const noResponse: Problem = { key: 'nobody', text, resolved: 'members are reachable again' };
+    const noResponse: Problem = { key: 'unreachable', text, resolved: 'members are reachable again' };
     return { exitCode: 2, problems: [noResponse], members };
   }
   // A deposed leader may not know yet that it was replaced, so prefer the highest ballot.
@@ -99,12 +99,13 @@ function memberProblems(
   flags: string,
 ): readonly Problem[] {
   const name = id ?? address;
-  const make = (kind: string, text: string, resolved: string): Problem => ({
+  const createProblem = (kind: string, text: string, resolved: string): Problem => ({
     key: `${name} ${kind}`,
     text: `${name} ${text}`,
     resolved: `${name} ${resolved}`,
   });
-  if (status === undefined) return [make('answer', `is unreachable: ${problem ?? ''}`, 'is reachable again')];
+  if (status === undefined)
+    return [createProblem('unreachable', `is unreachable: ${problem ?? ''}`, 'is reachable again')];
   if (status.configuration === 0) {
     const knownAddress = addresses[name];
     const change =
@@ -112,12 +113,16 @@ function memberProblems(
         ? `add ${name} ${address}`
         : `replace ${name}${knownAddress === address ? '' : ` ${address}`}`;
     return [
-      make('waiting', `is waiting to be added: run "synod member ${change}${flags}"`, 'is now a member'),
+      createProblem(
+        'waiting',
+        `is waiting to be added: run "synod member ${change}${flags}"`,
+        'is now a member',
+      ),
     ];
   }
   if (status.joining !== undefined)
     return [
-      make(
+      createProblem(
         'joining',
         'is joining, and cannot participate until it has received the state',
         'has received the state',
@@ -126,12 +131,12 @@ function memberProblems(
   return [
     ...(problem === undefined
       ? []
-      : [make('clients', `cannot serve clients: ${problem}`, 'is serving clients again')]),
+      : [createProblem('clients', `cannot serve clients: ${problem}`, 'is serving clients again')]),
     // A paused member is already reported as unable to serve clients.
     ...(status.full === true && status.paused !== true
-      ? [make('disk-full', 'is low on disk space', 'has enough disk space again')]
+      ? [createProblem('disk-full', 'is low on disk space', 'has enough disk space again')]
       : []),
-    ...(status.troubles ?? []).map((trouble) => make(trouble, ...troubleTexts[trouble])),
+    ...(status.troubles ?? []).map((trouble) => createProblem(trouble, ...troubleTexts[trouble])),
   ];
 }
 
@@ -150,7 +155,7 @@ function clusterProblems(members: readonly MemberReport[]): readonly Problem[] {
   }
   if (statuses.some(({ short }) => short === true)) {
     const text = 'too few members have free disk space: writes that would grow the store are rejected';
-    problems.push({ key: 'room', text, resolved: 'enough members have free disk space again' });
+    problems.push({ key: 'disk-space', text, resolved: 'enough members have free disk space again' });
   }
   const different = statuses.find((status) => status.different !== undefined)?.different;
   if (different !== undefined) {
@@ -158,7 +163,7 @@ function clusterProblems(members: readonly MemberReport[]): readonly Problem[] {
     // States are compared only periodically, so the exact point of divergence is unknown.
     const isFirst = different.isFirst !== false && different.in !== 'state';
     const text = `the state of ${names} diverged ${isFirst ? 'at' : 'at or before'} index ${thousands(different.index)}`;
-    problems.push({ key: 'different', text, resolved: 'no member reports diverged states any more' });
+    problems.push({ key: 'diverged', text, resolved: 'no member reports diverged states any more' });
   }
   const store = members.find((member) => member.store !== undefined)?.store;
   if (store !== undefined && store.bytes > nearlyFullRatio * store.quota) {

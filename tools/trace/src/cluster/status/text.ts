@@ -2,7 +2,7 @@ import type { LogStatus } from '@synod/log';
 import type { MemberReport } from '@synod/services';
 import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { type ClusterHealth, sizeText } from './problems.js';
 

@@ -1,4 +1,4 @@
-import { printResult } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-result.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 
 export interface VarOptions extends StoreOptions {
@@ -7,23 +7,24 @@ export interface VarOptions extends StoreOptions {
 
 /** Each command returns its exit code. */
 export function get(options: StoreOptions, name: string): Promise<0 | 1> {
-  return withStore(options, async (store) => show(options, await store.variable(name).get()));
+  return withStore(options, async (store) => printValue(options, await store.variable(name).get()));
 }
 
 export function query(options: StoreOptions, name: string): Promise<0 | 1> {
-  return withStore(options, async (store) => show(options, await store.variable(name).query()));
+  return withStore(options, async (store) => printValue(options, await store.variable(name).query()));
 }
 
 export function propose(options: StoreOptions, name: string, value: string): Promise<0 | 1> {
-  return withStore(options, async (store) => show(options, await store.variable(name).propose(value)));
+  return withStore(options, async (store) => printValue(options, await store.variable(name).propose(value)));
 }
 
 export function set(options: VarOptions, name: string, value: string): Promise<0 | 1> {
   return withStore(options, async (store) => {
     const variable = store.variable(name);
-    if (options.absent === true) return done(options, await variable.compareAndSet(undefined, value));
+    if (options.absent === true)
+      return printSetResult(options, await variable.compareAndSet(undefined, value));
     await variable.set(value);
-    return done(options, true);
+    return printSetResult(options, true);
   });
 }
 
@@ -34,11 +35,11 @@ export function compareAndSet(
   value: string,
 ): Promise<0 | 1> {
   return withStore(options, async (store) =>
-    done(options, await store.variable(name).compareAndSet(expected, value)),
+    printSetResult(options, await store.variable(name).compareAndSet(expected, value)),
   );
 }
 
-function done({ json }: VarOptions, isSet: boolean): 0 | 1 {
+function printSetResult({ json }: VarOptions, isSet: boolean): 0 | 1 {
   if (isSet) return printResult(json, 0, {});
   return printResult(
     json,
@@ -48,7 +49,7 @@ function done({ json }: VarOptions, isSet: boolean): 0 | 1 {
   );
 }
 
-function show({ json }: StoreOptions, value: string | undefined): 0 | 1 {
+function printValue({ json }: StoreOptions, value: string | undefined): 0 | 1 {
   if (value === undefined) return printResult(json, 1, { verdict: 'no value' }, 'the variable is not set');
   return printResult(json, 0, { value }, value);
 }

@@ -4,9 +4,9 @@ import type { ModelEntry, Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { chooseModels } from '../../checker/open/specification.js';
-import { optimiseLate } from '../../checker/optimise-late.js';
+import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
 import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { junitXml } from '../../terminal/junit-xml.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
@@ -80,7 +80,7 @@ async function checkModels(
   const check = async (entry: ModelEntry, run: typeof checkConformance): Promise<void> => {
     results.set(entry, await run({ ...options, project, entry }, (event) => onEvent(entry.name, event)));
   };
-  optimiseLate();
+  raiseOptimisationThreshold();
   if (options.live || models.every(({ distinct }) => distinct < smallModelStates)) {
     for (const entry of models) await check(entry, checkConformance);
   } else {

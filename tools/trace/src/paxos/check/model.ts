@@ -115,18 +115,18 @@ async function loadTlcResult(job: CheckJob, onEvent: (event: CheckEvent) => void
   const source = await committedSource(project, entry);
   const read = (): Promise<Found> => readTlcExport(source);
   return {
-    ...(await known(job, 'expected', undefined, read, [packFound, unpackFound], onEvent)),
+    ...(await computeCached(job, 'expected', undefined, read, [packFound, unpackFound], onEvent)),
     counts: source.counts,
   };
 }
 
 /** Computes the exploration result of one side, or reads it from the cache if none of its inputs has changed. */
-async function known<F, P extends PackedFound>(
+async function computeCached<F, P extends PackedFound>(
   { project, entry, live, fresh }: CheckJob,
   side: CacheableSide,
   cacheKey: unknown,
   compute: () => F | Promise<F>,
-  [pack, unpack]: readonly [pack: (found: F) => P, unpack: (packed: P) => F],
+  [pack, unpack]: readonly [pack: (result: F) => P, unpack: (packed: P) => F],
   onEvent: (event: CheckEvent) => void,
 ): Promise<F> {
   const cacheEntry =
@@ -136,9 +136,9 @@ async function known<F, P extends PackedFound>(
     onEvent({ cached: side });
     return unpack(cached as P);
   }
-  const found = await compute();
-  if (cacheEntry !== undefined) writeCache(cacheEntry, pack(found));
-  return found;
+  const result = await compute();
+  if (cacheEntry !== undefined) writeCache(cacheEntry, pack(result));
+  return result;
 }
 
 /** The result of comparing the sides of a model. */
@@ -161,7 +161,7 @@ async function checkWithTypeScript(
     source: url,
     tlc,
     keep: (system, compute) =>
-      known(job, 'compiled', signatures(system), compute, [packText, unpackText], onEvent),
+      computeCached(job, 'compiled', signatures(system), compute, [packText, unpackText], onEvent),
     onProgress: (activity) => onEvent({ activity }),
   });
   const { verdict, figures, differences, notCompared } = report;

@@ -4,9 +4,9 @@ import type { StateGraph } from '@synod/spec';
 import { counted, key, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
-import { asClaimed, type LiveResult, type LiveRow, liveExitCode } from './result.js';
+import { isAsExpected, type LiveResult, type LiveRow, liveExitCode } from './result.js';
 import type { TlcVerdict } from './tlc.js';
 
 /** Formats each model's table, followed by its lassos. */
@@ -35,7 +35,7 @@ function table({ rows }: LiveResult, paint: Colours): string {
     thousands(row.verdict.states),
     row.verdict.holds ? 'holds' : `violated, lasso of ${counted(lassoLength(row.verdict.lasso), 'state')}`,
     ...(row.tlc === undefined ? [] : [tlcText(row.tlc), `${row.tlc.seconds.toFixed(1)} s`]),
-    asClaimed(row) ? paint.green('as expected') : paint.red(mismatchText(row)),
+    isAsExpected(row) ? paint.green('as expected') : paint.red(mismatchText(row)),
   ]);
   return plainTable(headers, cells, paint);
 }
@@ -103,7 +103,7 @@ export function liveJson(results: readonly LiveResult[]): string {
         ...(row.verdict.holds ? {} : { lasso: lassoJson(graph, row.verdict.lasso) }),
       },
       ...(row.tlc === undefined ? {} : { tlc: row.tlc }),
-      asClaimed: asClaimed(row),
+      asClaimed: isAsExpected(row),
     })),
   }));
   return resultJson(liveExitCode(results), { models });

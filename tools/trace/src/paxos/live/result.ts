@@ -18,7 +18,7 @@ export interface LiveResult {
 }
 
 /** Whether the row has the expected verdict, and TLC agrees if it was run. */
-export function asClaimed({ expected, verdict, tlc }: LiveRow): boolean {
+export function isAsExpected({ expected, verdict, tlc }: LiveRow): boolean {
   if (tlc === undefined) return expected;
   // TLC stops at the first lasso, so its state count is complete only if the property holds.
   return expected && tlc.holds === verdict.holds && (!tlc.holds || tlc.states === verdict.states);
@@ -26,5 +26,5 @@ export function asClaimed({ expected, verdict, tlc }: LiveRow): boolean {
 
 /** Returns 0 if every row of every model is as claimed, otherwise 1. */
 export function liveExitCode(results: readonly LiveResult[]): 0 | 1 {
-  return results.every(({ rows }) => rows.every(asClaimed)) ? 0 : 1;
+  return results.every(({ rows }) => rows.every(isAsExpected)) ? 0 : 1;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { constantTexts, isTranscribed, type Project } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import { colours } from '../../terminal/display.js';
-import { printResult } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 
 /** Runs `synod models`, which lists the bundled models and the counts that TLC must find for each. */

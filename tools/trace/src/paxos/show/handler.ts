@@ -7,7 +7,7 @@ import { findState } from '../../checker/graph/find-state.js';
 import { chooseModels } from '../../checker/open/specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { doneJson } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-result.js';
 
 /**
  * Runs `synod show MODEL STATE`, which prints a state from TLC's export, its incoming and outgoing transitions, and its

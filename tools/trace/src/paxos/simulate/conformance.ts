@@ -1,10 +1,10 @@
 import { readExecutionSync } from '@synod/conformance';
 import {
   headerConstants,
-  judgementOf,
   modelSpace,
   type Trace,
   type Validation,
+  validateAgainstSpace,
   validateTrace,
 } from '@synod/conformance/internal';
 import { Paxos } from '@synod/paxos';
@@ -33,7 +33,9 @@ export type RunChecker = (run: Run) => RunVerdict;
 export async function openRunChecker(plan: Plan): Promise<RunChecker> {
   const model = plan.model === undefined ? undefined : await openBundled(plan.project, plan.model);
   const validate =
-    model === undefined ? validateAgainstTypeScript : (trace: Trace) => judgementOf(trace, model).validation;
+    model === undefined
+      ? validateAgainstTypeScript
+      : (trace: Trace) => validateAgainstSpace(trace, model).validation;
   return (run) => {
     const trace = traceForValidation(run, plan, `seed ${run.schedule.seed ?? '–'}`);
     const validation = trace === undefined ? undefined : validate(trace);

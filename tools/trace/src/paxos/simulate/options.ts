@@ -96,8 +96,8 @@ export function parseFaults(text: string): readonly FaultName[] {
   if (text === 'none') return [];
   return text.split(',').map((part) => {
     const name = part.trim();
-    const found = faultNames.find((fault) => fault === name);
-    if (found !== undefined) return found;
+    const match = faultNames.find((fault) => fault === name);
+    if (match !== undefined) return match;
     const suggestion = didYouMean(name, faultNames);
     return rejectOptions(
       `--faults: unknown fault "${name}"${suggestion}; expected ${faultNames.join(', ')}, all or none`,
@@ -161,7 +161,7 @@ async function modelBounds(
   if (ballots.some((ballot, index) => ballot !== index)) {
     throw new InputError('options', `--model: the ballots of ${name} must be a range 0..N.`);
   }
-  const uniqueName = nameAvoiding(acceptors);
+  const uniqueName = uniqueNamer(acceptors);
   const proposers = ballots.map((ballot) => uniqueName(`p${key(ballot)}`));
   const learner = uniqueName('l');
   const quorums = elements(constants['Quorum']).map(names);
@@ -186,6 +186,6 @@ function names(value: TlaValue | undefined): readonly string[] {
 }
 
 /** Returns a function that appends a prime to a name that is already taken. */
-function nameAvoiding(taken: readonly string[]): (name: string) => string {
+function uniqueNamer(taken: readonly string[]): (name: string) => string {
   return (name) => (taken.includes(name) ? `${name}'` : name);
 }

@@ -1,7 +1,7 @@
 import type { LogMove, LogViolation, MessageName, Move, Violation } from '@synod/simulator';
 import { counted } from '@synod/tla';
 import { type Colours, colours } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import type { ShrunkRun } from './batch.js';
 import type { SimulateOptions } from './options.js';
 

@@ -5,7 +5,7 @@ import { allFaults, type FaultName, type Run, scheduleText } from '@synod/simula
 import { counted, thousands } from '@synod/tla';
 import { percentText } from '../../checker/coverage/summary.js';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { type Failure, saveSchedule, type Tally } from './batch.js';
 import type { Plan, Seeds, SimulateOptions } from './options.js';
 import { shrunkText, verdicts, violationLines } from './replay-report.js';
@@ -103,7 +103,7 @@ function jsonText(result: SimulationResult, file: string | undefined): string {
 }
 
 /** The singular and plural label of each fault. */
-const faultLabels: Readonly<Record<FaultName, readonly [one: string, several: string]>> = {
+const faultLabels: Readonly<Record<FaultName, readonly [singular: string, plural: string]>> = {
   loss: ['message lost', 'messages lost'],
   duplication: ['message duplicated', 'messages duplicated'],
   delay: ['message delayed', 'messages delayed'],

@@ -1,6 +1,6 @@
 import { savings } from '@synod/simulator';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
-import { printResult } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { rejectOptions } from './options.js';
 

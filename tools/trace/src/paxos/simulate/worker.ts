@@ -11,7 +11,7 @@ let context: Promise<RunContext> | undefined;
 
 serveJobs<SimulateJob, unknown>(async (job) => {
   const plan = workerData as Plan | LogPlan;
-  if ('keepsLog' in plan) return job.type === 'seeds' ? runLogBatch(plan, job.seeds) : undefined;
+  if ('isReplicatedLog' in plan) return job.type === 'seeds' ? runLogBatch(plan, job.seeds) : undefined;
   context ??= openRunContext(plan);
   const opened = await context;
   return job.type === 'seeds' ? runBatch(opened, job.seeds) : opened.suite?.report();

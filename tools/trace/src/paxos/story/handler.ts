@@ -138,8 +138,8 @@ export function storyScheduleText(story: Story, branch: string | undefined): str
   const names = all.map(({ name }) => name);
   const [only] = all;
   if (only !== undefined && all.length === 1 && branch === undefined) return scheduleText(only.schedule);
-  const found = all.find(({ name }) => name === branch);
-  if (found !== undefined) return scheduleText(found.schedule);
+  const match = all.find(({ name }) => name === branch);
+  if (match !== undefined) return scheduleText(match.schedule);
   const problem =
     branch === undefined
       ? `story ${story.name} has several branches`

@@ -139,13 +139,13 @@ function violationLines(
   state: RunStep['state'],
   colours: Colours,
 ): readonly string[] {
-  const text = evaluator(spec.modules, spec.root, config.constants, config);
+  const specEvaluator = evaluator(spec.modules, spec.root, config.constants, config);
   const { description, location } = findDefinition(spec.modules, name);
   return [
     colours.red(
       `${name} is violated${location === '' ? '' : ` (${location})`}:${description === '' ? '' : ` ${description}`}`,
     ),
-    ...toFalseConditions(text.explainValue(name, state).conjuncts).map(
+    ...toFalseConditions(specEvaluator.explainValue(name, state).conjuncts).map(
       (item) => `  ${conjunctText({ ...item, file: basename(item.file) })}`,
     ),
   ];
@@ -209,11 +209,11 @@ function describeAction(modules: Modules, { action, parameters }: Label): Defini
   const { description, location, formals } = findDefinition(modules, action);
   const values = new Map(formals.map((name, i) => [name, parameters[i]]));
   // Skip "a" and "I", which are also English words.
-  const filled = description.replaceAll(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
+  const substituted = description.replaceAll(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
     const value = values.get(word);
     return value === undefined ? word : key(value);
   });
-  return { description: filled, location, formals };
+  return { description: substituted, location, formals };
 }
 
 /** Finds an operator's source location and the comment above it. */

@@ -36,13 +36,13 @@ export interface StudyResult {
 export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry | undefined): StudyRow {
   const { algorithm, graph, depth, failures } = checked;
   const { model, fails } = algorithm;
-  const found = `${graph.size} states, ${graph.generated} generated and depth ${depth}`;
+  const actualCounts = `${graph.size} states, ${graph.generated} generated and depth ${depth}`;
   const committed =
     entry && `${entry.distinct} states, ${entry.generated} generated and depth ${entry.depth}`;
   const differences = [
-    ...(found === committed
+    ...(actualCounts === committed
       ? []
-      : [`${model}: expected ${committed ?? 'an entry'} in specs/models.json, got ${found}`]),
+      : [`${model}: expected ${committed ?? 'an entry'} in specs/models.json, got ${actualCounts}`]),
     ...algorithmProperties.flatMap((property) => {
       const failure = failures[property];
       const actual = failure && (failure.type === 'endless' ? 'endless' : failure.steps.length);
@@ -69,7 +69,7 @@ function implementationOf({ algorithm, opened }: CheckedAlgorithm): StudySystem 
   if (program === undefined || text === undefined) return undefined;
   // Sort by the specification's `First`, so that the implementation breaks ties in the same way.
   const inOrder = (name: string): readonly string[] => {
-    const remaining = setKeys(constants[name]).map((one) => parseValue(one));
+    const remaining = setKeys(constants[name]).map((element) => parseValue(element));
     const sorted: string[] = [];
     while (remaining.length > 0) {
       const first = key(text.evaluate('First', undefined, [set(remaining)]));

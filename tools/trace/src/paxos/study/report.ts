@@ -8,7 +8,7 @@ import {
 import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import { type StudyResult, stepLabels } from './compare.js';
 

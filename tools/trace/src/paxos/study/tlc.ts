@@ -27,11 +27,12 @@ export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): 
   const { model } = algorithm;
   const differences: string[] = [];
   const holding = formulas.filter((property) => failures[property] === undefined);
-  const held = await runTlc(checked, tlc, holding, 'Spec');
-  const counted = `${graph.size} states, ${graph.generated} generated`;
-  if (held.fails) differences.push(`${model}: TLC reports a violation of one of ${holding.join(', ')}`);
-  else if (held.counted !== counted)
-    differences.push(`${model}: TLC reports ${held.counted}, but Synod reports ${counted}`);
+  const holdingVerdict = await runTlc(checked, tlc, holding, 'Spec');
+  const countsText = `${graph.size} states, ${graph.generated} generated`;
+  if (holdingVerdict.fails)
+    differences.push(`${model}: TLC reports a violation of one of ${holding.join(', ')}`);
+  else if (holdingVerdict.countsText !== countsText)
+    differences.push(`${model}: TLC reports ${holdingVerdict.countsText}, but Synod reports ${countsText}`);
   for (const property of formulas) {
     const failure = failures[property];
     if (failure === undefined) continue;
@@ -61,7 +62,7 @@ interface TlcVerdict {
   readonly fails: boolean;
   /** The number of states in the counterexample. */
   readonly length: number;
-  readonly counted: string;
+  readonly countsText: string;
 }
 
 /** Runs TLC on copies of the modules, because it needs them all in one directory. */
@@ -85,8 +86,8 @@ async function runTlc(
     const fails = exitCode === 12 || exitCode === 13;
     if (!fails && !isComplete(outcome, exitCode))
       throw new SynodError('tlc-failed', `TLC could not check ${root}: ${exitMeaning(exitCode)}`);
-    const counted = `${counts?.distinct} states, ${counts?.generated} generated`;
-    return { fails, length: trace.length, counted };
+    const countsText = `${counts?.distinct} states, ${counts?.generated} generated`;
+    return { fails, length: trace.length, countsText };
   });
 }
 

@@ -1,7 +1,7 @@
 import { stateValues } from '@synod/conformance/internal';
 import type { Path } from '@synod/explorer/internal';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { doneJson } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-result.js';
 import { type Report, stepLabels } from './report.js';
 
 /** The output of `--json`. */

@@ -2,7 +2,7 @@ import type { Project } from '@synod/models/internal';
 import type { Catch, Mutant, Report, Result } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
 import { type Colours, colours, terminalProgress } from '../../terminal/display.js';
-import { printResult, resultJson } from '../../terminal/json-frame.js';
+import { printResult, resultJson } from '../../terminal/json-result.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import type { MutantsOptions } from './command.js';
 import { operatorLabel } from './operator-labels.js';
@@ -90,7 +90,7 @@ export function mutantText(result: Result, paint: Colours): string {
 function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): readonly string[] {
   switch (outcome.type) {
     case 'caught':
-      return catchText(outcome.by);
+      return killText(outcome.by);
     case 'equivalent': {
       const { call, why, test } = witness ?? { call: '', why: '', test: undefined };
       return [
@@ -100,7 +100,7 @@ function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): read
       ];
     }
     case 'stale':
-      return [`  ${paint.red('killed by a model')}, so its witness is obsolete:`, ...catchText(outcome.by)];
+      return [`  ${paint.red('killed by a model')}, so its witness is obsolete:`, ...killText(outcome.by)];
     case 'survived':
       return [`  ${paint.red('survived')}: ${mutant.original} → ${mutant.mutated}`];
     case 'undecided':
@@ -108,7 +108,7 @@ function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): read
   }
 }
 
-function catchText(caught: Catch): readonly string[] {
+function killText(caught: Catch): readonly string[] {
   const { model, kind, what, onlyIn, depth, state, decides } = caught;
   const side = onlyIn === undefined ? '' : ` only in ${onlyIn === 'the code' ? 'the TypeScript' : onlyIn}`;
   const depthNote = depth === undefined ? '' : ` after ${counted(depth, 'step')}`;

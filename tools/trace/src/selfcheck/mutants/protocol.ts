@@ -2,7 +2,7 @@ import type { Project } from '@synod/models/internal';
 import type { Found, HiddenMistake, Mistake, ProtocolReport, ProtocolResult, Trial } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
 import { type Colours, colours, terminalProgress } from '../../terminal/display.js';
-import { printResult, resultJson } from '../../terminal/json-frame.js';
+import { printResult, resultJson } from '../../terminal/json-result.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import type { MutantsOptions } from './command.js';
 
@@ -130,11 +130,12 @@ function checksText(trial: Trial): readonly string[] {
           ...validation.decides.map(({ text, file, line }) => `    false: ${text} (${file}:${line})`),
         ];
   const visible = visibleViolations(trial);
-  const silent = visible.length === 0 ? [`  agreement check alone: no violation in ${runsText(runs)}`] : [];
+  const noViolationLines =
+    visible.length === 0 ? [`  agreement check alone: no violation in ${runsText(runs)}`] : [];
   return [
     ...byTrace,
     ...visible.map(([name, { seed, sentence }]) => `  ${name}, run ${seed}: ${sentence}`),
-    ...silent,
+    ...noViolationLines,
     ...simulatorCheckLines(trial),
   ];
 }
@@ -144,18 +145,18 @@ const runsText = (runs: number): string => counted(runs, 'run');
 /**
  * The violations visible to clients and applications. For a log, they include command order, responses and progress.
  */
-function visibleViolations({ violations }: Trial): readonly (readonly [name: string, found: Found])[] {
+function visibleViolations({ violations }: Trial): readonly (readonly [name: string, violation: Found])[] {
   const { agreement, validity, execution, answer, progress } = violations;
-  return Object.entries({ agreement, validity, execution, answer, progress }).flatMap(([name, found]) =>
-    found === undefined ? [] : [[name, found] as const],
+  return Object.entries({ agreement, validity, execution, answer, progress }).flatMap(([name, violation]) =>
+    violation === undefined ? [] : [[name, violation] as const],
   );
 }
 
 /** The violations that the simulator finds in the nodes' memory and ledgers, which no trace shows. */
 function simulatorCheckLines({ violations }: Trial): readonly string[] {
   const { durability, refinement, crash } = violations;
-  return Object.entries({ durability, refinement, crash }).flatMap(([name, found]) =>
-    found === undefined ? [] : [`  simulator, ${name}, run ${found.seed}: ${found.sentence}`],
+  return Object.entries({ durability, refinement, crash }).flatMap(([name, violation]) =>
+    violation === undefined ? [] : [`  simulator, ${name}, run ${violation.seed}: ${violation.sentence}`],
   );
 }
 

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { compareTranscriptions, displayPath } from '../../checker/open/compare-transcriptions.js';
-import { resultJson } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-result.js';
 
 export interface SpecrefsOptions {
   readonly table?: boolean;

@@ -8,7 +8,7 @@ import {
   validateTrace,
 } from '@synod/conformance/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openSubject, type Subject } from '../engines-agree/materials.js';
+import { openSubject, type Subject } from '../engines-agree/subjects.js';
 
 const executions = join(import.meta.dirname, '../../../../../traces/executions');
 const actions = ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'];

@@ -13,9 +13,9 @@ import { findTlc, type Tlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bruteForce } from '../../../../../packages/checker/conformance/test/oracle/brute-force.js';
-import { type EngineResult, oracleResult, parseTrace, searchResult, tlcResult } from './answers.js';
 import { type Case, cases, caseText } from './cases.js';
-import { openSubject, type Subject } from './materials.js';
+import { type EngineResult, oracleResult, parseTrace, searchResult, tlcResult } from './results.js';
+import { openSubject, type Subject } from './subjects.js';
 
 // Differential test on mutated traces. All engines must agree on the verdict, the number of matched events, the first
 // unmatched event, and every maximal cut with its states. `SYNOD_AGREE=1000` sets the number of traces and gives all of

@@ -96,8 +96,8 @@ describe('an export directory', () => {
     });
     const lines = ndjson(exported);
     expect(ndjson(await readGraph({ chunks: [lines] })) === lines).toBe(true);
-    const again = await readGraph({ chunks: jsonText(exported) });
-    expect(ndjson(again) === lines).toBe(true);
+    const roundTripped = await readGraph({ chunks: jsonText(exported) });
+    expect(ndjson(roundTripped) === lines).toBe(true);
   });
 
   it('is verified against its manifest', async () => {

@@ -52,8 +52,8 @@ describe('several files as one execution', () => {
         JSON.stringify(JSON.parse(line), (name, value) => (name === 'p0' ? undefined : value)),
       );
     const second = write('second.ndjson', withoutProposer(linesOf('paxos-clock/a2.ndjson')));
-    const hiding = write('hiding.ndjson', withoutProposer([hidden, ...events]));
-    const { status, stdout } = await validate([hiding, second, '--together']);
+    const withHidden = write('hiding.ndjson', withoutProposer([hidden, ...events]));
+    const { status, stdout } = await validate([withHidden, second, '--together']);
     expect(status, stdout).toBe(0);
     const withoutHidden = await validate([
       write('a1.ndjson', withoutProposer([header, ...events])),

@@ -48,7 +48,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     const witness = witnesses.find((item) => item.mutants.includes(hidden));
     if (witness === undefined) throw new Error('the witnesses have changed');
-    const more = { ...witness, mutants: [sameWithWitness.id, strict] };
+    const widened = { ...witness, mutants: [sameWithWitness.id, strict] };
     const mutants = [
       mutant(guard),
       mutant(hidden),
@@ -58,7 +58,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
       sameWithWitness,
       endless,
     ];
-    fullReport = await run(mutants, { witnesses: [...witnesses, more] });
+    fullReport = await run(mutants, { witnesses: [...witnesses, widened] });
   }, 120_000);
 
   /** The report restricted to one mutant. */
@@ -172,15 +172,18 @@ describe('running mutants', { timeout: 120_000 }, () => {
   it('a failure to load or run a check is never a kill: exit code 2', async () => {
     const variant = (id: string, text = '2'): Mutant => ({ ...fake(hidden, text), id });
     const base = mutant(hidden);
-    const atTop = (id: string, text: string): Mutant => ({
+    const topLevelMutant = (id: string, text: string): Mutant => ({
       ...base,
       id,
       change: { start: 0, end: 0, before: '', text },
     });
     const call = { why: '', module: 'Consensus', constants: { Value: '{v1}' }, call: 'Inv' };
     const cases = [
-      [atTop('missing import', "import './missing.js';"), /cannot load Consensus: Cannot find module/],
-      [atTop('throws on import', "throw new Error('no');"), /cannot load Consensus: no/],
+      [
+        topLevelMutant('missing import', "import './missing.js';"),
+        /cannot load Consensus: Cannot find module/,
+      ],
+      [topLevelMutant('throws on import', "throw new Error('no');"), /cannot load Consensus: no/],
       [variant('I/O error', "process.chdir('/none')"), /the check could not run/],
       [variant('missing export'), /missing export Other/],
       [variant('broken witness'), /the witness Choose fails without the mutant/],

@@ -6,7 +6,7 @@ import type { Seeds } from '../options.js';
 
 /** Everything that a worker needs to simulate a replicated log. */
 export interface LogPlan {
-  readonly keepsLog: true;
+  readonly isReplicatedLog: true;
   readonly cluster: Cluster;
   readonly faults: readonly FaultName[];
   /** The directory to which each run's trace is written. */

@@ -40,7 +40,7 @@ export async function simulateLogCommand(
   }
   const seeds = parseSeeds(options.seeds);
   const plan: LogPlan = {
-    keepsLog: true,
+    isReplicatedLog: true,
     cluster: clusterFrom(options.nodes ?? 3, 'all'),
     faults: parseFaults(options.faults),
     record: createRecordDir(options.record),

@@ -1,7 +1,7 @@
 import type { LogRun, LogSchedule } from '@synod/simulator';
 import { thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../../terminal/display.js';
-import { resultJson } from '../../../terminal/json-frame.js';
+import { resultJson } from '../../../terminal/json-result.js';
 import type { ShrunkRun } from '../batch.js';
 import type { SimulateOptions } from '../options.js';
 import { printReplay, shrunkText, verdicts, violationLines } from '../replay-report.js';

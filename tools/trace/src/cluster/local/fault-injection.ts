@@ -1,0 +1,88 @@
+import { randomInt } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { TraceReport } from '@synod/conformance';
+import { readTrace, reportTrace } from '@synod/conformance/internal';
+import { headline } from '@synod/conformance/text';
+import { openProject, validateLog } from '@synod/models/internal';
+import {
+  type CheckedTrace,
+  type TrialHost,
+  type TrialResult,
+  tryLife,
+  tryLog,
+  tryServices,
+  trySoak,
+  tryValues,
+} from '@synod/trials';
+import { typeScriptTarget } from '../../checker/open/typescript-target.js';
+import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
+import { plainTable } from '../../terminal/table.js';
+import { changeMembers, waitUntilJoined } from '../member/change.js';
+import type { ClusterCommandOptions } from './handler.js';
+import { createLocalCluster } from './nodes.js';
+import { freePorts } from './ports.js';
+import { startProcess, stopChildren } from './processes.js';
+
+/** Runs the fault-injection test that the options of `synod cluster` select. @returns its exit code */
+export async function runFaultInjection(
+  folder: string,
+  options: ClusterCommandOptions,
+  signal: AbortSignal,
+): Promise<0 | 1 | 2> {
+  const progress = terminalProgress();
+  const { data, nodes, rounds, bound, commands = 10_000, life, earlier, seed = randomInt(2 ** 31) } = options;
+  const common = { host: trialHost(progress), folder, seed, signal, progress };
+  const run = (): Promise<TrialResult> => {
+    if (options.soak !== undefined) return trySoak({ ...common, quotaBytes: options.soak * 2 ** 20 });
+    if (life !== undefined) return tryLife({ ...common, minutes: life, earlier });
+    if (options.services === true)
+      return tryServices({ ...common, rounds: rounds ?? 20, keep: data !== undefined });
+    if (options.log === true) return tryLog({ ...common, nodes, commands });
+    return tryValues({ ...common, nodes, rounds: rounds ?? 1, bound: bound * 1000 });
+  };
+  try {
+    const { text, exitCode } = await run();
+    progress.done();
+    console.log(text);
+    return exitCode;
+  } finally {
+    progress.done();
+  }
+}
+
+/** Provides the CLI functions that the fault-injection tests need. */
+export function trialHost(progress: Progress): TrialHost {
+  return {
+    freePorts,
+    startProcess,
+    stopChildren,
+    async valueNodes(folder, nodes, timing) {
+      const { start, ...cluster } = await createLocalCluster(folder, { nodes, timing });
+      const quiet = { logLevel: 'silent' } as const;
+      return { ...cluster, start: (id, dieAfter) => start(id, { ...quiet, ...(dieAfter && { dieAfter }) }) };
+    },
+    async replaceMember(addresses, id, timeout) {
+      const result = await changeMembers({ addresses }, { type: 'replace', id }, timeout);
+      if ('rejection' in result) throw new Error(result.rejection);
+      await waitUntilJoined({}, id, result.configuration, timeout, () => {});
+    },
+    async valuesJudge() {
+      const target = await typeScriptTarget(await openProject(undefined), 'Paxos', undefined, undefined);
+      return async (file) => {
+        const trace = await readTrace({ chunks: [readFileSync(file, 'utf8')], file });
+        return toCheckedTrace(reportTrace(trace, target, [file], { engine: 'model' }));
+      };
+    },
+    async judgeLog(files) {
+      const context = { expired: () => false, progress };
+      return toCheckedTrace(await validateLog(() => openProject(undefined), files, {}, context));
+    },
+    table: (heads, rows) => plainTable(heads, rows, colours(false)),
+  };
+}
+
+function toCheckedTrace(report: TraceReport): CheckedTrace {
+  const { events, ballots, seconds, verdict, reason } = report;
+  const failure = verdict === 'conforms' ? undefined : (headline(report) ?? reason ?? verdict);
+  return { events, ballots, seconds, failure };
+}
