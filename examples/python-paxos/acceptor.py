@@ -29,7 +29,7 @@ class Acceptor:
         # A persisted step has taken effect, even if the process crashed before tracing it.
         self.trace.write(stored["event"])
 
-    def answer(self, message: dict) -> dict:
+    def handle(self, message: dict) -> dict:
         return self.phase1b(message) if message["type"] == "1a" else self.phase2b(message)
 
     def phase1b(self, message: dict) -> dict:

@@ -38,7 +38,7 @@ class TakesAnyMajority(Proposer):
     """Treats a majority of the acceptors that it contacted as a quorum."""
 
     def has_quorum(self) -> bool:
-        return 2 * len(self.promises) > len(self.asked)
+        return 2 * len(self.promises) > len(self.contacted)
 
 
 ACCEPTORS = {

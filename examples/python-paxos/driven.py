@@ -30,15 +30,15 @@ BALLOTS = HEADER["constants"]["Ballot"]
 class World:
     def __init__(self, bug: str, restart: bool) -> None:
         self.bug, self.restart = bug, restart
-        self.begin()
+        self.reset()
 
-    def begin(self) -> None:
+    def reset(self) -> None:
         self.msgs: list[dict] = []
         self.storage = {name: Memory() for name in NAMES}
-        self.acceptors = {name: self.started(name) for name in NAMES}
+        self.acceptors = {name: self.start_acceptor(name) for name in NAMES}
         self.proposers = {bal: proposer_class(self.bug)(bal, "", NoTrace()) for bal in BALLOTS}
 
-    def started(self, name: str) -> Acceptor:
+    def start_acceptor(self, name: str) -> Acceptor:
         return acceptor_class(self.bug)(name, NoTrace(), self.storage[name])
 
     def step(self, action: str, params: dict, expected: Optional[dict]) -> bool:
@@ -47,17 +47,17 @@ class World:
             return self.send(self.proposers[params["b"]].prepare([]))
         if action == "Phase2a":
             return self.phase2a(params["b"], params["v"])
-        return self.ask(params["a"], {"Phase1b": "1a", "Phase2b": "2a"}[action], expected)
+        return self.deliver(params["a"], {"Phase1b": "1a", "Phase2b": "2a"}[action], expected)
 
-    def ask(self, name: str, question: str, expected: Optional[dict]) -> bool:
+    def deliver(self, name: str, kind: str, expected: Optional[dict]) -> bool:
         """Delivers sent messages of one type until the acceptor accepts one. `expected` selects their ballot."""
         if self.restart:
-            self.acceptors[name] = self.started(name)
-        for message in self.sent(question):
+            self.acceptors[name] = self.start_acceptor(name)
+        for message in self.sent(kind):
             if expected is None or message["bal"] == expected["maxBal"][name]:
-                answer = self.acceptors[name].answer(message)
-                if answer is not REFUSED:
-                    return self.send(answer)
+                response = self.acceptors[name].handle(message)
+                if response is not REFUSED:
+                    return self.send(response)
         return False
 
     def phase2a(self, bal: int, val: str) -> bool:
@@ -65,10 +65,10 @@ class World:
         proposer = self.proposers[bal]
         proposer.value = val
         for promises in subsets([promise for promise in self.sent("1b") if promise["bal"] == bal]):
-            proposer.asked = {promise["acc"] for promise in promises}
+            proposer.contacted = {promise["acc"] for promise in promises}
             proposer.promises = {}
             for promise in promises:
-                proposer.hear(promise)
+                proposer.receive_promise(promise)
             if proposer.proposal() == val:
                 return self.send(proposer.propose(val))
         return False
@@ -81,23 +81,23 @@ class World:
             self.msgs.append(message)
         return True
 
-    def seen(self) -> dict:
+    def observe(self) -> dict:
         """The current values of all the specification's variables."""
-        each = self.acceptors.values()
+        acceptors = self.acceptors.values()
         return {
-            "maxBal": {acceptor.name: acceptor.max_bal for acceptor in each},
-            "maxVBal": {acceptor.name: acceptor.max_vbal for acceptor in each},
-            "maxVal": {acceptor.name: acceptor.max_val for acceptor in each},
+            "maxBal": {acceptor.name: acceptor.max_bal for acceptor in acceptors},
+            "maxVBal": {acceptor.name: acceptor.max_vbal for acceptor in acceptors},
+            "maxVal": {acceptor.name: acceptor.max_val for acceptor in acceptors},
             "msgs": {"#set": self.msgs},
         }
 
-    def answer(self, line: dict) -> dict:
+    def handle(self, line: dict) -> dict:
         if "reset" in line:
-            self.begin()
+            self.reset()
             return {"ok": True}
         if "step" in line:
             return {"ok": self.step(line["step"], line["params"], line.get("expected"))}
-        return {"state": self.seen()}
+        return {"state": self.observe()}
 
 
 def subsets(messages: list[dict]) -> Iterator[tuple[dict, ...]]:
@@ -110,10 +110,10 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="BUG")
     parser.add_argument("--restart", action="store_true", help="restart an acceptor before each step")
-    given = parser.parse_args()
-    world = World(given.broken, given.restart)
+    args = parser.parse_args()
+    world = World(args.broken, args.restart)
     for line in sys.stdin:
-        print(json.dumps(world.answer(json.loads(line))), flush=True)
+        print(json.dumps(world.handle(json.loads(line))), flush=True)
 
 
 if __name__ == "__main__":

@@ -18,13 +18,13 @@ from broken import acceptor_class, proposer_class
 from proposer import Proposer
 from storage import File
 from tracelog import Trace
-from wire import ask, serve
+from wire import request, serve
 
 
 def run_acceptor(name: str, directory: str, bug: str = "") -> None:
     trace = Trace(Path(directory), name)
     acceptor = acceptor_class(bug)(name, trace, File(Path(directory) / f"{name}.json"))
-    serve(name, acceptor.answer, trace)
+    serve(name, acceptor.handle, trace)
 
 
 def run_proposer(bal: str, value: str, directory: str, bug: str = "") -> None:
@@ -37,9 +37,9 @@ def run_proposer(bal: str, value: str, directory: str, bug: str = "") -> None:
 
 def prepare(proposer: Proposer, acceptors: dict[str, int]) -> str:
     message = proposer.prepare(acceptors)
-    promises = ask_all(proposer, acceptors, message, "1b")
+    promises = request_all(proposer, acceptors, message, "1b")
     for promise in promises:
-        proposer.hear(promise)
+        proposer.receive_promise(promise)
     return f"promised by {senders(promises)}"
 
 
@@ -47,17 +47,17 @@ def propose(proposer: Proposer, acceptors: dict[str, int]) -> str:
     val = proposer.proposal()
     if val is None:
         return "no quorum, nothing proposed"
-    votes = ask_all(proposer, acceptors, proposer.propose(val), "2b")
+    votes = request_all(proposer, acceptors, proposer.propose(val), "2b")
     return f"{val}, voted for by {senders(votes)}"
 
 
-def ask_all(proposer: Proposer, acceptors: dict[str, int], message: dict, wanted: str) -> list[dict]:
-    answers = [ask(port, message, proposer.trace) for port in acceptors.values()]
-    return [answer for answer in answers if answer["type"] == wanted]
+def request_all(proposer: Proposer, acceptors: dict[str, int], message: dict, expected_type: str) -> list[dict]:
+    responses = [request(port, message, proposer.trace) for port in acceptors.values()]
+    return [response for response in responses if response["type"] == expected_type]
 
 
-def senders(answers: list[dict]) -> str:
-    return ", ".join(sorted(answer["acc"] for answer in answers)) or "no acceptor"
+def senders(responses: list[dict]) -> str:
+    return ", ".join(sorted(response["acc"] for response in responses)) or "no acceptor"
 
 
 if __name__ == "__main__":

@@ -16,15 +16,15 @@ class Proposer:
         self.value = value
         self.trace = trace
         self.promises: dict[str, dict] = {}
-        self.asked: set[str] = set()
+        self.contacted: set[str] = set()
         self.has_proposed = False
 
     def prepare(self, acceptors: Iterable[str]) -> dict:
         """Starts phase 1, and returns the 1a message to send to these acceptors."""
-        self.asked.update(acceptors)
+        self.contacted.update(acceptors)
         return self.step("Phase1a", {"b": self.bal}, {"type": "1a", "bal": self.bal})
 
-    def hear(self, promise: dict) -> None:
+    def receive_promise(self, promise: dict) -> None:
         self.promises[promise["acc"]] = promise
 
     def proposal(self) -> Optional[str]:

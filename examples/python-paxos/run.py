@@ -53,11 +53,11 @@ class Child:
         command = [sys.executable, str(PROCESS), *arguments]
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
-    def tell(self, message: dict) -> None:
+    def send(self, message: dict) -> None:
         self.process.stdin.write(json.dumps(message) + "\n")
         self.process.stdin.flush()
 
-    def hear(self) -> dict:
+    def receive(self) -> dict:
         line = self.process.stdout.readline()
         if line == "":
             raise SystemExit(f"run.py: {' '.join(self.process.args)} exited unexpectedly")
@@ -83,13 +83,13 @@ class Cluster:
 
     def start_acceptor(self, name: str) -> None:
         self.acceptors[name] = Child("acceptor", name, self.directory, self.bug)
-        self.ports[name] = self.acceptors[name].hear()["port"]
+        self.ports[name] = self.acceptors[name].receive()["port"]
 
     def begin(self, phase: str, bal: int, acceptors: list[str]) -> None:
-        self.proposers[bal].tell({"do": phase, "acceptors": {name: self.ports[name] for name in acceptors}})
+        self.proposers[bal].send({"do": phase, "acceptors": {name: self.ports[name] for name in acceptors}})
 
     def end(self, phase: str, bal: int) -> None:
-        print(f"ballot {bal}, {phase}: {self.proposers[bal].hear()['done']}")
+        print(f"ballot {bal}, {phase}: {self.proposers[bal].receive()['done']}")
 
     def restart(self, name: str) -> None:
         self.acceptors[name].kill()
@@ -114,10 +114,10 @@ def play(cluster: Cluster, steps: list[Step]) -> None:
 
 def race(cluster: Cluster, seed: int) -> None:
     """Runs both ballots concurrently, with messages in any order. The seed determines which messages are lost."""
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     for phase in ["prepare", "propose"]:
         for bal in VALUES:
-            cluster.begin(phase, bal, chance.sample(NAMES, chance.choice([2, 3])))
+            cluster.begin(phase, bal, rng.sample(NAMES, rng.choice([2, 3])))
         for bal in VALUES:
             cluster.end(phase, bal)
 
@@ -128,18 +128,18 @@ def main() -> None:
     parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="BUG")
     parser.add_argument("--seed", type=int, default=1, help="random seed for the race scenario")
     parser.add_argument("--out", type=Path, default=Path("traces"), metavar="DIR")
-    given = parser.parse_args()
-    given.out.mkdir(parents=True, exist_ok=True)
+    args = parser.parse_args()
+    args.out.mkdir(parents=True, exist_ok=True)
     for name in [*NAMES, *(f"p{bal}" for bal in VALUES)]:
         for suffix in [".ndjson", ".json"]:
-            (given.out / f"{name}{suffix}").unlink(missing_ok=True)
-    cluster = Cluster(given.out, given.broken)
+            (args.out / f"{name}{suffix}").unlink(missing_ok=True)
+    cluster = Cluster(args.out, args.broken)
     try:
         cluster.start()
-        if given.scenario == "race":
-            race(cluster, given.seed)
+        if args.scenario == "race":
+            race(cluster, args.seed)
         else:
-            play(cluster, SCENARIOS[given.scenario])
+            play(cluster, SCENARIOS[args.scenario])
     finally:
         cluster.stop()
 

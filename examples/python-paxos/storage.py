@@ -18,12 +18,12 @@ class File:
         return json.loads(self.path.read_text(encoding="utf-8")) if self.path.exists() else None
 
     def store(self, content: dict) -> None:
-        draft = self.path.with_suffix(".tmp")
-        with draft.open("w", encoding="utf-8") as file:
+        temporary = self.path.with_suffix(".tmp")
+        with temporary.open("w", encoding="utf-8") as file:
             json.dump(content, file)
             file.flush()
             os.fsync(file.fileno())
-        os.replace(draft, self.path)
+        os.replace(temporary, self.path)
 
 
 class Memory:

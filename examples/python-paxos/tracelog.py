@@ -24,11 +24,11 @@ class Trace:
     def __init__(self, directory: Path, process: str) -> None:
         self.process = process
         self.path = directory / f"{process}.ndjson"
-        events = self._whole_lines()[1:]
+        events = self._complete_lines()[1:]
         self.length = len(events)
         self.clock: dict[str, int] = events[-1]["clock"] if events else {}
 
-    def heard(self, clock: dict[str, int]) -> None:
+    def merge_clock(self, clock: dict[str, int]) -> None:
         """Merges a received message's vector clock, so that later events are ordered after the message was sent."""
         for process, count in clock.items():
             self.clock[process] = max(count, self.clock.get(process, 0))
@@ -37,8 +37,8 @@ class Trace:
         """Builds the next event without writing it. `sent` is the message that the step sends."""
         clock = {**self.clock, self.process: self.length + 1}
         observed = {**state, "msgs": {"#contains": [sent]}}
-        place = {"process": self.process, "seq": self.length, "clock": clock}
-        return {**place, "action": action, "params": params, "state": observed}
+        position = {"process": self.process, "seq": self.length, "clock": clock}
+        return {**position, "action": action, "params": params, "state": observed}
 
     def write(self, event: dict) -> None:
         """Appends an event, unless it was already written before a crash."""
@@ -51,15 +51,15 @@ class Trace:
         self.length = event["seq"] + 1
         self.clock = event["clock"]
 
-    def _whole_lines(self) -> list[dict]:
+    def _complete_lines(self) -> list[dict]:
         """Returns the file's complete lines, and truncates a partial last line left by a crash."""
         if not self.path.exists():
             return []
         content = self.path.read_bytes()
-        whole = content[: content.rfind(b"\n") + 1]
-        if whole != content:
-            self.path.write_bytes(whole)
-        return [json.loads(line) for line in whole.splitlines()]
+        complete = content[: content.rfind(b"\n") + 1]
+        if complete != content:
+            self.path.write_bytes(complete)
+        return [json.loads(line) for line in complete.splitlines()]
 
 
 class NoTrace:

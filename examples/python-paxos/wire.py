@@ -12,14 +12,14 @@ TIMEOUT_SECONDS = 20.0
 """The socket timeout. It guarantees that every process eventually exits."""
 
 
-def ask(port: int, message: dict, trace: Trace) -> dict:
+def request(port: int, message: dict, trace: Trace) -> dict:
     """Sends a request to a local port and returns the response."""
     with socket.create_connection(("127.0.0.1", port), timeout=TIMEOUT_SECONDS) as connection:
         _send(connection, message, trace)
         return _receive(connection, trace)
 
 
-def serve(name: str, answer: Callable[[dict], dict], trace: Trace) -> None:
+def serve(name: str, handle: Callable[[dict], dict], trace: Trace) -> None:
     """Prints the listening port, then serves requests one at a time until it times out waiting for one."""
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(TIMEOUT_SECONDS)
@@ -28,7 +28,7 @@ def serve(name: str, answer: Callable[[dict], dict], trace: Trace) -> None:
             connection, _ = server.accept()
             with connection:
                 connection.settimeout(TIMEOUT_SECONDS)
-                _send(connection, answer(_receive(connection, trace)), trace)
+                _send(connection, handle(_receive(connection, trace)), trace)
 
 
 def _send(connection: socket.socket, message: dict, trace: Trace) -> None:
@@ -39,5 +39,5 @@ def _send(connection: socket.socket, message: dict, trace: Trace) -> None:
 def _receive(connection: socket.socket, trace: Trace) -> dict:
     with connection.makefile("r", encoding="utf-8") as lines:
         envelope = json.loads(lines.readline())
-    trace.heard(envelope["clock"])
+    trace.merge_clock(envelope["clock"])
     return envelope["message"]

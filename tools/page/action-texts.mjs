@@ -35,7 +35,7 @@ export async function actionTexts(workspace) {
         says: words[`${module}!${name}`],
         typeScript: file.slice(workspace.length + 1),
         rows: addProductionLines(alignRows(spec, code, words), program),
-        program: program.map(({ file: own, lines }) => ({ file: own, lines })),
+        program: program.map(({ file, lines }) => ({ file, lines })),
       };
     }),
   );
@@ -46,14 +46,14 @@ function alignRows(spec, code, words) {
   const rows = [{ words: '', tla: [spec[0]], typeScript: [] }];
   let next = 1;
   for (const { line, text } of code) {
-    const { own, quoted } = splitComment(text);
+    const { code: statement, quoted } = splitComment(text);
     if (quoted !== '') {
-      const at = spec.findIndex(({ text: one }, index) => index >= next && isSameText(one, quoted));
+      const at = spec.findIndex(({ text: specLine }, index) => index >= next && isSameText(specLine, quoted));
       const tla = at < 0 ? [{ text: `   ${quoted}` }] : [spec[at]];
       if (at >= 0) next = at + 1;
       rows.push({ words: words[stripBullets(quoted)] ?? '', tla, typeScript: [] });
     }
-    rows.at(-1).typeScript.push({ line, text: own });
+    rows.at(-1).typeScript.push({ line, text: statement });
   }
   return rows;
 }
@@ -62,8 +62,8 @@ function alignRows(spec, code, words) {
 function addProductionLines(rows, program) {
   const quoting = program.flatMap(({ file, lines }) =>
     lines.flatMap(({ line, text }) => {
-      const { own, quoted } = splitComment(text);
-      return quoted === '' ? [] : [{ file, quoted, line, text: own.trim() }];
+      const { code, quoted } = splitComment(text);
+      return quoted === '' ? [] : [{ file, quoted, line, text: code.trim() }];
     }),
   );
   const unmatched = quoting.find(({ quoted }) => !rows.some((row) => isQuoted(row, quoted)));
@@ -81,8 +81,8 @@ const isQuoted = ({ tla: [first] }, quoted) => isSameText(stripBullets(first.tex
 
 /** Splits a line into its code and the text of its trailing comment. */
 function splitComment(text) {
-  const [, own = text, quoted = ''] = /^(.*?\S)\s*\/\/ (.*)$/.exec(text) ?? [];
-  return { own, quoted };
+  const [, code = text, quoted = ''] = /^(.*?\S)\s*\/\/ (.*)$/.exec(text) ?? [];
+  return { code, quoted };
 }
 
 /** Strips leading conjunction and disjunction bullets. */
@@ -92,7 +92,7 @@ const normalize = (text) =>
     .replace(/\\\*.*|\(\*.*?\*\)/g, '')
     .replace(/\s+/g, ' ')
     .trim();
-const isSameText = (one, other) => normalize(one) === normalize(other);
+const isSameText = (a, b) => normalize(a) === normalize(b);
 
 /** The lines of a TLA+ definition, up to the next blank line. */
 function definitionLines(text, first) {

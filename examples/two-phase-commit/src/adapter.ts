@@ -1,7 +1,7 @@
 import type { Adapter, Observed } from 'synod/conformance/fast-check';
 import { type Coordinator, coordinator } from './coordinator.ts';
 import { type Participant, participant } from './participant.ts';
-import type { Answer, Broadcast, Rules } from './protocol.ts';
+import type { Broadcast, Rules, Vote } from './protocol.ts';
 import type { Log, Step } from './trace.ts';
 import type { Name, TwoPhase } from './vocabulary.ts';
 
@@ -17,21 +17,21 @@ export function adapter(rules: Rules): Adapter<TwoPhase> {
       world = createWorld(rules);
     },
     step(action, params) {
-      const { leader, members, mail, taken } = world;
-      taken.length = 0;
+      const { leader, members, mail, recordedSteps } = world;
+      recordedSteps.length = 0;
       switch (action) {
         case 'AskAll':
           leader.begin();
           break;
         case 'CountYes':
-          for (const answer of mail.answers) if (answer.from === params.p) leader.receive(answer);
+          for (const vote of mail.votes) if (vote.from === params.p) leader.receive(vote);
           break;
         case 'Decide':
           leader.decide(params.d);
           break;
         case 'VoteYes':
         case 'VoteNo':
-          world.able = action === 'VoteYes';
+          world.canCommit = action === 'VoteYes';
           for (const message of mail.broadcasts)
             if (message.type === 'prepare') members[params.p].receive(message);
           break;
@@ -41,7 +41,9 @@ export function adapter(rules: Rules): Adapter<TwoPhase> {
           }
           if (params.d === 'abort') members[params.p].wait();
       }
-      return taken.some((step) => step.action === action && includesParams(step.params ?? {}, params));
+      return recordedSteps.some(
+        (step) => step.action === action && includesParams(step.params ?? {}, params),
+      );
     },
     observe: () => world.observe(),
   };
@@ -52,25 +54,25 @@ interface World {
   readonly leader: Coordinator;
   readonly members: Readonly<Record<Name, Participant>>;
   /** Every message that has been sent. */
-  readonly mail: { readonly broadcasts: readonly Broadcast[]; readonly answers: readonly Answer[] };
+  readonly mail: { readonly broadcasts: readonly Broadcast[]; readonly votes: readonly Vote[] };
   /** Whether the next participant to vote can commit its part. */
-  able: boolean;
+  canCommit: boolean;
   /** The steps recorded since this list was last cleared. */
-  readonly taken: Step[];
+  readonly recordedSteps: Step[];
   readonly observe: () => Observed<TwoPhase>;
 }
 
 function createWorld(rules: Rules): World {
-  const taken: Step[] = [];
+  const recordedSteps: Step[] = [];
   const broadcasts: Broadcast[] = [];
-  const answers: Answer[] = [];
-  let seen: Observed<TwoPhase> = { coordinator: 'idle', yes: { '#set': [] } };
+  const votes: Vote[] = [];
+  let observed: Observed<TwoPhase> = { coordinator: 'idle', yes: { '#set': [] } };
   let states: Readonly<Record<string, string>> = { p1: 'working', p2: 'working', p3: 'working' };
   const log: Log = {
     step(step) {
-      taken.push(step);
+      recordedSteps.push(step);
       const { participant: changed, ...rest } = step.state as Observed<TwoPhase>;
-      seen = { ...seen, ...rest };
+      observed = { ...observed, ...rest };
       states = { ...states, ...(changed as typeof states | undefined) };
     },
     clock: () => ({}),
@@ -79,18 +81,18 @@ function createWorld(rules: Rules): World {
   const member = (name: Name): Participant =>
     participant(
       name,
-      () => world.able,
+      () => world.canCommit,
       rules,
       log,
-      (answer) => answers.push(answer),
+      (vote) => votes.push(vote),
     );
   const world: World = {
     leader: coordinator(['p1', 'p2', 'p3'], rules, log, (message) => broadcasts.push(message)),
     members: { p1: member('p1'), p2: member('p2'), p3: member('p3') },
-    mail: { broadcasts, answers },
-    able: true,
-    taken,
-    observe: () => ({ ...seen, participant: states, mail: { '#set': [...broadcasts, ...answers] } }),
+    mail: { broadcasts, votes },
+    canCommit: true,
+    recordedSteps,
+    observe: () => ({ ...observed, participant: states, mail: { '#set': [...broadcasts, ...votes] } }),
   };
   return world;
 }

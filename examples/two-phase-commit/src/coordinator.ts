@@ -1,14 +1,14 @@
-import type { Answer, Broadcast, Decision, Rules } from './protocol.ts';
+import type { Broadcast, Decision, Rules, Vote } from './protocol.ts';
 import type { Log } from './trace.ts';
 
 /** Collects the participants' votes and decides the outcome. */
 export interface Coordinator {
   readonly begin: () => void;
-  readonly receive: (answer: Answer) => void;
+  readonly receive: (vote: Vote) => void;
   /** Makes the given decision, if the rules allow it. */
   readonly decide: (decision: Decision) => void;
   /** Decides if enough votes have arrived. Call it after each received message. */
-  readonly settle: () => void;
+  readonly maybeDecide: () => void;
 }
 
 /** @param broadcast sends a message to every participant */
@@ -42,17 +42,17 @@ export function coordinator(
       log.step({ action: 'AskAll', state: observe() });
       broadcast({ type: 'prepare' });
     },
-    receive(answer) {
+    receive(vote) {
       if (state !== 'waiting') return;
-      if (!rules.isYes(answer)) {
+      if (!rules.isYes(vote)) {
         receivedNo = true;
         return;
       }
-      yes.add(answer.from);
-      log.step({ action: 'CountYes', params: { p: answer.from }, state: observe() });
+      yes.add(vote.from);
+      log.step({ action: 'CountYes', params: { p: vote.from }, state: observe() });
     },
     decide,
-    settle() {
+    maybeDecide() {
       decide(receivedNo ? 'abort' : 'commit');
     },
   };

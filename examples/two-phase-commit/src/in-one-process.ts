@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { coordinator } from './coordinator.ts';
 import { type Participant, participant } from './participant.ts';
-import type { Answer, Broadcast, Options } from './protocol.ts';
-import { logOfAll } from './trace.ts';
+import type { Broadcast, Options, Vote } from './protocol.ts';
+import { sharedLog } from './trace.ts';
 
 /** Runs all actors in one process, delivers messages in an order determined by the seed, and writes one trace file. */
 export function runInOneProcess({ participants, unable, rules, seed, out }: Options): void {
-  const logs = logOfAll(join(out, 'all.ndjson'));
+  const logs = sharedLog(join(out, 'all.ndjson'));
   const mail: (() => void)[] = [];
   const members = participants.map((name) =>
     participant(
@@ -14,12 +14,12 @@ export function runInOneProcess({ participants, unable, rules, seed, out }: Opti
       () => !unable.includes(name),
       rules,
       logs(name),
-      (answer) => mail.push(() => deliverToCoordinator(answer)),
+      (vote) => mail.push(() => deliverToCoordinator(vote)),
     ),
   );
-  const deliverToCoordinator = (answer: Answer): void => {
-    leader.receive(answer);
-    leader.settle();
+  const deliverToCoordinator = (vote: Vote): void => {
+    leader.receive(vote);
+    leader.maybeDecide();
   };
   const leader = coordinator(participants, rules, logs('coordinator'), (message) => {
     for (const member of members) mail.push(() => deliverToParticipant(member, message));

@@ -4,8 +4,8 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { coordinator } from './coordinator.ts';
 import { participant } from './participant.ts';
-import type { Answer, Broadcast, Options } from './protocol.ts';
-import { logOfProcess } from './trace.ts';
+import type { Broadcast, Options, Vote } from './protocol.ts';
+import { processLog } from './trace.ts';
 import { listen, send } from './wire.ts';
 
 /** A process that is still running after this time exits with an error. */
@@ -33,7 +33,7 @@ export function runRole(role: string, port: number, options: Options): void {
 
 /** Starts the protocol once all participants have connected, and closes the connections after sending the decision. */
 function coordinatorProcess({ participants, rules, out }: Options): void {
-  const log = logOfProcess(join(out, 'coordinator.ndjson'), 'coordinator');
+  const log = processLog(join(out, 'coordinator.ndjson'), 'coordinator');
   const sockets: Socket[] = [];
   const leader = coordinator(participants, rules, log, (outgoing) => {
     for (const socket of sockets) {
@@ -44,8 +44,8 @@ function coordinatorProcess({ participants, rules, out }: Options): void {
   const server = createServer((socket) => {
     sockets.push(socket);
     listen(socket, log, (message) => {
-      leader.receive(message as Answer);
-      leader.settle();
+      leader.receive(message as Vote);
+      leader.maybeDecide();
     });
     if (sockets.length < participants.length) return;
     server.close();
@@ -59,10 +59,10 @@ function coordinatorProcess({ participants, rules, out }: Options): void {
 
 function participantProcess(name: string, port: number, { unable, rules, out }: Options): void {
   process.disconnect();
-  const log = logOfProcess(join(out, `${name}.ndjson`), name);
+  const log = processLog(join(out, `${name}.ndjson`), name);
   const socket = connect(port, '127.0.0.1');
-  const able = (): boolean => !unable.includes(name);
-  const member = participant(name, able, rules, log, (answer) => send(socket, answer, log));
+  const canCommit = (): boolean => !unable.includes(name);
+  const member = participant(name, canCommit, rules, log, (vote) => send(socket, vote, log));
   listen(socket, log, (message) => {
     member.receive(message as Broadcast);
     member.wait();

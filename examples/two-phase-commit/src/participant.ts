@@ -1,4 +1,4 @@
-import type { Answer, Broadcast, Decision, Rules } from './protocol.ts';
+import type { Broadcast, Decision, Rules, Vote } from './protocol.ts';
 import type { Log } from './trace.ts';
 
 /** Votes, then follows the coordinator's decision. */
@@ -9,15 +9,15 @@ export interface Participant {
 }
 
 /**
- * @param able returns whether the participant can commit its part
- * @param answer sends a message to the coordinator
+ * @param canCommit returns whether the participant can commit its part
+ * @param reply sends a message to the coordinator
  */
 export function participant(
   name: string,
-  able: () => boolean,
+  canCommit: () => boolean,
   rules: Rules,
   log: Log,
-  answer: (answer: Answer) => void,
+  reply: (vote: Vote) => void,
 ): Participant {
   let state: 'working' | 'prepared' | Decision = 'working';
   const become = (next: typeof state, action: string, params: Readonly<Record<string, string>>): void => {
@@ -26,13 +26,13 @@ export function participant(
   };
 
   const vote = (): void => {
-    if (!able()) {
+    if (!canCommit()) {
       become('abort', 'VoteNo', { p: name });
-      answer({ type: 'no', from: name });
+      reply({ type: 'no', from: name });
       return;
     }
     become('prepared', 'VoteYes', { p: name });
-    answer({ type: 'yes', from: name });
+    reply({ type: 'yes', from: name });
   };
 
   const finish = (decision: Decision): void => {

@@ -1,7 +1,7 @@
 export type Decision = 'commit' | 'abort';
 
 /** A participant's vote. */
-export type Answer = { readonly type: 'yes' | 'no'; readonly from: string };
+export type Vote = { readonly type: 'yes' | 'no'; readonly from: string };
 
 /** A message that the coordinator broadcasts to all participants. */
 export type Broadcast = { readonly type: 'prepare' } | { readonly type: 'decision'; readonly is: Decision };
@@ -9,7 +9,7 @@ export type Broadcast = { readonly type: 'prepare' } | { readonly type: 'decisio
 /** The rules on which the protocol's safety depends. */
 export interface Rules {
   /** Whether the coordinator counts a vote as a yes. */
-  readonly isYes: (answer: Answer) => boolean;
+  readonly isYes: (vote: Vote) => boolean;
   /** Whether there are enough yes votes to commit. */
   readonly mayCommit: (yes: number, participants: number) => boolean;
   /** Whether a participant that voted yes waits for the decision. */

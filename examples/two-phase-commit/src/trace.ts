@@ -22,7 +22,7 @@ export interface Log {
 }
 
 /** Writes a separate file for one process. Vector clocks give the causal order across files. */
-export function logOfProcess(file: string, process: string): Log {
+export function processLog(file: string, process: string): Log {
   writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase', order: 'clock' }));
   let clock: Clock = {};
   let seq = 0;
@@ -42,7 +42,7 @@ export function logOfProcess(file: string, process: string): Log {
 }
 
 /** Writes one file for all actors, in the order of their steps. The actors must share a thread. */
-export function logOfAll(file: string): (process: string) => Log {
+export function sharedLog(file: string): (process: string) => Log {
   writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase' }));
   return (process) => ({
     step: (step) => appendFileSync(file, line({ process, ...step })),

@@ -1,6 +1,6 @@
 import { key } from '@synod/tla';
 import { groupFiles, rootModule } from './opened-files.js';
-import type { GivenFile, JudgedLog, ModelSource } from './types.js';
+import type { JudgedLog, ModelSource, OpenedFile } from './types.js';
 import type { ActionTexts } from './views/code.js';
 
 /** A group of models in the specification menu. */
@@ -16,7 +16,7 @@ export interface BundledFiles {
   readonly offered: readonly ModelGroup[];
   readonly actions: readonly ActionTexts[];
   /** The example trace. */
-  readonly log: GivenFile;
+  readonly log: OpenedFile;
   readonly judged: JudgedLog;
 }
 
@@ -48,7 +48,7 @@ export class Bundled {
   }
 
   /** The example trace. */
-  get exampleTrace(): GivenFile {
+  get exampleTrace(): OpenedFile {
     return this.#files.log;
   }
 
@@ -62,7 +62,7 @@ export class Bundled {
    *
    * @throws Error if the files do not determine a specification
    */
-  sourceForFiles(files: readonly GivenFile[]): ModelSource {
+  sourceForFiles(files: readonly OpenedFile[]): ModelSource {
     const { specs } = this.#files;
     const { modules, cfgs, mapping, traces } = groupFiles(files);
     const { root: ownRoot, cfg } = rootModule(modules, cfgs);

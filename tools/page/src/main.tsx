@@ -6,7 +6,7 @@ import { ErrorBoundary, ErrorMessage } from './components/common.js';
 import { OpenFiles, readFiles } from './components/files.js';
 import { handleKey } from './keyboard.js';
 import { groupFiles } from './opened-files.js';
-import type { GivenFile, PageContent, SpecificationPlace } from './types.js';
+import type { OpenedFile, PageContent, SpecificationPlace } from './types.js';
 import { ClusterView, newCluster, type Scenario } from './views/cluster.js';
 import { CodeView } from './views/code.js';
 import { CounterexampleView } from './views/counterexample.js';
@@ -95,7 +95,7 @@ interface Scenarios {
 interface ScenarioControls extends Scenarios {
   readonly go: (next: Scenario | ((current: Scenario) => Scenario)) => void;
   /** Starts another simulation, and keeps the current one as `previous`. */
-  readonly begin: (next: Scenario) => void;
+  readonly startScenario: (next: Scenario) => void;
 }
 
 function useScenarios(): ScenarioControls {
@@ -107,7 +107,7 @@ function useScenarios(): ScenarioControls {
         ...current,
         cluster: typeof next === 'function' ? next(current.cluster) : next,
       })),
-    begin: (next) =>
+    startScenario: (next) =>
       setScenarios(({ cluster, previous }) => ({
         cluster: next,
         previous: cluster.moves.length > 0 ? cluster : previous,
@@ -133,7 +133,7 @@ function Page(): JSX.Element {
     setRoute([view, next]);
   };
   const openScenario = (next: Scenario): void => {
-    scenarios.begin(next);
+    scenarios.startScenario(next);
     location.hash = 'cluster';
   };
   const openSpecification = (next: SpecificationPlace): void => {
@@ -153,9 +153,9 @@ function Page(): JSX.Element {
       <main class="frame">
         {openError !== undefined && <ErrorMessage problem={{ message: openError }} />}
         <ErrorBoundary key={`${view} ${openCount}`}>
-          {view === 'start' && <StartView judged={bundled.exampleResult} />}
+          {view === 'start' && <StartView result={bundled.exampleResult} />}
           {view === 'stories' && (
-            <StoriesView {...{ bundled, route, go, showCounterexample }} leave={openScenario} />
+            <StoriesView {...{ bundled, route, go, showCounterexample }} takeOver={openScenario} />
           )}
           {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
           {view === 'specification' && (
@@ -184,13 +184,13 @@ interface FileTargets {
 
 /** Opens files in the view that suits them. `openCount` lets that view start afresh. */
 function useFileOpener({ openScenario, openSpecification, setTraces }: FileTargets): {
-  readonly open: (files: readonly GivenFile[]) => void;
+  readonly open: (files: readonly OpenedFile[]) => void;
   readonly openError: string | undefined;
   readonly openCount: number;
 } {
   const [openError, setOpenError] = useState<string>();
   const [openCount, setOpenCount] = useState(0);
-  const open = (files: readonly GivenFile[]): void => {
+  const open = (files: readonly OpenedFile[]): void => {
     const [first] = files;
     if (first === undefined) return;
     try {
@@ -240,7 +240,7 @@ function NavigationBar({
   open,
 }: {
   view: ViewName;
-  open: (files: readonly GivenFile[]) => void;
+  open: (files: readonly OpenedFile[]) => void;
 }): JSX.Element {
   return (
     <nav class="frame bar" aria-label="Views">
@@ -283,7 +283,7 @@ function behaviourOpener(
 /** Listens for URL changes, key presses and files dropped anywhere in the window. */
 function useWindowEvents(
   onHashChange: (event: HashChangeEvent) => void,
-  open: (files: readonly GivenFile[]) => void,
+  open: (files: readonly OpenedFile[]) => void,
 ): void {
   // Use a layout effect, so that a key press or a drop before the first paint is not lost.
   useLayoutEffect(() => {

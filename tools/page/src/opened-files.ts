@@ -1,25 +1,30 @@
-import type { GivenFile } from './types.js';
+import type { OpenedFile } from './types.js';
 
 /** The files that the user has opened, by role. */
 export interface FileGroups {
-  readonly modules: readonly GivenFile[];
-  readonly cfgs: readonly GivenFile[];
-  readonly mapping: GivenFile | undefined;
-  readonly traces: readonly GivenFile[];
+  readonly modules: readonly OpenedFile[];
+  readonly cfgs: readonly OpenedFile[];
+  readonly mapping: OpenedFile | undefined;
+  readonly traces: readonly OpenedFile[];
 }
 
 /** @throws Error if there are several mappings */
-export function groupFiles(files: readonly GivenFile[]): FileGroups {
+export function groupFiles(files: readonly OpenedFile[]): FileGroups {
   const modules = files.filter(({ name }) => name.endsWith('.tla'));
   const cfgs = files.filter(({ name }) => name.endsWith('.cfg'));
-  const others = files.filter((file) => !modules.includes(file) && !cfgs.includes(file));
-  const mappings = others.filter(isMapping);
+  const nonSpecFiles = files.filter((file) => !modules.includes(file) && !cfgs.includes(file));
+  const mappings = nonSpecFiles.filter(isMapping);
   if (mappings.length > 1) throw new Error(`Open only one of the mappings ${namesOf(mappings)}.`);
-  return { modules, cfgs, mapping: mappings[0], traces: others.filter((file) => !mappings.includes(file)) };
+  return {
+    modules,
+    cfgs,
+    mapping: mappings[0],
+    traces: nonSpecFiles.filter((file) => !mappings.includes(file)),
+  };
 }
 
 /** Recognizes a mapping by its two required fields, so that one with a syntax error is still reported as a mapping. */
-function isMapping({ name, text }: GivenFile): boolean {
+function isMapping({ name, text }: OpenedFile): boolean {
   return name.endsWith('.json') && /"map"\s*:\s*\d/.test(text) && /"lines"\s*:\s*\[/.test(text);
 }
 
@@ -30,11 +35,11 @@ function isMapping({ name, text }: GivenFile): boolean {
  * @throws Error if several cfg files could apply
  */
 export function rootModule(
-  modules: readonly GivenFile[],
-  cfgs: readonly GivenFile[],
-): { readonly root: string | undefined; readonly cfg: GivenFile | undefined } {
+  modules: readonly OpenedFile[],
+  cfgs: readonly OpenedFile[],
+): { readonly root: string | undefined; readonly cfg: OpenedFile | undefined } {
   const names = modules.map(({ name }) => name.replace(/\.tla$/, ''));
-  const cfgOf = (module: string | undefined): GivenFile | undefined =>
+  const cfgOf = (module: string | undefined): OpenedFile | undefined =>
     cfgs.find(({ name }) => name === `${module}.cfg`);
   const imported = new Set(
     modules.flatMap(({ text }) =>
@@ -49,4 +54,4 @@ export function rootModule(
   return { root, cfg: cfgOf(root) ?? cfgs[0] };
 }
 
-const namesOf = (files: readonly GivenFile[]): string => files.map(({ name }) => name).join(', ');
+const namesOf = (files: readonly OpenedFile[]): string => files.map(({ name }) => name).join(', ');

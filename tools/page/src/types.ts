@@ -81,7 +81,7 @@ export interface ValenceNode {
 }
 
 /** A file that the user has opened or dropped. */
-export interface GivenFile {
+export interface OpenedFile {
   readonly name: string;
   readonly text: string;
 }
@@ -149,7 +149,7 @@ export interface PageContent {
   readonly judged?: readonly JudgedLog[];
   readonly coverage?: CoverageReport;
   /** Files to open as if the user had dropped them on the page. */
-  readonly files?: readonly GivenFile[];
+  readonly files?: readonly OpenedFile[];
   /** A specification and a behaviour of it. */
   readonly specification?: SpecificationPlace;
   /** The initial route, such as `stories/duel`. */

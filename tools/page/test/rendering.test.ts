@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { Bundled, type BundledFiles } from '../src/bundled-files.js';
 import { traceRows } from '../src/describe/trace.js';
 import { groupFiles } from '../src/opened-files.js';
-import type { EnabledStep, GivenFile, JudgedLog, SpecificationPlace, Violation } from '../src/types.js';
+import type { EnabledStep, JudgedLog, OpenedFile, SpecificationPlace, Violation } from '../src/types.js';
 import { CounterexampleView } from '../src/views/counterexample.js';
 import { SteppedView } from '../src/views/specification.js';
 import { StoriesView } from '../src/views/stories.js';
@@ -20,7 +20,7 @@ const page = readFileSync(join(import.meta.dirname, '../dist/page.html'), 'utf8'
 const bundled = new Bundled(JSON.parse(/id="files">(.*?)<\/script>/s.exec(page)?.[1] ?? '') as BundledFiles);
 const ignore = (): void => {};
 
-const filesOf = (texts: { readonly [name: string]: string }): GivenFile[] =>
+const filesOf = (texts: { readonly [name: string]: string }): OpenedFile[] =>
   Object.entries(texts).map(([name, text]) => ({ name, text }));
 const ndjson = (...lines: readonly unknown[]): string =>
   lines.map((line) => `${JSON.stringify(line)}\n`).join('');
@@ -263,7 +263,7 @@ describe('a counterexample', () => {
 
 it('the lessons start with one proposer, and end with two chosen values', () => {
   const show = (...route: string[]): string =>
-    render(h(StoriesView, { route, bundled, go: ignore, leave: ignore, showCounterexample: ignore }));
+    render(h(StoriesView, { route, bundled, go: ignore, takeOver: ignore, showCounterexample: ignore }));
   expect(show().match(/class="node proposer/g)).toHaveLength(1);
   expect(show('two-proposers', '999')).not.toContain('Agreement is violated');
   expect(show('forgotten-promise', '999')).toContain('A and B are both chosen');

@@ -93,17 +93,17 @@ export {
   exportSource,
   type TlcExportSource,
 } from './graph/read/export-directory.js';
-export { madeOnce } from './memoize.js';
+export { getOrCreate } from './memoize.js';
 export {
   divergenceOf,
-  headOf,
+  inconclusiveVerdict,
   type Judgement,
   type Judging,
-  judgedBy,
-  judgementOf,
-  refusal,
   strictReason,
   strictReasons,
+  traceReportFields,
+  validateAgainstModel,
+  validateAgainstSpace,
 } from './model/check-trace.js';
 export { headerConstants, refuseOtherConstants } from './model/config.js';
 export { graphBytes, readConfig, standardInput } from './model/files.js';

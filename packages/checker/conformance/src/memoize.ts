@@ -19,11 +19,11 @@ export function memoize<Argument, Result>(
   work: (argument: Argument) => Result,
 ): (argument: Argument) => Result {
   const cache = new Map<Argument, Result>();
-  return (argument) => madeOnce(cache, argument, () => work(argument));
+  return (argument) => getOrCreate(cache, argument, () => work(argument));
 }
 
 /** Returns a map's value for a key, computing and storing it if it is missing. */
-export function madeOnce<Key, Value>(
+export function getOrCreate<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
   key: Key,
   make: () => Value,

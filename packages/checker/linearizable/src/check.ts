@@ -65,7 +65,7 @@ export interface Unknown {
 }
 
 /** One object, or a set of keys that share operations, with the interval in which each operation took effect. */
-interface Case {
+interface Subhistory {
   readonly key?: unknown;
   readonly spans: readonly Span[];
   /** The partition that it was split into, or is a part of. */
@@ -92,9 +92,9 @@ export function checkLinearizability(
   }
   const spanOf = new Map(timing.spans.map((span) => [span.operation, span]));
   const cases = splitIntoObjects(operations, model).map(
-    ({ operations: objectOperations, ...named }): Case => {
+    ({ operations: objectOperations, ...keyField }): Subhistory => {
       const spans = objectOperations.map((operation) => spanOf.get(operation) as Span);
-      return { ...named, spans, parts: projectOntoParts(spans, timing.model) };
+      return { ...keyField, spans, parts: projectOntoParts(spans, timing.model) };
     },
   );
   const budget = createBudget(limits);
@@ -109,7 +109,10 @@ export function checkLinearizability(
     checkWholeObjects(
       cases,
       context,
-      timing.taken && { taken: timing.taken, model: withTotalOrder(model, timing.taken) },
+      timing.usedRevisions && {
+        usedRevisions: timing.usedRevisions,
+        model: withTotalOrder(model, timing.usedRevisions),
+      },
     );
   if (verdict !== undefined) return verdict;
   const unknown = operations.filter(({ answer }) => answer === undefined).length;
@@ -122,7 +125,7 @@ type TimedBudget = Omit<Budget, 'maxSteps'> & {
 };
 
 /**
- * The context of a check. `chosen` records the operations of unknown outcome that each object's linearization needed.
+ * The context of a check. `chosenBySpans` has the operations of unknown outcome in each linearization.
  */
 interface CheckContext {
   readonly model: Model;
@@ -130,21 +133,21 @@ interface CheckContext {
   readonly chosenBySpans: Map<readonly Span[], readonly Chosen[]>;
 }
 
-/** The revisions that are taken, and a model in which no two changes share a revision. */
+/** The revisions in use, and a model in which no two changes share a revision. */
 interface Revisions {
-  readonly taken: ReadonlySet<number>;
+  readonly usedRevisions: ReadonlySet<number>;
   readonly model: Model;
 }
 
 /** Objects that are linearizable together, and the free revisions that this requires. */
 interface Group {
-  readonly cases: readonly Case[];
+  readonly cases: readonly Subhistory[];
   readonly needs: readonly RevisionWindow[];
 }
 
 /** Checks objects whose parts are linearizable: each object as a whole, and then all of them together. */
 function checkWholeObjects(
-  cases: readonly Case[],
+  cases: readonly Subhistory[],
   context: CheckContext,
   revisions: Revisions | undefined,
 ): NotLinearizable | Unknown | undefined {
@@ -166,22 +169,22 @@ function checkWholeObjects(
 
 /** Merges and rechecks objects that compete for the same revision, until every change has its own. */
 function checkRevisions(
-  all: readonly Case[],
+  all: readonly Subhistory[],
   { model, budget, chosenBySpans }: CheckContext,
   revisions: Revisions,
 ): NotLinearizable | Unknown | undefined {
-  const groupOf = (cases: readonly Case[], chosen: readonly Chosen[]): Group => {
+  const groupOf = (cases: readonly Subhistory[], chosen: readonly Chosen[]): Group => {
     const spans = cases.flatMap((object) => object.spans);
     return { cases, needs: revisionWindows(spans, chosen, model) };
   };
   for (let groups = all.map((object) => groupOf([object], chosenBySpans.get(object.spans) ?? [])); ; ) {
     const needs = groups.flatMap((group) => group.needs.map((need) => ({ ...need, group })));
-    const conflicting = new Set(findOversubscribed(needs, revisions.taken).map(({ group }) => group));
+    const conflicting = new Set(findOversubscribed(needs, revisions.usedRevisions).map(({ group }) => group));
     if (conflicting.size === 0) return undefined;
     const cases = [...conflicting].flatMap((group) => group.cases);
     const { spans, originals } = mergeObjects(cases.map((object) => object.spans));
     const key = cases.length === 1 ? cases[0]?.key : undefined;
-    const object: Case = {
+    const object: Subhistory = {
       spans,
       parts: { cases: [], isExact: false, originals },
       ...(key !== undefined && { key }),
@@ -219,7 +222,7 @@ function minimizationDeadlines({ deadline }: TimedBudget): () => Deadline {
 
 /** Finds queue violations directly, because the search would try all orders of the values before it fails. */
 function checkQueues(
-  cases: readonly Case[],
+  cases: readonly Subhistory[],
   { model, budget }: Pick<CheckContext, 'model' | 'budget'>,
 ): NotLinearizable | undefined {
   for (const { spans, key } of cases) {
@@ -241,24 +244,24 @@ function checkQueues(
 }
 
 function checkAll(
-  cases: readonly Case[],
+  cases: readonly Subhistory[],
   { model, budget, chosenBySpans }: CheckContext,
 ): NotLinearizable | Unknown | undefined {
   let unknown: Unknown | undefined;
   // One violation is enough, and it may be in an easy object. So give all objects a small step budget first, and then
   // raise it.
   for (let remaining = cases, steps = 2 ** 17; remaining.length > 0; steps *= 4) {
-    const hard: Case[] = [];
+    const hard: Subhistory[] = [];
     for (const object of remaining) {
       const result = linearize(object.spans, model, { ...budget, maxSteps: steps });
-      const named = object.key === undefined ? {} : { key: object.key };
-      if (result.type === 'stuck') return { ...toViolation(result, object, model, budget), ...named };
+      const keyField = object.key === undefined ? {} : { key: object.key };
+      if (result.type === 'stuck') return { ...toViolation(result, object, model, budget), ...keyField };
       if (result.type === 'linearizable') {
         chosenBySpans.set(object.spans, result.chosen);
         continue;
       }
       if (result.reason === 'steps') hard.push(object);
-      else unknown ??= { type: 'unknown', reason: result.reason, ...named };
+      else unknown ??= { type: 'unknown', reason: result.reason, ...keyField };
       if (result.reason === 'time') return unknown;
     }
     remaining = hard;
@@ -269,15 +272,15 @@ function checkAll(
 function possibleResults({ operation, states }: Stuck, model: Model): Pick<NotLinearizable, 'possible'> {
   const answers = states.map((state) => model.answer?.(state, operation.f, operation.arguments));
   if (answers.includes(undefined)) return {};
-  const named = new Map(answers.map((answer) => [canonical(answer), answer]));
+  const byCanonicalText = new Map(answers.map((answer) => [canonical(answer), answer]));
   return {
-    possible: [...named].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, answer]) => answer),
+    possible: [...byCanonicalText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, answer]) => answer),
   };
 }
 
 function toViolation(
   stuck: Stuck,
-  { spans, parts }: Case,
+  { spans, parts }: Subhistory,
   model: Model,
   budget: TimedBudget,
 ): NotLinearizable {

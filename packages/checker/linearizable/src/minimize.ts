@@ -36,20 +36,26 @@ export function minimizeCounterexample(
 ): Counterexample {
   const end = spans.find(({ operation }) => operation === stuck.operation)?.to ?? Infinity;
   const started = spans.filter(({ from }) => from <= end).map(withValues);
-  const last = started.filter(({ operation }) => operation === stuck.operation);
-  const returned = started
+  const violating = started.filter(({ operation }) => operation === stuck.operation);
+  const completed = started
     .filter(({ to, operation }) => to <= end && operation !== stuck.operation)
     .sort((a, b) => b.to - a.to);
-  const recent = new Shrinker(started, model, stuck.reachedStates, startDeadline()).shortest(last, returned);
-  if (recent !== undefined && recent.operations.length <= 2) return recent;
-  const values = new Set(last.flatMap((a) => a.values));
-  const related = returned.filter((a) => a.values.some((scalar) => values.has(scalar)));
-  const any = new Shrinker(started, model, undefined, startDeadline()).shortest(
-    [...last, ...related],
-    returned,
+  const recent = new Shrinker(started, model, stuck.reachedStates, startDeadline()).shortest(
+    violating,
+    completed,
   );
-  const all = { operations: [...last, ...returned].map(({ operation }) => operation), isShortest: false };
-  const [shortest = all] = [recent, any]
+  if (recent !== undefined && recent.operations.length <= 2) return recent;
+  const values = new Set(violating.flatMap((a) => a.values));
+  const related = completed.filter((a) => a.values.some((scalar) => values.has(scalar)));
+  const anyTime = new Shrinker(started, model, undefined, startDeadline()).shortest(
+    [...violating, ...related],
+    completed,
+  );
+  const all = {
+    operations: [...violating, ...completed].map(({ operation }) => operation),
+    isShortest: false,
+  };
+  const [shortest = all] = [recent, anyTime]
     .filter((part) => part !== undefined)
     .sort((a, b) => a.operations.length - b.operations.length);
   return { ...shortest, operations: shortest.operations.toSorted((a, b) => a.called - b.called) };
@@ -106,12 +112,12 @@ class Shrinker {
   /** Adds operations until they cannot be linearized, and then removes those that are not needed. */
   shortest(
     required: readonly SpanWithValues[],
-    others: readonly SpanWithValues[],
+    remaining: readonly SpanWithValues[],
   ): Counterexample | undefined {
     for (let count = 0; ; count = count * 2 + 1) {
-      const part = [...new Set([...required, ...others.slice(0, count)])];
+      const part = [...new Set([...required, ...remaining.slice(0, count)])];
       if (this.isViolation(part)) return this.shrink(part);
-      if (count >= others.length || this.#isExhausted) return undefined;
+      if (count >= remaining.length || this.#isExhausted) return undefined;
     }
   }
 
@@ -139,10 +145,10 @@ class Shrinker {
   isViolation(part: readonly SpanWithValues[]): boolean {
     if (this.#isExhausted) return false;
     const start = this.#starts === undefined ? -Infinity : Math.min(...part.map(({ from }) => from));
-    const others = this.#relatedTo(part, start).map((span) => ({ ...span, to: Infinity }));
+    const remaining = this.#relatedTo(part, start).map((span) => ({ ...span, to: Infinity }));
     const steps = Math.min(this.#stepsLeft, maxSteps / 10);
     const budget = { maxConfigurations: 200_000, maxSteps: steps, isExpired: this.#isExpired };
-    const result = linearize([...part, ...others], this.#model, budget, this.#starts);
+    const result = linearize([...part, ...remaining], this.#model, budget, this.#starts);
     this.#stepsLeft -= result.steps;
     if (result.type === 'unknown') this.#inconclusive++;
     return result.type === 'stuck';
@@ -160,15 +166,16 @@ class Shrinker {
     const related: SpanWithValues[] = [];
     for (let size = -1; size < related.length; ) {
       size = related.length;
-      const left: SpanWithValues[] = [];
+      const stillUnrelated: SpanWithValues[] = [];
       for (const span of unrelated) {
-        if (span.values.length > 0 && !span.values.some((scalar) => values.has(scalar))) left.push(span);
+        if (span.values.length > 0 && !span.values.some((scalar) => values.has(scalar)))
+          stillUnrelated.push(span);
         else {
           related.push(span);
           for (const scalar of span.values) values.add(scalar);
         }
       }
-      unrelated = left;
+      unrelated = stillUnrelated;
     }
     return related;
   }

@@ -16,8 +16,8 @@ export interface ObjectHistory {
  */
 export function splitIntoObjects(operations: readonly Operation[], model: Model): ObjectHistory[] {
   if (model.parts === undefined) {
-    const named = groupBy(operations, ({ key }) => (key === undefined ? '' : canonical(key)));
-    return [...named.values()].map((members) => ({ ...keyOf(members[0]), operations: members }));
+    const byKey = groupBy(operations, ({ key }) => (key === undefined ? '' : canonical(key)));
+    return [...byKey.values()].map((members) => ({ ...keyOf(members[0]), operations: members }));
   }
   const groups = new UnionFind();
   const parts = operations.map(({ f, arguments: args }) => model.parts?.(f, args));
@@ -71,8 +71,8 @@ class UnionFind {
     return this.#sizes.get(root) ?? 1;
   }
 
-  join([first, ...others]: readonly string[]): void {
-    for (const other of others) {
+  join([first, ...rest]: readonly string[]): void {
+    for (const other of rest) {
       const [rootA, rootB] = [this.find(first ?? ''), this.find(other)];
       if (rootA === rootB) continue;
       this.#parents.set(rootB, rootA);

@@ -166,7 +166,7 @@ export function drawSvg(verdict: NotLinearizable): string {
   const rows = lines.map(({ operations }, index) => {
     const y = top + index * rowHeight;
     const time = `<line class="time" x1="${left}" x2="${left + width}" y1="${y + 14}" y2="${y + 14}"/>`;
-    const bar = operations.map((one) => svgBox(one, left, y, one.operation === verdict.operation));
+    const bar = operations.map((box) => svgBox(box, left, y, box.operation === verdict.operation));
     return [svgText(16, y + 18, names[index] ?? ''), time, ...bar].join('\n');
   });
   return [

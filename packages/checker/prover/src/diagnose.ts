@@ -50,7 +50,7 @@ export function describeOpen(obligation: Obligation): Diagnosis {
   };
 }
 
-const fails = ({ subject: { name }, error: cause }: Violation): string =>
+const describeViolation = ({ subject: { name }, error: cause }: Violation): string =>
   cause ? `${name} cannot be evaluated` : `${name} is violated`;
 
 /** In a model, a constant set consists of model values. In a proof it may contain a string that the specification uses. */
@@ -82,16 +82,20 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
   const constants = Object.fromEntries(
     theory.constants.map(({ name }, index) => [name, refutation.constants[index] as TlaValue]),
   );
-  const failed = (kind: Counterexample['kind'], found: Violation, reason: string): Diagnosis => ({
+  const failedDiagnosis = (
+    kind: Counterexample['kind'],
+    violation: Violation,
+    reason: string,
+  ): Diagnosis => ({
     outcome: 'failed',
     reason,
-    at: found.error?.place ?? placeOf(found.subject.span),
+    at: violation.error?.place ?? placeOf(violation.subject.span),
     counterexample: {
       kind,
-      violated: found.subject.name,
-      ...(found.error ? { error: found.error.message } : {}),
+      violated: violation.subject.name,
+      ...(violation.error ? { error: violation.error.message } : {}),
       constants,
-      states: found.states,
+      states: violation.states,
     },
   });
   // A formula's counterexample has arbitrary values for the variables that it does not read.
@@ -100,28 +104,38 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
     stateOf(theory, now, undefined, reads?.now),
     ...(next ? [stateOf(theory, next, reads ? undefined : scenario.path.label, reads?.next)] : []),
   ].filter(({ values }) => next !== undefined || Object.keys(values).length > 0);
-  const found = { subject, error, states };
+  const violation = { subject, error, states };
   if (claim.kind !== 'safety' || scenario.kind === 'constants')
-    return failed(
+    return failedDiagnosis(
       'state',
-      found,
-      sentence(`${fails(found)}${states.length + theory.constants.length > 0 ? ' for these values' : ''}`),
+      violation,
+      sentence(
+        `${describeViolation(violation)}${states.length + theory.constants.length > 0 ? ' for these values' : ''}`,
+      ),
     );
   if (scenario.kind === 'initial')
-    return failed('reachable', found, sentence(`${fails(found)} in an initial state`));
+    return failedDiagnosis(
+      'reachable',
+      violation,
+      sentence(`${describeViolation(violation)} in an initial state`),
+    );
   const search = findViolation(source, claim, refutation);
   if (typeof search === 'object')
-    return failed('reachable', search, `Reachable violation: ${fails(search)} at the end of this behaviour.`);
+    return failedDiagnosis(
+      'reachable',
+      search,
+      `Reachable violation: ${describeViolation(search)} at the end of this behaviour.`,
+    );
   const searched =
     search === 'none'
       ? 'With these constants, no behaviour violates the theorem, so it may still be true.'
       : 'It is not known whether a violation is reachable with these constants.';
   const where = next ? `by a step of ${scenario.path.label} from a state` : 'in a state';
   const advice = 'Strengthen the invariant so that it excludes the first state';
-  return failed(
+  return failedDiagnosis(
     'induction',
-    found,
-    `Counterexample to induction: ${fails(found)} ${where} that satisfies the invariant. ${searched} ${advice}.`,
+    violation,
+    `Counterexample to induction: ${describeViolation(violation)} ${where} that satisfies the invariant. ${searched} ${advice}.`,
   );
 }
 
@@ -135,14 +149,14 @@ function stateOf(
   { variables }: Theory,
   values: readonly TlaValue[],
   action?: string,
-  shown?: ReadonlySet<number>,
+  shownIndices?: ReadonlySet<number>,
 ): CounterexampleState {
-  const named = Object.fromEntries(
+  const valuesByName = Object.fromEntries(
     values.flatMap((value, index) =>
-      shown?.has(index) === false ? [] : [[variables[index] as string, value]],
+      shownIndices?.has(index) === false ? [] : [[variables[index] as string, value]],
     ),
   );
-  return action === undefined ? { values: named } : { action, values: named };
+  return action === undefined ? { values: valuesByName } : { action, values: valuesByName };
 }
 
 /** Model-checks the claim with the constants of a counterexample. */

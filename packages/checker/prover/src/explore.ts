@@ -23,7 +23,7 @@ export function exploreModel(
   modules: Modules,
   root: string,
   config: Config,
-  visit: (found: Visit) => boolean,
+  visit: (reached: Visit) => boolean,
   onExpand?: (state: Visit) => void,
 ): 'stopped' | 'complete' | 'incomplete' {
   const { engine } = compileModel({ modules, root, config, labels: true });
@@ -34,15 +34,15 @@ export function exploreModel(
     const words = engine.successor.slice();
     const known = seen.get(words.join());
     const action = label < 0 ? undefined : engine.label(label).action;
-    const found = {
+    const reached = {
       values: known?.visit.values ?? engine.decode(words, 0),
       action,
       parent,
       isNew: known === undefined,
     };
-    if (visit(found)) throw new Stop('stopped');
+    if (visit(reached)) throw new Stop('stopped');
     if (known === undefined && engine.constraints.every(({ holds }) => holds(words, 0)))
-      seen.set(words.join(), { words, visit: found });
+      seen.set(words.join(), { words, visit: reached });
   };
   try {
     engine.init((label) => add(undefined, label));

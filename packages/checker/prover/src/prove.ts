@@ -57,7 +57,7 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
     theorem = task.name;
     onProgress(0, 0);
     const start = performance.now();
-    const found =
+    const findings =
       'outcome' in claim
         ? claim
         : await untilAborted(signal, timeout, () => proveClaim(session, task.name, claim, config));
@@ -68,8 +68,8 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
       hasLiveness:
         'kind' in claim && (claim.kind === 'liveness' || (claim.kind === 'safety' && claim.hasLiveness)),
       using: [],
-      ...found,
-      assuming: found.outcome === 'not attempted' ? [] : implicitAssumptions(session.uses),
+      ...findings,
+      assuming: findings.outcome === 'not attempted' ? [] : implicitAssumptions(session.uses),
       seconds: Math.round(performance.now() - start) / 1000,
     };
     theorems.push(result);
@@ -117,18 +117,19 @@ async function proveClaim(
   if (claim.kind === 'liveness')
     return { outcome: 'not attempted', reason: 'Liveness properties are not proved.' };
   if (claim.kind === 'formula') return proveFormula(session, name, claim.formula);
-  let found: Findings = await proveSafety(session, name, claim);
+  let findings: Findings = await proveSafety(session, name, claim);
   const mayBeTrue =
-    (found.outcome === 'unknown' && found.reason?.startsWith(openReason) === true) ||
-    found.counterexample?.kind === 'induction';
+    (findings.outcome === 'unknown' && findings.reason?.startsWith(openReason) === true) ||
+    findings.counterexample?.kind === 'induction';
   if (config !== undefined && mayBeTrue) {
     const inference = await proveByInference(session, name, claim, config);
-    found = typeof inference === 'string' ? { ...found, reason: `${found.reason} ${inference}` } : inference;
+    findings =
+      typeof inference === 'string' ? { ...findings, reason: `${findings.reason} ${inference}` } : inference;
   }
-  const others = session
+  const auxiliary = session
     .invariantsOf(claim.system)
     .filter(({ formulas }) => formulas !== claim.safety.always);
-  return { ...found, using: others.map((invariant) => invariant.name) };
+  return { ...findings, using: auxiliary.map((invariant) => invariant.name) };
 }
 
 async function untilAborted(

@@ -47,11 +47,14 @@ export async function selectTasks(
       : formula;
   };
   const { definitions } = theory;
-  const named =
+  const specificationName =
     options.specification ??
     (definitions.includes('Spec') ? 'Spec' : definitions.find((name) => name.endsWith('Spec')));
-  const hasParts = named === undefined && definitions.includes('Init') && definitions.includes('Next');
-  const specification = hasParts ? `Init /\\ [][Next]_<<${theory.variables.join(', ')}>>` : (named ?? 'Spec');
+  const hasParts =
+    specificationName === undefined && definitions.includes('Init') && definitions.includes('Next');
+  const specification = hasParts
+    ? `Init /\\ [][Next]_<<${theory.variables.join(', ')}>>`
+    : (specificationName ?? 'Spec');
   const premise = hasParts ? await theory.parse(specification) : await lookUp(specification);
   const tasks: Task[] = [];
   for (const name of invariants) {

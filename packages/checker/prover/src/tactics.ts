@@ -10,17 +10,17 @@ const invariantName = /^(?!.*Type)\w*Inv(?:ariants?)?\d*$/;
 
 /** The module's state predicates whose names match. They are tried as auxiliary invariants. */
 async function candidates({ source: { theory } }: Session, pattern: RegExp): Promise<readonly Invariant[]> {
-  const found: Invariant[] = [];
+  const invariants: Invariant[] = [];
   for (const name of theory.definitions.filter((candidate) => pattern.test(candidate))) {
     try {
       const formula = await theory.parse(name);
       if (!theory.facts.isTemporal(formula) && theory.facts.reads(formula).next.size === 0)
-        found.push({ name, formulas: [formula] });
+        invariants.push({ name, formulas: [formula] });
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
     }
   }
-  return found;
+  return invariants;
 }
 
 /** Proves a formula for all values of the variables. If that fails, the type invariant may yield a counterexample. */
@@ -65,12 +65,14 @@ export async function proveSafety(session: Session, name: string, claim: SafetyC
       includesConjuncts(goal.formulas, invariant.formulas);
     if (!isGoal && (await proveAuxiliary(invariant))) continue;
     // A type invariant can be inductive only together with another invariant.
-    const others = unproved.filter(({ formulas }) => !includesConjuncts(invariant.formulas, formulas));
-    if (others.length === 0 || invariant.formulas.length === 0) continue;
-    const both = [...others, invariant];
+    const typeInvariants = unproved.filter(
+      ({ formulas }) => !includesConjuncts(invariant.formulas, formulas),
+    );
+    if (typeInvariants.length === 0 || invariant.formulas.length === 0) continue;
+    const combined = [...typeInvariants, invariant];
     await proveAuxiliary({
-      name: both.map((part) => part.name).join(', '),
-      formulas: both.flatMap(({ formulas }) => formulas),
+      name: combined.map((part) => part.name).join(', '),
+      formulas: combined.flatMap(({ formulas }) => formulas),
     });
   }
   return session.invariantsOf(system).length > count ? attempt() : first;

@@ -50,7 +50,7 @@ THEOREM x \in Nat /\ x < 0 /\ [][x' = x]_x => [](x = 7)`,
   });
 });
 
-test('the assumptions of a refined module are proved, and one that fails spoils the verdict', async () => {
+test('the assumptions of a refined module are proved, and the proof fails if one of them does', async () => {
   const { theorems, verdict } = await proveFiles({
     ...moduleFile(
       'Concrete',

@@ -1,7 +1,7 @@
 // The results that need no answer from the solver.
 import { describe, expect, test } from 'vitest';
 import { type ProveOptions, prove } from '../dist/index.js';
-import { parseAnswer } from '../src/smt/solver.js';
+import { parseSolverResult } from '../src/smt/solver.js';
 import { moduleFile, proveFiles } from './support.js';
 
 const counter = String.raw`VARIABLE x
@@ -95,18 +95,18 @@ describe("the solver's output", () => {
     ['(error "line 9: canceled")\nunsat\n', 'unknown'],
     ['(error "out of memory")\n', 'unknown'],
   ] as const)('%j means %s', ([output, status]) => {
-    expect(parseAnswer(output).status).toBe(status);
+    expect(parseSolverResult(output).status).toBe(status);
   });
 
   test.for(['(error "line 3: unknown constant x")\nunsat\n', 'unsupported\nunsat\n', ''])(
     '%j is an error',
     (output) => {
-      expect(() => parseAnswer(output)).toThrow(expect.objectContaining({ code: 'solver' }));
+      expect(() => parseSolverResult(output)).toThrow(expect.objectContaining({ code: 'solver' }));
     },
   );
 
   test('has the requested values in order', () => {
-    expect(parseAnswer('sat\n((x (- 1))\n ((f a (- 2)) true)\n (y _a$1))').values).toEqual([
+    expect(parseSolverResult('sat\n((x (- 1))\n ((f a (- 2)) true)\n (y _a$1))').values).toEqual([
       '-1',
       'true',
       '_a$1',

@@ -42,23 +42,23 @@ export async function sourcesOf(
   cfgFile?: string,
 ): Promise<readonly SourceFile[]> {
   const cfgName = cfgFile === undefined ? `${model}.cfg` : relative(dir, cfgFile).replaceAll(sep, '/');
-  const found = new Map<string, SourceFile>();
+  const sources = new Map<string, SourceFile>();
   const pending = [`${model}.tla`];
   for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
-    if (found.has(name)) continue;
+    if (sources.has(name)) continue;
     const file = await readSource(dir, name);
     if (file === undefined) continue;
-    found.set(name, file);
+    sources.set(name, file);
     pending.push(...referencedModules(file.text).map((module) => `${module}.tla`));
   }
   const cfg = await readSource(dir, cfgName);
-  if (cfg !== undefined) found.set(cfg.name, cfg);
+  if (cfg !== undefined) sources.set(cfg.name, cfg);
   for (const name of [`${model}.tla`, cfgName]) {
-    if (found.has(name)) continue;
+    if (sources.has(name)) continue;
     const message = `the model ${model} requires this file, which does not exist: check the model name, or create the file`;
     throw new InputError('no-model', message, { file: join(dir, name) });
   }
-  return [...found.values()].toSorted((left, right) => (left.name < right.name ? -1 : 1));
+  return [...sources.values()].toSorted((left, right) => (left.name < right.name ? -1 : 1));
 }
 
 /** Reads one source file. Resolves to undefined if it does not exist. */

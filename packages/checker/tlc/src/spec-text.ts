@@ -8,8 +8,8 @@ export function withoutComments(text: string, options: { readonly strings?: 'kee
   const marks = /\\\*[^\r\n]*|"(?:[^"\\\n]|\\.)*"?|\(\*/g;
   let result = '';
   let from = 0;
-  for (let found = marks.exec(text); found !== null; found = marks.exec(text)) {
-    const { 0: mark, index } = found;
+  for (let match = marks.exec(text); match !== null; match = marks.exec(text)) {
+    const { 0: mark, index } = match;
     const end = mark === '(*' ? (endOfComment(text, index) ?? text.length) : marks.lastIndex;
     const part = text.slice(index, end);
     const isKept = mark.startsWith('"') && options.strings !== 'blank';

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
-import type { GivenFile } from '../types.js';
+import type { OpenedFile } from '../types.js';
 
 /** Reads files as text: UTF-16 if they start with its byte order mark, otherwise UTF-8. */
-export function readFiles(files: Iterable<File>): Promise<readonly GivenFile[]> {
+export function readFiles(files: Iterable<File>): Promise<readonly OpenedFile[]> {
   return Promise.all(
     Array.from(files, async (file) => {
       const bytes = new Uint8Array(await file.arrayBuffer());
@@ -21,7 +21,7 @@ export function readFiles(files: Iterable<File>): Promise<readonly GivenFile[]> 
 /** A button that opens files. */
 export function OpenFiles(props: {
   label: string;
-  open: (files: readonly GivenFile[]) => void;
+  open: (files: readonly OpenedFile[]) => void;
 }): JSX.Element {
   return (
     <label class="do file">

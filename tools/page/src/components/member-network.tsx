@@ -15,14 +15,14 @@ export function MemberNetwork({ world, members, leader, partitioned }: NetworkPr
     return { name, x: 180 + 160 * Math.sin(angle), y: 150 - 120 * Math.cos(angle) };
   });
   const links = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to })));
-  const flights = world.network.flights.map((packet) => world.network.nameOf(packet));
+  const messages = world.network.flights.map((packet) => world.network.nameOf(packet));
   const height = Math.max(...nodes.map(({ y }) => y)) + 30;
   return (
     <svg
       class="members"
       viewBox={`-10 0 380 ${height}`}
       role="img"
-      aria-label={`${members.length} members, ${flights.length} messages in flight`}
+      aria-label={`${members.length} members, ${messages.length} messages in flight`}
     >
       {links
         .filter(({ from, to }) => from.name < to.name)
@@ -34,8 +34,8 @@ export function MemberNetwork({ world, members, leader, partitioned }: NetworkPr
           />
         ))}
       {links.map(({ from, to }) => {
-        const types = flights
-          .filter((flight) => flight.from === from.name && flight.to === to.name)
+        const types = messages
+          .filter((message) => message.from === from.name && message.to === to.name)
           .map(({ type }) => type);
         if (types.length === 0) return null;
         const [dx, dy] = [(to.x - from.x) * 0.33, (to.y - from.y) * 0.33];

@@ -30,33 +30,43 @@ export function describeStep(
   fallback: string = label,
 ): StepDescription {
   const { name, args } = splitLabel(label);
-  const [who = ''] = args;
-  const lane = acceptorActions.has(name) ? who : '';
+  const [firstArg = ''] = args;
+  const lane = acceptorActions.has(name) ? firstArg : '';
   const generic = { label, description: fallback, lane, marker: 'other' } as const;
   const board = after && toBallotBoard(after);
   if (board === undefined) return generic;
-  const ballot = board.promised.get(who) ?? Number(who);
+  const ballot = board.promised.get(firstArg) ?? Number(firstArg);
   // An event may omit the parameters that a description needs.
-  if (who === '' || Number.isNaN(ballot)) return generic;
-  const ofBallot = { ...generic, lane: `p${ballot}`, ballot };
+  if (firstArg === '' || Number.isNaN(ballot)) return generic;
+  const ballotStep = { ...generic, lane: `p${ballot}`, ballot };
   switch (name) {
     case 'Phase1a':
-      return { ...ofBallot, description: `ballot ${who} starts`, marker: 'begins' };
+      return { ...ballotStep, description: `ballot ${firstArg} starts`, marker: 'begins' };
     case 'Phase1b':
-      return { ...generic, description: `${who} promises ballot ${ballot}`, marker: 'promises', ballot };
+      return { ...generic, description: `${firstArg} promises ballot ${ballot}`, marker: 'promises', ballot };
     case 'Phase2a': {
       const value = args[1] ?? board.proposed.get(ballot);
-      return { ...ofBallot, description: `ballot ${who} proposes ${value}`, marker: 'proposes', value };
+      return {
+        ...ballotStep,
+        description: `ballot ${firstArg} proposes ${value}`,
+        marker: 'proposes',
+        value,
+      };
     }
     case 'IncreaseMaxBal':
-      return { ...generic, description: `${who} promises ballot ${args[1]}`, marker: 'promises', ballot };
+      return {
+        ...generic,
+        description: `${firstArg} promises ballot ${args[1]}`,
+        marker: 'promises',
+        ballot,
+      };
     case 'Phase2b':
     case 'VoteFor': {
-      const value = currentVote(board, who);
+      const value = currentVote(board, firstArg);
       if (value === undefined) return generic;
       return {
         ...generic,
-        description: `${who} votes for ${value} in ballot ${ballot}`,
+        description: `${firstArg} votes for ${value} in ballot ${ballot}`,
         marker: 'votes',
         value,
         ballot,
@@ -109,30 +119,30 @@ export function explainDisabledStep(label: string, state: StateText): string | u
   const board = toBallotBoard(state);
   if (board === undefined) return undefined;
   const { name, args } = splitLabel(label);
-  const [who = '', second = '', third = ''] = args;
-  const promised = board.promised.get(who) ?? -1;
-  const proposed = board.proposed.get(Number(who));
-  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(who)).length;
+  const [firstArg = '', second = '', third = ''] = args;
+  const promised = board.promised.get(firstArg) ?? -1;
+  const proposed = board.proposed.get(Number(firstArg));
+  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
   switch (name) {
     case 'Phase1b':
       return board.started.size === 0
-        ? `${who} has no ballot to promise`
-        : `${who} has promised ballot ${promised}, and no higher ballot has started`;
+        ? `${firstArg} has no ballot to promise`
+        : `${firstArg} has promised ballot ${promised}, and no higher ballot has started`;
     case 'Phase2a':
-      if (proposed !== undefined) return `ballot ${who} has already proposed ${proposed}`;
+      if (proposed !== undefined) return `ballot ${firstArg} has already proposed ${proposed}`;
       if (2 * promises <= board.acceptors.length)
-        return `ballot ${who} cannot propose ${second} without a quorum of promises`;
-      return `ballot ${who} cannot propose ${second}: a promise reports a vote for another value`;
+        return `ballot ${firstArg} cannot propose ${second} without a quorum of promises`;
+      return `ballot ${firstArg} cannot propose ${second}: a promise reports a vote for another value`;
     case 'Phase2b':
       return board.proposed.size === 0
-        ? `${who} has no proposal to vote for`
-        : `${who} cannot vote: it has promised ballot ${promised}`;
+        ? `${firstArg} has no proposal to vote for`
+        : `${firstArg} cannot vote: it has promised ballot ${promised}`;
     case 'IncreaseMaxBal':
-      return `${who} has already promised ballot ${promised}`;
+      return `${firstArg} has already promised ballot ${promised}`;
     case 'VoteFor':
       if (Number(second) < promised)
-        return `${who} cannot vote in ballot ${second}: it has promised ballot ${promised}`;
-      return `${who} cannot vote for ${third} in ballot ${second}`;
+        return `${firstArg} cannot vote in ballot ${second}: it has promised ballot ${promised}`;
+      return `${firstArg} cannot vote for ${third} in ballot ${second}`;
     default:
       return undefined;
   }

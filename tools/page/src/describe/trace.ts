@@ -68,30 +68,32 @@ export function explainDivergence(
   const where = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
   const generic = { text: `${where} diverges from the specification: ${text}.`, row: text };
   const args = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
-  const [who = '', second = '', third = ''] = args;
+  const [firstArg = '', second = '', third = ''] = args;
   if (board === undefined) return generic;
-  const promised = board.promised.get(who) ?? -1;
-  const brokenPromise = { acceptor: who, ballot: promised };
+  const promised = board.promised.get(firstArg) ?? -1;
+  const brokenPromise = { acceptor: firstArg, ballot: promised };
   if (action === 'Phase1b' || action === 'IncreaseMaxBal') {
-    const ballot = recordedValue(first, 'maxBal', who) ?? second;
+    const ballot = recordedValue(first, 'maxBal', firstArg) ?? second;
     if (ballot === '' || Number(ballot) > promised) return generic;
     return {
-      text: `${who} promised ballot ${ballot} after it had promised ballot ${promised}.`,
-      row: `${who} promises ballot ${ballot}`,
+      text: `${firstArg} promised ballot ${ballot} after it had promised ballot ${promised}.`,
+      row: `${firstArg} promises ballot ${ballot}`,
       brokenPromise,
     };
   }
   if (action === 'Phase2b' || action === 'VoteFor') {
     const ballot = Number(
-      recordedValue(first, 'maxVBal', who) ?? recordedValue(first, 'maxBal', who) ?? (second || Number.NaN),
+      recordedValue(first, 'maxVBal', firstArg) ??
+        recordedValue(first, 'maxBal', firstArg) ??
+        (second || Number.NaN),
     );
-    const value = recordedValue(first, 'maxVal', who) ?? (third || board.proposed.get(ballot));
+    const value = recordedValue(first, 'maxVal', firstArg) ?? (third || board.proposed.get(ballot));
     if (Number.isNaN(ballot) || value === undefined) return generic;
-    const row = `${who} votes for ${value} in ballot ${ballot}`;
-    const illegalVote = { acceptor: who, ballot, value };
+    const row = `${firstArg} votes for ${value} in ballot ${ballot}`;
+    const illegalVote = { acceptor: firstArg, ballot, value };
     if (ballot < promised)
       return {
-        text: `${who} voted in ballot ${ballot} after it had promised ballot ${promised}.`,
+        text: `${firstArg} voted in ballot ${ballot} after it had promised ballot ${promised}.`,
         row,
         illegalVote,
         brokenPromise,
@@ -100,21 +102,25 @@ export function explainDivergence(
     const proposed = board.proposed.get(ballot);
     if (action === 'Phase2b' && proposed !== value)
       return {
-        text: `${who} voted for ${value} in ballot ${ballot}, which had proposed ${proposed ?? 'nothing'}.`,
+        text: `${firstArg} voted for ${value} in ballot ${ballot}, which had proposed ${proposed ?? 'nothing'}.`,
         row,
         illegalVote,
       };
-    return { text: `${who} voted for ${value} in ballot ${ballot}, which was not safe.`, row, illegalVote };
+    return {
+      text: `${firstArg} voted for ${value} in ballot ${ballot}, which was not safe.`,
+      row,
+      illegalVote,
+    };
   }
   if (action !== 'Phase2a') return generic;
-  const row = `ballot ${who} proposes ${second}`;
-  const proposed = board.proposed.get(Number(who));
+  const row = `ballot ${firstArg} proposes ${second}`;
+  const proposed = board.proposed.get(Number(firstArg));
   if (proposed !== undefined)
-    return { text: `Ballot ${who} proposed ${second} after it had proposed ${proposed}.`, row };
-  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(who)).length;
+    return { text: `Ballot ${firstArg} proposed ${second} after it had proposed ${proposed}.`, row };
+  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
   const lacksQuorum = 2 * promises <= board.acceptors.length;
   return {
-    text: `Ballot ${who} proposed ${second} ${lacksQuorum ? 'without a quorum of promises' : 'although a promise reported a vote for another value'}.`,
+    text: `Ballot ${firstArg} proposed ${second} ${lacksQuorum ? 'without a quorum of promises' : 'although a promise reported a vote for another value'}.`,
     row,
   };
 }
@@ -129,11 +135,11 @@ function recordedValue({ state }: EventReport, variable: string, acceptor: strin
 
 /** Converts the events of a trace to rows of the run list. */
 export function traceRows(
-  judged: JudgedLog,
+  result: JudgedLog,
   explanation: DivergenceExplanation | undefined,
 ): readonly RunRow[] {
-  const { report, steps, allowed } = judged;
-  const violating = violatingStep(judged);
+  const { report, steps, allowed } = result;
+  const violating = violatingStep(result);
   const hasProcesses = steps.some(({ process }) => process !== undefined);
   const described = steps.map(({ text, process = '', state, isHidden }) => {
     const step = describeStep(text, state, isHidden === true ? `${text} (hidden step)` : text);

@@ -41,7 +41,7 @@ interface ClusterProps {
   readonly cluster: Scenario;
   readonly go: (scenario: Scenario | ((current: Scenario) => Scenario)) => void;
   /** Starts another simulation. The current one is kept as `previous`. */
-  readonly begin: (scenario: Scenario) => void;
+  readonly startScenario: (scenario: Scenario) => void;
   readonly previous: Scenario | undefined;
   /** Shows the counterexample of a simpler, incorrect algorithm. */
   readonly showCounterexample: (root: string) => void;
@@ -49,7 +49,7 @@ interface ClusterProps {
 
 /** Lets the user drive a simulated cluster, which runs the production protocol code. */
 export function ClusterView(props: ClusterProps): JSX.Element {
-  const { cluster: scenario, go, begin, previous, showCounterexample } = props;
+  const { cluster: scenario, go, startScenario, previous, showCounterexample } = props;
   const { moves } = scenario;
   // A schedule does not record the implementation, so it would not reproduce a seeded bug.
   const hasSeededBug = scenario.of === 'value' && scenario.protocol !== undefined;
@@ -67,10 +67,14 @@ export function ClusterView(props: ClusterProps): JSX.Element {
         about={<Instructions {...{ hasSeededBug, showCounterexample }} />}
       >
         <div class="pick">
-          <button type="button" aria-pressed={scenario.of === 'value'} onClick={() => begin(newCluster)}>
+          <button
+            type="button"
+            aria-pressed={scenario.of === 'value'}
+            onClick={() => startScenario(newCluster)}
+          >
             Single-decree Paxos
           </button>
-          <button type="button" aria-pressed={scenario.of === 'log'} onClick={() => begin(newLog)}>
+          <button type="button" aria-pressed={scenario.of === 'log'} onClick={() => startScenario(newLog)}>
             Replicated log
           </button>
         </div>
@@ -78,7 +82,7 @@ export function ClusterView(props: ClusterProps): JSX.Element {
           type="button"
           class="do"
           disabled={moves.length === 0}
-          onClick={() => begin({ ...scenario, moves: [] })}
+          onClick={() => startScenario({ ...scenario, moves: [] })}
         >
           Reset
         </button>
@@ -86,7 +90,7 @@ export function ClusterView(props: ClusterProps): JSX.Element {
           Save schedule
         </button>
         {previous !== undefined && (
-          <button type="button" class="do" onClick={() => begin(previous)}>
+          <button type="button" class="do" onClick={() => startScenario(previous)}>
             Restore previous run
           </button>
         )}

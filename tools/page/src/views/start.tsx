@@ -15,18 +15,18 @@ const entryPoints = [
 ] as const;
 
 /** The start screen: steps through one example bug, and links to the other views. */
-export function StartView({ judged }: { judged: JudgedLog }): JSX.Element {
-  const { report, allowed } = judged;
+export function StartView({ result }: { result: JudgedLog }): JSX.Element {
+  const { report, allowed } = result;
   const conditions = falseConjuncts(report);
   const { divergence } = report;
   const [at, setAt] = useState(allowed + 1);
   const { explanation, rows, values, ballots } = useMemo(() => {
-    const last = stateAfter(judged, allowed) ?? {};
+    const last = stateAfter(result, allowed) ?? {};
     const explained = divergence && explainDivergence(divergence, toBallotBoard(last));
-    return { explanation: explained, rows: traceRows(judged, explained), ...boardExtent([last]) };
-  }, [judged]);
+    return { explanation: explained, rows: traceRows(result, explained), ...boardExtent([last]) };
+  }, [result]);
   const isAtDivergence = at > allowed;
-  const state = stateAfter(judged, Math.min(at, allowed));
+  const state = stateAfter(result, Math.min(at, allowed));
   const board = state && toBallotBoard(state);
   const [condition] = conditions;
   return (
@@ -38,10 +38,10 @@ export function StartView({ judged }: { judged: JudgedLog }): JSX.Element {
           how: which steps are allowed, which are not and why, and which line of code enforces each rule.
         </p>
         <nav aria-label="Getting started">
-          {entryPoints.map(([view, who, what]) => (
+          {entryPoints.map(([view, audience, goal]) => (
             <a key={view} href={`#${view}`}>
-              <span>{who}</span>
-              <b>{what}</b>
+              <span>{audience}</span>
+              <b>{goal}</b>
             </a>
           ))}
         </nav>

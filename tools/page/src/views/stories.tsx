@@ -17,7 +17,7 @@ interface StoriesProps {
   readonly bundled: Bundled;
   readonly go: (route: readonly string[]) => void;
   /** Continues in the cluster view, where the user makes the moves. */
-  readonly leave: (route: Scenario) => void;
+  readonly takeOver: (route: Scenario) => void;
   readonly showCounterexample: (root: string) => void;
 }
 
@@ -27,7 +27,7 @@ const lessons = stories.filter(({ title }) => title.startsWith('Lesson '));
 const isLesson = (name: string): boolean => lessons.some((lesson) => lesson.name === name);
 
 /** Narrates well-known Paxos scenarios next to a cluster in the matching state. A move by the user leaves the story. */
-export function StoriesView({ route, bundled, go, leave, showCounterexample }: StoriesProps): JSX.Element {
+export function StoriesView({ route, bundled, go, takeOver, showCounterexample }: StoriesProps): JSX.Element {
   const [name = 'one-proposer', position = '0', branch] = route;
   // For these algorithms, the specification view finds and shows a counterexample.
   const failing = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
@@ -61,11 +61,11 @@ export function StoriesView({ route, bundled, go, leave, showCounterexample }: S
       {logStory === undefined ? (
         <PaxosStory
           key={`${name} ${branch}`}
-          {...{ name, branch, goTo, go, leave }}
+          {...{ name, branch, goTo, go, takeOver }}
           position={Number(position) || 0}
         />
       ) : (
-        <LogStory key={name} {...{ name, goTo, leave }} position={Number(position) || 0} />
+        <LogStory key={name} {...{ name, goTo, takeOver }} position={Number(position) || 0} />
       )}
     </>
   );
@@ -75,7 +75,7 @@ interface StoryProps {
   readonly name: string;
   readonly position: number;
   readonly goTo: (at: number) => void;
-  readonly leave: StoriesProps['leave'];
+  readonly takeOver: StoriesProps['takeOver'];
 }
 
 function PaxosStory({
@@ -84,7 +84,7 @@ function PaxosStory({
   position,
   goTo,
   go,
-  leave,
+  takeOver,
 }: StoryProps & {
   readonly branch: string | undefined;
   readonly go: StoriesProps['go'];
@@ -133,7 +133,7 @@ function PaxosStory({
             {...{ cluster, simulation }}
             isLesson={isLesson(name)}
             applyMove={(move: Move) =>
-              leave({ of: 'value', cluster, protocol, moves: withSyncs(story, moves, move) })
+              takeOver({ of: 'value', cluster, protocol, moves: withSyncs(story, moves, move) })
             }
           />
         </Panel>
@@ -142,7 +142,7 @@ function PaxosStory({
   );
 }
 
-function LogStory({ name, position, goTo, leave }: StoryProps): JSX.Element | null {
+function LogStory({ name, position, goTo, takeOver }: StoryProps): JSX.Element | null {
   const items = useMemo(() => {
     const story = logStories.find((candidate) => candidate.name === name);
     return story === undefined ? [] : logStoryItems(story);
@@ -157,7 +157,7 @@ function LogStory({ name, position, goTo, leave }: StoryProps): JSX.Element | nu
       </Panel>
       <div class="now">
         <Panel title="Current state">
-          <LogStage scenario={item.scenario} go={(route) => leave({ of: 'log', ...route })} />
+          <LogStage scenario={item.scenario} go={(route) => takeOver({ of: 'log', ...route })} />
         </Panel>
       </div>
     </div>

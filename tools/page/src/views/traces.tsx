@@ -23,13 +23,13 @@ import {
 } from '../describe/trace.js';
 import { groupFiles } from '../opened-files.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
-import type { GivenFile, JudgedLog, ModelSource, Problem, SpecificationPlace } from '../types.js';
+import type { JudgedLog, ModelSource, OpenedFile, Problem, SpecificationPlace } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
 import type { TraceFile } from '../worker/validate-trace.js';
 
 /** The trace files to validate, or the results of a command that has already validated them. */
 export interface TraceSelection {
-  readonly files?: readonly GivenFile[];
+  readonly files?: readonly OpenedFile[];
   readonly judged?: readonly JudgedLog[];
 }
 
@@ -41,7 +41,7 @@ interface TracesProps {
 }
 
 /** The time allowed for finding missing events. The verdict is shown first, because this search can be slow. */
-const suggestForMs = 3000;
+const suggestTimeoutMs = 3000;
 
 /** Validates the opened files in the worker, unless a command has already done so. */
 function useValidation(
@@ -62,13 +62,13 @@ function useValidation(
       const bytes = traces.map(
         ({ name, text }): TraceFile => ({ name, bytes: new TextEncoder().encode(text) }),
       );
-      const judged = await worker.current.call('validate', bytes, source, { mapping });
-      setValidated([judged]);
-      const { divergence } = judged.report;
+      const result = await worker.current.call('validate', bytes, source, { mapping });
+      setValidated([result]);
+      const { divergence } = result.report;
       if (divergence === undefined) return;
-      const { report } = await worker.current.call('validate', bytes, source, { mapping, suggestForMs });
+      const { report } = await worker.current.call('validate', bytes, source, { mapping, suggestTimeoutMs });
       const { suggestions = [] } = report.divergence ?? {};
-      setValidated([{ ...judged, report: { ...judged.report, divergence: { ...divergence, suggestions } } }]);
+      setValidated([{ ...result, report: { ...result.report, divergence: { ...divergence, suggestions } } }]);
     })().catch((error: unknown) => setProblem(problemOf(error)));
     return () => worker.current.stop();
   }, [selection]);
@@ -101,11 +101,11 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
     files === undefined ? bundled.source(shown?.report.against ?? '') : bundled.sourceForFiles(files);
   return (
     <>
-      {results.length > 1 && <VerdictTable {...{ judged: results, at, select }} />}
+      {results.length > 1 && <VerdictTable {...{ result: results, at, select }} />}
       {shown !== undefined && (
         <TraceView
           key={at}
-          judged={shown}
+          result={shown}
           continueFrom={source.cfg === '' ? undefined : (path) => openSpecification({ source, path })}
         />
       )}
@@ -115,14 +115,14 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
 
 /** Lists all traces with their verdicts. */
 function VerdictTable(props: {
-  judged: readonly JudgedLog[];
+  result: readonly JudgedLog[];
   at: number;
   select: (at: number) => void;
 }): JSX.Element {
   return (
     <table class="verdicts">
       <tbody>
-        {props.judged.map(({ report: { files, verdict, matched, events } }, index) => (
+        {props.result.map(({ report: { files, verdict, matched, events } }, index) => (
           <tr key={index} aria-current={index === props.at ? 'true' : undefined}>
             <th scope="row">
               <button type="button" onClick={() => props.select(index)}>
@@ -141,13 +141,13 @@ function VerdictTable(props: {
 }
 
 interface TraceProps {
-  readonly judged: JudgedLog;
+  readonly result: JudgedLog;
   readonly continueFrom: ((path: readonly string[]) => void) | undefined;
 }
 
 /** A position in a validated trace. */
 interface TracePosition {
-  readonly judged: JudgedLog;
+  readonly result: JudgedLog;
   readonly at: number;
   readonly explanation: DivergenceExplanation | undefined;
   readonly rows: readonly RunRow[];
@@ -155,24 +155,24 @@ interface TracePosition {
   readonly ballots: number;
 }
 
-function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
-  const { report, start, steps, allowed } = judged;
+function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
+  const { report, start, steps, allowed } = result;
   const { divergence, warnings } = report;
   const end = divergence === undefined ? steps.length : allowed + 1;
-  const [at, setAt] = useState(divergence === undefined ? violatingStep(judged) + 1 || end : end);
+  const [at, setAt] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
   const derived = useMemo(() => {
-    const last = stateAfter(judged, allowed);
+    const last = stateAfter(result, allowed);
     const explanation = divergence && explainDivergence(divergence, last && toBallotBoard(last));
-    const rows = traceRows(judged, explanation);
-    const folds = rows.length > maxUnscrolledRows ? traceFolds(judged, rows) : [];
+    const rows = traceRows(result, explanation);
+    const folds = rows.length > maxUnscrolledRows ? traceFolds(result, rows) : [];
     return {
       explanation,
       rows,
       folds,
-      causes: causeIndexes(judged),
+      causes: causeIndexes(result),
       ...boardExtent(last === undefined ? [] : [last]),
     };
-  }, [judged]);
+  }, [result]);
   const { explanation, rows, folds, causes, values } = derived;
   const path = (): string[] => steps.slice(0, Math.min(at, allowed)).map(({ text }) => text);
   return (
@@ -201,11 +201,11 @@ function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
           <RunList {...{ rows, folds, at, values }} go={(next) => setAt(Math.min(next, end))} />
           {steps.length > end && <p class="quiet small">Events after the divergence were not checked.</p>}
         </Panel>
-        <CurrentState {...{ judged, at }} {...derived} />
+        <CurrentState {...{ result, at }} {...derived} />
         {divergence !== undefined && (
           <DivergencePanels
             {...{ report, divergence, rows, causes }}
-            loggedLine={judged.loggedLine}
+            loggedLine={result.loggedLine}
             promiseRow={rows[allowed]?.brokenBy}
             go={setAt}
           />
@@ -241,12 +241,12 @@ function TraceSummary({
 }
 
 /** Shows the state after a step. For the diverging step, shows the state before it and the false conjuncts. */
-function CurrentState({ judged, at, explanation, rows, values, ballots }: TracePosition): JSX.Element {
-  const { report, allowed } = judged;
+function CurrentState({ result, at, explanation, rows, values, ballots }: TracePosition): JSX.Element {
+  const { report, allowed } = result;
   const { divergence, spec } = report;
   const isAtDivergence = divergence !== undefined && at > allowed;
   const shown = Math.min(at, allowed);
-  const state = stateAfter(judged, shown);
+  const state = stateAfter(result, shown);
   const board = state && toBallotBoard(state);
   const conditions = isAtDivergence ? falseConjuncts(report) : [];
   const when = at === 0 ? 'Before the first line' : `After line ${rows[at - 1]?.number}`;
@@ -273,7 +273,7 @@ function CurrentState({ judged, at, explanation, rows, values, ballots }: TraceP
           )}
         </Panel>
       )}
-      {state === undefined && judged.start !== undefined && (
+      {state === undefined && result.start !== undefined && (
         <Panel title={when}>
           <p class="quiet">
             This state was not retained. States are kept only for the last 500 steps and for the steps that
@@ -285,7 +285,7 @@ function CurrentState({ judged, at, explanation, rows, values, ballots }: TraceP
         <Panel title="Variables" aside={spec}>
           <StateTables
             state={state}
-            before={shown < at || shown === 0 ? undefined : stateAfter(judged, shown - 1)}
+            before={shown < at || shown === 0 ? undefined : stateAfter(result, shown - 1)}
           />
         </Panel>
       )}

@@ -20,15 +20,13 @@ export function findCauses(
   const causes = new Set<number>();
   const last = space.values(states.at(-1) as number);
   let unresolved = relevantProjections(divergence, space.variables, last).map((project) => ({
-    look: project,
-    is: project(last),
+    project,
+    finalValue: project(last),
   }));
   for (let step = states.length - 2; step >= 0 && unresolved.length > 0; step--) {
     if (states[step] === states[step + 1]) continue;
     const before = space.values(states[step] as number);
-    const unchanged = unresolved.filter(
-      ({ look: project, is: finalValue }) => project(before) === finalValue,
-    );
+    const unchanged = unresolved.filter(({ project, finalValue }) => project(before) === finalValue);
     if (unchanged.length < unresolved.length) causes.add(step);
     unresolved = unchanged;
   }

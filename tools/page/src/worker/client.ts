@@ -12,7 +12,7 @@ class WorkerError extends Error {
 }
 
 /** A worker that has not responded for this long is stopped, because an evaluation cannot be interrupted otherwise. */
-const maxSilenceMinutes = 2;
+const responseTimeoutMinutes = 2;
 
 /** Converts any error to a message for the page. */
 export function problemOf(error: unknown): Problem {
@@ -69,8 +69,8 @@ export class WorkerClient {
   #restartWatchdog(): void {
     clearTimeout(this.#watchdog);
     if (!this.isBusy) return;
-    const message = `Stopped after ${maxSilenceMinutes} minutes without a result. Use smaller constants, or run "synod explore" or "synod validate" with --html.`;
-    this.#watchdog = setTimeout(() => this.#fail(message), maxSilenceMinutes * 60_000);
+    const message = `Stopped after ${responseTimeoutMinutes} minutes without a result. Use smaller constants, or run "synod explore" or "synod validate" with --html.`;
+    this.#watchdog = setTimeout(() => this.#fail(message), responseTimeoutMinutes * 60_000);
   }
 
   /** Terminates the worker, and rejects the pending requests. */

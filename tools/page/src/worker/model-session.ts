@@ -158,7 +158,7 @@ export class ModelSession {
       }
       if (level.size === 0) break;
       for (const to of level.keys()) seen.add(to);
-      levels.push(Array.from(level, ([to, found]) => ({ to, ...found, valence: valence(to) })));
+      levels.push(Array.from(level, ([to, node]) => ({ to, ...node, valence: valence(to) })));
     }
     return levels;
   }
@@ -209,9 +209,9 @@ export class ModelSession {
         else if (steps.size < maxStates) steps.set(to, [{ from: state, label }]);
       }
     }
-    const found = { incoming: steps, isComplete: steps.size < maxStates };
-    this.#graphs.set(maxStates, found);
-    return found;
+    const graph = { incoming: steps, isComplete: steps.size < maxStates };
+    this.#graphs.set(maxStates, graph);
+    return graph;
   }
 
   #labelsTo(state: number): readonly string[] {
@@ -261,7 +261,7 @@ export class ModelSession {
   /** The distinct transitions from a state, with stuttering steps last. */
   #stepsFrom(from: number): readonly { readonly label: Label; readonly to: number }[] {
     const { engine } = this.#model;
-    const found = new Map<string, { readonly label: Label; readonly to: number }>();
+    const steps = new Map<string, { readonly label: Label; readonly to: number }>();
     const words = this.#words(from);
     engine.next(words, 0, (number) => {
       const { successor, actionConstraints } = engine;
@@ -271,9 +271,9 @@ export class ModelSession {
       )
         return;
       const [label, to] = [engine.label(number), this.#internSuccessor()];
-      found.set(`${label.key} ${to}`, { label, to });
+      steps.set(`${label.key} ${to}`, { label, to });
     });
-    return [...found.values()].toSorted((a, b) => Number(a.to === from) - Number(b.to === from));
+    return [...steps.values()].toSorted((a, b) => Number(a.to === from) - Number(b.to === from));
   }
 
   #satisfiesConstraints(): boolean {

@@ -17,7 +17,7 @@ import {
 import { shorten, visible } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { valueText } from '../state/values.js';
-import type { GivenFile, JudgedLog, LogStep, ModelSource, StateText } from '../types.js';
+import type { JudgedLog, LogStep, ModelSource, OpenedFile, StateText } from '../types.js';
 import { findCauses } from './causes.js';
 import { withConfig } from './config.js';
 
@@ -30,9 +30,9 @@ export interface TraceFile {
 /** How to read and validate trace files. */
 export interface ValidationOptions {
   /** A mapping file, if the files are application logs. */
-  readonly mapping?: GivenFile | undefined;
+  readonly mapping?: OpenedFile | undefined;
   /** Also searches for missing events, for at most this long. The result may lack other details if the time runs out. */
-  readonly suggestForMs?: number;
+  readonly suggestTimeoutMs?: number;
 }
 
 /** The length to which a logged line is truncated. */
@@ -49,7 +49,7 @@ const retainedStates = 500;
 export async function validateTraceFiles(
   files: readonly TraceFile[],
   { root, files: texts, cfg, quotedConstants = [] }: ModelSource,
-  { mapping, suggestForMs }: ValidationOptions = {},
+  { mapping, suggestTimeoutMs }: ValidationOptions = {},
 ): Promise<JudgedLog> {
   const modules = await loadModules(root, (name) => {
     const [file, text] = [`${name}.tla`, texts[`${name}.tla`]];
@@ -59,16 +59,19 @@ export async function validateTraceFiles(
   const trace = withoutConstants(await readTraceFiles(files, mapping), quotedConstants);
   const names = files.map(({ name }) => name);
   let judgement: Judgement | undefined;
-  const deadline = performance.now() + (suggestForMs ?? 0);
+  const deadline = performance.now() + (suggestTimeoutMs ?? 0);
   const report = reportTrace(trace, model, names, {
     onJudged: (result) => {
       judgement = result;
     },
-    ...(suggestForMs !== undefined && { suggestHidden: true, expired: () => performance.now() > deadline }),
+    ...(suggestTimeoutMs !== undefined && {
+      suggestHidden: true,
+      expired: () => performance.now() > deadline,
+    }),
   });
-  const judged = judgedLog(report, judgement);
+  const result = judgedLog(report, judgement);
   const textOf = (file: string): string => new TextDecoder().decode(files[names.indexOf(file)]?.bytes);
-  return visible(mapping === undefined ? judged : withLoggedLine(judged, textOf));
+  return visible(mapping === undefined ? result : withLoggedLine(result, textOf));
 }
 
 function withoutConstants(trace: Trace, names: readonly string[]): Trace {
@@ -79,7 +82,7 @@ function withoutConstants(trace: Trace, names: readonly string[]): Trace {
 
 async function readTraceFiles(
   files: readonly TraceFile[],
-  mappingFile: GivenFile | undefined,
+  mappingFile: OpenedFile | undefined,
 ): Promise<Trace> {
   const mapping = mappingFile && readMapping(mappingFile.text, mappingFile.name);
   const counts = new Map<string, number>();
@@ -96,13 +99,13 @@ async function readTraceFiles(
  *
  * @param textOf returns the contents of a log file, or undefined if it cannot be read again
  */
-export function withLoggedLine(judged: JudgedLog, textOf: (file: string) => string | undefined): JudgedLog {
-  const { file, line } = judged.report.divergence?.first ?? {};
-  if (file === undefined || line === undefined) return judged;
+export function withLoggedLine(result: JudgedLog, textOf: (file: string) => string | undefined): JudgedLog {
+  const { file, line } = result.report.divergence?.first ?? {};
+  if (file === undefined || line === undefined) return result;
   const text = textOf(file)?.split('\n', line)[line - 1]?.trimEnd();
   return text === undefined || text === ''
-    ? judged
-    : { ...judged, loggedLine: shorten(text, maxLoggedLength) };
+    ? result
+    : { ...result, loggedLine: shorten(text, maxLoggedLength) };
 }
 
 /**

@@ -44,9 +44,9 @@ const lookupCache = new WeakMap<StateSpace, StepsOf>();
 
 /** Looks up transitions by label. The query for each label is cached, because spaces answer a repeated query faster. */
 export function stepsOf(space: StateSpace): StepsOf {
-  const found = lookupCache.get(space) ?? createStepsOf(space);
-  lookupCache.set(space, found);
-  return found;
+  const lookup = lookupCache.get(space) ?? createStepsOf(space);
+  lookupCache.set(space, lookup);
+  return lookup;
 }
 
 function createStepsOf(space: StateSpace): StepsOf {

@@ -180,9 +180,9 @@ function collectChanges(before: TlaValue, after: TlaValue, path: string, effect:
   }
   for (const [argument, value] of fresh) {
     const entryPath = `${path}[${argument}]`;
-    const was = old.get(argument);
-    if (was === undefined) effect.add(`${entryPath} = ${key(value)}`);
-    else collectChanges(was, value, entryPath, effect);
+    const oldValue = old.get(argument);
+    if (oldValue === undefined) effect.add(`${entryPath} = ${key(value)}`);
+    else collectChanges(oldValue, value, entryPath, effect);
   }
   for (const argument of old.keys()) if (!fresh.has(argument)) effect.add(`${path}[${argument}] gone`);
 }

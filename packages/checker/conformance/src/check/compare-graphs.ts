@@ -25,8 +25,8 @@ export interface SidesComparison {
  * only some sides have is reported as a transition to it from a common state. Differing transitions are grouped by
  * action and by which sides have them; each group is reported once, with its shortest path and a count.
  */
-export function compareSides(expected: StateGraph, others: readonly OtherSide[]): SidesComparison {
-  const { sides, size } = alignStates(expected, others);
+export function compareSides(expected: StateGraph, otherSides: readonly OtherSide[]): SidesComparison {
+  const { sides, size } = alignStates(expected, otherSides);
   const paths = shortestPaths(expected);
   const mismatches = new Map<string, Mismatch>();
   const compare = createStepComparer(sides, size);
@@ -53,7 +53,7 @@ interface AlignedSide extends Required<Omit<OtherSide, 'side'>> {
  */
 function alignStates(
   expected: StateGraph,
-  others: readonly OtherSide[],
+  otherSides: readonly OtherSide[],
 ): { readonly sides: readonly AlignedSide[]; readonly size: number } {
   const identity = Int32Array.from({ length: expected.size }, (_, state) => state);
   const sides: AlignedSide[] = [
@@ -61,7 +61,7 @@ function alignStates(
   ];
   const unexpected = new Map<string, number>();
   let { size } = expected;
-  for (const { side, graph, expanded = graph.size } of others) {
+  for (const { side, graph, expanded = graph.size } of otherSides) {
     const same = new Int32Array(expected.size).fill(-1);
     const numbers = Int32Array.from({ length: graph.size }, (_, state) => {
       const values = graph.values(state);
@@ -69,7 +69,7 @@ function alignStates(
       if (localId >= 0) same[localId] = state;
       if (localId >= 0) return localId;
       // With only two graphs, no other side can share this state, so it need not be stored.
-      if (others.length === 1) return size++;
+      if (otherSides.length === 1) return size++;
       const text = values.map(key).join('\n');
       const known = unexpected.get(text) ?? size++;
       unexpected.set(text, known);

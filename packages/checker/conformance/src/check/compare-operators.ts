@@ -34,12 +34,14 @@ export function compareValues(
   graph: StateGraph,
   paths: Paths,
   expected: OperatorTable,
-  others: readonly OtherValues[],
+  otherSides: readonly OtherValues[],
 ): readonly OperatorDivergence[] {
-  const indices = others.map(({ side, operators }) => matchOperators(expected, operators, sideNames[side]));
+  const indices = otherSides.map(({ side, operators }) =>
+    matchOperators(expected, operators, sideNames[side]),
+  );
   return expected.signatures.flatMap(({ name }, operator) => {
     const expectedColumn = expected.columns[operator] as OperatorColumn;
-    const columns = others.map(({ side, operators, same }, i): AlignedColumn => {
+    const columns = otherSides.map(({ side, operators, same }, i): AlignedColumn => {
       const column = operators.columns[indices[i]?.[operator] as number] as OperatorColumn;
       return alignColumn(side, column, expectedColumn, same);
     });

@@ -57,16 +57,16 @@ export function compareFound(
   code: FoundInCode,
   text?: FoundInText,
 ): Verdict {
-  const others = [
+  const otherSides = [
     ...(text === undefined ? [] : [{ side: 'compiled' as const, ...text }]),
     { side: 'actual' as const, ...code },
   ];
-  const { divergences: differing, same, paths } = compareSides(expected.graph, others);
+  const { divergences: differing, same, paths } = compareSides(expected.graph, otherSides);
   const values = compareValues(
     expected.graph,
     paths,
     expected.operators,
-    others.map((other, i) => ({ ...other, same: same[i] as Int32Array })),
+    otherSides.map((other, i) => ({ ...other, same: same[i] as Int32Array })),
   );
   const divergences: readonly Divergence[] = [
     ...differing,
@@ -126,9 +126,10 @@ function withoutParameters(exported: StateGraph, { labels }: StateGraph): Readon
   const withParameters = new Set(
     exported.labels.flatMap(({ action, parameters }) => (parameters.length > 0 ? [action] : [])),
   );
-  const named = new Set(exported.labels.map(({ action }) => action));
+  const exportedActions = new Set(exported.labels.map(({ action }) => action));
   const bare = labels.filter(
-    ({ action, parameters }) => parameters.length > 0 && named.has(action) && !withParameters.has(action),
+    ({ action, parameters }) =>
+      parameters.length > 0 && exportedActions.has(action) && !withParameters.has(action),
   );
   return new Set(bare.map(({ action }) => action));
 }

@@ -17,15 +17,15 @@ export function addBit(bits: Bits, number: number): boolean {
 }
 
 /** Adds all items of another set of the same size. */
-export function addBits(bits: Bits, others: Bits): void {
-  others.forEach((byte, i) => {
+export function addBits(bits: Bits, other: Bits): void {
+  other.forEach((byte, i) => {
     bits[i] = (bits[i] as number) | byte;
   });
 }
 
 /** The difference of two sets of the same size. */
-export function bitsWithout(bits: Bits, others: Bits): Bits {
-  return bits.map((byte, i) => byte & ~(others[i] as number));
+export function bitsWithout(bits: Bits, other: Bits): Bits {
+  return bits.map((byte, i) => byte & ~(other[i] as number));
 }
 
 export function countBits(bits: Bits): number {

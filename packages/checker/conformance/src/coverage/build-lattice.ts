@@ -1,9 +1,9 @@
 import { IntList, type StateGraph } from '@synod/spec';
-import { madeOnce } from '../memoize.js';
+import { getOrCreate } from '../memoize.js';
 import { isAsObserved } from '../trace/search/bind.js';
 import { anyStep } from '../trace/search/matcher.js';
 import type { Cut } from '../trace/search/search.js';
-import { labelsAnswering } from '../trace/space/graph.js';
+import { matchingLabelMask } from '../trace/space/graph.js';
 import { nextEvents, type Validation } from '../trace/validate.js';
 import { type Lattice, prune, type UnprunedLattice } from './lattice.js';
 
@@ -46,7 +46,7 @@ export function unfold(
       const following = nextEvents(order, open.cut).map(({ process, index }) => {
         const cut = open.cut.with(process, index + 1);
         const name = cut.join(' ');
-        const target = madeOnce(next, name, () => builder.cut(cut, size + 1));
+        const target = getOrCreate(next, name, () => builder.cut(cut, size + 1));
         return { kind: search.kinds[process]?.[index] as number, target };
       });
       // Hidden steps add entries to this map during the iteration.
@@ -150,10 +150,10 @@ export function eventSteps({ trace, search }: Validation, graph: StateGraph): Ev
       const { question, checks, repeats } = kinds[kind] as (typeof kinds)[number];
       const known = (observed[kind] ??= new Map<number, boolean>());
       const isObserved = (after: number): boolean =>
-        madeOnce(known, after, () => isAsObserved(checks, after));
+        getOrCreate(known, after, () => isAsObserved(checks, after));
       if ((question === undefined || repeats === true) && isObserved(state)) visit(-1, state);
       visitSteps(
-        (matchingLabels[kind] ??= labelsAnswering(graph, question ?? anyStep)),
+        (matchingLabels[kind] ??= matchingLabelMask(graph, question ?? anyStep)),
         state,
         (step, to) => {
           if (isObserved(to)) visit(step, to);

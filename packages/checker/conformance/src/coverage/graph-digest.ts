@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
-import { madeOnce } from '../memoize.js';
+import { getOrCreate } from '../memoize.js';
 
 const digestCache = new WeakMap<StateGraph, string>();
 
@@ -12,7 +12,7 @@ const chunkLength = 1 << 16;
  * The SHA-256 of a graph's states, labels and transitions in ID order. IDs mean the same in graphs with equal digests.
  */
 export function graphDigest(graph: StateGraph): string {
-  return madeOnce(digestCache, graph, () => digestOf(graph));
+  return getOrCreate(digestCache, graph, () => digestOf(graph));
 }
 
 function digestOf(graph: StateGraph): string {

@@ -20,8 +20,8 @@ export interface Lattice {
   readonly entries: Uint8Array;
   readonly edges: LatticeEdges;
   /** Edges grouped by source node and by target node. */
-  readonly leaving: Grouping;
-  readonly entering: Grouping;
+  readonly outgoing: Grouping;
+  readonly incoming: Grouping;
 }
 
 /** The endpoints of each edge, and the index of its transition in the graph; -1 for a stuttering event. */
@@ -51,64 +51,64 @@ export interface UnprunedLattice {
 
 /** Removes the nodes from which the last level is unreachable. */
 export function prune(unpruned: UnprunedLattice): Lattice {
-  const useful = canReachEnd(unpruned);
+  const reachesEnd = canReachEnd(unpruned);
   const byCut = group(unpruned.cuts, unpruned.levels.length);
-  const kept = byCut.order.filter((node) => useful[node] === 1);
-  const numbers = new Int32Array(useful.length).fill(-1);
-  kept.forEach((node, number) => {
+  const liveNodes = byCut.order.filter((node) => reachesEnd[node] === 1);
+  const numbers = new Int32Array(reachesEnd.length).fill(-1);
+  liveNodes.forEach((node, number) => {
     numbers[node] = number;
   });
-  const cuts = kept.map((node) => unpruned.cuts[node] as number);
+  const cuts = liveNodes.map((node) => unpruned.cuts[node] as number);
   const levelSizes = new Int32Array(unpruned.last + 1);
   for (const cut of cuts) {
     const level = unpruned.levels[cut] as number;
     levelSizes[level] = (levelSizes[level] as number) + 1;
   }
-  const edges = keptEdges(unpruned.edges, numbers);
+  const edges = survivingEdges(unpruned.edges, numbers);
   return {
-    states: kept.map((node) => unpruned.states[node] as number),
+    states: liveNodes.map((node) => unpruned.states[node] as number),
     cuts,
     cutStarts: group(cuts, unpruned.levels.length).starts,
     levels: unpruned.levels,
     levelSizes,
-    entries: Uint8Array.from(kept, (node) => (node < unpruned.entries ? 1 : 0)),
+    entries: Uint8Array.from(liveNodes, (node) => (node < unpruned.entries ? 1 : 0)),
     edges,
-    leaving: group(edges.from, kept.length),
-    entering: group(edges.to, kept.length),
+    outgoing: group(edges.from, liveNodes.length),
+    incoming: group(edges.to, liveNodes.length),
   };
 }
 
 /** Keeps the edges between surviving nodes, and renumbers their endpoints. */
-function keptEdges({ from, to, step }: LatticeEdges, numbers: Int32Array): LatticeEdges {
-  const isKept = (edge: number): boolean =>
+function survivingEdges({ from, to, step }: LatticeEdges, numbers: Int32Array): LatticeEdges {
+  const survives = (edge: number): boolean =>
     (numbers[from[edge] as number] as number) >= 0 && (numbers[to[edge] as number] as number) >= 0;
-  const kept = Int32Array.from(from, (_, edge) => edge).filter(isKept);
+  const liveEdges = Int32Array.from(from, (_, edge) => edge).filter(survives);
   return {
-    from: kept.map((edge) => numbers[from[edge] as number] as number),
-    to: kept.map((edge) => numbers[to[edge] as number] as number),
-    step: kept.map((edge) => step[edge] as number),
+    from: liveEdges.map((edge) => numbers[from[edge] as number] as number),
+    to: liveEdges.map((edge) => numbers[to[edge] as number] as number),
+    step: liveEdges.map((edge) => step[edge] as number),
   };
 }
 
 /** For each node, 1 if the last level can be reached from it. */
 function canReachEnd({ states, cuts, levels, edges, last }: UnprunedLattice): Uint8Array {
-  const entering = group(edges.to, states.length);
-  const useful = new Uint8Array(states.length);
+  const incoming = group(edges.to, states.length);
+  const reachesEnd = new Uint8Array(states.length);
   const stack: number[] = [];
   cuts.forEach((cut, node) => {
     if (levels[cut] !== last) return;
-    useful[node] = 1;
+    reachesEnd[node] = 1;
     stack.push(node);
   });
   for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
-    for (let i = entering.starts[node] as number; i < (entering.starts[node + 1] as number); i++) {
-      const from = edges.from[entering.order[i] as number] as number;
-      if (useful[from] === 1) continue;
-      useful[from] = 1;
+    for (let i = incoming.starts[node] as number; i < (incoming.starts[node + 1] as number); i++) {
+      const from = edges.from[incoming.order[i] as number] as number;
+      if (reachesEnd[from] === 1) continue;
+      reachesEnd[from] = 1;
       stack.push(from);
     }
   }
-  return useful;
+  return reachesEnd;
 }
 
 /** Groups indices by key with a stable counting sort. */
@@ -168,10 +168,10 @@ export function oneBehaviour(lattice: Lattice, graph: StateGraph): Exercised {
 }
 
 /** A shortest path from a node to the next level: hidden steps, then one event. */
-function pathToNextLevel({ cuts, edges, leaving }: Lattice, start: number): readonly number[] {
+function pathToNextLevel({ cuts, edges, outgoing }: Lattice, start: number): readonly number[] {
   const paths = new Map<number, readonly number[]>([[start, []]]);
   for (const [node, path] of paths) {
-    const out = leaving.order.subarray(leaving.starts[node], leaving.starts[node + 1]);
+    const out = outgoing.order.subarray(outgoing.starts[node], outgoing.starts[node + 1]);
     const event = out.find((edge) => cuts[edges.to[edge] as number] !== cuts[node]);
     if (event !== undefined) return [...path, event];
     for (const edge of out) {

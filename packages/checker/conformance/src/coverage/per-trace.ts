@@ -27,20 +27,20 @@ export interface TraceCoverage {
    */
   readonly exact: boolean;
   /** Transitions by their index in the graph, in ascending order. */
-  readonly steps: TakenAndPerhaps<number>;
-  readonly states: TakenAndPerhaps<number>;
+  readonly steps: CoveredParts<number>;
+  readonly states: CoveredParts<number>;
   /** Actions by name, sorted. */
-  readonly actions: TakenAndPerhaps<string>;
+  readonly actions: CoveredParts<string>;
 }
 
-export interface TakenAndPerhaps<T> {
+export interface CoveredParts<T> {
   /** Covered: the parts that occur in every behaviour that the trace allows. */
   readonly taken: readonly T[];
   /** Possibly covered: the parts that occur in only some of those behaviours. */
   readonly perhaps: readonly T[];
 }
 
-const nothing: Exercised = { steps: new Set(), states: new Set(), actions: new Set() };
+const noCoverage: Exercised = { steps: new Set(), states: new Set(), actions: new Set() };
 
 /**
  * Computes which parts of a graph a trace covers, and which it possibly covers. A trace does not record its hidden
@@ -56,10 +56,10 @@ export function traceCoverage(
 ): TraceCoverage {
   const { trace, outcome, order, search } = validation;
   const events = trace.events.length;
-  if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, nothing, nothing);
+  if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, noCoverage, noCoverage);
   const allowed = eventSteps(validation, graph);
   const maxPairs = limits.pairs ?? (trace.header.order === 'total' ? 1_000_000 : 200_000);
-  const named = new Set(
+  const namedActions = new Set(
     order.logs.flatMap((processEvents: readonly TraceEvent[], process) =>
       processEvents.flatMap((_, index) => {
         const kind = search.kinds[process]?.[index] as number;
@@ -69,9 +69,9 @@ export function traceCoverage(
   );
   const expired = limits.expired ?? (() => false);
   const lattice = unfold(validation, allowed, maxPairs, expired);
-  const certain = lattice && certainlyCovered(lattice, graph, named, expired);
+  const certain = lattice && certainlyCovered(lattice, graph, namedActions, expired);
   if (lattice === undefined || certain === undefined) {
-    const taken = { ...nothing, actions: named };
+    const taken = { ...noCoverage, actions: namedActions };
     return toCoverage(
       { conforms: true, events, exact: false },
       taken,
@@ -83,12 +83,12 @@ export function traceCoverage(
 }
 
 function toCoverage(
-  of: Pick<TraceCoverage, 'conforms' | 'events' | 'exact'>,
+  summary: Pick<TraceCoverage, 'conforms' | 'events' | 'exact'>,
   taken: Exercised,
   possible: Exercised,
 ): TraceCoverage {
   return {
-    ...of,
+    ...summary,
     steps: split(taken.steps, possible.steps, (a, b) => a - b),
     states: split(taken.states, possible.states, (a, b) => a - b),
     actions: split(taken.actions, possible.actions, (a, b) => (a < b ? -1 : 1)),
@@ -99,7 +99,7 @@ function split<T>(
   taken: ReadonlySet<T>,
   possible: ReadonlySet<T>,
   order: (a: T, b: T) => number,
-): TakenAndPerhaps<T> {
+): CoveredParts<T> {
   return {
     taken: [...taken].toSorted(order),
     perhaps: [...possible].filter((element) => !taken.has(element)).toSorted(order),
@@ -145,13 +145,13 @@ function stepsTo(allowed: EventSteps, kind: number, from: number, after: number)
 /**
  * Finds the transitions, states and actions that occur in every behaviour of a lattice.
  *
- * @param named the actions that events name, which need no search
+ * @param namedActions the actions that events name, which need no search
  * @returns undefined on timeout
  */
 function certainlyCovered(
   lattice: Lattice,
   graph: StateGraph,
-  named: ReadonlySet<string>,
+  namedActions: ReadonlySet<string>,
   expired: () => boolean,
 ): Exercised | undefined {
   const { states, cuts, edges } = lattice;
@@ -160,20 +160,21 @@ function certainlyCovered(
   const canAvoid: typeof avoids = (exclusion) => expired() || avoids(exclusion);
   const steps = [
     ...cutsOf(edges.step, (edge) => cuts[edges.to[edge] as number] as number, common.steps),
-  ].filter(([step, among]) => !canAvoid({ cuts: among, step: (other) => other === step, state: never }));
+  ].filter(([step, cutIds]) => !canAvoid({ cuts: cutIds, step: (other) => other === step, state: never }));
   const visited = [...cutsOf(states, (node) => cuts[node] as number, common.states)].filter(
-    ([state, among]) => !canAvoid({ cuts: among, step: never, state: (other) => other === state }),
+    ([state, cutIds]) => !canAvoid({ cuts: cutIds, step: never, state: (other) => other === state }),
   );
-  const every = Array.from(lattice.levels, (_, cut) => cut);
-  const isOf = (action: string) => (step: number) => step >= 0 && actionOf(graph, step) === action;
+  const allCuts = Array.from(lattice.levels, (_, cut) => cut);
+  const isStepOf = (action: string) => (step: number) => step >= 0 && actionOf(graph, step) === action;
   const actions = [...common.actions].filter(
-    (action) => named.has(action) || !canAvoid({ cuts: every, step: isOf(action), state: never }),
+    (action) =>
+      namedActions.has(action) || !canAvoid({ cuts: allCuts, step: isStepOf(action), state: never }),
   );
   if (expired()) return undefined;
   return {
     steps: new Set(steps.map(([step]) => step)),
     states: new Set(visited.map(([state]) => state)),
-    actions: new Set([...named, ...actions]),
+    actions: new Set([...namedActions, ...actions]),
   };
 }
 
@@ -183,9 +184,9 @@ function cutsOf(
   cutOf: (item: number) => number,
   selected: ReadonlySet<number>,
 ): ReadonlyMap<number, readonly number[]> {
-  const found = new Map(Array.from(selected, (number) => [number, new Set<number>()]));
-  numbers.forEach((number, item) => found.get(number)?.add(cutOf(item)));
-  return new Map(Array.from(found, ([number, cuts]) => [number, [...cuts].toSorted((a, b) => a - b)]));
+  const cutsById = new Map(Array.from(selected, (number) => [number, new Set<number>()]));
+  numbers.forEach((number, item) => cutsById.get(number)?.add(cutOf(item)));
+  return new Map(Array.from(cutsById, ([number, cuts]) => [number, [...cuts].toSorted((a, b) => a - b)]));
 }
 
 function never(): boolean {
@@ -205,8 +206,8 @@ interface Exclusion {
  * nodes that become unreachable: propagation stops at a cut that loses no node, and fails at a level that loses all.
  */
 function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolean {
-  const { cuts, cutStarts, levels, levelSizes, leaving, edges } = lattice;
-  const lost = new Int32Array(lattice.states.length);
+  const { cuts, cutStarts, levels, levelSizes, outgoing, edges } = lattice;
+  const unreachableIn = new Int32Array(lattice.states.length);
   let round = 0;
   return (exclusion) => {
     round++;
@@ -227,18 +228,18 @@ function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolea
         open.add(cut);
       }
       const following = new Set<number>();
-      let losses = 0;
+      let unreachableCount = 0;
       for (const cut of open) {
-        losses += markUnreachable(lattice, cut, exclusion, lost, round);
+        unreachableCount += markUnreachable(lattice, cut, exclusion, unreachableIn, round);
         for (let node = cutStarts[cut] as number; node < (cutStarts[cut + 1] as number); node++) {
-          if (lost[node] !== round) continue;
-          for (let i = leaving.starts[node] as number; i < (leaving.starts[node + 1] as number); i++) {
-            const target = cuts[edges.to[leaving.order[i] as number] as number] as number;
+          if (unreachableIn[node] !== round) continue;
+          for (let i = outgoing.starts[node] as number; i < (outgoing.starts[node + 1] as number); i++) {
+            const target = cuts[edges.to[outgoing.order[i] as number] as number] as number;
             if (target !== cut) following.add(target);
           }
         }
       }
-      if (losses === levelSizes[level]) return false;
+      if (unreachableCount === levelSizes[level]) return false;
       open = following;
       level++;
     }
@@ -251,40 +252,41 @@ function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolea
  * @returns the number of marked nodes
  */
 function markUnreachable(
-  { states, cuts, cutStarts, entries, edges, leaving, entering }: Lattice,
+  { states, cuts, cutStarts, entries, edges, outgoing, incoming }: Lattice,
   cut: number,
   exclusion: Exclusion,
-  lost: Int32Array,
+  unreachableIn: Int32Array,
   round: number,
 ): number {
   const [start, end] = [cutStarts[cut] as number, cutStarts[cut + 1] as number];
-  lost.fill(round, start, end);
+  unreachableIn.fill(round, start, end);
   const reachable: number[] = [];
-  const keep = (node: number): void => {
-    lost[node] = 0;
+  const markReachable = (node: number): void => {
+    unreachableIn[node] = 0;
     reachable.push(node);
   };
   for (let node = start; node < end; node++) {
     if (exclusion.state(states[node] as number)) continue;
     let isReached = entries[node] === 1;
     for (
-      let i = entering.starts[node] as number;
-      !isReached && i < (entering.starts[node + 1] as number);
+      let i = incoming.starts[node] as number;
+      !isReached && i < (incoming.starts[node + 1] as number);
       i++
     ) {
-      const edge = entering.order[i] as number;
+      const edge = incoming.order[i] as number;
       const from = edges.from[edge] as number;
-      isReached = lost[from] !== round && !exclusion.step(edges.step[edge] as number);
+      isReached = unreachableIn[from] !== round && !exclusion.step(edges.step[edge] as number);
     }
-    if (isReached) keep(node);
+    if (isReached) markReachable(node);
   }
   for (let i = 0; i < reachable.length; i++) {
     const node = reachable[i] as number;
-    for (let j = leaving.starts[node] as number; j < (leaving.starts[node + 1] as number); j++) {
-      const edge = leaving.order[j] as number;
+    for (let j = outgoing.starts[node] as number; j < (outgoing.starts[node + 1] as number); j++) {
+      const edge = outgoing.order[j] as number;
       const to = edges.to[edge] as number;
-      if (cuts[to] !== cut || lost[to] !== round) continue;
-      if (!exclusion.step(edges.step[edge] as number) && !exclusion.state(states[to] as number)) keep(to);
+      if (cuts[to] !== cut || unreachableIn[to] !== round) continue;
+      if (!exclusion.step(edges.step[edge] as number) && !exclusion.state(states[to] as number))
+        markReachable(to);
     }
   }
   return end - start - reachable.length;

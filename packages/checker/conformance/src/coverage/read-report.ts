@@ -59,8 +59,8 @@ function checkReport(json: unknown, location: Place): StoredReport {
   }
   const fault = firstFault(json, reportSchema);
   if (fault === undefined) return reportSchema.parse(json);
-  const { issue, found } = fault;
-  throw corruptReport(fieldText(issue.path), `${issue.message}, but is ${found}`, location);
+  const { issue, actual } = fault;
+  throw corruptReport(fieldText(issue.path), `${issue.message}, but is ${actual}`, location);
 }
 
 function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Tally {
@@ -68,18 +68,18 @@ function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Ta
     const [size, noun] = name.startsWith('steps')
       ? [graph.targets.length, 'transitions']
       : [graph.size, 'states'];
-    const found = decodeBits(sets[name], size);
-    if (found === undefined)
+    const decoded = decodeBits(sets[name], size);
+    if (decoded === undefined)
       throw corruptReport(`sets.${name}`, `is not a base64 bit set of ${size} ${noun}`, location);
-    return found;
+    return decoded;
   };
   const known = new Set(actionsIn(graph));
   const actions = (name: 'actionsTaken' | 'actionsPerhaps'): Set<string> => {
-    const found = new Set(sets[name]);
-    if (found.size < sets[name].length)
+    const names = new Set(sets[name]);
+    if (names.size < sets[name].length)
       throw corruptReport(`sets.${name}`, 'lists an action twice', location);
     const unknown = sets[name].find((action) => !known.has(action));
-    if (unknown === undefined) return found;
+    if (unknown === undefined) return names;
     throw corruptReport(
       `sets.${name}`,
       `lists ${describeValue(unknown)}, which is not an action of the graph`,

@@ -138,24 +138,24 @@ interface UncoveredStep {
  * to a transition that is not even possibly covered. Shortest first.
  */
 function missingSteps(tally: Tally, graph: StateGraph, paths: Paths): readonly MissingStep[] {
-  const found = new Map<string, UncoveredStep>();
+  const nearestByAction = new Map<string, UncoveredStep>();
   for (const from of paths.order) {
     for (let step = graph.offsets[from] as number; step < (graph.offsets[from + 1] as number); step++) {
       if (hasBit(tally.stepsTaken, step)) continue;
       const action = actionOf(graph, step);
-      const known = found.get(action);
+      const known = nearestByAction.get(action);
       const perhaps = hasBit(tally.stepsPerhaps, step);
       // States are visited in order of distance, so only one at the same distance can improve on the current choice.
       const isBetter =
         known === undefined ||
         (known.perhaps && !perhaps && paths.distances[from] === paths.distances[known.from]);
-      if (isBetter) found.set(action, { from, step, perhaps });
+      if (isBetter) nearestByAction.set(action, { from, step, perhaps });
     }
   }
-  return Array.from(found, ([action, { from, step, perhaps }]) => ({
+  return Array.from(nearestByAction, ([action, { from, step, perhaps }]) => ({
     action,
     behaviour: [...paths.to(from), step].map(
-      (taken) => (graph.labels[graph.stepLabels[taken] as number] as Label).key,
+      (pathStep) => (graph.labels[graph.stepLabels[pathStep] as number] as Label).key,
     ),
     from,
     to: graph.targets[step] as number,

@@ -66,12 +66,12 @@ export function countsOf(
   const { actionsTaken, actionsPerhaps } = tally;
   return {
     actions: { total: actionsIn(graph).length, taken: actionsTaken.size, perhaps: actionsPerhaps.size },
-    steps: counted(graph.targets.length, tally.stepsTaken, tally.stepsPerhaps),
-    states: counted(graph.size, tally.statesTaken, tally.statesPerhaps),
+    steps: countCovered(graph.targets.length, tally.stepsTaken, tally.stepsPerhaps),
+    states: countCovered(graph.size, tally.statesTaken, tally.statesPerhaps),
   };
 }
 
-function counted(total: number, taken: Bits, perhaps: Bits): CoverageCount {
+function countCovered(total: number, taken: Bits, perhaps: Bits): CoverageCount {
   return { total, taken: countBits(taken), perhaps: countBits(perhaps) };
 }
 

@@ -68,12 +68,12 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
     if (failed === undefined) continue;
     assertAritiesKnown(space, failed.message);
     onFailure?.(failed.message);
-    const found = { ...run, failed };
-    const quiet = { ...context, onStep: () => {} };
+    const failedRun = { ...run, failed };
+    const silentContext = { ...context, onStep: () => {} };
     failure = await failureReport(
       context.model,
-      found,
-      await reproduceAndShrink(quiet, found, shrink),
+      failedRun,
+      await reproduceAndShrink(silentContext, failedRun, shrink),
       behaviour.steps.length,
     );
     break;
@@ -99,7 +99,7 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
 function add(total: { steps: number; refusals: number; left: number }, run: RunOutcome): void {
   total.steps += run.steps;
   total.refusals += run.refusals;
-  if (run.left) total.left += 1;
+  if (run.abandoned) total.left += 1;
 }
 
 /** Warns about variables that the adapter never exposed, because they were never compared. */
@@ -112,19 +112,19 @@ function notObserved({ observer: { variables }, model }: DriveContext): readonly
 
 async function failureReport(
   model: Model,
-  found: FailedRun,
+  failedRun: FailedRun,
   { run, remark }: ShrunkFailure,
   foundIn: number,
 ): Promise<DriveFailure> {
   const { kind, message, label, thrown, plan } = run.failed;
-  const taken = plan.behaviour.steps.map((step) => step.label.key);
+  const labels = plan.behaviour.steps.map((step) => step.label.key);
   const endsInDisabledStep = plan.last !== undefined && label !== undefined;
   const report = await traceReport(model, run.trace);
   return {
     kind,
     message: remark === undefined ? message : `${message}. ${remark}`,
-    labels: endsInDisabledStep ? [...taken, label.key] : taken,
-    foundIn: Math.max(foundIn, found.failed.plan.behaviour.steps.length),
+    labels: endsInDisabledStep ? [...labels, label.key] : labels,
+    foundIn: Math.max(foundIn, failedRun.failed.plan.behaviour.steps.length),
     trace: run.trace,
     ...(report === undefined ? {} : { report }),
     ...(thrown === undefined ? {} : { thrown }),

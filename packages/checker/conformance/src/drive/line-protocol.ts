@@ -102,7 +102,7 @@ export function startLineProtocol(
     },
     async close() {
       closedWith ??= new Error(`${command} was terminated.`);
-      await ended(child);
+      await waitForExit(child);
       removeHandlers();
     },
   };
@@ -129,7 +129,7 @@ function listen(child: ChildProcessByStdio<Writable, Readable, null>, listener: 
 }
 
 /** Closes the process's standard input, and kills it if it does not exit within the grace period. */
-async function ended(child: ChildProcess): Promise<void> {
+async function waitForExit(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   const closed = once(child, 'close');
   child.stdin?.end();

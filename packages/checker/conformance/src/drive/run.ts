@@ -41,7 +41,7 @@ export interface RunFailure {
 export interface RunOutcome {
   readonly failed?: RunFailure;
   /** Whether the behaviour was abandoned before its end, which is not a failure. */
-  readonly left: boolean;
+  readonly abandoned: boolean;
   readonly steps: number;
   readonly refusals: number;
   /** The events of the run, as lines of a trace. */
@@ -137,7 +137,7 @@ export async function runPlan(
   const stop = await runSteps(run, behaviour, last, probed);
   return {
     ...(stop === undefined || stop === 'left' ? {} : { failed: stop }),
-    left: stop === 'left',
+    abandoned: stop === 'left',
     steps: run.steps,
     refusals: run.refusals,
     trace: [headerLine(context.model, run.init), ...run.lines],

@@ -29,10 +29,10 @@ const flakyRemark =
  */
 export async function reproduceAndShrink(
   context: DriveContext,
-  found: FailedRun,
+  failedRun: FailedRun,
   shrink: boolean,
 ): Promise<ShrunkFailure> {
-  const { kind, label, plan } = found.failed;
+  const { kind, label, plan } = failedRun.failed;
   const rerun = async (candidatePlan: Plan, probe: boolean): Promise<FailedRun | undefined> => {
     const { behaviour } = candidatePlan;
     const run = await runPlan(context, probe ? { behaviour } : candidatePlan, probe ? new Set() : undefined);
@@ -43,7 +43,7 @@ export async function reproduceAndShrink(
   const plain = await rerun(plan, false);
   const withProbes = plain === undefined ? await rerun(plan, true) : undefined;
   const first = plain ?? withProbes;
-  if (first === undefined) return { run: found, remark: flakyRemark };
+  if (first === undefined) return { run: failedRun, remark: flakyRemark };
   const run = shrink
     ? await shrinkRun(context, first, (candidatePlan) => rerun(candidatePlan, plain === undefined))
     : first;

@@ -49,11 +49,11 @@ function coverGreedily(
       const budget = last && Math.min(distanceTo(problem, step), maxLength - last.length);
       const extension = last && search(graph.targets[last.at(-1) as number] as number, budget ?? 0);
       const from = sources[step] as number;
-      const taken = extension ?? [...paths.to(from), step];
+      const segment = extension ?? [...paths.to(from), step];
       if (last === undefined || extension === undefined)
-        testPaths.push({ start: paths.start(from), steps: [...taken] });
-      else last.push(...taken);
-      for (const takenStep of taken) uncovered.delete(ofStep[takenStep] as number);
+        testPaths.push({ start: paths.start(from), steps: [...segment] });
+      else last.push(...segment);
+      for (const segmentStep of segment) uncovered.delete(ofStep[segmentStep] as number);
     }
   }
   return testPaths;
@@ -99,7 +99,7 @@ function shortestPathsByActionSet(
   const sets = 2 ** count;
   const arrivals = new Int32Array(size * sets).fill(-2);
   const parents = new Int32Array(size * sets);
-  const found = new Array<TestPath | undefined>(sets).fill(undefined);
+  const pathBySet = new Array<TestPath | undefined>(sets).fill(undefined);
   let missing = sets;
   const pathTo = (pair: number): TestPath => {
     const steps: number[] = [];
@@ -111,11 +111,11 @@ function shortestPathsByActionSet(
   /** Records this path for every subset of its actions that has no shorter one yet. */
   const record = (pair: number): void => {
     const all = pair % sets;
-    if (found[all] !== undefined) return;
+    if (pathBySet[all] !== undefined) return;
     const testPath = pathTo(pair);
     for (let set = all; set >= 0; set = set === 0 ? -1 : (set - 1) & all) {
-      if (found[set] !== undefined) continue;
-      found[set] = testPath;
+      if (pathBySet[set] !== undefined) continue;
+      pathBySet[set] = testPath;
       missing--;
     }
   };
@@ -139,7 +139,7 @@ function shortestPathsByActionSet(
     }
     level = next;
   }
-  return found;
+  return pathBySet;
 }
 
 /** Selects paths that together take all actions, minimizing events first and then the number of paths. */

@@ -5,12 +5,12 @@ import { type CoveragePlan, countEvents, type GenerationGraph, type TestPath } f
 /** Covers every reachable transition with the fewest events, and then the fewest behaviours. */
 export function coverSteps(problem: GenerationGraph): CoveragePlan {
   const network = stepNetwork(problem);
-  const { amounts, bought } = minCostFlow(network);
+  const { amounts, entryFlow } = minCostFlow(network);
   const times = Int32Array.from(problem.usable);
   network.steps.forEach((step, arc) => {
     times[step] = (times[step] as number) + (amounts[arc] as number);
   });
-  const testPaths = decomposeFlow(problem, times, bought);
+  const testPaths = decomposeFlow(problem, times, entryFlow);
   return { testPaths, lowerBound: { events: countEvents(testPaths), behaviours: testPaths.length } };
 }
 
@@ -20,7 +20,7 @@ export function coverSteps(problem: GenerationGraph): CoveragePlan {
  */
 export function coverStates(problem: GenerationGraph): CoveragePlan {
   const network = stateNetwork(problem);
-  const { amounts, bought } = minCostFlow(network);
+  const { amounts, entryFlow } = minCostFlow(network);
   const times = new Int32Array(problem.usable.length);
   let [cost, startCount] = [0, 0];
   network.steps.forEach((step, arc) => {
@@ -29,7 +29,7 @@ export function coverStates(problem: GenerationGraph): CoveragePlan {
     cost += amounts[arc] as number;
   });
   const starts = new Int32Array(problem.graph.size);
-  for (const state of problem.graph.initial) startCount += starts[state] = bought[2 * state] as number;
+  for (const state of problem.graph.initial) startCount += starts[state] = entryFlow[2 * state] as number;
   const testPaths = decomposeFlow(problem, times, starts);
   return {
     testPaths,

@@ -1,7 +1,7 @@
 import type { GenerationGraph } from './test-paths.js';
 
 /**
- * An uncapacitated transshipment problem: flow must go from supply nodes, or from entries where it can be bought, to
+ * An uncapacitated transshipment problem: flow must go from supply nodes, or from entries that add it at a cost, to
  * demand nodes. The arcs out of node `v` are those from `offsets[v]` up to `offsets[v + 1]`.
  */
 export interface Network {

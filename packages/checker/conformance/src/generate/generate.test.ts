@@ -155,8 +155,8 @@ describe('generated behaviours', () => {
       const network = networkOf(prepareGraph(graph, paths, Infinity));
       const flow = minCostFlow(network);
       const carried = flow.amounts.reduce((sum, amount, arc) => sum + amount * (network.costs[arc] ?? 0), 0);
-      const bought = flow.bought.reduce((sum, amount) => sum + amount, 0);
-      expect(dualBound(network, flow)).toBe(carried + bought);
+      const entryUnits = flow.entryFlow.reduce((sum, amount) => sum + amount, 0);
+      expect(dualBound(network, flow)).toBe(carried + entryUnits);
       // Without the cost of starting a behaviour, the same potentials prove the bound on events.
       const eventsOnly = { ...network, entries: [], costs: network.costs.map((cost) => cost / 2) };
       const halves = { ...flow, potentials: flow.potentials.map((potential) => Math.floor(potential / 2)) };

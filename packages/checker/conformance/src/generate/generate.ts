@@ -42,9 +42,9 @@ export function generateBehaviours(graph: StateGraph, options: GenerateOptions):
     goal,
   );
   const events = countEvents(pruned);
-  const uncovered = Array.from(timesCovered(goal, pruned), (times, goalId) => ({ times, thing: goalId }))
+  const uncovered = Array.from(timesCovered(goal, pruned), (times, goalId) => ({ times, goalId }))
     .filter(({ times }) => times === 0)
-    .map(({ thing: goalId }) => goal.missing(goalId));
+    .map(({ goalId }) => goal.missing(goalId));
   return {
     behaviours: toBehaviours(orderByGain(pruned, goal), graph),
     events,
@@ -131,7 +131,7 @@ function limitLength(
 function pruneRedundant(testPaths: readonly TestPath[], goal: Goals): readonly TestPath[] {
   const times = timesCovered(goal, testPaths);
   const isRedundant = (goalId: number): boolean => goalId < 0 || (times[goalId] as number) > 1;
-  const kept: TestPath[] = [];
+  const pruned: TestPath[] = [];
   for (const testPath of testPaths) {
     countPath(goal, testPath, times, -1);
     const isNeeded = coversNewGoal(testPath, goal, times);
@@ -147,9 +147,9 @@ function pruneRedundant(testPaths: readonly TestPath[], goal: Goals): readonly T
       times[goalId] = (times[goalId] as number) - 1;
       steps.pop();
     }
-    kept.push({ start: testPath.start, steps });
+    pruned.push({ start: testPath.start, steps });
   }
-  return kept;
+  return pruned;
 }
 
 /** Whether a path covers a goal whose count is zero. */
@@ -170,15 +170,15 @@ function orderByGain(testPaths: readonly TestPath[], goal: Goals): readonly Test
   let stamp = 0;
   const gainOf = ({ start, steps }: TestPath): number => {
     stamp++;
-    let found = 0;
-    const see = (goalId: number): void => {
+    let gain = 0;
+    const count = (goalId: number): void => {
       if (goalId < 0 || times[goalId] !== 0 || stamps[goalId] === stamp) return;
       stamps[goalId] = stamp;
-      found++;
+      gain++;
     };
-    see(goal.ofStart(start));
-    for (const step of steps) see(goal.ofStep[step] as number);
-    return found;
+    count(goal.ofStart(start));
+    for (const step of steps) count(goal.ofStep[step] as number);
+    return gain;
   };
   /** Paths bucketed by an upper bound on their gain. */
   const buckets: TestPath[][] = [];

@@ -44,8 +44,10 @@ export function createGoals(cover: Cover, problem: GenerationGraph): Goals {
 
 function actionGoal({ graph, paths, sources }: GenerationGraph): Goals {
   const { labels, stepLabels } = graph;
-  const taken = new Set(stepLabels);
-  const actions = [...new Set(labels.filter((_, label) => taken.has(label)).map(({ action }) => action))];
+  const usedLabels = new Set(stepLabels);
+  const actions = [
+    ...new Set(labels.filter((_, label) => usedLabels.has(label)).map(({ action }) => action)),
+  ];
   const ofLabel = labels.map(({ action }) => actions.indexOf(action));
   const ofStep = stepLabels.map((label) => ofLabel[label] as number);
   const needs = new Array<number | undefined>(actions.length).fill(undefined);

@@ -4,8 +4,8 @@ import type { Network } from './flow-network.js';
 export interface Flow {
   /** The flow on each arc. */
   readonly amounts: Int32Array;
-  /** The units bought at each node. */
-  readonly bought: Int32Array;
+  /** The flow that enters the network at each node. */
+  readonly entryFlow: Int32Array;
   /**
    * A feasible dual solution: potentials are non-negative, at most 1 at entries, and rise along an arc by at most its
    * cost. The sum of (demand - supply) * potential is then a lower bound on the cost of any flow, and this flow attains
@@ -30,7 +30,7 @@ export function minCostFlow(network: Network): Flow {
     remainingSupply: supply.slice(),
     remainingDemand: demand.slice(),
     amounts: new Int32Array(heads.length),
-    bought: new Int32Array(nodes),
+    entryFlow: new Int32Array(nodes),
     potentials: new Int32Array(nodes),
     distances: new Int32Array(nodes),
   };
@@ -45,7 +45,7 @@ export function minCostFlow(network: Network): Flow {
     }
     augmentAll(solver);
   }
-  return { amounts: solver.amounts, bought: solver.bought, potentials: solver.potentials };
+  return { amounts: solver.amounts, entryFlow: solver.entryFlow, potentials: solver.potentials };
 }
 
 interface Solver {
@@ -58,7 +58,7 @@ interface Solver {
   readonly remainingSupply: Int32Array;
   readonly remainingDemand: Int32Array;
   readonly amounts: Int32Array;
-  readonly bought: Int32Array;
+  readonly entryFlow: Int32Array;
   readonly potentials: Int32Array;
   readonly distances: Int32Array;
 }
@@ -114,7 +114,7 @@ function distanceToDemand(solver: Solver): number {
 
 /** Augments the flow along arcs with zero reduced cost. */
 function augmentAll(solver: Solver): void {
-  const { network, remainingSupply, bought, potentials } = solver;
+  const { network, remainingSupply, entryFlow, potentials } = solver;
   const search: PathSearch = {
     ...solver,
     cursors: new Int32Array(potentials.length),
@@ -132,7 +132,7 @@ function augmentAll(solver: Solver): void {
     if (potentials[node] !== 1) continue;
     for (let sent = unbounded; sent > 0; ) {
       sent = augmentFrom(search, node, unbounded);
-      bought[node] = (bought[node] as number) + sent;
+      entryFlow[node] = (entryFlow[node] as number) + sent;
     }
   }
 }

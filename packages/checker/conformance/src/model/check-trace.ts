@@ -43,7 +43,7 @@ export interface Judgement {
  * @param advice formats the advice for a trace with a value that a constant of the model lacks
  * @throws InputError if the trace belongs to another specification, has other constants, or uses unknown names
  */
-export function judgementOf(
+export function validateAgainstSpace(
   trace: Trace,
   { admit, space, guards, constants }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
   options: SearchOptions = {},
@@ -74,7 +74,7 @@ export function checkTrace(
   options: InvariantOptions = {},
 ): CheckedTrace {
   const started = performance.now();
-  const { validation, reason, guards } = judgementOf(trace, model, options);
+  const { validation, reason, guards } = validateAgainstSpace(trace, model, options);
   const { conforms, matched, first } = validation.outcome;
   if (reason !== undefined) {
     const isOutOfBounds = beyondModel(validation, model.constants) !== undefined;
@@ -132,12 +132,12 @@ export function reportTrace(
 ): TraceReport {
   const started = performance.now();
   const { engine = 'searched' in model ? 'spec' : 'graph' } = options;
-  const common = { ...headOf(files, trace), against: model.name, engine };
+  const common = { ...traceReportFields(files, trace), against: model.name, engine };
   const seconds = (): number => (performance.now() - started) / 1000;
   const warnings = [...trace.warnings];
   let matched = 0;
   try {
-    const judgement = judgedBy(model, trace, options);
+    const judgement = validateAgainstModel(model, trace, options);
     options.onJudged?.(judgement);
     const { validation, ballots } = judgement;
     const { conforms } = validation.outcome;
@@ -158,7 +158,7 @@ export function reportTrace(
     return finish({ verdict: 'diverges', divergence });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { ...common, matched, warnings, ...refusal(error), seconds: seconds() };
+    return { ...common, matched, warnings, ...inconclusiveVerdict(error), seconds: seconds() };
   }
 }
 
@@ -167,17 +167,17 @@ export function reportTrace(
  *
  * @throws InputError if the trace cannot be validated against the model
  */
-export function judgedBy(
+export function validateAgainstModel(
   model: Model<Vocabulary> | Judging,
   trace: Trace,
   options: SearchOptions = {},
 ): Judgement {
   if ('judge' in model) return model.judge(trace, options);
-  return judgementOf(trace, { ...model, ...model.searched }, options);
+  return validateAgainstSpace(trace, { ...model, ...model.searched }, options);
 }
 
 /** The fields of a report that describe the trace itself. */
-export function headOf(
+export function traceReportFields(
   files: readonly string[],
   trace: Trace,
 ): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'leftOut'> {
@@ -247,6 +247,6 @@ export function divergenceOf(
 }
 
 /** The verdict and reason for a trace that could not be validated. */
-export function refusal(error: InputError): Pick<TraceReport, 'verdict' | 'reason'> {
+export function inconclusiveVerdict(error: InputError): Pick<TraceReport, 'verdict' | 'reason'> {
   return { verdict: 'could not tell', reason: formatError(error) };
 }

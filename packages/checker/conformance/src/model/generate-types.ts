@@ -21,9 +21,9 @@ export function generateTypes(model: Pick<Model, 'space' | 'graph'>, name: strin
   const { space } = model;
   const graph = model.graph();
   // A module's Next is an action too, but it labels no transition if its disjuncts do.
-  const taken = new Set(graph.labels.map(({ action }) => action));
+  const usedActions = new Set(graph.labels.map(({ action }) => action));
   const actions = [...space.actions]
-    .filter(([action]) => taken.has(action))
+    .filter(([action]) => usedActions.has(action))
     .map(([action, vocabulary]) => {
       return `    readonly ${propertyName(action)}: ${parametersType(graph, action, vocabulary)};\n`;
     });

@@ -97,8 +97,8 @@ export function moduleGuards(spec: OpenedModule, space: StateSpace): ExplainGuar
   if (spec.constants === undefined) return undefined;
   const guards = once(() => guardsOf(spec.text as Evaluator, space));
   return (...query) => {
-    const found = guards()(...query);
-    return found && { ...found, conjuncts: found.conjuncts.map(located) };
+    const result = guards()(...query);
+    return result && { ...result, conjuncts: result.conjuncts.map(located) };
   };
 }
 

@@ -65,11 +65,11 @@ function findProblems(
   if (evaluations.failed.size === 0) return [];
   if (failure === undefined) return openStateProblems(validation, evaluations, file);
   const violated = violations([...evaluations.failed], (names) => {
-    const found = rematchWithin(
+    const mismatch = rematchWithin(
       (state) =>
         !evaluations.of(state).some(({ name, error }) => error === undefined && names.includes(name)),
     );
-    return found && { place: placeOf(found), isInitial: found.event === undefined };
+    return mismatch && { place: placeOf(mismatch), isInitial: mismatch.event === undefined };
   });
   return violated.length > 0 ? violated : [undecided(evaluations.errors.slice(-1), placeOf(failure))];
 }
@@ -99,15 +99,15 @@ function openStateProblems(
     }
     frontier = next;
   }
-  const found = [...frontier.values()].find((entry) => entry !== undefined);
-  if (found === undefined) return [];
-  const event = found.position < 0 ? undefined : events.event(found.position);
-  return [undecided(evaluations.of(found.state), (event ?? trace.header).place)];
+  const violating = [...frontier.values()].find((entry) => entry !== undefined);
+  if (violating === undefined) return [];
+  const event = violating.position < 0 ? undefined : events.event(violating.position);
+  return [undecided(evaluations.of(violating.state), (event ?? trace.header).place)];
 }
 
 function undecided(failures: readonly Failure[], place: Place): InvariantReport {
-  const broken = failures.find(({ error }) => error !== undefined);
-  if (broken?.error !== undefined) return uncheckedInvariants([broken.name], broken.error, place);
+  const errored = failures.find(({ error }) => error !== undefined);
+  if (errored?.error !== undefined) return uncheckedInvariants([errored.name], errored.error, place);
   return possibleViolation(
     failures.map(({ name }) => name),
     place,
@@ -185,10 +185,10 @@ export function violations(
   failure: (names: readonly string[]) => { readonly place: Place; readonly isInitial: boolean } | undefined,
 ): readonly InvariantReport[] {
   const violation = (subset: readonly string[]): readonly InvariantReport[] => {
-    const found = failure(subset);
-    if (found === undefined) return [];
-    const message = `${subject(subset)} is violated ${found.isInitial ? 'in the initial state' : 'at this event'}`;
-    return [reportAt('violated', subset, message, found.place)];
+    const location = failure(subset);
+    if (location === undefined) return [];
+    const message = `${subject(subset)} is violated ${location.isInitial ? 'in the initial state' : 'at this event'}`;
+    return [reportAt('violated', subset, message, location.place)];
   };
   const single = names.flatMap((name) => violation([name]));
   // Different behaviours may violate different invariants.

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { madeOnce } from '../memoize.js';
+import { getOrCreate } from '../memoize.js';
 import { didYouMean } from '../spelling.js';
 import { eventAt, eventCount } from './events.js';
 import { describeValue, printable } from './read/field-errors.js';
@@ -42,7 +42,7 @@ export function orderEvents(trace: Trace): EventOrder {
   }
   const byProcess = new Map<string, TraceEvent[]>();
   for (const event of trace.events) {
-    madeOnce(byProcess, event.process as string, () => []).push(event);
+    getOrCreate(byProcess, event.process as string, () => []).push(event);
   }
   const processes = [...byProcess.keys()].toSorted();
   const logs = processes.map((process) =>
@@ -57,8 +57,8 @@ export function orderEvents(trace: Trace): EventOrder {
     logs.forEach((log, process) => assertTimesFollowSeq(log, (event) => before(event, process)));
   const cached: (Cut | undefined)[][] = logs.map(() => []);
   const needs = (process: number, index: number): Cut => {
-    const found = cached[process]?.[index];
-    if (found !== undefined) return found;
+    const known = cached[process]?.[index];
+    if (known !== undefined) return known;
     const event = logs[process]?.[index] as TraceEvent;
     const cut = logs.map((_, other) => (other === process ? index : before(event, other)));
     (cached[process] as Cut[])[index] = cut;
@@ -111,7 +111,7 @@ function clockNeeds(processes: readonly string[], logs: EventOrder['logs']): Cou
   );
   return ({ clock }, process) => {
     const cached = clock?.get(processes[process] as string) ?? 0;
-    return firstBeyond(entries[process] as readonly number[], cached);
+    return partitionPoint(entries[process] as readonly number[], cached);
   };
 }
 
@@ -127,7 +127,7 @@ function intervalNeeds(logs: EventOrder['logs'], times: (event: TraceEvent) => T
   });
   return (event, process) => {
     const start = times(event).start as number;
-    return firstBeyond(ends[process] as readonly number[], start, (end, limit) => end < limit);
+    return partitionPoint(ends[process] as readonly number[], start, (end, limit) => end < limit);
   };
 }
 
@@ -141,7 +141,7 @@ function assertTimesFollowSeq(log: readonly TraceEvent[], before: (event: TraceE
 }
 
 /** Binary search for the first number that is not within the limit. All earlier ones must be. */
-export function firstBeyond(
+export function partitionPoint(
   numbers: readonly number[],
   limit: number,
   within: (number: number, limit: number) => boolean = (number, max) => number <= max,
@@ -159,12 +159,15 @@ export function firstBeyond(
 /** Sorts the events topologically. Any that remain are part of a cycle. */
 function assertAcyclic({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): void {
   const cut = logs.map(() => 0);
-  const waits = (process: number): boolean =>
+  const isBlocked = (process: number): boolean =>
     needs(process, cut[process] as number).some((count, other) => count > (cut[other] as number));
   for (let moved = true; moved; ) {
     moved = false;
     for (let process = 0; process < logs.length; process++) {
-      while ((cut[process] as number) < (logs[process] as readonly TraceEvent[]).length && !waits(process)) {
+      while (
+        (cut[process] as number) < (logs[process] as readonly TraceEvent[]).length &&
+        !isBlocked(process)
+      ) {
         cut[process] = (cut[process] as number) + 1;
         moved = true;
       }

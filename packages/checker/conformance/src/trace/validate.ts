@@ -134,10 +134,10 @@ export function linearization({ trace, order, outcome, search }: Validation): Li
     const kinds = outcome.conforms ? all : Int32Array.from(all).subarray(0, outcome.matched);
     return { kinds, event: (position) => order.event(0, position) };
   }
-  const taken = order.counts.map(() => 0);
+  const cursor = order.counts.map(() => 0);
   const steps = search.walk(order.counts)?.steps.map(({ process }) => {
-    const index = taken[process] as number;
-    taken[process] = index + 1;
+    const index = cursor[process] as number;
+    cursor[process] = index + 1;
     return [process, index] as const;
   });
   return (
@@ -164,11 +164,11 @@ function runValidation(
           const marked = binder.markRepeats(trace.header);
           return log.map((event) => marked(binder.kind(event), () => event));
         });
-  const found =
+  const result =
     trace.header.order === 'total'
       ? matchTotal(trace, bound[0] ?? [], matcher, starts, options)
       : matchPartial({ matcher, order, kinds: bound as readonly number[][] }, starts, options);
-  const { matched, visited, maximal, walk } = found;
+  const { matched, visited, maximal, walk } = result;
   const first = maximal && firstUnmatched(order, maximal);
   const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
   const search = { binder, matcher, kinds: bound, starts, walk };

@@ -110,7 +110,7 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
   const enough = isSingle ? 'covers' : 'cover';
   const tooLittle = isSingle ? 'does not cover enough of' : 'do not cover enough of';
   const title = `${suite} ${missed.length === 0 ? enough : tooLittle}`;
-  const never = byAction.filter(({ taken }) => !taken).map(({ action }) => action);
+  const uncovered = byAction.filter(({ taken }) => !taken).map(({ action }) => action);
   const lines = missing.slice(0, maxBehaviours).map((step) => `  ${behaviourText(step)}`);
   const rest = missing.length - lines.length;
   return [
@@ -120,7 +120,7 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
     rates('actions', actions),
     rates('transitions', steps),
     rates('states', states),
-    ...(never.length === 0 ? [] : [`actions not definitely covered: ${never.join(', ')}`]),
+    ...(uncovered.length === 0 ? [] : [`actions not definitely covered: ${uncovered.join(', ')}`]),
     ...(lines.length === 0 ? [] : ['', 'shortest behaviour to an uncovered transition of each action:']),
     ...lines,
     ...(rest > 0 ? [`  and ${thousands(rest)} more`] : []),

@@ -95,9 +95,9 @@ export function valueSet(): Model<readonly unknown[]> {
     init: [],
     reads: (f) => f === 'read',
     step(values, f, args, answer) {
-      const others = f === 'read' ? values : values.filter((value) => !isSame(value, args));
-      if (f === 'add') return sorted([...others, args]);
-      if (f === 'remove') return others;
+      const remaining = f === 'read' ? values : values.filter((value) => !isSame(value, args));
+      if (f === 'add') return sorted([...remaining, args]);
+      if (f === 'remove') return remaining;
       if (f !== 'read') throw unknownOperation('set', f, 'add, remove and read');
       if (answer === undefined) return values;
       if (answer !== null && !Array.isArray(answer)) {

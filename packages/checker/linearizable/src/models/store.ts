@@ -80,8 +80,8 @@ function changesInResult(request: Request, answer: unknown): readonly Change[] {
   return responsesOf(request, answer).flatMap((response, index) => {
     const { kvs, prevKv } = isRecord(response) ? response : {};
     const part = branch[index]?.key;
-    const found: readonly unknown[] = Array.isArray(kvs) ? kvs : [prevKv];
-    return found
+    const keyValues: readonly unknown[] = Array.isArray(kvs) ? kvs : [prevKv];
+    return keyValues
       .flatMap((kv) => (isRecord(kv) ? [kv['createRevision'], kv['modRevision']] : []))
       .flatMap((revision) =>
         typeof revision === 'number' && part !== undefined ? [{ part, revision }] : [],
@@ -90,8 +90,8 @@ function changesInResult(request: Request, answer: unknown): readonly Change[] {
 }
 
 function valueIn(entries: Entries, key: string, initial: unknown): unknown {
-  const found = entries.get(key);
-  return found === undefined ? initial : found.value;
+  const entry = entries.get(key);
+  return entry === undefined ? initial : entry.value;
 }
 
 /** Applies the actions. @returns undefined if any response is impossible */
@@ -109,7 +109,7 @@ function run(
     // A result cannot observe a later change.
     if (revision !== undefined && current?.changed !== undefined && current.changed > revision)
       return undefined;
-    const next = changed(current, action, revision);
+    const next = applyAction(current, action, revision);
     if (next === undefined) entries.delete(action.key);
     else entries.set(action.key, next);
   }
@@ -178,7 +178,7 @@ function createEntry(fields: Omit<Entry, 'text'>): Entry {
  *
  * @param revision the revision that the action creates, if it is known
  */
-function changed(
+function applyAction(
   before: Entry | undefined,
   { type, value }: Action,
   revision: number | undefined,
@@ -219,8 +219,8 @@ function checkResponse(
     return isRecord(previous) ? mergeKeyValue(before, previous) : before;
   }
   if (isRecord(response) && Array.isArray(response['kvs'])) {
-    const [found] = response['kvs'] as readonly unknown[];
-    if (isRecord(found)) return mergeKeyValue(before, found);
+    const [keyValue] = response['kvs'] as readonly unknown[];
+    if (isRecord(keyValue)) return mergeKeyValue(before, keyValue);
     return before === undefined ? before : 'wrong';
   }
   const value = isRecord(response) && 'revision' in response ? (response['value'] ?? null) : response;
@@ -231,13 +231,17 @@ function checkResponse(
 }
 
 /** Merges an etcd-style key-value pair, which has the key's revisions, into the entry. */
-function mergeKeyValue(before: Entry | undefined, found: Readonly<Record<string, unknown>>): Entry | 'wrong' {
-  if (before === undefined || ('value' in found && !isSame(found['value'], before.value))) return 'wrong';
+function mergeKeyValue(
+  before: Entry | undefined,
+  keyValue: Readonly<Record<string, unknown>>,
+): Entry | 'wrong' {
+  if (before === undefined || ('value' in keyValue && !isSame(keyValue['value'], before.value)))
+    return 'wrong';
   const { text: _, ...known } = before;
   const reported = {
-    created: found['createRevision'],
-    changed: found['modRevision'],
-    version: found['version'],
+    created: keyValue['createRevision'],
+    changed: keyValue['modRevision'],
+    version: keyValue['version'],
   } as const;
   const next: Record<string, unknown> = { ...known };
   for (const [name, number] of Object.entries(reported)) {
@@ -250,12 +254,12 @@ function mergeKeyValue(before: Entry | undefined, found: Readonly<Record<string,
 
 /** Whether a condition holds; undefined if that is unknown. */
 function evaluateComparison(
-  found: Entry | undefined,
+  entry: Entry | undefined,
   { target, result, value }: Comparison,
 ): boolean | undefined {
   // As in etcd, every comparison of a missing value is false, even `!=`.
-  if (target === 'value' && found === undefined) return false;
-  const actual = found === undefined ? 0 : target === 'lease' ? undefined : found[target];
+  if (target === 'value' && entry === undefined) return false;
+  const actual = entry === undefined ? 0 : target === 'lease' ? undefined : entry[target];
   if (actual === undefined) return undefined;
   if (result === '=' || result === '!=') return isSame(actual, value) === (result === '=');
   const isLess = (actual as number | string) < (value as number | string);

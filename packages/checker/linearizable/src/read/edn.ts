@@ -185,9 +185,9 @@ function readRequired(cursor: Cursor): unknown {
 
 function match(pattern: RegExp, cursor: Cursor): string | undefined {
   pattern.lastIndex = cursor.offset;
-  const found = pattern.exec(cursor.text)?.[0];
-  cursor.offset += found?.length ?? 0;
-  return found;
+  const matched = pattern.exec(cursor.text)?.[0];
+  cursor.offset += matched?.length ?? 0;
+  return matched;
 }
 
 function fail(cursor: Cursor, message: string): never {

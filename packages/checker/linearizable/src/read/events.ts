@@ -76,9 +76,9 @@ function extractKey(event: HistoryEvent): HistoryEvent {
   const { process, type, value, line } = event;
   if (process === 'nemesis') return event;
   if (isKeyed(value)) {
-    const [key, ...others] = value;
+    const [key, ...rest] = value;
     // Some tests write `[key, old, new]` for `[key, [old, new]]`.
-    return { ...event, key, value: others.length === 1 ? others[0] : others };
+    return { ...event, key, value: rest.length === 1 ? rest[0] : rest };
   }
   // A failure may have its reason instead of the value.
   if (type === 'fail' || type === 'info') return event;

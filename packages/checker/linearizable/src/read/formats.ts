@@ -85,12 +85,12 @@ function readLog(text: string): {
   const events: HistoryEvent[] = [];
   let otherLines = 0;
   for (const [index, line] of text.split('\n').entries()) {
-    const found = printedEvent.exec(line.trimEnd());
-    if (found === null) {
+    const match = printedEvent.exec(line.trimEnd());
+    if (match === null) {
       if (line.trim() !== '') otherLines++;
       continue;
     }
-    const [, process = '', type = '', f = '', rest = ''] = found;
+    const [, process = '', type = '', f = '', rest = ''] = match;
     const processId = /^\d+$/.test(process) ? Number(process) : process;
     const value = parseValue(rest, type, index + 1);
     events.push(parseEvent({ process: processId, type, f, value }, index + 1));
@@ -180,8 +180,8 @@ function* splitFragments(text: string, from: number): Generator<Fragment> {
   let depth = 0;
   let start = { at: from, line };
   let outerDepth = 0;
-  for (let found = marks.exec(text); found !== null; found = marks.exec(text)) {
-    const { 0: mark, index } = found;
+  for (let match = marks.exec(text); match !== null; match = marks.exec(text)) {
+    const { 0: mark, index } = match;
     if (mark === '\n') line++;
     else if (mark === '{' || mark === '[') {
       if (depth === 0) start = { at: index, line };
@@ -210,8 +210,8 @@ function notJson(text: string, line: number): HistoryError {
  */
 function parse(text: string): { readonly value: unknown } | undefined {
   const exact = /\d{16}/.test(text)
-    ? text.replaceAll(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, (found) =>
-        found.startsWith('"') ? found : JSON.stringify(parseInteger(found)),
+    ? text.replaceAll(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, (match) =>
+        match.startsWith('"') ? match : JSON.stringify(parseInteger(match)),
       )
     : text;
   try {

@@ -25,13 +25,13 @@ export function revisionWindows(
 ): RevisionWindow[] {
   if (chosen.length === 0) return [];
   const partsOf = ({ operation }: Span): readonly string[] => constrainedParts(operation, model);
-  const returns = inCompletionOrder(spans);
+  const completions = inCompletionOrder(spans);
   /** For each part, the last revision that accessed it (forward pass), and the next one (backward pass). */
   const latest = new Map<string, number>();
-  const soonest = new Map<string, number>();
+  const earliestNext = new Map<string, number>();
   let next = 0;
   const lowerBounds = chosen.map(({ span, before }) => {
-    for (let done = returns[next]; done !== undefined && done.to < before; done = returns[++next])
+    for (let done = completions[next]; done !== undefined && done.to < before; done = completions[++next])
       // Revision n is created at time 2n.
       for (const part of partsOf(done))
         latest.set(part, Math.max(latest.get(part) ?? 0, Math.floor(done.to / 2)));
@@ -40,13 +40,13 @@ export function revisionWindows(
     for (const part of parts) latest.set(part, after + 1);
     return { parts, after, before };
   });
-  next = returns.length - 1;
+  next = completions.length - 1;
   const windows = lowerBounds.toReversed().map(({ parts, after, before }): RevisionWindow => {
-    for (let done = returns[next]; done !== undefined && done.to >= before; done = returns[--next])
+    for (let done = completions[next]; done !== undefined && done.to >= before; done = completions[--next])
       for (const part of partsOf(done))
-        soonest.set(part, Math.min(soonest.get(part) ?? Infinity, Math.floor(done.to / 2) + 1));
-    const upTo = Math.min(...parts.map((part) => soonest.get(part) ?? Infinity)) - 1;
-    for (const part of parts) soonest.set(part, upTo);
+        earliestNext.set(part, Math.min(earliestNext.get(part) ?? Infinity, Math.floor(done.to / 2) + 1));
+    const upTo = Math.min(...parts.map((part) => earliestNext.get(part) ?? Infinity)) - 1;
+    for (const part of parts) earliestNext.set(part, upTo);
     return { after, upTo };
   });
   return windows.toReversed();
@@ -68,12 +68,12 @@ function constrainedParts({ f, arguments: args, answer }: Operation, model: Mode
 /**
  * Assigns each change a distinct free revision, earliest deadline first. This finds an assignment if there is any.
  *
- * @param taken the revisions that are not free
+ * @param usedRevisions the revisions that are not free
  * @returns a set of changes that cannot all get a revision; empty if all can
  */
 export function findOversubscribed<Item extends RevisionWindow>(
   windows: readonly Item[],
-  taken: ReadonlySet<number>,
+  usedRevisions: ReadonlySet<number>,
 ): readonly Item[] {
   const sorted = windows.toSorted((a, b) => a.after - b.after);
   const waiting: Item[] = [];
@@ -85,7 +85,7 @@ export function findOversubscribed<Item extends RevisionWindow>(
       // Earlier assignments cannot conflict with later ones.
       assigned = [];
     }
-    for (revision++; taken.has(revision); ) revision++;
+    for (revision++; usedRevisions.has(revision); ) revision++;
     for (let a = sorted[next]; a !== undefined && a.after < revision; a = sorted[++next]) waiting.push(a);
     const first = waiting.reduce((a, b) => (b.upTo < a.upTo ? b : a));
     if (first.upTo < revision) {
@@ -108,10 +108,10 @@ export interface StateWithGaps {
  * A model in which an operation of unknown outcome needs a revision that no other operation has created. So it cannot
  * take effect between two operations whose revisions leave no gap.
  *
- * @param taken the revisions created by operations of known outcome
+ * @param usedRevisions the revisions created by operations of known outcome
  */
-export function withFreeRevisions(model: Model, taken: readonly number[]): Model<StateWithGaps> {
-  const sorted = taken.toSorted((a, b) => a - b);
+export function withFreeRevisions(model: Model, usedRevisions: readonly number[]): Model<StateWithGaps> {
+  const sorted = usedRevisions.toSorted((a, b) => a - b);
   /** The number of revisions up to this one that no known operation has created. */
   const freeUpTo = (revision: number): number => {
     let [low, high] = [0, sorted.length];
@@ -124,7 +124,7 @@ export function withFreeRevisions(model: Model, taken: readonly number[]): Model
   };
   const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
   const partsOf = (f: string, args: unknown): readonly string[] => model.parts?.(f, args) ?? [''];
-  const touched = (
+  const withCount = (
     free: StateWithGaps['free'],
     parts: readonly string[],
     count: number,
@@ -137,7 +137,7 @@ export function withFreeRevisions(model: Model, taken: readonly number[]): Model
     if (keyOf(next) === keyOf(state)) return { state, free };
     const parts = partsOf(f, args);
     const count = Math.max(...parts.map((part) => free.get(part) ?? 0)) + 1;
-    return { state: next, free: touched(free, parts, count) };
+    return { state: next, free: withCount(free, parts, count) };
   };
   return {
     ...model,
@@ -156,7 +156,7 @@ export function withFreeRevisions(model: Model, taken: readonly number[]): Model
       const parts = partsOf(f, args);
       const count = freeUpTo(revision.number);
       if (parts.some((part) => (before.free.get(part) ?? 0) > count)) return undefined;
-      return { state: next, free: touched(before.free, parts, count) };
+      return { state: next, free: withCount(before.free, parts, count) };
     },
     outcomes(before, f, args) {
       const all = model.outcomes?.(before.state, f, args) ?? [model.step(before.state, f, args, undefined)];

@@ -9,7 +9,7 @@ export interface Timing {
   readonly spans: readonly Span[];
   readonly model: Model;
   /** If revisions determine the intervals: the revisions created by operations of known outcome. */
-  readonly taken: ReadonlySet<number> | undefined;
+  readonly usedRevisions: ReadonlySet<number> | undefined;
 }
 
 interface WithRevision {
@@ -36,14 +36,14 @@ export function assignIntervals(operations: readonly Operation[], model: Model):
       from: operation.called,
       to: operation.returned,
     }));
-    return { spans, model, taken: undefined };
+    return { spans, model, usedRevisions: undefined };
   }
   const conflict = findRevisionConflict(known, model) ?? findDisagreement(known, model);
   if (conflict !== undefined) return conflict;
   const spans = spansByRevision(numbered);
   if ('earlier' in spans) return spans;
-  const taken = known.flatMap(({ revision }) => (revision?.isNew === true ? [revision.number] : []));
-  return { spans, model: withFreeRevisions(model, taken), taken: new Set(taken) };
+  const usedRevisions = known.flatMap(({ revision }) => (revision?.isNew === true ? [revision.number] : []));
+  return { spans, model: withFreeRevisions(model, usedRevisions), usedRevisions: new Set(usedRevisions) };
 }
 
 /**

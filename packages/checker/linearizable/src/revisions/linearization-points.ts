@@ -47,14 +47,14 @@ export function findLinearizationPoints(
       if (span.from === span.to) usedTimes.add(span.to);
       if (operation === undefined || span.to < Infinity) known.push(span);
       else {
-        const one = unplaced.get(operation) ?? {
+        const entry = unplaced.get(operation) ?? {
           span: { ...span, operation },
           on: new Map<string, Operation>(),
         };
-        unplaced.set(operation, one);
+        unplaced.set(operation, entry);
         // It has conditions on other keys, so its effect on this key cannot be determined here.
-        if (one.on.has(key)) return undefined;
-        one.on.set(key, span.operation);
+        if (entry.on.has(key)) return undefined;
+        entry.on.set(key, span.operation);
       }
     }
     results.set(key, checkKey(known, model, budget));
@@ -65,7 +65,7 @@ export function findLinearizationPoints(
     const [key, until] = earliest(results);
     if (until === Infinity) {
       const singleKey = [...results.values()].flatMap(({ chosen }) => chosen);
-      return [...singleKey, ...points].sort((one, other) => one.before - other.before);
+      return [...singleKey, ...points].sort((a, b) => a.before - b.before);
     }
     const outcome = budget.isExpired()
       ? undefined

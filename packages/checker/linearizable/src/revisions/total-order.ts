@@ -33,13 +33,13 @@ export function mergeObjects(objects: readonly (readonly Span[])[]): MergedObjec
  * A model in which the changes of all keys are totally ordered, each with a distinct revision. It is exact, but much
  * slower than checking each key independently.
  *
- * @param taken the revisions created by operations of known outcome
+ * @param usedRevisions the revisions created by operations of known outcome
  */
-export function withTotalOrder(model: Model, taken: ReadonlySet<number>): Model<Ordered> {
+export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>): Model<Ordered> {
   const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
   const nextFreeRevision = (after: number): number => {
     let revision = after + 1;
-    while (taken.has(revision)) revision++;
+    while (usedRevisions.has(revision)) revision++;
     return revision;
   };
   const outcomes = (before: Ordered, f: string, wrappedArgs: unknown): readonly Ordered[] => {

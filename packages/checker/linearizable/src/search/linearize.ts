@@ -60,10 +60,10 @@ interface Configuration {
    * The next alternative to try. -1: an operation that is ranked earlier. 0: the completing operation. n > 0: the nth
    * group of candidates.
    */
-  readonly tried: number;
+  readonly nextAlternative: number;
 }
 
-type Arrival = Omit<Configuration, 'tried'>;
+type Arrival = Omit<Configuration, 'nextAlternative'>;
 
 interface Chain extends Chosen {
   readonly rest: Chain | undefined;
@@ -164,7 +164,7 @@ class Levels {
   expand(depth: number): boolean {
     const level = this.#levels[depth] as Level;
     const { completion } = level;
-    const { state, done, used, chosen, tried } = dequeue(level);
+    const { state, done, used, chosen, nextAlternative } = dequeue(level);
     if (this.#slots.has(done, completion.slot)) {
       return this.#arrive(depth + 1, {
         state,
@@ -173,27 +173,32 @@ class Levels {
         chosen,
       });
     }
-    const sooner = tried < 0 ? this.#lowestRanked(completion, state, done) : undefined;
-    if (sooner !== undefined) {
-      this.#enqueue(level, { state, done, used, chosen, tried: 0 });
+    const lowerRanked = nextAlternative < 0 ? this.#lowestRanked(completion, state, done) : undefined;
+    if (lowerRanked !== undefined) {
+      this.#enqueue(level, { state, done, used, chosen, nextAlternative: 0 });
       this.steps++;
-      const next = this.#states.step(state, sooner.kind);
-      return this.#arrive(depth, { state: next, done: this.#slots.with(done, sooner.slot), used, chosen });
+      const next = this.#states.step(state, lowerRanked.kind);
+      return this.#arrive(depth, {
+        state: next,
+        done: this.#slots.with(done, lowerRanked.slot),
+        used,
+        chosen,
+      });
     }
-    if (tried <= 0) {
+    if (nextAlternative <= 0) {
       // Most histories are linearizable, so the alternatives are rarely needed.
       if (completion.pending.length + completion.unknown.length > 0)
-        this.#enqueue(level, { state, done, used, chosen, tried: 1 });
+        this.#enqueue(level, { state, done, used, chosen, nextAlternative: 1 });
       this.steps++;
       const after = this.#states.step(state, completion.kind);
       return after >= 0 && this.#arrive(depth + 1, { state: after, done, used, chosen });
     }
     level.candidates ??= candidatesByDistance(completion);
-    const group = level.candidates[tried - 1];
+    const group = level.candidates[nextAlternative - 1];
     if (group === undefined) return false;
-    if (tried < level.candidates.length)
-      this.#enqueue(level, { state, done, used, chosen, tried: tried + 1 });
-    this.#tryCandidates(group, depth, { state, done, used, chosen, tried });
+    if (nextAlternative < level.candidates.length)
+      this.#enqueue(level, { state, done, used, chosen, nextAlternative: nextAlternative + 1 });
+    this.#tryCandidates(group, depth, { state, done, used, chosen, nextAlternative });
     return false;
   }
 
@@ -249,17 +254,17 @@ class Levels {
     const level = this.#levels[depth] ?? this.#open();
     if (level === undefined) {
       const all: Chosen[] = [];
-      for (let one = chosen; one !== undefined; one = one.rest) all.push(one);
+      for (let link = chosen; link !== undefined; link = link.rest) all.push(link);
       this.chosen = all.toReversed();
       return true;
     }
     const done = this.#withReads(level.completion, state, before);
     const key = state * maxSlotSets + done;
     const known = level.seen.get(key) ?? [];
-    if (known.some((one) => this.#used.isSubset(one, used))) return false;
+    if (known.some((usedSet) => this.#used.isSubset(usedSet, used))) return false;
     if (known.length === 0) this.configurationCount++;
-    level.seen.set(key, [...known.filter((one) => !this.#used.isSubset(used, one)), used]);
-    this.#enqueue(level, { state, done, used, chosen, tried: -1 });
+    level.seen.set(key, [...known.filter((usedSet) => !this.#used.isSubset(used, usedSet)), used]);
+    this.#enqueue(level, { state, done, used, chosen, nextAlternative: -1 });
     return false;
   }
 
@@ -267,8 +272,8 @@ class Levels {
   #lowestRanked({ rank, pending }: Completion, state: number, done: number): PendingOperation | undefined {
     let first: PendingOperation | undefined;
     for (const candidate of pending) {
-      const isSooner = candidate.rank === -Infinity || candidate.rank < (first?.rank ?? rank);
-      if (!isSooner || this.#slots.has(done, candidate.slot)) continue;
+      const isLowerRanked = candidate.rank === -Infinity || candidate.rank < (first?.rank ?? rank);
+      if (!isLowerRanked || this.#slots.has(done, candidate.slot)) continue;
       if (this.#states.step(state, candidate.kind) >= 0) first = candidate;
       if (first?.rank === -Infinity) return first;
     }
@@ -276,9 +281,8 @@ class Levels {
   }
 
   #enqueue(level: Level, configuration: Configuration): void {
-    (level.waiting[this.#used.size(configuration.used) + Math.max(0, configuration.tried - 1)] ??= []).push(
-      configuration,
-    );
+    (level.waiting[this.#used.size(configuration.used) + Math.max(0, configuration.nextAlternative - 1)] ??=
+      []).push(configuration);
     level.size++;
   }
 

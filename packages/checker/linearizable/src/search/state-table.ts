@@ -60,16 +60,16 @@ export class StateTable {
   /** The other states that an operation can lead to. There can be several if its result is unknown. */
   outcomes(state: number, kind: number): readonly number[] {
     const key = `${state} ${kind}`;
-    let found = this.#outcomes.get(key);
-    if (found === undefined) {
+    let successors = this.#outcomes.get(key);
+    if (successors === undefined) {
       const { f, args, answer } = this.#kinds[kind] as Kind;
       const next = answer === undefined ? this.#model.outcomes?.(this.#states[state], f, args) : undefined;
-      found = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
+      successors = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
         (successor) => successor >= 0 && successor !== state,
       );
-      this.#outcomes.set(key, found);
+      this.#outcomes.set(key, successors);
     }
-    return found;
+    return successors;
   }
 
   /**

@@ -156,9 +156,9 @@ export function evaluateBuiltin(
   const count = compareSmallCardinality(encoding, formula, evaluate);
   if (count !== undefined) return boolean(count);
   const [compare, calculate, operate] = [
-    own(comparisons, name),
-    own(numericOperators, name),
-    own(operators, name),
+    lookUpOwn(comparisons, name),
+    lookUpOwn(numericOperators, name),
+    lookUpOwn(operators, name),
   ];
   if (compare !== undefined || calculate !== undefined) {
     const values = operands.map(evaluate);
@@ -184,7 +184,7 @@ export function evaluateBuiltin(
   });
 }
 
-function own<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
+function lookUpOwn<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined;
 }
 

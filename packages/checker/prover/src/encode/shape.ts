@@ -91,12 +91,12 @@ export function joinShapes(encoding: Encoding, shapes: readonly Shape[]): readon
   let joined: readonly Shape[] = [];
   for (const shape of shapes) {
     let [merged, position] = [shape, joined.length];
-    const others = joined.filter((other, index) => {
+    const unmerged = joined.filter((other, index) => {
       const both = join(encoding, other, merged);
       if (both !== undefined) [merged, position] = [both, Math.min(position, index)];
       return both === undefined;
     });
-    joined = others.toSpliced(position, 0, merged);
+    joined = unmerged.toSpliced(position, 0, merged);
   }
   return joined;
 }
@@ -155,23 +155,27 @@ export function generalize(
   shapes: readonly Shape[],
   isConstant: (set: SetValue) => boolean,
 ): readonly Shape[] {
-  const keep = (set: SetValue | undefined): SetValue | undefined =>
+  const keepIfConstant = (set: SetValue | undefined): SetValue | undefined =>
     set && isConstant(set) ? set : undefined;
-  const all = (list: readonly Shape[], keepsTags: boolean): readonly Shape[] =>
+  const generalizeAll = (list: readonly Shape[], keepsTags: boolean): readonly Shape[] =>
     joinShapes(
       encoding,
-      list.map((shape) => one(shape, keepsTags)),
+      list.map((shape) => generalizeShape(shape, keepsTags)),
     );
-  const one = (shape: Shape, keepsTags: boolean): Shape => {
+  const generalizeShape = (shape: Shape, keepsTags: boolean): Shape => {
     if (shape.kind === 'scalar') return keepsTags ? shape : { ...shape, text: undefined };
     if (shape.kind === 'record')
-      return { ...shape, fields: mapFields(shape.fields, (field) => one(field, keepsTags)) };
+      return { ...shape, fields: mapFields(shape.fields, (field) => generalizeShape(field, keepsTags)) };
     if (shape.kind === 'set')
-      return { ...shape, elements: all(shape.elements, true), superset: keep(shape.superset) };
-    const range = all(shape.range, false);
+      return {
+        ...shape,
+        elements: generalizeAll(shape.elements, true),
+        superset: keepIfConstant(shape.superset),
+      };
+    const range = generalizeAll(shape.range, false);
     return shape.kind === 'sequence'
       ? { ...shape, range }
-      : { ...shape, domain: keep(shape.domain), keys: all(shape.keys, true), range };
+      : { ...shape, domain: keepIfConstant(shape.domain), keys: generalizeAll(shape.keys, true), range };
   };
-  return all(shapes, false);
+  return generalizeAll(shapes, false);
 }

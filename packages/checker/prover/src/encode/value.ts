@@ -109,12 +109,12 @@ export function mapFields<From, To>(
   return new Map([...fields].map(([name, field]) => [name, change(field, name)]));
 }
 
-interface Fielded {
+interface HasFields {
   readonly isTuple: boolean;
   readonly fields: ReadonlyMap<string, unknown>;
 }
 
-export function haveSameFields(a: Fielded, b: Fielded): boolean {
+export function haveSameFields(a: HasFields, b: HasFields): boolean {
   return (
     a.isTuple === b.isTuple &&
     a.fields.size === b.fields.size &&

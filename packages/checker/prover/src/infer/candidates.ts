@@ -173,8 +173,10 @@ async function bindersFor(theory: Theory, { constants, states }: Sample): Promis
     .sort((a, b) => a.rank - b.rank);
   const [main] = ranked;
   const other = ranked.find(({ elements }) => !elements.some((element) => main?.elements.includes(element)));
-  const taken = new Set([...theory.variables, ...theory.definitions, ...sets.keys()]);
-  const names = ['p', 'q', 'v', 'p1', 'p2', 'v1', 'p_1', 'p_2', 'v_1'].filter((name) => !taken.has(name));
+  const reservedNames = new Set([...theory.variables, ...theory.definitions, ...sets.keys()]);
+  const names = ['p', 'q', 'v', 'p1', 'p2', 'v1', 'p_1', 'p_2', 'v_1'].filter(
+    (name) => !reservedNames.has(name),
+  );
   return [main, main, other].flatMap((item, index) =>
     item ? [{ name: names[index] as string, set: item.set, elements: new Set(item.elements) }] : [],
   );
@@ -189,7 +191,7 @@ function atomsFor(
   const [first, second] = binders;
   const atoms = new Set(first && first.set === second?.set ? [`${first.name} = ${second.name}`] : []);
   const integers = new Set<string>();
-  const named = (value: TlaValue): string[] =>
+  const constantNamesOf = (value: TlaValue): string[] =>
     theory.constants.flatMap(({ name }, index) =>
       key(constants[index] as TlaValue) === key(value) ? [name] : [],
     );
@@ -197,13 +199,13 @@ function atomsFor(
   const patterns = (value: TlaValue): readonly string[] => {
     const bound = binders.filter(({ elements }) => elements.has(key(value))).map(({ name }) => name);
     if (bound.length > 0) return bound;
-    if (typeof value === 'symbol') return named(value);
+    if (typeof value === 'symbol') return constantNamesOf(value);
     if (typeof value !== 'object') return [key(value)];
-    if (value instanceof TlaSet) return [...(value.size === 0 ? ['{}'] : []), ...named(value)];
+    if (value instanceof TlaSet) return [...(value.size === 0 ? ['{}'] : []), ...constantNamesOf(value)];
     if (value instanceof TlaFunction) return [];
     const parts = (entriesOf(value) ?? []).reduce<string[][]>(
-      (found, [name, item]) =>
-        found.flatMap((prefix) =>
+      (prefixes, [name, item]) =>
+        prefixes.flatMap((prefix) =>
           patterns(item).map((text) => [...prefix, isTuple(value) ? text : `${name as string} |-> ${text}`]),
         ),
       [[]],

@@ -62,22 +62,27 @@ export async function houdini(
   solver: Solver,
 ): Promise<readonly number[] | undefined> {
   const { goalCount, candidates } = problem;
-  let kept = await largestInductive(
+  let survivors = await largestInductive(
     problem,
     candidates.map((_, index) => index),
     solver,
   );
-  if (kept === undefined) return undefined;
+  if (survivors === undefined) return undefined;
   // Delta debugging: drop ever smaller chunks, starting with the longest clauses, until no single one can be dropped.
-  for (let chunk = Math.ceil(kept.length / 4); chunk >= 1; chunk = chunk === 1 ? 0 : Math.ceil(chunk / 4)) {
-    const order: readonly number[] = kept.slice(goalCount).toReversed();
+  for (
+    let chunk = Math.ceil(survivors.length / 4);
+    chunk >= 1;
+    chunk = chunk === 1 ? 0 : Math.ceil(chunk / 4)
+  ) {
+    const order: readonly number[] = survivors.slice(goalCount).toReversed();
     for (let start = 0; start < order.length; start += chunk) {
       const dropped = new Set(order.slice(start, start + chunk));
-      const rest: readonly number[] = kept.filter((index) => !dropped.has(index));
-      if (rest.length < kept.length) kept = (await largestInductive(problem, rest, solver)) ?? kept;
+      const rest: readonly number[] = survivors.filter((index) => !dropped.has(index));
+      if (rest.length < survivors.length)
+        survivors = (await largestInductive(problem, rest, solver)) ?? survivors;
     }
   }
-  return kept.slice(goalCount).map((index) => index - goalCount);
+  return survivors.slice(goalCount).map((index) => index - goalCount);
 }
 
 /** Removes the candidates that some step violates, until none does. Undefined if that removes a goal. */
@@ -123,10 +128,10 @@ async function violatedBy(
   ];
   const script = scriptOf([...background.evaluator.encoding.axiomsFor(terms), ...terms]);
   const values = changed.map(({ isViolated }) => script.print(isViolated));
-  const answer = await solver.check({ text: script.text(), effort: 10, values });
-  if (answer.status === 'unsat') return [];
+  const result = await solver.check({ text: script.text(), effort: 10, values });
+  if (result.status === 'unsat') return [];
   const violated = changed
-    .filter((_, position) => answer.values[position] === 'true')
+    .filter((_, position) => result.values[position] === 'true')
     .map(({ index }) => index);
   return violated.length > 0 ? violated : undefined;
 }

@@ -39,9 +39,10 @@ export function splitConjuncts(formula: Formula, name: string): readonly Conjunc
     splitConjuncts(inner, name).map((conjunct) => ({ ...conjunct, formula: wrap(conjunct.formula) }));
   if (isName(formula)) {
     const { definition } = formula;
-    const found = conjunctsOfDefinition.get(definition) ?? splitConjuncts(definition.body, definition.name);
-    conjunctsOfDefinition.set(definition, found);
-    return found;
+    const conjuncts =
+      conjunctsOfDefinition.get(definition) ?? splitConjuncts(definition.body, definition.name);
+    conjunctsOfDefinition.set(definition, conjuncts);
+    return conjuncts;
   }
   if (formula.op === 'and')
     return formula.items.flatMap((item, index) =>

@@ -49,11 +49,11 @@ export async function findRefutation(
   ];
   const { theory } = background.evaluator;
   for (const size of sizes) {
-    const found = await findSmallModel(background, terms, size, solver);
-    if (found === undefined) continue;
-    const { model } = found;
+    const smallModel = await findSmallModel(background, terms, size, solver);
+    if (smallModel === undefined) continue;
+    const { model } = smallModel;
     try {
-      shrinkModel(model, found.terms);
+      shrinkModel(model, smallModel.terms);
       const values = valuesIn(background, obligation, model);
       const failed =
         obligation.conditions?.filter(

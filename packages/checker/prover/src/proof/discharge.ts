@@ -32,7 +32,7 @@ interface Goal {
   readonly obligation: Obligation;
   readonly term: Term;
   /** The queries that were satisfiable, and need not be repeated with a higher limit. */
-  readonly hopeless: Set<string>;
+  readonly satisfiableQueries: Set<string>;
 }
 
 const effortOf = (round: number): number => 1.5 * 4 ** round;
@@ -43,10 +43,10 @@ const effortOf = (round: number): number => 1.5 * 4 ** round;
  */
 export async function discharge(problem: Problem, options: DischargeOptions): Promise<Outcome> {
   const prover = new GoalProver(problem, options);
-  const goals = goalsOf(options.name, await prover.withoutEasy(problem.obligations));
+  const goals = goalsOf(options.name, await prover.dischargeEasy(problem.obligations));
   const total = goals.length;
   let done = 0;
-  const remaining = async (
+  const filterUnproved = async (
     list: readonly Goal[],
     prove: (goal: Goal) => Promise<boolean>,
   ): Promise<readonly Goal[]> => {
@@ -71,7 +71,7 @@ export async function discharge(problem: Problem, options: DischargeOptions): Pr
     return undefined;
   };
   let refuted: Outcome | undefined;
-  const hard = await remaining(goals, async (goal) => {
+  const hard = await filterUnproved(goals, async (goal) => {
     if (refuted !== undefined) return false;
     if ((await prover.followHint(goal)) || (await prover.attempt(goal, quickStrategy, 0))) return true;
     refuted = await refute([goal], smallSizes);
@@ -84,7 +84,7 @@ export async function discharge(problem: Problem, options: DischargeOptions): Pr
     const { kind, path } = goal.obligation.scenario;
     const rounds = kind === 'step' && path.unassigned.length > 0 ? 1 : options.rounds;
     for (let round = 0; round < rounds && !isProved; round++) {
-      isProved = (await remaining([goal], (item) => prover.attemptAll(item, round))).length === 0;
+      isProved = (await filterUnproved([goal], (item) => prover.attemptAll(item, round))).length === 0;
       refuted = isProved || round > 0 ? undefined : await refute([goal], largerSizes);
       if (refuted !== undefined) return refuted;
     }
@@ -102,7 +102,12 @@ function goalsOf(proof: string, obligations: readonly Obligation[]): readonly Go
       const name = `${proof}: ${scenario.path.label}: ${subject.name}${kind === 'holds' ? '' : ` ${kind}`}`;
       const count = (counts.get(name) ?? 0) + 1;
       counts.set(name, count);
-      return { name: count === 1 ? name : `${name} (${count})`, obligation, term, hopeless: new Set() };
+      return {
+        name: count === 1 ? name : `${name} (${count})`,
+        obligation,
+        term,
+        satisfiableQueries: new Set(),
+      };
     }),
   );
 }
@@ -119,7 +124,7 @@ class GoalProver {
   }
 
   /** Proves the obligations without quantifier alternation in one query per scenario, and returns the others. */
-  async withoutEasy(obligations: readonly Obligation[]): Promise<readonly Obligation[]> {
+  async dischargeEasy(obligations: readonly Obligation[]): Promise<readonly Obligation[]> {
     const proved = new Set<Obligation>();
     for (const scenario of new Set(obligations.map((obligation) => obligation.scenario))) {
       const easy = obligations.filter(
@@ -163,9 +168,9 @@ class GoalProver {
   async attempt(goal: Goal, strategy: Strategy, round: number): Promise<boolean> {
     if (strategy.lemma !== undefined && !(await this.#isUsable(strategy.lemma))) return false;
     const text = queryText(this.#problem.background.evaluator.encoding, goal.obligation, goal.term, strategy);
-    if (goal.hopeless.has(text)) return false;
+    if (goal.satisfiableQueries.has(text)) return false;
     const { status } = await this.#options.solver.check({ text, effort: effortOf(round), seed: round });
-    if (status === 'sat') goal.hopeless.add(text);
+    if (status === 'sat') goal.satisfiableQueries.add(text);
     if (status === 'unsat' && (strategy !== quickStrategy || round > 0))
       this.hints.set(goal.name, `${strategy.name}, round ${round + 1}`);
     return status === 'unsat';

@@ -105,7 +105,7 @@ function visit(context: Context, written: Formula, path: Path, locals: Locals): 
   const typed = { ...path, now: typeVariables(evaluator, facts, scope) };
   const finder = new PathFinder(evaluator);
   const paths = facts.reduce<readonly Path[]>(
-    (found, fact) => finder.extend(found, fact.formula, locals),
+    (extended, fact) => finder.extend(extended, fact.formula, locals),
     [typed],
   );
   return [

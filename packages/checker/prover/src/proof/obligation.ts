@@ -29,7 +29,7 @@ export interface Obligation {
   /** Further hypotheses. */
   readonly extra?: readonly Term[];
   /** For a step, the hypothesis that is to be preserved. */
-  readonly own?: Term | undefined;
+  readonly inductionHypothesis?: Term | undefined;
   /** Facts that only some strategies use: conjuncts that were already proved for the next state. */
   readonly earlier?: readonly Term[];
   /** Likewise, instances of earlier theorems. */

@@ -37,7 +37,7 @@ export const startPath = (label: string, now: State, isLabelFinal: boolean): Pat
 
 const maxPaths = 2000;
 
-type Place = Pick<Scope, 'locals' | 'isPrimed'>;
+type PathScope = Pick<Scope, 'locals' | 'isPrimed'>;
 
 /** Enumerates the branches of formulas, and collects their well-definedness conditions. */
 export class PathFinder {
@@ -50,7 +50,7 @@ export class PathFinder {
 
   /** The continuations of the paths through a formula. Together they cover every way in which it can be true. */
   extend(paths: readonly Path[], formula: Formula, locals: Locals = new Map()): readonly Path[] {
-    return this.#all(paths, formula, { locals, isPrimed: false });
+    return this.#extendAll(paths, formula, { locals, isPrimed: false });
   }
 
   /** Gives an arbitrary value to every variable that is still unassigned in one of the states. */
@@ -62,17 +62,17 @@ export class PathFinder {
     );
   }
 
-  #all(paths: readonly Path[], formula: Formula, place: Place): readonly Path[] {
-    const result = paths.flatMap((path) => this.#extend(path, formula, place));
+  #extendAll(paths: readonly Path[], formula: Formula, pathScope: PathScope): readonly Path[] {
+    const result = paths.flatMap((path) => this.#extend(path, formula, pathScope));
     if (result.length > maxPaths)
       this.#evaluator.encoding.unsupported(`an action with more than ${maxPaths} branches`);
     return result;
   }
 
   /** Evaluates on a path. The conditions are kept only if the evaluation succeeds. */
-  #on<Result>(path: Path, place: Place, evaluate: (scope: Scope) => Result): Result {
+  #evaluateOn<Result>(path: Path, pathScope: PathScope, evaluate: (scope: Scope) => Result): Result {
     const { encoding } = this.#evaluator;
-    const scope = { ...place, now: path.now, next: path.next };
+    const scope = { ...pathScope, now: path.now, next: path.next };
     const [result, conditions] = encoding.collect(() =>
       encoding.under([], allOf(path.guards), () => evaluate(scope)),
     );
@@ -80,12 +80,12 @@ export class PathFinder {
     return result;
   }
 
-  #extend(path: Path, formula: Formula, place: Place): readonly Path[] {
+  #extend(path: Path, formula: Formula, pathScope: PathScope): readonly Path[] {
     let unassigned: UnassignedError;
     try {
       return guarded(
         path,
-        this.#on(path, place, (scope) => this.#evaluator.truth(formula, scope)),
+        this.#evaluateOn(path, pathScope, (scope) => this.#evaluator.truth(formula, scope)),
       );
     } catch (error) {
       if (!(error instanceof UnassignedError)) throw error;
@@ -93,7 +93,7 @@ export class PathFinder {
     }
     this.#evaluator.encoding.span = formula.span;
     try {
-      const paths = this.#descend(path, formula, place);
+      const paths = this.#descend(path, formula, pathScope);
       if (paths !== undefined) return paths;
     } catch (error) {
       if (!(error instanceof UnassignedError)) throw error;
@@ -101,34 +101,36 @@ export class PathFinder {
     }
     // The value of a lazily evaluated function or set can still refer to a state in which the variable was unassigned.
     if ((unassigned.isPrimed ? path.next : path.now)[unassigned.index] !== undefined) throw unassigned;
-    return this.#extend(this.#leaveOpen(path, unassigned), formula, place);
+    return this.#extend(this.#leaveOpen(path, unassigned), formula, pathScope);
   }
 
-  #descend(path: Path, formula: Formula, place: Place): readonly Path[] | undefined {
+  #descend(path: Path, formula: Formula, pathScope: PathScope): readonly Path[] | undefined {
     const evaluator = this.#evaluator;
-    const expanded = evaluator.expand(formula, { ...place, now: [], next: [] });
+    const expanded = evaluator.expand(formula, { ...pathScope, now: [], next: [] });
     if (expanded !== undefined) {
       const label = formula.op === 'call' && !path.isLabelFinal ? formula.definition.name : path.label;
       return this.#extend({ ...path, label }, ...expanded);
     }
     const branches = (guards: readonly Term[], bodies: readonly (Formula | undefined)[]): readonly Path[] =>
       bodies.flatMap((body, index) =>
-        body ? this.#all(guarded(path, guards[index] ?? true), body, place) : [],
+        body ? this.#extendAll(guarded(path, guards[index] ?? true), body, pathScope) : [],
       );
     switch (formula.op) {
       case 'and':
         return formula.items.reduce<readonly Path[]>(
-          (paths, item) => this.#all(paths, item, place),
+          (paths, item) => this.#extendAll(paths, item, pathScope),
           [{ ...path, isLabelFinal: path.isLabelFinal || formula.items.length > 1 }],
         );
       case 'or':
         return branches([], formula.items);
       case 'if': {
-        const condition = this.#on(path, place, (scope) => evaluator.truth(formula.condition, scope));
+        const condition = this.#evaluateOn(path, pathScope, (scope) =>
+          evaluator.truth(formula.condition, scope),
+        );
         return branches([condition, not(condition)], [formula.consequent, formula.alternative]);
       }
       case 'case': {
-        const conditions = this.#on(path, place, (scope) => {
+        const conditions = this.#evaluateOn(path, pathScope, (scope) => {
           const arms = evaluator.caseConditions(formula, scope);
           if (formula.other === undefined)
             evaluator.encoding.require(anyOf(arms), 'an arm of the CASE applies');
@@ -140,35 +142,35 @@ export class PathFinder {
         );
       }
       case 'exists':
-        return this.#witnesses(path, formula, place);
+        return this.#witnesses(path, formula, pathScope);
       case 'unchanged': {
         const equations = evaluator.theory
           .components(formula.of)
           .map((part) => builtin('=', [primed(part), part], formula.span));
         return equations.reduce<readonly Path[]>(
-          (paths, equation) => this.#all(paths, equation, place),
+          (paths, equation) => this.#extendAll(paths, equation, pathScope),
           [path],
         );
       }
       case 'builtin':
-        return this.#assign(path, formula, place);
+        return this.#assign(path, formula, pathScope);
       default:
         return undefined;
     }
   }
 
-  #witnesses(path: Path, formula: Formula<'forall' | 'exists'>, place: Place): readonly Path[] {
+  #witnesses(path: Path, formula: Formula<'forall' | 'exists'>, pathScope: PathScope): readonly Path[] {
     const evaluator = this.#evaluator;
     const [bound, ...bounds] = splitBounds(formula.bounds);
-    if (bound === undefined) return this.#extend(path, formula.body, place);
+    if (bound === undefined) return this.#extend(path, formula.body, pathScope);
     const rest = bounds.length === 0 ? formula.body : { ...formula, bounds };
-    return this.#on(path, place, (scope) => evaluator.set(bound.set, scope).generators()).flatMap(
+    return this.#evaluateOn(path, pathScope, (scope) => evaluator.set(bound.set, scope).generators()).flatMap(
       ({ guard, value }) =>
         guarded(path, guard).flatMap((inner) =>
           this.#extend(
             inner,
             rest,
-            this.#on(inner, place, (scope) => evaluator.bind(scope, bound, value)),
+            this.#evaluateOn(inner, pathScope, (scope) => evaluator.bind(scope, bound, value)),
           ),
         ),
     );
@@ -178,11 +180,12 @@ export class PathFinder {
   #assign(
     path: Path,
     { name, arguments: [left, right] }: Formula<'builtin'>,
-    place: Place,
+    pathScope: PathScope,
   ): readonly Path[] | undefined {
     const evaluator = this.#evaluator;
     const { encoding } = evaluator;
-    const target = left && ['=', '\\in', '\\subseteq'].includes(name) ? this.#target(left, place) : undefined;
+    const target =
+      left && ['=', '\\in', '\\subseteq'].includes(name) ? this.#target(left, pathScope) : undefined;
     if (right === undefined || target === undefined || (target.isPrimed ? path.next : path.now)[target.index])
       return undefined;
     if (name === '=')
@@ -190,10 +193,10 @@ export class PathFinder {
         assign(
           path,
           target,
-          this.#on(path, place, (scope) => evaluator.value(right, scope)),
+          this.#evaluateOn(path, pathScope, (scope) => evaluator.value(right, scope)),
         ),
       ];
-    return this.#on(path, place, (scope) => {
+    return this.#evaluateOn(path, pathScope, (scope) => {
       const set =
         name === '\\in' ? evaluator.set(right, scope) : powerSet(encoding, evaluator.set(right, scope));
       const value = symbolic(encoding, joinShapes(encoding, set.shapes()), encoding.owner('chosen').name);
@@ -201,13 +204,13 @@ export class PathFinder {
     });
   }
 
-  #target(formula: Formula, place: Place): Target | undefined {
+  #target(formula: Formula, pathScope: PathScope): Target | undefined {
     if (formula.op === 'variable')
       return formula.index < this.#evaluator.theory.variables.length
-        ? { index: formula.index, isPrimed: place.isPrimed }
+        ? { index: formula.index, isPrimed: pathScope.isPrimed }
         : undefined;
-    if (formula.op === 'prime') return this.#target(formula.of, { ...place, isPrimed: true });
-    const expanded = this.#evaluator.expand(formula, { ...place, now: [], next: [] });
+    if (formula.op === 'prime') return this.#target(formula.of, { ...pathScope, isPrimed: true });
+    const expanded = this.#evaluator.expand(formula, { ...pathScope, now: [], next: [] });
     return expanded && this.#target(...expanded);
   }
 

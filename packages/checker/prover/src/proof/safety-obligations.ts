@@ -53,7 +53,7 @@ interface Context {
   readonly lemmas: readonly Lemma[];
 }
 
-const whole = (name: string, formula: Formula): Conjunct => ({ name, formula, span: formula.span });
+const asConjunct = (name: string, formula: Formula): Conjunct => ({ name, formula, span: formula.span });
 
 export function safetyObligations(background: Background, system: System, goals: SafetyGoals): Problem {
   const { theory } = background.evaluator;
@@ -102,14 +102,14 @@ export function safetyObligations(background: Background, system: System, goals:
   const usesSteps = goals.inductive !== undefined || goals.steps !== undefined || encoded.inferred.size > 0;
   const obligations = [
     ...assumptionObligations(background, constants.path),
-    ...defined(constants, { ...whole('Init', initFormula), conditions: init.conditions }),
+    ...defined(constants, { ...asConjunct('Init', initFormula), conditions: init.conditions }),
     ...init.paths.flatMap((path) => initialObligations(context, path)),
     ...hypothesisObligations(context),
     ...impliedObligations(context),
     ...(usesSteps
       ? defined(
           state,
-          { ...whole('Next', system.next), conditions: next.conditions },
+          { ...asConjunct('Next', system.next), conditions: next.conditions },
           [],
           context.knownConditions,
         )
@@ -192,12 +192,12 @@ function hypothesisObligations({
   const { theory } = background.evaluator;
   const types = before.filter((fact) => isTypeFact(theory, fact));
   const shapes = shapeFacts(background, system, encoded, encoded.now);
-  const given = (facts: readonly Fact[]): Scenario => ({
+  const scenarioAssuming = (facts: readonly Fact[]): Scenario => ({
     ...state,
     hypotheses: [...shapes, ...facts].map(({ term }) => term),
     premises: [...background.formulas, ...facts.map(({ formula }) => formula)],
   });
-  const [untyped, typed] = [given([]), given(types)];
+  const [untyped, typed] = [scenarioAssuming([]), scenarioAssuming(types)];
   return before.flatMap((fact, index) =>
     types.includes(fact)
       ? defined(untyped, fact)
@@ -245,12 +245,12 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
     // The conjuncts before this one are known or proved for the next state.
     const earlier = changed.slice(0, index).flat();
     if (index < knownCount) return defined(scenario, fact, earlier, knownConditions);
-    const more = {
-      own: before[index]?.term,
+    const extraFacts = {
+      inductionHypothesis: before[index]?.term,
       earlier: earlier.filter((term) => alternates(not(term))),
       lemmas: context.lemmas,
     };
-    return [...defined(scenario, fact, earlier, knownConditions), ...holds(scenario, fact, more)];
+    return [...defined(scenario, fact, earlier, knownConditions), ...holds(scenario, fact, extraFacts)];
   });
   const steps = translate(background, stepGoals(goals), scopeOf(path.now, path.next));
   const lemmas =

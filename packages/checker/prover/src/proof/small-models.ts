@@ -64,15 +64,15 @@ function domainsFor(
   ]);
   const prefixes = new Set<string>();
   return (sort) => {
-    const found = known.get(sort);
-    if (found !== undefined) return found;
+    const cached = known.get(sort);
+    if (cached !== undefined) return cached;
     // Constants such as None need elements of their own.
-    const named = constants.filter((value) => value.kind === 'scalar' && value.sort === sort).length;
+    const constantCount = constants.filter((value) => value.kind === 'scalar' && value.sort === sort).length;
     const count = sort.startsWith(sharedBoxSort)
       ? 2 ** elements
       : sort.startsWith('atom:is:')
-        ? Math.max(1, named)
-        : elements + named;
+        ? Math.max(1, constantCount)
+        : elements + constantCount;
     const name = isAtomSort(sort) ? (sort.split(':').at(-1) as string).toLowerCase() : sort;
     let prefix = name.slice(0, isAtomSort(sort) ? 1 : undefined);
     while (prefixes.has(prefix) || /\d$/.test(prefix)) prefix += name[prefix.length] ?? '_';

@@ -56,7 +56,7 @@ export function strategiesFor({ lemmas = [], earlier = [] }: Obligation): readon
 const withoutAlternation = (terms: readonly Term[]): readonly Term[] =>
   terms.flatMap(conjuncts).filter((term) => !alternates(term));
 
-const keep = (terms: readonly Term[], isKept: boolean): readonly Term[] =>
+const filterHypotheses = (terms: readonly Term[], isKept: boolean): readonly Term[] =>
   isKept ? terms : withoutAlternation(terms);
 
 /** The SMT-LIB text of a query that is unsatisfiable only if the goal follows. */
@@ -66,25 +66,25 @@ export function queryText(
   goal: Term,
   strategy: Strategy,
 ): string {
-  const { scenario, extra = [], own, earlier = [] } = obligation;
+  const { scenario, extra = [], inductionHypothesis, earlier = [] } = obligation;
   const { keeps, lemma } = strategy;
   const keepsOwn = keeps === 'own' || keeps === 'earlier';
   const hypotheses = [
-    ...keep(scenario.assumptions, keeps !== 'none' && keeps !== 'own'),
+    ...filterHypotheses(scenario.assumptions, keeps !== 'none' && keeps !== 'own'),
     ...[...scenario.hypotheses, ...extra].flatMap((term) =>
-      keep([term], keeps === 'all' || (keepsOwn && term === own)),
+      filterHypotheses([term], keeps === 'all' || (keepsOwn && term === inductionHypothesis)),
     ),
     ...(keeps === 'earlier' ? earlier : []),
     ...(lemma ? [lemma.term] : []),
   ];
-  const dropsGuards = keeps === 'earlier' || (lemma !== undefined && own === undefined);
-  const guards = keep(scenario.path.guards, !dropsGuards);
+  const dropsGuards = keeps === 'earlier' || (lemma !== undefined && inductionHypothesis === undefined);
+  const guards = filterHypotheses(scenario.path.guards, !dropsGuards);
   const axioms = encoding.axiomsFor([...hypotheses, ...guards, goal]);
-  const close = closer([...hypotheses, ...guards, goal]);
+  const ground = freeVariableGrounder([...hypotheses, ...guards, goal]);
   const query = {
-    hypotheses: [...axioms, ...hypotheses].map(close),
-    guards: guards.map(close),
-    negatedGoal: close(not(goal)),
+    hypotheses: [...axioms, ...hypotheses].map(ground),
+    guards: guards.map(ground),
+    negatedGoal: ground(not(goal)),
   };
   const terms = strategy.witnesses
     ? guessWitnesses(query, strategy.witnesses)
@@ -93,7 +93,7 @@ export function queryText(
 }
 
 /** Returns a function that replaces the free variables of these terms with constants. */
-function closer(terms: readonly Term[]): (term: Term) => Term {
+function freeVariableGrounder(terms: readonly Term[]): (term: Term) => Term {
   const variables = [...new Set(terms.flatMap(freeIn))];
   const constants = new Map(
     variables.map((variable) => [variable, apply(newSymbol(variable.name, [], variable.sort))]),
@@ -101,13 +101,13 @@ function closer(terms: readonly Term[]): (term: Term) => Term {
   return (term) => substitute(term, constants);
 }
 
-const maxPieces = 8;
+const maxSubgoals = 8;
 
 const isHard = (term: Term): boolean => alternates(not(term));
 
 const distribute = (term: Term): readonly Term[] => {
   const choices = disjuncts(term).map(conjuncts);
-  return choices.reduce((count, { length }) => count * length, 1) > maxPieces
+  return choices.reduce((count, { length }) => count * length, 1) > maxSubgoals
     ? [term]
     : tuples(choices).map(anyOf);
 };

@@ -51,11 +51,11 @@ export function encodeSystem(
   const untyped = theory.variables.flatMap((_, index) => (typed[index] === undefined ? [index] : []));
   const widen = (index: number, shapes: readonly Shape[], states: readonly State[]): readonly Shape[] => {
     if (shapes === opaqueShapes) return shapes;
-    const taken = encoding.unchecked(() =>
+    const observed = encoding.unchecked(() =>
       states.flatMap((state) => shapesOf(encoding, state[index] as Value)),
     );
-    if (taken.some((shape) => shape.kind === 'scalar' && shape.sort === opaqueSort)) return opaqueShapes;
-    return generalize(encoding, [...shapes, ...taken], (set) => isConstant(background, set));
+    if (observed.some((shape) => shape.kind === 'scalar' && shape.sort === opaqueSort)) return opaqueShapes;
+    return generalize(encoding, [...shapes, ...observed], (set) => isConstant(background, set));
   };
   let shapes = new Map(
     untyped.map((index) => [

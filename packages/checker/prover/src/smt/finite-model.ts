@@ -66,14 +66,14 @@ function ground(
     if (--budget < 0) throw new TooLargeError();
     if (term.op === 'variable') return environment.get(term) ?? lookUp(term, term.sort);
     if ('body' in term) {
-      const kept = term.variables.filter(({ sort }) => domains(sort) === undefined);
-      const expanded = term.variables.filter((variable) => !kept.includes(variable));
+      const unexpanded = term.variables.filter(({ sort }) => domains(sort) === undefined);
+      const expanded = term.variables.filter((variable) => !unexpanded.includes(variable));
       const lists = expanded.map(({ sort }) => domains(sort) ?? []);
       if (lists.reduce((count, { length }) => count * length, 1) > budget) throw new TooLargeError();
       const body = junction(term.op === 'forall', tuples(lists), (values) =>
         visit(term.body, new Map([...environment, ...bindings(expanded, values)])),
       );
-      return quantifier(term.op, kept, body);
+      return quantifier(term.op, unexpanded, body);
     }
     if (term.op === 'and' || term.op === 'or')
       return junction(term.op === 'and', term.args, (arg) => visit(arg, environment));
@@ -142,11 +142,11 @@ export async function findModel(
       .map(([term]) => and(atMost(integers[0] as Term, term), atMost(term, integers.at(-1) as Term)));
     const script = scriptOf([...grounded, ...bounds]);
     const values = cells.map(([term]) => script.print(term));
-    const answer = await solver.check({ text: finiteText(script, terms, domains), effort: 8, values });
-    if (answer.status !== 'sat' || answer.values.length !== cells.length) return undefined;
+    const result = await solver.check({ text: finiteText(script, terms, domains), effort: 8, values });
+    if (result.status !== 'sat' || result.values.length !== cells.length) return undefined;
     const read = (text: string): Term => script.literalNamed(text) ?? (JSON.parse(text) as boolean | number);
     const entries = cells.map(
-      ([term], index) => [keyOf(term), { term, value: read(answer.values[index] ?? '') }] as const,
+      ([term], index) => [keyOf(term), { term, value: read(result.values[index] ?? '') }] as const,
     );
     return { domains, cells: new Map(entries) };
   } catch (error) {

@@ -14,7 +14,7 @@ export interface Query {
   readonly values?: readonly string[];
 }
 
-export interface Answer {
+export interface SolverResult {
   readonly status: 'sat' | 'unsat' | 'unknown';
   /** The requested values, as SMT-LIB text. */
   readonly values: readonly string[];
@@ -22,7 +22,7 @@ export interface Answer {
 
 export interface Solver {
   /** @throws the abort reason if the signal has been aborted, and SynodError `solver` if Z3 rejects the query */
-  check(query: Query): Promise<Answer>;
+  check(query: Query): Promise<SolverResult>;
   /** Ends the solver process, and waits for it. */
   close(): Promise<void>;
 }
@@ -90,7 +90,7 @@ export function createSolver(signal: AbortSignal): Solver {
       running.send({ text: toCommands(query), maxCpuMs: maxCpuMs(query.effort) } satisfies SolverRequest);
       const output = await reply;
       signal.throwIfAborted();
-      return parseAnswer(output ?? 'unknown');
+      return parseSolverResult(output ?? 'unknown');
     },
     async close() {
       signal.removeEventListener('abort', kill);
@@ -112,7 +112,7 @@ function toCommands({ text, effort, seed = 0, values = [] }: Query): string {
 }
 
 /** Z3 skips a command that it rejects and continues, so only an answer on the first line counts. */
-export function parseAnswer(output: string): Answer {
+export function parseSolverResult(output: string): SolverResult {
   const [first = ''] = output.trimStart().split('\n', 1);
   if (first === 'unsat') return { status: first, values: [] };
   if (first === 'sat') return { status: first, values: parseValues(output.slice(output.indexOf('sat') + 3)) };

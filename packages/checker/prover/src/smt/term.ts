@@ -330,8 +330,8 @@ export function exists(candidates: readonly Variable[], body: Term): Term {
     ] as const) {
       if (!is('variable', variable) || !variables.includes(variable) || freeIn(value).includes(variable))
         continue;
-      const others = variables.filter((other) => other !== variable);
-      return exists(others, substitute(body, new Map([[variable, value]])));
+      const remaining = variables.filter((other) => other !== variable);
+      return exists(remaining, substitute(body, new Map([[variable, value]])));
     }
   }
   const depends = (part: Term): boolean => freeIn(part).some((variable) => variables.includes(variable));
@@ -367,7 +367,7 @@ export function keyOf(root: Term): string {
 /** The Cartesian product of lists. */
 export function tuples<T>(lists: readonly (readonly T[])[]): T[][] {
   return lists.reduce<T[][]>(
-    (found, list) => found.flatMap((tuple) => list.map((item) => [...tuple, item])),
+    (prefixes, list) => prefixes.flatMap((tuple) => list.map((item) => [...tuple, item])),
     [[]],
   );
 }

@@ -88,15 +88,18 @@ export function guessWitnesses(
       ),
     );
   };
-  const [given, goal] = [guards.map(skolemize), skolemize(negatedGoal)];
-  collect(source === 'step and hypotheses' ? given : [...given, goal], source === 'goal');
+  const [skolemizedGuards, goal] = [guards.map(skolemize), skolemize(negatedGoal)];
+  collect(
+    source === 'step and hypotheses' ? skolemizedGuards : [...skolemizedGuards, goal],
+    source === 'goal',
+  );
   const known = source === 'goal' ? hypotheses : hypotheses.map((term) => instantiate(term, true));
   if (source !== 'goal')
     collect(
       known.filter((_, index) => alternates(hypotheses[index] as Term)),
       false,
     );
-  return [...known, ...given, instantiate(goal, false)];
+  return [...known, ...skolemizedGuards, instantiate(goal, false)];
 }
 
 /** Replaces the existential quantifiers that are outside all universal ones with new constants. */

@@ -91,8 +91,8 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
       if (value !== undefined && endsValue(bytes, span.end)) return { value, hash: hashOf(value) };
     }
     if (!scanValue(bytes, offset, bytes.length, span)) return undefined;
-    const found = cache === undefined ? -1 : cache.find(bytes, offset, span);
-    if (cache !== undefined && found >= 0) return cache.at(found);
+    const cachedId = cache === undefined ? -1 : cache.find(bytes, offset, span);
+    if (cache !== undefined && cachedId >= 0) return cache.at(cachedId);
     const value = this.#values.read(bytes, offset, span.end);
     if (value === undefined) return undefined;
     const hashed = { value, hash: hashOf(value) };

@@ -81,8 +81,8 @@ export class DotReader<State> {
         offset = this.#offset;
         continue;
       }
-      const found = bytes.indexOf(newline, offset);
-      const end = found < 0 ? bytes.length : found;
+      const newlineIndex = bytes.indexOf(newline, offset);
+      const end = newlineIndex < 0 ? bytes.length : newlineIndex;
       this.#readText(bytes.subarray(offset, end));
       offset = end + 1;
     }
@@ -167,8 +167,8 @@ export class DotReader<State> {
     this.#offset = end + 1;
     span.end = end;
     span.hash = hash;
-    const found = cache.find(bytes, start, span);
-    if (found >= 0) return cache.at(found);
+    const cachedId = cache.find(bytes, start, span);
+    if (cachedId >= 0) return cache.at(cachedId);
     const text = this.#decode(bytes.subarray(start, end));
     if (text === undefined) return undefined;
     try {

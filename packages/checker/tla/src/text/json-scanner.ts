@@ -138,28 +138,28 @@ export function jsonFault(text: string, start = 0): JsonFault | undefined {
 }
 
 /** Common mistakes in JSON, each recognized by the text at the position of the error. */
-const commonMistakes: readonly (readonly [RegExp, (found: string) => string])[] = [
+const commonMistakes: readonly (readonly [RegExp, (token: string) => string])[] = [
   [
     /-?(?:NaN|Infinity)\b/y,
-    (found) => `${found} is not a JSON number, although Python writes it; use null or a string instead`,
+    (token) => `${token} is not a JSON number, although Python writes it; use null or a string instead`,
   ],
-  [/\/[/*]|#/y, (found) => `comments are not allowed; remove the one that starts with ${found}`],
-  [/(?:None|True|False|undefined)\b/y, (found) => `${found} is not a JSON value; use null, true or false`],
+  [/\/[/*]|#/y, (token) => `comments are not allowed; remove the one that starts with ${token}`],
+  [/(?:None|True|False|undefined)\b/y, (token) => `${token} is not a JSON value; use null, true or false`],
   [/'/y, () => 'keys and strings must be in double quotes, not single quotes'],
-  [/[“”„‟‘’«»]/y, (found) => `${found} is a curly quote; use straight double quotes`],
+  [/[“”„‟‘’«»]/y, (token) => `${token} is a curly quote; use straight double quotes`],
   [
     // oxlint-disable-next-line no-control-regex
     /[\u0000-\u001f]/y,
-    (found) =>
-      `a string contains the control character ${codePoint(found)}; escape it as \\u${codePoint(found).slice(2)}`,
+    (token) =>
+      `a string contains the control character ${codePoint(token)}; escape it as \\u${codePoint(token).slice(2)}`,
   ],
   [
     /[\u00a0\u2000-\u200b\u2028\u2029\u202f\u3000\ufeff]/y,
-    (found) => `${codePoint(found)} is not valid whitespace; use an ordinary space`,
+    (token) => `${codePoint(token)} is not valid whitespace; use an ordinary space`,
   ],
   [
     /[A-Za-z_$]\w*\s*:/y,
-    (found) => `the key ${found.replace(/\s*:$/, '').slice(0, 40)} must be in double quotes`,
+    (token) => `the key ${token.replace(/\s*:$/, '').slice(0, 40)} must be in double quotes`,
   ],
 ];
 

@@ -159,8 +159,8 @@ function resemblesFunction(domain: readonly TlaValue[], values: readonly TlaValu
   if (typeof json !== 'object' || json === null || Object.keys(json).length !== domain.length) return false;
   return domain.every((argument, index) => {
     const name = typeof argument === 'string' ? argument : key(argument);
-    const found = Object.hasOwn(json, name) ? json[name] : undefined;
-    return found !== undefined && resembles(values[index] as TlaValue, found);
+    const entry = Object.hasOwn(json, name) ? json[name] : undefined;
+    return entry !== undefined && resembles(values[index] as TlaValue, entry);
   });
 }
 

@@ -51,8 +51,8 @@ export async function readPrintedBytes(
   let count = 0;
   for await (const block of byteBlocks(chunks, file)) {
     for (let start = 0; start < block.length; ) {
-      const found = block.indexOf(10, start);
-      const next = found < 0 ? block.length : found;
+      const newlineIndex = block.indexOf(10, start);
+      const next = newlineIndex < 0 ? block.length : newlineIndex;
       // On Windows, TLC ends lines with CRLF.
       const end = next > start && block[next - 1] === 13 ? next - 1 : next;
       line += 1;

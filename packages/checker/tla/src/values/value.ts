@@ -171,12 +171,12 @@ export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iter
   /** `value \in this` */
   has(value: TlaValue): boolean {
     if (typeof value !== 'object') return this.elements.includes(value as T);
-    const found = isTuple(value)
+    const isMember = isTuple(value)
       ? hasTuple(this.elements, value)
       : value instanceof Keyed
         ? undefined
         : hasRecord(this.elements, value);
-    return found ?? binarySearch(this, value, key(value)) >= 0;
+    return isMember ?? binarySearch(this, value, key(value)) >= 0;
   }
 
   /** `\E x \in this : condition(x)` */

@@ -187,14 +187,14 @@ function compareStatistics(
 /** Checks that the action instances together generate the same counts as Next. */
 function assertCoversNext(
   { model, specsFolder }: ExportPlan,
-  ofNext: TlcOutcome,
-  byInstance: TlcOutcome,
+  nextOutcome: TlcOutcome,
+  instancesOutcome: TlcOutcome,
 ): void {
-  const [expected, actual] = [statisticsOf(ofNext), statisticsOf(byInstance)];
+  const [expected, actual] = [statisticsOf(nextOutcome), statisticsOf(instancesOutcome)];
   if (actual.distinct === expected.distinct && actual.generated === expected.generated) return;
   const message = `TLC reported ${formatStatistics(expected)} (distinct / generated / depth) for Next, but ${formatStatistics(actual)} for the individual actions: Next has transitions that belong to no named action; define each disjunct of Next as a named action`;
   const file = join(specsFolder, `${model}.tla`);
-  throw new InputError('unnamed-steps', message, { file }, { cause: byInstance });
+  throw new InputError('unnamed-steps', message, { file }, { cause: instancesOutcome });
 }
 
 const preamble = /^TLC threw an unexpected exception\. .* The exception was an? \S+ : (?:tlc2\.\S+: )?/;

@@ -34,11 +34,11 @@ export interface Wrapper {
  */
 export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]): Wrapper {
   const cfg = modelCfg(plan, sources);
-  const taken = new Set(sources.flatMap(({ text }) => [...identifiers(text)]));
+  const usedNames = new Set(sources.flatMap(({ text }) => [...identifiers(text)]));
   const fresh = (preferred: string): string => {
     let name = preferred;
-    while (taken.has(name)) name += '_';
-    taken.add(name);
+    while (usedNames.has(name)) name += '_';
+    usedNames.add(name);
     return name;
   };
   const name = fresh(`${plan.model}Export`);
@@ -46,16 +46,16 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
   const names = { next: fresh('ExportNext'), emit: fresh('EmitS'), within: fresh('StepOfNext') };
   const definitions: string[] = [];
   // A cfg file accepts only names, so define one for a formula.
-  const named = (formula: string, preferred: string): string => {
+  const nameFormula = (formula: string, preferred: string): string => {
     if (/^\w+$/.test(formula)) return formula;
     const definedName = fresh(preferred);
     definitions.push(`${definedName} == ${formula}`);
     return definedName;
   };
-  const init = named(cfg.init ?? plan.init ?? 'Init', 'ModelInit');
-  const next = named(cfg.next ?? plan.next ?? 'Next', 'ModelNext');
+  const init = nameFormula(cfg.init ?? plan.init ?? 'Init', 'ModelInit');
+  const next = nameFormula(cfg.next ?? plan.next ?? 'Next', 'ModelNext');
   const modelValues = modelValuesOf(cfg);
-  const bound = (formal: string): string => (taken.has(formal) ? bound(`${formal}_`) : formal);
+  const bound = (formal: string): string => (usedNames.has(formal) ? bound(`${formal}_`) : formal);
   const emitted = [
     '"S"',
     `<<${plan.variables.join(', ')}>>`,

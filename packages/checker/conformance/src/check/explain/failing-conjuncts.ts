@@ -79,8 +79,8 @@ function abstractConstants(module: string, { specification, constants }: Transcr
       return Object.fromEntries(declared);
     }
     for (const refinement of refinements) {
-      const found = find(refinement.above, refinement.constants(instantiated));
-      if (found !== undefined) return found;
+      const refined = find(refinement.above, refinement.constants(instantiated));
+      if (refined !== undefined) return refined;
     }
     return undefined;
   };
@@ -142,8 +142,8 @@ async function explainStep(
   if (sides?.lacks.join() === 'compiled') return [];
   const targets = onlyIn === 'expected' ? actualTargets : [target];
   if (targets.length === 0) {
-    const found = await guard(path, label.action, label.parameters);
-    return found === undefined ? [] : [found];
+    const conjunct = await guard(path, label.action, label.parameters);
+    return conjunct === undefined ? [] : [conjunct];
   }
   // The TypeScript takes the step to a different state. The conjuncts that are false for that state show the
   // difference.

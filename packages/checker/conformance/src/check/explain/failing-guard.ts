@@ -24,13 +24,13 @@ export async function decidingGuard(task: GuardTask): Promise<Conjunct | undefin
 }
 
 function measureInWorker(task: GuardTask): Promise<readonly FunctionCounts[]> {
-  return new Promise((done, failed) => {
+  return new Promise((resolvePromise, reject) => {
     const worker = new Worker(new URL('./guard-worker.js', import.meta.url), {
       workerData: task,
       execArgv: [],
     });
-    worker.once('message', done);
-    worker.once('error', failed);
+    worker.once('message', resolvePromise);
+    worker.once('error', reject);
   });
 }
 
@@ -48,12 +48,12 @@ function rejectingGuards(
   const jump = /\b(?:continue|return);/g;
   jump.lastIndex = body.startOffset;
   for (
-    let found = jump.exec(source);
-    found !== null && found.index < body.endOffset;
-    found = jump.exec(source)
+    let match = jump.exec(source);
+    match !== null && match.index < body.endOffset;
+    match = jump.exec(source)
   ) {
-    const start = source.lastIndexOf('if (', found.index);
-    const end = endOfLine(source, found.index);
+    const start = source.lastIndexOf('if (', match.index);
+    const end = endOfLine(source, match.index);
     const after = source.slice(end).search(/\S/) + end;
     if (start < body.startOffset || countAt(start) <= countAt(after)) continue;
     guards.push({ start, text: trailingComments(source.slice(start, end)) });

@@ -50,14 +50,14 @@ export function differenceTitle(divergence: Divergence, names: SideNames = defau
 function sections(divergence: Divergence, names: SideNames): Sections {
   switch (divergence.type) {
     case 'initial': {
-      const title = `${joinNames(hasOf(divergence), names)} ${verb(hasOf(divergence), 'has', 'have')} an initial state that ${joinNames(lacksOf(divergence), names)} ${verb(lacksOf(divergence), 'lacks', 'lack')}`;
+      const title = `${joinNames(sidesHaving(divergence), names)} ${verb(sidesHaving(divergence), 'has', 'have')} an initial state that ${joinNames(sidesLacking(divergence), names)} ${verb(sidesLacking(divergence), 'lacks', 'lack')}`;
       return {
         title,
         path: undefined,
         sides: [
           '  state:',
           ...stateText(divergence.state),
-          ...outlierHint(hasOf(divergence), lacksOf(divergence)),
+          ...outlierHint(sidesHaving(divergence), sidesLacking(divergence)),
         ],
       };
     }
@@ -79,11 +79,11 @@ function sections(divergence: Divergence, names: SideNames): Sections {
 }
 
 /** The sides that have a state or transition. In a two-way comparison, the other side lacks it. */
-function hasOf({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Sides }): readonly Side[] {
+function sidesHaving({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Sides }): readonly Side[] {
   return sides?.has ?? [onlyIn];
 }
 
-function lacksOf({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Sides }): readonly Side[] {
+function sidesLacking({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Sides }): readonly Side[] {
   return sides?.lacks ?? [onlyIn === 'expected' ? 'actual' : 'expected'];
 }
 
@@ -133,7 +133,7 @@ function operatorSections(divergence: Extract<Divergence, { type: 'operator' }>,
 
 function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: SideNames): Sections {
   const { label, count, expectedTargets, compiledTargets, actualTargets, path } = divergence;
-  const [has, lacks] = [hasOf(divergence), lacksOf(divergence)];
+  const [has, lacks] = [sidesHaving(divergence), sidesLacking(divergence)];
   const from = path.steps.at(-1)?.state ?? path.initial;
   const printed = new Map<string, Side>();
   const side = (name: Side, targets: readonly StateValues[]): readonly string[] => {

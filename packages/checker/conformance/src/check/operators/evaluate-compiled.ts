@@ -30,13 +30,13 @@ export function compiledColumns(
   const bound = requests.map(({ operator, tuples }) => ({
     ...(operator.bind?.(tuples) ?? oneByOne(operator, tuples)),
     count: tuples.length,
-    found: new Int32Array(size * tuples.length),
+    valueIds: new Int32Array(size * tuples.length),
   }));
   for (let state = 0; state < size; state++)
-    for (const { evaluate, count, found: valueIds } of bound)
+    for (const { evaluate, count, valueIds } of bound)
       evaluate(words, state * width, valueIds, state * count);
   return requests.map(({ operator, tuples }, i) => {
-    const { value, found: valueIds } = bound[i] as (typeof bound)[number];
+    const { value, valueIds } = bound[i] as (typeof bound)[number];
     const decode = memoize(value);
     return operator.formals.length === 0
       ? numberedByKey(valueIds, decode)

@@ -39,9 +39,9 @@ interface TrieNode<T> {
 }
 
 function childOf<T>(node: TrieNode<T>, key: unknown): TrieNode<T> {
-  let found = node.next.get(key);
-  if (found === undefined) node.next.set(key, (found = { next: new Map() }));
-  return found;
+  let child = node.next.get(key);
+  if (child === undefined) node.next.set(key, (child = { next: new Map() }));
+  return child;
 }
 
 /** Whether an argument is the same in all states. Anything that is or may contain part of a state is not. */

@@ -122,12 +122,12 @@ function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'h
   const members = (): ElementIndex => (listed ??= indexElements(sets));
 
   /** The read of which of these elements the set contains or, with `isAny`, of whether it contains any. */
-  const subsetRead = (chosen: readonly number[], isAny: boolean, beforeFirst?: () => void): StateRead => {
-    const text = `${isAny} ${chosen.join()}`;
+  const subsetRead = (selected: readonly number[], isAny: boolean, beforeFirst?: () => void): StateRead => {
+    const text = `${isAny} ${selected.join()}`;
     let read = cache.get(text);
     if (read === undefined) {
       beforeFirst?.();
-      const { numbers, count } = isAny ? members().any(chosen) : members().shared(chosen);
+      const { numbers, count } = isAny ? members().any(selected) : members().shared(selected);
       const results = whole.results.map((set) => numbers[set] as number);
       read = {
         values: whole.values,
@@ -156,11 +156,11 @@ function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'h
     },
     where(condition, isAny) {
       if (sets.length > maxSets || members().elements.length > maxElements) return whole;
-      const { chosen, isKnown } = choose(members().elements, condition);
-      if (chosen.length === 0) return undefined;
-      return subsetRead(chosen, isAny && isKnown, () => {
+      const { selected, isKnown } = selectElements(members().elements, condition);
+      if (selected.length === 0) return undefined;
+      return subsetRead(selected, isAny && isKnown, () => {
         // A stateful predicate selects different elements the second time.
-        if (choose(members().elements, condition).chosen.join() !== chosen.join())
+        if (selectElements(members().elements, condition).selected.join() !== selected.join())
           throw new NondeterministicOperatorError();
       });
     },
@@ -176,18 +176,18 @@ function isSame(left: TlaValue, right: TlaValue): boolean {
 }
 
 /** Returns the indices of the elements that may satisfy a predicate, and whether all of them certainly do. */
-function choose(
+function selectElements(
   elements: readonly TlaValue[],
   condition: (element: TlaValue) => boolean | undefined,
-): { readonly chosen: readonly number[]; readonly isKnown: boolean } {
-  const chosen: number[] = [];
+): { readonly selected: readonly number[]; readonly isKnown: boolean } {
+  const selected: number[] = [];
   let isKnown = true;
   for (let i = 0; i < elements.length; i++) {
     const truth = condition(elements[i] as TlaValue);
-    if (truth !== false) chosen.push(i);
+    if (truth !== false) selected.push(i);
     if (truth === undefined) isKnown = false;
   }
-  return { chosen, isKnown };
+  return { selected, isKnown };
 }
 
 /** An inverted index from elements to the sets that contain them. */

@@ -40,7 +40,7 @@ function createMemoizer<S>(
   const values = states.map((state) => decode(state));
   const fields = Object.keys(encode(values[0] as readonly TlaValue[]) as object);
   if (!names.every((name) => fields.includes(name))) return oneByOne;
-  const variables = names.map((_, variable) => indexVariable(values.map((of) => of[variable] as TlaValue)));
+  const variables = names.map((_, variable) => indexVariable(values.map((row) => row[variable] as TlaValue)));
   const stateIds = Int32Array.from(states, (_, state) => state);
   const tracker: ReadTracker<S> = createReadTracker<S>(names, variables, (...application) =>
     truths.find(...application),

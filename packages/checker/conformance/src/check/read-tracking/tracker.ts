@@ -126,7 +126,7 @@ function createReadRecorder(): ReadRecorder {
 }
 
 /** Thrown when a predicate attempts a new read while reads are forbidden. */
-const forbiddenRead = new Error('asked');
+const forbiddenRead = new Error('forbidden read');
 
 /** Shared by all trackers, so that one tracker's mark on a read is never mistaken for another's. */
 let lastEvaluationId = 0;

@@ -32,9 +32,9 @@ function unpack({ graph, operators, ...rest }: PackedFound): unknown {
   return { graph: unpackGraph(graph), operators: table, ...(fromPlain(rest) as object) };
 }
 
-export const packFound = pack as (found: Found) => PackedFound;
-export const packCode = pack as (found: FoundInCode) => PackedCode;
-export const packText = pack as (found: FoundInText) => PackedText;
+export const packFound = pack as (side: Found) => PackedFound;
+export const packCode = pack as (side: FoundInCode) => PackedCode;
+export const packText = pack as (side: FoundInText) => PackedText;
 export const unpackFound = unpack as (packed: PackedFound) => Found;
 export const unpackCode = unpack as (packed: PackedCode) => FoundInCode;
 export const unpackText = unpack as (packed: PackedText) => FoundInText;

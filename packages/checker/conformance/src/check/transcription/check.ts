@@ -103,13 +103,13 @@ function exploreModule(
     };
     return lookAtText(engine, { ...request, domain });
   }
-  const found = searching(engine, (faster) => {
+  const result = searching(engine, (faster) => {
     const find = (name: string): EngineOperator | undefined =>
       common.find(name, (known) => faster.operator(known));
     return lookAtText(faster, { ...request, asked: common.asked, domain: () => [], find, limit });
   });
-  if (found.expanded < found.graph.size) throw stateLimitError(file, limit);
-  return found;
+  if (result.expanded < result.graph.size) throw stateLimitError(file, limit);
+  return result;
 }
 
 /** Attributes evaluation errors to the TypeScript specification. */
@@ -135,8 +135,8 @@ function withInvariants<S>(
     system.operators.flatMap(({ name, formals }) => (formals.length === 0 ? [name] : [])),
   );
   // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
-  const named = text.config.invariants.map((name) => (known.has(name) ? name : name.replace(/Holds$/, '')));
-  const all = new Set([...named, ...(startsAnywhere ? [] : system.invariants)]);
+  const fromCfg = text.config.invariants.map((name) => (known.has(name) ? name : name.replace(/Holds$/, '')));
+  const all = new Set([...fromCfg, ...(startsAnywhere ? [] : system.invariants)]);
   return { ...system, invariants: [...all].filter((name) => known.has(name)) };
 }
 
@@ -152,7 +152,7 @@ function listNotCompared(
 ): readonly string[] {
   const operatorNames = new Set(system.operators.map(({ name }) => name));
   const actions = new Set(text.lowered.actions.map(({ name }) => name));
-  const found = new Map([
+  const messages = new Map([
     ...missing.map(
       (name) => [name, `operator ${name}: defined in the TypeScript, but not in the module`] as const,
     ),
@@ -168,11 +168,11 @@ function listNotCompared(
         [name, `property ${name}: applies to whole behaviours, but only steps are compared`] as const,
     ),
   ]);
-  const known = [...found.keys(), ...signatures(system).map(({ name }) => name)];
+  const known = [...messages.keys(), ...signatures(system).map(({ name }) => name)];
   const unknown = except.find((name) => !known.includes(name));
   if (unknown !== undefined) {
     const message = `"except" lists an unknown name, ${unknown}${didYouMean(unknown, known)}.`;
     throw new InputError('except', message);
   }
-  return [...found].filter(([name]) => !except.includes(name)).map(([, message]) => message);
+  return [...messages].filter(([name]) => !except.includes(name)).map(([, message]) => message);
 }

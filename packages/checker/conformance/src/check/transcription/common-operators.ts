@@ -51,16 +51,20 @@ export function commonOperators<S>(
     missing,
   };
 
-  function restrict<T>(of: TransitionSystem<T>, prefix: string, sample: T | undefined): TransitionSystem<T> {
+  function restrict<T>(
+    level: TransitionSystem<T>,
+    prefix: string,
+    sample: T | undefined,
+  ): TransitionSystem<T> {
     // Keep the order of `signatures`.
-    const operators = of.operators.flatMap((operator) =>
+    const operators = level.operators.flatMap((operator) =>
       pairOperator(operator, prefix + operator.name, sample),
     );
-    const refinements = of.refinements.map((refinement): Refinement<T> => {
+    const refinements = level.refinements.map((refinement): Refinement<T> => {
       const mapped = sample === undefined ? undefined : refinement.map(sample);
       return { ...refinement, above: restrict(refinement.above, `${prefix}${refinement.name}!`, mapped) };
     });
-    return { ...of, operators, refinements };
+    return { ...level, operators, refinements };
   }
 
   function pairOperator<T>(
@@ -147,11 +151,11 @@ export function notTranscribed(
   const { specification, init = 'Init', next = 'Next', constraints, actionConstraints } = config;
   const roots = specification === undefined ? [init, next] : [specification];
   const used = usedBy([...roots, ...constraints, ...actionConstraints, ...transcribed], definitions);
-  const found = new Map<string, string>();
+  const messages = new Map<string, string>();
   for (const [name, definition] of definitions) {
     if (used.has(name) || name === 'Init' || !lowered.operators.has(name)) continue;
     if (variablesOf(lowered, name).length === 0 || isTupleOfVariables(definition.body, lowered)) continue;
-    found.set(name, `operator ${name}: defined in the module, but not in the TypeScript`);
+    messages.set(name, `operator ${name}: defined in the module, but not in the TypeScript`);
   }
   const refinements = new Set(system.refinements.map(({ name }) => name));
   const instances = extendedModules(modules, root).flatMap((name) => {
@@ -160,9 +164,12 @@ export function notTranscribed(
   });
   for (const { name = '', module, parameters } of instances) {
     if (refinements.has(name) || parameters.length > 0) continue;
-    found.set(name, `instance ${name} of ${module}: the TypeScript has no refinement mapping with that name`);
+    messages.set(
+      name,
+      `instance ${name} of ${module}: the TypeScript has no refinement mapping with that name`,
+    );
   }
-  return found;
+  return messages;
 }
 
 function definitionsOf(modules: Modules, root: string): ReadonlyMap<string, Definition> {
@@ -201,15 +208,15 @@ function isTupleOfVariables(body: Expression, { variables }: Lowered): boolean {
  */
 export function variablesOf({ operators, variables }: Lowered, name: string): readonly number[] {
   const definition = operators.get(parseAppliedName(name).name)?.definition();
-  const found = new Set<number>();
+  const indices = new Set<number>();
   const visited = new Set<object>();
   const visit = (part: unknown): void => {
     if (typeof part !== 'object' || part === null || visited.has(part)) return;
     visited.add(part);
-    if ('op' in part && part.op === 'variable' && 'index' in part) found.add(part.index as number);
+    if ('op' in part && part.op === 'variable' && 'index' in part) indices.add(part.index as number);
     for (const [field, inner] of Object.entries(part)) if (field !== 'span') visit(inner);
   };
   if (definition === undefined) return variables.map((_, i) => i);
   visit(definition);
-  return [...found].toSorted((left, right) => left - right);
+  return [...indices].toSorted((left, right) => left - right);
 }

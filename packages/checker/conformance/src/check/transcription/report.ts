@@ -43,13 +43,13 @@ export function createReport(name: string, file: string, result: ComparisonResul
   const counted = { compared, figures: result.compared };
   const counts = `${countsText(compared)}${tlcText(tlc)}`;
   const notComparedLines = notCompared.map((message) => `  ${message}`);
-  const [first, ...others] = differences;
+  const [first, ...rest] = differences;
   if (first !== undefined) {
     // A three-way comparison uses the same side names as `synod check`.
     const twoSideNames = result.compared.sides.length === 3 ? undefined : names;
     const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined =>
       tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
-    const more = others.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
+    const more = rest.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
     const subject =
       sides(first) === tlcSideNames ? 'the TLC export differs from' : `${name} in TypeScript differs from`;
     const text = [
@@ -112,8 +112,8 @@ function countsText({
 
 function tlcText(tlc: TlcComparison | undefined): string {
   if (tlc === undefined) return '';
-  const without = tlc.bare.length === 0 ? '' : `, ignoring the parameters of ${tlc.bare.join(', ')}`;
-  return `; states and transitions match TLC's${without}`;
+  const ignoredNote = tlc.bare.length === 0 ? '' : `, ignoring the parameters of ${tlc.bare.join(', ')}`;
+  return `; states and transitions match TLC's${ignoredNote}`;
 }
 
 /** Options for `checkTranscription`. */
@@ -136,8 +136,10 @@ export interface TranscriptionOptions {
   readonly source?: string | undefined;
   /** A TLC export that includes operator values. If given, all three sides are compared with each other. */
   readonly tlc?: TlcExport | undefined;
-  /** A cache for the exploration of the compiled module: returns a stored result, or calls `look` to compute it. */
-  readonly keep?: ((system: TransitionSystem, look: () => FoundInText) => Promise<FoundInText>) | undefined;
+  /** A cache for the exploration of the compiled module: returns a stored result, or calls `compute`. */
+  readonly keep?:
+    | ((system: TransitionSystem, compute: () => FoundInText) => Promise<FoundInText>)
+    | undefined;
   /** Called periodically with a description of the current phase. */
   readonly onProgress?: ((doing: string) => void) | undefined;
 }

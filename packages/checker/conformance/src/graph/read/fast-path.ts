@@ -38,17 +38,17 @@ export function createGraphLineReader(
       let offset = start.length + (initial ? initialMark.length : 0);
       if (!text.startsWith(valuesOpen, offset)) return undefined;
       offset += valuesOpen.length;
-      const found: Slice[] = [];
+      const valueSlices: Slice[] = [];
       for (const [i, name] of names.entries()) {
         if (!text.startsWith(name, offset)) return undefined;
         const slice = slices.read(text, offset + name.length, last[i]);
         if (slice === undefined) return undefined;
-        found.push(slice);
+        valueSlices.push(slice);
         offset = slice.end;
       }
       if (!text.startsWith('}}', offset) || offset + 2 !== text.length) return undefined;
-      last = found;
-      return { values: found.map(({ value }) => value), initial };
+      last = valueSlices;
+      return { values: valueSlices.map(({ value }) => value), initial };
     },
     step(text) {
       unknown = undefined;

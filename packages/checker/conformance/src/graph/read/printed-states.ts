@@ -31,7 +31,7 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
   };
   /** The number of states before the first transition, which include the initial ones. */
   let first: number | undefined;
-  const found = await readTransitions(
+  const lineCounts = await readTransitions(
     source.chunks,
     {
       state: (state, _, place) => void numberOf(state, place),
@@ -52,9 +52,9 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
     throw new InputError('empty', 'The file has no states or transitions.', { file });
   checkCount('states', builder.size, counts?.distinct, file);
   const { initial, generated } = counts ?? {};
-  const steps = found.steps > 0;
+  const steps = lineCounts.steps > 0;
   if (steps && initial !== undefined && generated !== undefined) {
-    checkCount('transitions', found.steps, generated - initial, file);
+    checkCount('transitions', lineCounts.steps, generated - initial, file);
   }
   const initialKnown = initial !== undefined && initial <= (first ?? builder.size);
   if (initialKnown) for (let state = 0; state < initial; state++) builder.initial(state);
@@ -85,12 +85,12 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
  */
 function checkCount(
   noun: string,
-  found: number,
-  counted: number | undefined,
+  actual: number,
+  expected: number | undefined,
   file: string | undefined,
 ): void {
-  if (counted === undefined || found === counted) return;
-  const message = `The file has ${found} ${noun}, but TLC counted ${counted}: it is incomplete, or from a different run.`;
+  if (expected === undefined || actual === expected) return;
+  const message = `The file has ${actual} ${noun}, but TLC counted ${expected}: it is incomplete, or from a different run.`;
   throw new InputError('counts', message, { file });
 }
 
@@ -102,7 +102,7 @@ export async function readDumpGraph(source: GraphSource): Promise<ExportedGraph>
   const { file, counts } = source;
   let read: StateReader | undefined = source.variables && stateReader(source.variables);
   let lazyBuilder: GraphBuilder | undefined;
-  const found = await readDump(
+  const stateCount = await readDump(
     source.chunks,
     {
       state(text, _, place) {
@@ -117,9 +117,9 @@ export async function readDumpGraph(source: GraphSource): Promise<ExportedGraph>
   const builder = lazyBuilder;
   if (builder === undefined)
     throw new InputError('dump', 'The dump is empty: TLC found no initial state.', { file });
-  checkCount('states', found, counts?.distinct, file);
+  checkCount('states', stateCount, counts?.distinct, file);
   const initial = counts?.initial;
-  for (let state = 0; state < Math.min(initial ?? 0, found); state++) builder.initial(state);
+  for (let state = 0; state < Math.min(initial ?? 0, stateCount); state++) builder.initial(state);
   return {
     kind: 'dump',
     graph: builder.build(),

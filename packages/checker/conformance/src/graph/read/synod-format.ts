@@ -36,8 +36,13 @@ export function createStateGraphReader(
   const initial = new Set<number>();
   const lines = createGraphLineReader(header.variables, createFastPathParser(header));
   let steps = 0;
-  const add = (state: number, found: readonly TlaValue[], isInitial: boolean, location: Place): void => {
-    const number = builder.state(found);
+  const add = (
+    state: number,
+    stateValues: readonly TlaValue[],
+    isInitial: boolean,
+    location: Place,
+  ): void => {
+    const number = builder.state(stateValues);
     if (number !== state) throw invalidGraph(`State ${state} is a duplicate of state ${number}`, location);
     if (isInitial) initial.add(number);
   };
@@ -70,10 +75,10 @@ export function createStateGraphReader(
       const missing = header.variables.find((name) => !Object.hasOwn(fields, name));
       if (missing !== undefined)
         throw invalidGraph(`State ${state} is missing the variable ${formatJson(missing)}`, location);
-      const found = header.variables.map((name, index) =>
+      const stateValues = header.variables.map((name, index) =>
         (values[index] as ValueDecoder)(fields[name], location),
       );
-      add(builder.size, found, mark === true, location);
+      add(builder.size, stateValues, mark === true, location);
     },
     step(part, location) {
       const { from, action, params, to } = stepFields(part, builder.size, location);
@@ -116,10 +121,10 @@ function stepFields(part: unknown, size: number, location: Place): StepFields {
   return { from: from as number, action, params, to: to as number };
 }
 
-function checkCount(description: string, found: number, declared: number, location: Place): void {
-  if (found !== declared)
+function checkCount(description: string, actual: number, declared: number, location: Place): void {
+  if (actual !== declared)
     throw invalidGraph(
-      `Found ${found} ${description}, but the header declares ${declared}: the file is incomplete`,
+      `Found ${actual} ${description}, but the header declares ${declared}: the file is incomplete`,
       location,
     );
 }

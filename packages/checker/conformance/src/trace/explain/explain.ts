@@ -1,5 +1,5 @@
 import { InputError, key, type TlaValue } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { payloadJson } from '../events.js';
 import { differences, type Pattern } from '../pattern/pattern.js';
 import type {
@@ -93,11 +93,11 @@ function mismatches(
   const { order, space, search } = validation;
   return nextEvents(order, cut).map(({ process, index }): MismatchReport => {
     const kind = kindAt(search, process, index);
-    const found = explainMismatch(space, reachable, kind, report(process, index), guards);
-    if (found.kind !== 'init') return found;
+    const mismatch = explainMismatch(space, reachable, kind, report(process, index), guards);
+    if (mismatch.kind !== 'init') return mismatch;
     const mistyped = mistypedInit(validation);
-    const message = mistyped === undefined ? found.message : `${found.message}: ${mistyped.message}`;
-    return { ...found, message, ...nearestInitial(validation) };
+    const message = mistyped === undefined ? mismatch.message : `${mismatch.message}: ${mistyped.message}`;
+    return { ...mismatch, message, ...nearestInitial(validation) };
   });
 }
 
@@ -131,17 +131,17 @@ function behaviourTo(
   const walk = withinLimits(() => search.walk(cut, listedBefore(validation)));
   if (walk === undefined) return {};
   const hidden = trace.header.hidden.map((action) => ({ action, parameters: [] }));
-  const taken = [...cut];
-  for (const { process } of walk.steps) taken[process] = (taken[process] as number) - 1;
-  const earlier = cutSize(taken);
+  const cursor = [...cut];
+  for (const { process } of walk.steps) cursor[process] = (cursor[process] as number) - 1;
+  const earlier = cutSize(cursor);
   const behaviour: BehaviourStep[] = [];
   let from = walk.start;
   for (const { process, state } of walk.steps) {
-    const index = taken[process] as number;
-    taken[process] = index + 1;
+    const index = cursor[process] as number;
+    cursor[process] = index + 1;
     const between = stepsBetween(space, hidden, kindAt(search, process, index), from, state);
     behaviour.push(...between.hidden.map((label) => ({ label })));
-    behaviour.push({ label: between.own ?? 'no step', event: report(process, index).index });
+    behaviour.push({ label: between.eventLabel ?? 'no step', event: report(process, index).index });
     from = state;
   }
   return { behaviour, ...(earlier === 0 ? {} : { earlier }) };
@@ -157,13 +157,14 @@ function stepsBetween(
   kind: EventKind,
   from: number,
   to: number,
-): { readonly hidden: readonly string[]; readonly own: string | undefined } {
+): { readonly hidden: readonly string[]; readonly eventLabel: string | undefined } {
   const { steps, checks } = kind;
   const labels = new Map<number, readonly string[]>([[from, []]]);
   for (const [state, path] of labels) {
-    if (mayStutter(kind) && state === to && isAsObserved(checks, to)) return { hidden: path, own: undefined };
+    if (mayStutter(kind) && state === to && isAsObserved(checks, to))
+      return { hidden: path, eventLabel: undefined };
     for (const step of space.steps(state, steps)) {
-      if (step.to === to) return { hidden: path, own: step.label.key };
+      if (step.to === to) return { hidden: path, eventLabel: step.label.key };
     }
     for (const query of hidden) {
       for (const step of space.steps(state, query)) {
@@ -171,18 +172,18 @@ function stepsBetween(
       }
     }
   }
-  return { hidden: [], own: undefined };
+  return { hidden: [], eventLabel: undefined };
 }
 
 /** Finds the initial state that is closest to the header's `init`. */
 function nearestInitial({ trace, space }: Validation): { readonly nearest?: NearestReport } {
-  const found = space.initial.map((state) => {
+  const differencesByState = space.initial.map((state) => {
     const values = space.values(state);
     return [...trace.header.init].flatMap(([name, pattern]) =>
       differences(pattern, values[space.variables.indexOf(name)] as TlaValue, name),
     );
   });
-  const [best] = found.toSorted((a, b) => a.length - b.length);
+  const [best] = differencesByState.toSorted((a, b) => a.length - b.length);
   return best === undefined ? {} : { nearest: { differences: best } };
 }
 
@@ -211,7 +212,7 @@ export function createEventReporter({ trace, order, space }: Validation): EventR
   const cache = new Map<TraceEvent, EventReport>();
   return (process, index) => {
     const event = order.event(process, index) as TraceEvent;
-    return madeOnce(cache, event, () => eventReport(event, numberOf(event, index), space));
+    return getOrCreate(cache, event, () => eventReport(event, numberOf(event, index), space));
   };
 }
 

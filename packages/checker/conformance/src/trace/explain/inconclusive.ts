@@ -1,6 +1,6 @@
 import type { Constants } from '@synod/spec';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { looseKey, matches } from '../pattern/pattern.js';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';
@@ -52,15 +52,17 @@ export function beyondModel(
     while (index < count && byKind[kinds[index] as number] === undefined) index++;
     return index;
   });
-  const firsts = inBounds.map((index, process) => byKind[search.kinds[process]?.[index] ?? -1]);
-  const firstOutside = firsts.findIndex((found) => found !== undefined);
-  const found = firsts[firstOutside];
-  if (found === undefined) return undefined;
+  const firstOutsideByProcess = inBounds.map(
+    (index, process) => byKind[search.kinds[process]?.[index] ?? -1],
+  );
+  const firstOutside = firstOutsideByProcess.findIndex((value) => value !== undefined);
+  const outside = firstOutsideByProcess[firstOutside];
+  if (outside === undefined) return undefined;
   const { place } = order.event(firstOutside, inBounds[firstOutside] as number) ?? {};
   excludeDependants(inBounds, order.needs);
   const matchesUpTo = outcome.maximal.some(({ cut }) => cut.every((count, i) => count === inBounds[i]));
   if (!matchesUpTo) return undefined;
-  return `the trace exceeds the model's bounds${formatLocation(place)}: ${found.text}. It conforms up to that point. ${advice(found.constant, found.value)}`;
+  return `the trace exceeds the model's bounds${formatLocation(place)}: ${outside.text}. It conforms up to that point. ${advice(outside.constant, outside.value)}`;
 }
 
 function formatLocation(place: Place | undefined): string {
@@ -77,11 +79,11 @@ function excludeDependants(inBounds: number[], needs: Validation['order']['needs
   for (let changed = true; changed; ) {
     changed = false;
     for (let process = 0; process < inBounds.length; process++) {
-      const waits = (): boolean =>
+      const hasExcludedDependency = (): boolean =>
         needs(process, (inBounds[process] as number) - 1).some(
           (count, other) => count > (inBounds[other] as number),
         );
-      while ((inBounds[process] as number) > 0 && waits()) {
+      while ((inBounds[process] as number) > 0 && hasExcludedDependency()) {
         inBounds[process] = (inBounds[process] as number) - 1;
         changed = true;
       }
@@ -95,7 +97,7 @@ function createDomainLookup(
 ): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
   const known = new Map<string, ReadonlyMap<string, TlaValue>>();
   return (action, parameter) =>
-    madeOnce(known, `${action} ${parameter}`, () => {
+    getOrCreate(known, `${action} ${parameter}`, () => {
       return new Map(rangeOf(space, action, parameter).map((value) => [looseKey(value), value]));
     });
 }
@@ -167,9 +169,9 @@ export function stringKeysReason(validation: Validation): string | undefined {
     return kind && (mistypedParameter(space, states, kind) ?? mistypedState(space, states, kind));
   });
   const inHeader = mistypedInit(validation);
-  const [found, place] = inHeader === undefined ? [inEvent, first.place] : [inHeader, trace.header.place];
-  if (found?.kind !== 'keys') return undefined;
-  return `cannot compare a logged value${formatLocation(place)}: ${found.message}.`;
+  const [mismatch, place] = inHeader === undefined ? [inEvent, first.place] : [inHeader, trace.header.place];
+  if (mismatch?.kind !== 'keys') return undefined;
+  return `cannot compare a logged value${formatLocation(place)}: ${mismatch.message}.`;
 }
 
 /** Returns the smallest constant set that contains the domain, unless it also contains the value. */

@@ -164,7 +164,7 @@ function nearestGuards(
   states: readonly number[],
   query: StepQuestion,
   guards: ExplainGuards | undefined,
-  isCandidate: (found: Guards) => boolean,
+  isCandidate: (result: Guards) => boolean,
 ): Guards | undefined {
   if (guards === undefined || query.action === undefined) return undefined;
   const order = (a: Guards, b: Guards): number =>
@@ -176,9 +176,9 @@ function nearestGuards(
   for (const parameters of space.parameters(query)) {
     for (const state of states) {
       if (++evaluations > maxGuardEvaluations) return best;
-      const found = guards(query.action, parameters, state, query.after);
-      if (found !== undefined && isCandidate(found) && (best === undefined || order(found, best) < 0))
-        best = found;
+      const result = guards(query.action, parameters, state, query.after);
+      if (result !== undefined && isCandidate(result) && (best === undefined || order(result, best) < 0))
+        best = result;
     }
   }
   return best;
@@ -195,9 +195,9 @@ function nearest(
   let examined = 0;
   const consider = (state: number, label: string | undefined): void => {
     if (isAsObserved(checks, state)) return;
-    const found = checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name));
-    if (best !== undefined && found.length >= best.differences.length) return;
-    best = { ...(label === undefined ? {} : { label }), differences: found };
+    const candidate = checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name));
+    if (best !== undefined && candidate.length >= best.differences.length) return;
+    best = { ...(label === undefined ? {} : { label }), differences: candidate };
   };
   for (const state of states) {
     if (question === undefined) consider(state, undefined);

@@ -1,7 +1,7 @@
 import { InputError } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { traceLines } from '../events.js';
-import { firstBeyond } from '../order.js';
+import { partitionPoint } from '../order.js';
 import type { MismatchReport, ShrunkReport } from '../report.js';
 import { type SearchOptions, timeoutError, withLimitLocation } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
@@ -32,7 +32,7 @@ export function shrinkTrace(
           () => shortestSubsequence(validation, guards, options),
         )
       : undefined;
-  const kept =
+  const retained =
     exact?.map((index) => [order.event(0, index) as TraceEvent, index] as const) ??
     withIndices(trace, deltaDebug(validation, first, guards, options));
   const isWritable = trace.header.format === 'synod';
@@ -40,20 +40,20 @@ export function shrinkTrace(
     ? traceLines(
         subtrace(
           trace,
-          kept.map(([event]) => event),
+          retained.map(([event]) => event),
         ),
       )
     : [];
-  const events = kept.map(([event, index]) => eventReport(event, index, space));
+  const events = retained.map(([event, index]) => eventReport(event, index, space));
   return { shortest: exact !== undefined, events, lines };
 }
 
 /** Pairs events with their indices in the trace, in trace order. */
 function withIndices(
   trace: Trace,
-  kept: readonly TraceEvent[],
+  retained: readonly TraceEvent[],
 ): readonly (readonly [event: TraceEvent, index: number])[] {
-  const selected = new Set(kept);
+  const selected = new Set(retained);
   return trace.events.flatMap((event, index) => (selected.has(event) ? [[event, index] as const] : []));
 }
 
@@ -79,8 +79,8 @@ function deltaDebug(
     );
     try {
       const attempt = validateTrace(smaller, space, options);
-      const found = attempt.outcome.first;
-      return found?.place === first.place && reasonOf(attempt, found, guards) === originalReason;
+      const unmatched = attempt.outcome.first;
+      return unmatched?.place === first.place && reasonOf(attempt, unmatched, guards) === originalReason;
     } catch (error) {
       // Without some events, the rest may be inconsistent or take too long.
       if (error instanceof InputError) return false;
@@ -93,24 +93,24 @@ function deltaDebug(
   const prefix = new Set(
     order.logs.flatMap((processEvents, process) => processEvents.slice(0, matchedCut?.[process])),
   );
-  let kept = trace.events.filter((event) => prefix.has(event) && event !== first);
-  const all = kept.length;
-  for (let size = Math.ceil(kept.length / 2); size >= 1; ) {
+  let retained = trace.events.filter((event) => prefix.has(event) && event !== first);
+  const all = retained.length;
+  for (let size = Math.ceil(retained.length / 2); size >= 1; ) {
     let removed = false;
-    for (let start = kept.length - size; start > -size; start -= size) {
+    for (let start = retained.length - size; start > -size; start -= size) {
       if (options.expired?.() === true) {
-        if (kept.length === all) throw timeoutError(outcome.matched, first.place);
-        return [...kept, first];
+        if (retained.length === all) throw timeoutError(outcome.matched, first.place);
+        return [...retained, first];
       }
-      const without = [...kept.slice(0, Math.max(0, start)), ...kept.slice(start + size)];
-      if (!diverges(without)) continue;
-      kept = without;
+      const candidate = [...retained.slice(0, Math.max(0, start)), ...retained.slice(start + size)];
+      if (!diverges(candidate)) continue;
+      retained = candidate;
       removed = true;
     }
     if (size > 1) size = Math.ceil(size / 2);
     else if (!removed) break;
   }
-  return [...kept, first];
+  return [...retained, first];
 }
 
 /** The reason why an event does not match after the longest prefix that it directly follows. */
@@ -148,14 +148,14 @@ function subtrace({ header, warnings }: Trace, events: readonly TraceEvent[]): T
 }
 
 /** The exact search gives up after this many subsequences. */
-const maxChoices = 200_000;
+const maxSubsequences = 200_000;
 
 /** A subsequence of the events, and the possible states after it. */
-interface Choice {
+interface Subsequence {
   readonly states: readonly number[];
   /** The index after the last event taken; 0 if none was taken. */
   readonly next: number;
-  readonly before: Choice | undefined;
+  readonly before: Subsequence | undefined;
 }
 
 /**
@@ -189,23 +189,23 @@ function shortestSubsequence(
   const nextOfEach = nextOfKinds(kinds, failing);
   const earliest = new Map<string, number>();
   let examined = 0;
-  let choices: Choice[] = [{ states: search.starts, next: 0, before: undefined }];
+  let choices: Subsequence[] = [{ states: search.starts, next: 0, before: undefined }];
   if (fails(search.starts)) return [failing];
   while (choices.length > 0) {
-    const longer: Choice[] = [];
+    const longer: Subsequence[] = [];
     for (const choice of choices) {
       if (options.expired?.() === true) throw timeoutError(failing, first.place);
       for (const i of nextOfEach(choice.next)) {
-        if (++examined > maxChoices) return undefined;
+        if (++examined > maxSubsequences) return undefined;
         const states = successors(search.matcher, kinds[i] as number, choice.states);
         if (states.length === 0) continue;
         const name = states.join(' ');
         const known = earliest.get(name);
         if (known !== undefined && known <= i) continue;
-        const taken = { states, next: i + 1, before: choice };
-        if (known === undefined && fails(states)) return [...eventsOf(taken), failing];
+        const extended = { states, next: i + 1, before: choice };
+        if (known === undefined && fails(states)) return [...eventsOf(extended), failing];
         earliest.set(name, i);
-        longer.push(taken);
+        longer.push(extended);
       }
     }
     choices = longer;
@@ -223,7 +223,7 @@ function successors(
   return [...reached].toSorted((a, b) => a - b);
 }
 
-function eventsOf(choice: Choice): readonly number[] {
+function eventsOf(choice: Subsequence): readonly number[] {
   const events: number[] = [];
   for (let current = choice; current.before !== undefined; current = current.before)
     events.push(current.next - 1);
@@ -234,15 +234,15 @@ function eventsOf(choice: Choice): readonly number[] {
 function nextOfKinds(kinds: ArrayLike<number>, end: number): (from: number) => readonly number[] {
   const byKind = new Map<number, number[]>();
   for (let i = 0; i < end; i++) {
-    madeOnce(byKind, kinds[i] as number, () => []).push(i);
+    getOrCreate(byKind, kinds[i] as number, () => []).push(i);
   }
   return (from) => {
     const next: number[] = [];
     for (const indexes of byKind.values()) {
-      const index = indexes[firstBeyond(indexes, from, (one, start) => one < start)];
+      const index = indexes[partitionPoint(indexes, from, (a, start) => a < start)];
       if (index !== undefined) next.push(index);
     }
-    return next.toSorted((one, b) => one - b);
+    return next.toSorted((a, b) => a - b);
   };
 }
 

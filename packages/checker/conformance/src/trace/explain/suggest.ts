@@ -1,4 +1,4 @@
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { eventCount } from '../events.js';
 import type { SuggestionReport } from '../report.js';
 import { Matcher, sampleStep } from '../search/matcher.js';
@@ -44,20 +44,20 @@ export function suggestHidden(
     }
   };
   const visible = [...space.actions.keys()].filter((action) => !trace.header.hidden.includes(action));
-  const found = [
-    ...attempt('inserting a single step', (limited) => lostSteps(limited, options)),
+  const suggestions = [
+    ...attempt('inserting a single step', (limited) => missingStepSuggestions(limited, options)),
     ...visible.flatMap((action) =>
       attempt(`hiding ${action}`, (limited) => [hiddenAction(limited, action, options)]),
     ),
   ];
-  return found
+  return suggestions
     .filter(({ matched }) => matched > outcome.matched)
     .toSorted((a, b) => b.matched - a.matched || Number(b.type === 'once') - Number(a.type === 'once'))
     .slice(0, maxSuggestions);
 }
 
 /** Suggests each step that is enabled after a longest prefix and enables one of the next events. */
-function lostSteps(validation: Validation, options: SearchOptions): readonly SuggestionReport[] {
+function missingStepSuggestions(validation: Validation, options: SearchOptions): readonly SuggestionReport[] {
   const { outcome, order, search, space, trace } = validation;
   const matcher = search.matcher.restricted(space);
   const best = new Map<string, SuggestionReport>();
@@ -68,11 +68,11 @@ function lostSteps(validation: Validation, options: SearchOptions): readonly Sug
       for (const { label, to } of space.steps(state, sampleStep)) {
         if (trace.header.hidden.includes(label.action)) continue;
         if (!next.some((kind) => matcher.after(kind, to).length > 0)) continue;
-        madeOnce(targets, label.key, () => new Set()).add(to);
+        getOrCreate(targets, label.key, () => new Set()).add(to);
       }
     }
     for (const [step, reached] of targets) {
-      const matched = furthest(validation, matcher, cut, [...reached], options);
+      const matched = maxMatched(validation, matcher, cut, [...reached], options);
       if (matched <= (best.get(step)?.matched ?? -1)) continue;
       best.set(step, { type: 'once', step, matched, conforms: matched === eventCount(trace) });
     }
@@ -90,7 +90,7 @@ function hiddenAction(validation: Validation, action: string, options: SearchOpt
   }));
   const matcher = new Matcher(space, search.binder.kinds, queries, options);
   const start = order.counts.map(() => 0);
-  const matched = furthest(validation, matcher, start, search.starts, options);
+  const matched = maxMatched(validation, matcher, start, search.starts, options);
   return { type: 'hidden', step: action, matched, conforms: matched === eventCount(trace) };
 }
 
@@ -108,7 +108,7 @@ function withBudget(space: StateSpace, budget: number): StateSpace {
 }
 
 /** The maximum number of events that can be matched, starting from a cut and states. */
-function furthest(
+function maxMatched(
   { order, search, trace }: Validation,
   matcher: Matcher,
   cut: Cut,
@@ -123,6 +123,6 @@ function furthest(
   const kinds = search.kinds.map((processKinds) => Array.from(processKinds));
   const { end, stuck } = searchPartial({ matcher, order, kinds }, states, options, cut);
   return end === undefined
-    ? stuck.reduce((max, found) => Math.max(max, cutSize(found.cut)), 0)
+    ? stuck.reduce((max, node) => Math.max(max, cutSize(node.cut)), 0)
     : eventCount(trace);
 }

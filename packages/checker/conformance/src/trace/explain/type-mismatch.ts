@@ -33,8 +33,8 @@ export function typeMismatch(pattern: Pattern, value: TlaValue, path: string): T
 
 export function firstOf<T, U>(items: Iterable<T>, find: (item: T) => U | undefined): U | undefined {
   for (const item of items) {
-    const found = find(item);
-    if (found !== undefined) return found;
+    const result = find(item);
+    if (result !== undefined) return result;
   }
   return undefined;
 }
@@ -64,18 +64,18 @@ function inElements(
   { elements }: TlaSet,
   compareWith: (element: TlaValue) => TypeMismatch | undefined,
 ): TypeMismatch | undefined {
-  const found = elements.slice(0, maxElements).map(compareWith);
-  return found.includes(undefined) ? undefined : found[0];
+  const mismatches = elements.slice(0, maxElements).map(compareWith);
+  return mismatches.includes(undefined) ? undefined : mismatches[0];
 }
 
 function compareScalars(logged: TlaValue, value: TlaValue, path: string): TypeMismatch | undefined {
-  const [found, expected] = [logged, value].map((side) =>
+  const [actual, expected] = [logged, value].map((side) =>
     typeof side === 'bigint' ? 'number' : typeof side,
   );
-  if (found === expected || spelledType(logged) === undefined) return undefined;
+  if (actual === expected || spelledType(logged) === undefined) return undefined;
   if (spelledType(logged) !== spelledType(value)) return undefined;
   const text = typeof logged === 'bigint' ? String(logged) : JSON.stringify(logged);
-  const message = `${path} is the ${found} ${text} in the trace, but a ${expected} is expected`;
+  const message = `${path} is the ${actual} ${text} in the trace, but a ${expected} is expected`;
   return { kind: 'scalar', message };
 }
 

@@ -167,9 +167,9 @@ function checkMapping(json: Json, fail: Fail): MappingFile {
   const fault = firstFault(json, mappingSchema(parts));
   // Return the original, because zod returns a copy.
   if (fault === undefined) return json as unknown as MappingFile;
-  const { issue, found } = fault;
+  const { issue, actual } = fault;
   if (issue.code !== 'unrecognized_keys')
-    return fail(formatPath(issue.path), `${issue.message}, but is ${found}.`);
+    return fail(formatPath(issue.path), `${issue.message}, but is ${actual}.`);
   const [key = ''] = issue.keys;
   const known =
     issue.path.length === 0 ? mappingFields : issue.path[0] === 'every' ? commonNames : ruleFields;

@@ -53,9 +53,9 @@ const otlpBatches = [
 export function otlpBatch(line: Json): { readonly size: number; readonly path: string } | undefined {
   const fields = otlpBatches.find(([first]) => elementsAt(line, first).length > 0);
   if (fields === undefined) return undefined;
-  let found: readonly Json[] = [line];
-  for (const field of fields) found = found.flatMap((json) => elementsAt(json, field));
-  return { size: found.length, path: `$${fields.map((field) => `.${field}[*]`).join('')}` };
+  let records: readonly Json[] = [line];
+  for (const field of fields) records = records.flatMap((json) => elementsAt(json, field));
+  return { size: records.length, path: `$${fields.map((field) => `.${field}[*]`).join('')}` };
 }
 
 function elementsAt(json: Json, field: string): readonly Json[] {

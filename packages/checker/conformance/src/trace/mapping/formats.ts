@@ -85,8 +85,8 @@ function validatesJson(format: LineFormat, text: string): boolean {
 function readAlternative(json: unknown, where: string, fail: Fail): LineFormat {
   const name = formatNames.find((candidate) => candidate === json);
   if (name !== undefined) return namedFormats[name];
-  const { pattern, ...others } = (typeof json === 'object' ? (json ?? {}) : {}) as { pattern?: unknown };
-  if (typeof pattern !== 'string' || Object.keys(others).length > 0) {
+  const { pattern, ...extra } = (typeof json === 'object' ? (json ?? {}) : {}) as { pattern?: unknown };
+  if (typeof pattern !== 'string' || Object.keys(extra).length > 0) {
     const advice = typeof json === 'string' ? didYouMean(json, formatNames) : '';
     const expected = `${formatNames.map((known) => `"${known}"`).join(', ')} or {"pattern": …}`;
     return fail(where, `expected ${expected}, got ${describeValue(json)}${advice}.`);

@@ -77,10 +77,10 @@ async function* mapFile(
   function* mapped(lines: Iterable<Line>): Generator<MappedLine> {
     for (const line of lines) yield* events(records.line(line), line.text);
   }
-  function* events(found: readonly LogItem[], text: string): Generator<MappedLine> {
-    for (const item of found) {
+  function* events(items: readonly LogItem[], text: string): Generator<MappedLine> {
+    for (const item of items) {
       if (item.json === undefined) {
-        tally.other(isSelected(mapping.rules, item.record) ? { ...item, damaged: true } : item);
+        tally.addUnreadable(isSelected(mapping.rules, item.record) ? { ...item, damaged: true } : item);
         continue;
       }
       const { json, place } = item;

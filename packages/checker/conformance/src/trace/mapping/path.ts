@@ -34,9 +34,9 @@ export function parsePath(text: string): FieldPath | undefined {
       continue;
     }
     stepPattern.lastIndex = offset;
-    const found = stepPattern.exec(text);
-    if (found === null) return undefined;
-    const [matched, name, index, quoted, plain] = found;
+    const match = stepPattern.exec(text);
+    if (match === null) return undefined;
+    const [matched, name, index, quoted, plain] = match;
     const key = name ?? plain ?? (index === undefined ? unquoted(quoted ?? '') : Number(index));
     if (key === undefined) return undefined;
     steps.push(key);
@@ -55,12 +55,12 @@ function unquoted(text: string): string | undefined {
 
 /** The value at a path, or undefined. */
 export function valueAt(json: Json, path: FieldPath): Json | undefined {
-  let found: Json | undefined = json;
+  let value: Json | undefined = json;
   for (const key of path.steps) {
-    found = stepInto(found, key);
-    if (found === undefined) return undefined;
+    value = stepInto(value, key);
+    if (value === undefined) return undefined;
   }
-  return found;
+  return value;
 }
 
 /** A copy with another value at a path that exists. */
@@ -85,32 +85,32 @@ function stepInto(json: Json, key: PathStep): Json | undefined {
 
 /** Explains why a path selects nothing: `$.event.msg is missing ($.event has name, nid, state)`. */
 export function describeMissing(json: Json, path: FieldPath): string {
-  const { text, found, next } = deepest(json, path);
+  const { text, value, next } = deepest(json, path);
   if (next === undefined) return `${path.text} is missing`;
   const reason =
-    typeof next === 'object' && isArray(found)
+    typeof next === 'object' && isArray(value)
       ? `${text} has no element whose ${next.field} is ${describeValue(next.equals)}`
-      : `${text} ${description(found)}`;
+      : `${text} ${description(value)}`;
   return `${path.text} is missing (${undecodedAdvice(json, path) ?? reason})`;
 }
 
 /** If a path leads into a string that has fields, says how to decode it. */
 export function undecodedAdvice(json: Json, path: FieldPath): string | undefined {
-  const { text, found, next } = deepest(json, path);
-  return next !== undefined && typeof found === 'string' ? decodeAdvice(text, found) : undefined;
+  const { text, value, next } = deepest(json, path);
+  return next !== undefined && typeof value === 'string' ? decodeAdvice(text, value) : undefined;
 }
 
 /** The longest prefix of a path that selects a value, and the step that fails after it. */
-function deepest(json: Json, path: FieldPath): { text: string; found: Json; next?: PathStep } {
-  let found: Json = json;
+function deepest(json: Json, path: FieldPath): { text: string; value: Json; next?: PathStep } {
+  let value: Json = json;
   let text: string = path.root;
   for (const next of path.steps) {
-    const inner = stepInto(found, next);
-    if (inner === undefined) return { text, found, next };
-    found = inner;
+    const inner = stepInto(value, next);
+    if (inner === undefined) return { text, value, next };
+    value = inner;
     text += stepText(next);
   }
-  return { text, found };
+  return { text, value };
 }
 
 function stepText(step: PathStep): string {

@@ -116,8 +116,8 @@ function operatorCondition(
   json: { readonly [name: string]: unknown },
   fail: (message: string) => never,
 ): Condition {
-  const [key = '', ...others] = Object.keys(json);
-  if (others.length > 0 || !['match', 'exists'].includes(key)) {
+  const [key = '', ...extra] = Object.keys(json);
+  if (extra.length > 0 || !['match', 'exists'].includes(key)) {
     const advice = didYouMean(key, ['match', 'exists']);
     return fail(
       `a condition must be a constant, an array of constants, {"match": …} or {"exists": …}${advice}.`,
@@ -146,8 +146,8 @@ function operatorCondition(
       const text = value === undefined ? undefined : toText(value);
       if (text === undefined) return false;
       if (text.length > maxRegexInputLength) return 'too long';
-      const found = regex.expression.exec(text);
-      return found === null ? false : (found.groups ?? true);
+      const match = regex.expression.exec(text);
+      return match === null ? false : (match.groups ?? true);
     },
   };
 }

@@ -29,18 +29,18 @@ export class LogTally {
   /** The most informative line that could not be read. */
   unreadable: NonJsonLine | undefined;
   readonly #mapping: Mapping;
-  readonly #others: LineGroup;
+  readonly #unreadableLines: LineGroup;
   readonly #unmatched: LineGroup;
   readonly #long = group('too long for regular expressions');
   readonly #batches = group('OTLP batch that is not split');
   #batchPath = '';
   /** The example in the warning, which leaves out ignored lines. */
-  #counted: NonJsonLine | undefined;
+  #warningExample: NonJsonLine | undefined;
 
   constructor(mapping: Mapping, file: string) {
     this.file = file;
     this.#mapping = mapping;
-    this.#others = group(`not ${formatName(mapping)}`);
+    this.#unreadableLines = group(`not ${formatName(mapping)}`);
     this.#unmatched = group(`no matching rule in ${mapping.file}`);
   }
 
@@ -49,19 +49,19 @@ export class LogTally {
    *
    * @throws InputError if the mapping rejects such lines
    */
-  other(line: NonJsonLine): void {
+  addUnreadable(line: NonJsonLine): void {
     const { otherLines, file } = this.#mapping;
     if (otherLines === 'refuse' && !line.cut) {
       const reason = line.cause === undefined ? '' : ` (${line.cause})`;
-      const message = `this line is ${this.#others.reason}${reason}, and ${file} sets "otherLines" to "refuse". Remove the line from the log, or change that setting${structureAdvice(line)}.`;
+      const message = `this line is ${this.#unreadableLines.reason}${reason}, and ${file} sets "otherLines" to "refuse". Remove the line from the log, or change that setting${structureAdvice(line)}.`;
       throw new InputError('json', message, line.place);
     }
     this.unreadable = betterExample(this.unreadable, line);
     // A corrupt line that was meant as an event must not be ignored.
     if (otherLines === 'ignore' && !line.damaged) return;
-    add(this.#others, line.place);
-    if (line.damaged && line.place.line !== undefined) this.#others.damaged ??= line.place.line;
-    this.#counted = betterExample(this.#counted, line);
+    add(this.#unreadableLines, line.place);
+    if (line.damaged && line.place.line !== undefined) this.#unreadableLines.damaged ??= line.place.line;
+    this.#warningExample = betterExample(this.#warningExample, line);
   }
 
   /** Counts a record and its matching rule, if any. */
@@ -83,15 +83,18 @@ export class LogTally {
 
   /** The skipped lines that may have been meant as events. */
   leftOut(): readonly LeftOut[] {
-    return [this.#others, this.#unmatched, this.#long, this.#batches]
+    return [this.#unreadableLines, this.#unmatched, this.#long, this.#batches]
       .filter(({ count }) => count > 0)
       .map((lines) => ({ file: this.file, ...lines }));
   }
 
   warnings(): readonly string[] {
-    const example = this.#counted === undefined ? '' : describeUnreadable(this.#counted, this.#others.count);
+    const example =
+      this.#warningExample === undefined
+        ? ''
+        : describeUnreadable(this.#warningExample, this.#unreadableLines.count);
     const texts: readonly (readonly [LineGroup, string])[] = [
-      [this.#others, `skipped (${this.#others.reason})${example}`],
+      [this.#unreadableLines, `skipped (${this.#unreadableLines.reason})${example}`],
       [
         this.#unmatched,
         `skipped (${this.#unmatched.reason}); if this is intended, add a final rule {"ignore": true}`,
@@ -132,7 +135,7 @@ export function finishLog(
       const expected = mapping.layout?.format === undefined ? 'JSON lines' : 'events';
       throw new InputError('empty', `the file is empty; expected a log of ${expected}.`, { file });
     }
-    const message = `the mapping produces no events from ${first.file}: ${whyNoEvents(mapping, first)}.`;
+    const message = `the mapping produces no events from ${first.file}: ${noEventsReason(mapping, first)}.`;
     throw new InputError('mapping-fits-nothing', oneLine(message), { file: mapping.file });
   }
   const warnings = tallies.flatMap((tally) => tally.warnings());
@@ -145,8 +148,8 @@ export function finishLog(
 }
 
 /** Explains why no line is an event, by comparing the first line with the first rule. */
-function whyNoEvents(mapping: Mapping, { record, unreadable }: LogTally): string {
-  if (record === undefined) return whyUnreadable(mapping, unreadable as NonJsonLine);
+function noEventsReason(mapping: Mapping, { record, unreadable }: LogTally): string {
+  if (record === undefined) return unreadableReason(mapping, unreadable as NonJsonLine);
   const { json, text } = record;
   const has =
     typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
@@ -173,7 +176,7 @@ function nestedAdvice(json: Json): string | undefined {
   return strings.map(([name, value]) => decodeAdvice(`$.${name}`, value as string)).find(Boolean);
 }
 
-function whyUnreadable(mapping: Mapping, line: NonJsonLine): string {
+function unreadableReason(mapping: Mapping, line: NonJsonLine): string {
   const { text, field, cause, place } = line;
   if (field !== undefined)
     return `${cause} in line ${place.line}: ${decodeAdvice(field, text) ?? printable(text)}`;
@@ -213,9 +216,9 @@ function add(to: LineGroup, { line }: Place): void {
 }
 
 /** `7 lines (17, 18, 20, 21, 30, …) were`. */
-function linesText({ count, lines: named }: LineGroup): string {
-  if (count === 1) return `line ${named[0]} was`;
-  return `${count} lines (${named.join(', ')}${count > named.length ? ', …' : ''}) were`;
+function linesText({ count, lines: listed }: LineGroup): string {
+  if (count === 1) return `line ${listed[0]} was`;
+  return `${count} lines (${listed.join(', ')}${count > listed.length ? ', …' : ''}) were`;
 }
 
 /** `; line 17: panic: oh`: why the line cannot be read, or else its start. A single line's number is not repeated. */

@@ -174,8 +174,8 @@ function compilePath(text: string, where: string, scope: Scope): Template {
   }
   return (context) => {
     const root = path.root === '$' ? context.line : context.element;
-    const found = valueAt(root, path);
-    return found === undefined ? new Absent(describeMissing(root, path)) : found;
+    const value = valueAt(root, path);
+    return value === undefined ? new Absent(describeMissing(root, path)) : value;
   };
 }
 
@@ -232,11 +232,11 @@ function matchStep(json: unknown, where: string, scope: Scope): Step {
       return new Absent(
         `cannot match a regular expression against a string longer than ${maxRegexInputLength} characters`,
       );
-    const found = regex.expression.exec(text);
-    if (found === null) return new Absent(`${describeValue(value)} does not match ${json}`);
+    const match = regex.expression.exec(text);
+    if (match === null) return new Absent(`${describeValue(value)} does not match ${json}`);
     // The first group or, without groups, the entire match.
     return (
-      (found.length > 1 ? found[1] : found[0]) ??
+      (match.length > 1 ? match[1] : match[0]) ??
       new Absent(`the capture group of ${json} matches nothing in ${describeValue(value)}`)
     );
   };

@@ -48,8 +48,8 @@ export function parseTimestamp(text: string, digits: number, defaultZone?: TimeZ
     return zoneName === undefined
       ? 'has no time zone (set "timeZone" in the mapping, such as "UTC")'
       : invalid;
-  const [instant, ...others] = zone(local);
-  if (instant === undefined || others.length > 0)
+  const [instant, ...alternatives] = zone(local);
+  if (instant === undefined || alternatives.length > 0)
     return `${instant === undefined ? 'does not exist' : 'occurs twice'} in "timeZone" because of daylight saving time (use an offset such as "+02:00")`;
   return (
     BigInt(instant / 1000) * 10n ** BigInt(digits) + BigInt(fraction.padEnd(digits, '0').slice(0, digits))

@@ -67,8 +67,8 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
       if (pattern.entries.length === 0)
         return value instanceof TlaSet ? isEmpty(value) : typeof value === 'object';
       return pattern.entries.every((entry) => {
-        const found = valueAt(value, entry);
-        return found !== undefined && matches(entry.pattern, found);
+        const entryValue = valueAt(value, entry);
+        return entryValue !== undefined && matches(entry.pattern, entryValue);
       });
     case 'contains':
       return (
@@ -92,8 +92,8 @@ export function differences(pattern: Pattern, value: TlaValue, path: string): re
       if (pattern.entries.length === 0) return different;
       return pattern.entries.flatMap((entry) => {
         const inner = `${path}[${key(entry.argument).replaceAll('"', '')}]`;
-        const found = valueAt(value, entry);
-        if (found !== undefined) return differences(entry.pattern, found, inner);
+        const entryValue = valueAt(value, entry);
+        if (entryValue !== undefined) return differences(entry.pattern, entryValue, inner);
         return [{ path: inner, trace: entry.pattern.json, specification: undefined }];
       });
     case 'contains': {
@@ -179,8 +179,8 @@ function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
   // A #map may have both 1 and "1", which must not match the same argument.
   const lookUp = domain.every((argument) => typeof argument === 'string') ? valueAt : valueAtExactKey;
   return domain.every((argument, i) => {
-    const found = lookUp(value, { argument, key: looseKey(argument) });
-    return found !== undefined && equalsLogged(values[i] as TlaValue, found);
+    const entryValue = lookUp(value, { argument, key: looseKey(argument) });
+    return entryValue !== undefined && equalsLogged(values[i] as TlaValue, entryValue);
   });
 }
 
@@ -198,16 +198,16 @@ export function entriesOf(value: Exclude<TlaValue, number | bigint | boolean | s
 
 /** The value of a function at a logged argument or, failing that, at the integer that it stands for. */
 function valueAt(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
-  const found = valueAtExactKey(value, entry);
-  const integer = found === undefined ? integerKey(entry.argument) : undefined;
-  return integer === undefined ? found : apply(value, key(integer));
+  const entryValue = valueAtExactKey(value, entry);
+  const integer = entryValue === undefined ? integerKey(entry.argument) : undefined;
+  return integer === undefined ? entryValue : apply(value, key(integer));
 }
 
 /** The value of a function at a logged argument, which may contain `{}`. */
 function valueAtExactKey(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
-  const found = apply(value, entry.key);
-  if (found !== undefined || !(value instanceof TlaFunction) || countEmptyObjects(entry.argument) === 0)
-    return found;
+  const entryValue = apply(value, entry.key);
+  if (entryValue !== undefined || !(value instanceof TlaFunction) || countEmptyObjects(entry.argument) === 0)
+    return entryValue;
   return value.values[value.domain.findIndex((argument) => equalsLogged(entry.argument, argument))];
 }
 
@@ -244,8 +244,8 @@ const looseKeys = new WeakMap<object, string>();
 /** A value's canonical text with model values treated as strings, because a trace does not distinguish them. */
 export function looseKey(value: TlaValue): string {
   if (typeof value !== 'object') return key(loosen(value));
-  const found = looseKeys.get(value);
-  if (found !== undefined) return found;
+  const cached = looseKeys.get(value);
+  if (cached !== undefined) return cached;
   const loose = key(loosen(value));
   looseKeys.set(value, loose);
   return loose;
@@ -266,9 +266,9 @@ const untypedKeys = new WeakMap<object, string>();
 /** The loose key of a value, ignoring Apalache's type suffixes. */
 export function untypedKey(value: TlaValue): string {
   if (typeof value !== 'object') return key(mapNames(value, withoutType));
-  const found = untypedKeys.get(value) ?? key(mapNames(value, withoutType));
-  untypedKeys.set(value, found);
-  return found;
+  const untyped = untypedKeys.get(value) ?? key(mapNames(value, withoutType));
+  untypedKeys.set(value, untyped);
+  return untyped;
 }
 
 /** The maximum number of strings in a value that are each tried as both a string and a model value. */

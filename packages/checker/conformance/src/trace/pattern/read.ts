@@ -51,10 +51,10 @@ function readPairs(pairs: readonly Json[], field: string, place: Place): readonl
     if (!isArray(pair) || pair.length !== 2)
       throw invalidValue('#map must contain only [key, value] pairs', pairPath, place);
     const argument = readWhole(pair[0] as Json, `${pairPath}[0]`, place);
-    const found = entry(argument, readPart(pair[1] as Json, `${pairPath}[1]`, place));
-    if (seen.has(found.key)) throw invalidValue('duplicate key in #map', `${pairPath}[0]`, place);
-    seen.add(found.key);
-    return found;
+    const pairEntry = entry(argument, readPart(pair[1] as Json, `${pairPath}[1]`, place));
+    if (seen.has(pairEntry.key)) throw invalidValue('duplicate key in #map', `${pairPath}[0]`, place);
+    seen.add(pairEntry.key);
+    return pairEntry;
   });
 }
 

@@ -15,7 +15,7 @@ const stringsAndNumbers =
  */
 export function parseExactly(text: string): Json {
   const exact = longNumberPattern.test(text)
-    ? text.replace(stringsAndNumbers, (found) => (found.startsWith('"') ? found : longNumber(found)))
+    ? text.replace(stringsAndNumbers, (token) => (token.startsWith('"') ? token : longNumber(token)))
     : text;
   return JSON.parse(exact) as Json;
 }

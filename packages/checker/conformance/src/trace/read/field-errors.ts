@@ -16,12 +16,12 @@ export function checkFields<T>(
   const fault = firstFault(json, schema);
   // Return the original, because zod returns a copy.
   if (fault === undefined) return json as T;
-  const { issue, found } = fault;
+  const { issue, actual } = fault;
   if (issue.code === 'unrecognized_keys') throw unknownField(issue.keys[0] ?? '', what, known, place);
   const message =
     issue.code === 'custom'
       ? issue.message
-      : `${fieldText(issue.path) || what} ${issue.message}, but is ${found}.`;
+      : `${fieldText(issue.path) || what} ${issue.message}, but is ${actual}.`;
   throw new InputError('trace-field', message, place);
 }
 
@@ -29,15 +29,15 @@ export function checkFields<T>(
 export function firstFault(
   json: unknown,
   schema: z.ZodType,
-): { readonly issue: z.core.$ZodIssue; readonly found: string } | undefined {
+): { readonly issue: z.core.$ZodIssue; readonly actual: string } | undefined {
   const { success, error } = schema.safeParse(json);
   if (success) return undefined;
   // A misspelled name also explains why the real field is missing.
   const issue = error.issues.find(({ code }) => code === 'unrecognized_keys') ?? error.issues[0];
   if (issue === undefined) throw error;
-  let found = json;
-  for (const step of issue.path) found = (found as Record<PropertyKey, unknown> | undefined)?.[step];
-  return { issue, found: describeValue(found) };
+  let actual = json;
+  for (const step of issue.path) actual = (actual as Record<PropertyKey, unknown> | undefined)?.[step];
+  return { issue, actual: describeValue(actual) };
 }
 
 function unknownField(name: string, what: string, known: readonly string[], place: Place): InputError {

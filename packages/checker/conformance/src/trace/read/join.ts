@@ -16,9 +16,9 @@ import { type FindPosition, logPositions } from './sequence-numbers.js';
  * not increase
  */
 export function joinTraces(traces: readonly Trace[]): Trace {
-  const [first, ...others] = traces;
+  const [first, ...rest] = traces;
   if (first === undefined) throw new InputError('no-files', 'There are no traces to join.');
-  for (const part of others) {
+  for (const part of rest) {
     checkAgreement(first.header, part.header);
     assertPartialOrder(first, part);
   }
@@ -101,15 +101,15 @@ function joinInit(traces: readonly Trace[]): Observation {
   traces.forEach(({ header: { init, place } }, index) => {
     for (const [name, pattern] of init) {
       const before = joined.get(name);
-      const both = before === undefined ? pattern : mergePatterns(before, pattern);
-      if (both === undefined) {
+      const merged = before === undefined ? pattern : mergePatterns(before, pattern);
+      if (merged === undefined) {
         const conflicting = traces
           .slice(0, index)
           .findLast(({ header }) => contradicts(header.init.get(name), pattern));
         const file = conflicting?.header.place.file ?? 'the preceding files';
         throw disagreement(['init', name], `contradicts ${file}`, place);
       }
-      joined.set(name, both);
+      joined.set(name, merged);
     }
   });
   return joined;

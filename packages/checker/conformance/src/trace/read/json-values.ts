@@ -62,7 +62,7 @@ export class JsonValueScanner {
   /**
    * The indentation of an invalid value. More deeply indented lines belonged to it, and are not values of their own.
    */
-  #broken: { readonly prefix: string; readonly depth: number } | undefined;
+  #invalidValueIndent: { readonly prefix: string; readonly depth: number } | undefined;
   #last: Line | undefined;
 
   /** @param spread whether a one-line array of objects is expanded to its elements */
@@ -72,13 +72,13 @@ export class JsonValueScanner {
 
   /** Whether the next line may be part of a larger value, even if it looks complete. */
   get inside(): boolean {
-    return this.#arrays > 0 || this.#pending !== undefined || this.#broken !== undefined;
+    return this.#arrays > 0 || this.#pending !== undefined || this.#invalidValueIndent !== undefined;
   }
 
   /** Consumes a line. Returns the values that end in it, and the lines now known to have none. */
   line(line: Line): readonly LogItem[] {
     this.#last = line;
-    return this.#take(line, 0);
+    return this.#consume(line, 0);
   }
 
   /** Call after the last line. */
@@ -90,11 +90,11 @@ export class JsonValueScanner {
     return [{ place: last.place, text: last.text, damaged: true, cut: true, cause }];
   }
 
-  #take(line: Line, rescans: number): readonly LogItem[] {
-    if (this.#broken !== undefined) {
-      const depth = indentation(line.text, this.#broken.prefix) - this.#broken.depth;
+  #consume(line: Line, rescans: number): readonly LogItem[] {
+    if (this.#invalidValueIndent !== undefined) {
+      const depth = indentation(line.text, this.#invalidValueIndent.prefix) - this.#invalidValueIndent.depth;
       const isEnd = depth === 0 && /^\s*[}\]]+,?\s*$/.test(line.text);
-      if (depth <= 0) this.#broken = undefined;
+      if (depth <= 0) this.#invalidValueIndent = undefined;
       if (depth > 0 || isEnd) return [nonJsonLine(line, false)];
     }
     if (!this.inside) {
@@ -115,14 +115,14 @@ export class JsonValueScanner {
 
   #search(line: Line, rescans: number): readonly LogItem[] {
     const { text } = line;
-    const found: LogItem[] = [];
+    const items: LogItem[] = [];
     for (let offset = 0; ; ) {
       if (this.#pending === undefined) {
         offset = this.#skipSeparators(line, offset);
-        if (offset >= text.length) return found;
-        const isNext = this.#arrays > 0 || (found.length > 0 && text[offset] === '{');
+        if (offset >= text.length) return items;
+        const isNext = this.#arrays > 0 || (items.length > 0 && text[offset] === '{');
         const start = isNext ? offset : startAfterPrefix(text, offset);
-        if (start === undefined) return [...found, this.#nonJson(line)];
+        if (start === undefined) return [...items, this.#nonJson(line)];
         const prefix = start === offset ? '' : text.slice(0, start);
         this.#pending = { scanner: new JsonScanner(), lines: [], parts: [], prefix, length: 0 };
         offset = start;
@@ -135,14 +135,14 @@ export class JsonValueScanner {
       pending.lines.push(line);
       pending.parts.push(text.slice(offset, end));
       pending.length += end - offset;
-      if (scanned.type === 'more' && rescans < maxRescans && pending.length <= maxValueLength) return found;
+      if (scanned.type === 'more' && rescans < maxRescans && pending.length <= maxValueLength) return items;
       this.#pending = undefined;
       if (scanned.type === 'cut' && line.open)
-        return [...found, this.#endTruncated(invalidValueLine(pending, true))];
-      if (scanned.type !== 'end') return [...found, ...this.#abandon(pending, rescans)];
+        return [...items, this.#endTruncated(invalidValueLine(pending, true))];
+      if (scanned.type !== 'end') return [...items, ...this.#abandon(pending, rescans)];
       const json = tryParse(pending.parts.join('\n'));
       const place = (pending.lines[0] as Line).place;
-      found.push(...(json === undefined ? [invalidValueLine(pending, false)] : this.#expand(json, place)));
+      items.push(...(json === undefined ? [invalidValueLine(pending, false)] : this.#expand(json, place)));
       offset = end;
     }
   }
@@ -164,9 +164,9 @@ export class JsonValueScanner {
 
   /** Abandons an invalid value. Its first line is skipped, and the others are rescanned. */
   #abandon(pending: PendingValue, rescans: number): readonly LogItem[] {
-    const [first, ...others] = pending.lines as [Line, ...Line[]];
-    this.#broken = { prefix: pending.prefix, depth: indentation(first.text, pending.prefix) };
-    return [invalidValueLine(pending, false), ...others.flatMap((line) => this.#take(line, rescans + 1))];
+    const [first, ...rest] = pending.lines as [Line, ...Line[]];
+    this.#invalidValueIndent = { prefix: pending.prefix, depth: indentation(first.text, pending.prefix) };
+    return [invalidValueLine(pending, false), ...rest.flatMap((line) => this.#consume(line, rescans + 1))];
   }
 
   /** After a truncated last line, unclosed arrays are not reported separately. */
@@ -178,7 +178,7 @@ export class JsonValueScanner {
   #nonJson(line: Line): NonJsonLine {
     const skipped = nonJsonLine(line, line.open);
     if (skipped.cut) return this.#endTruncated(skipped);
-    if (skipped.damaged) this.#broken = { prefix: '', depth: indentation(line.text, '') };
+    if (skipped.damaged) this.#invalidValueIndent = { prefix: '', depth: indentation(line.text, '') };
     return skipped;
   }
 }

@@ -1,6 +1,6 @@
 import { IntList } from '@synod/spec';
 import type { Place } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import type { EventLog, Said, Trace, TraceEvent, TraceHeader } from '../trace.js';
 import { FastEventParser } from './fast-path/events.js';
 import { type Line, LineSplitter } from './split-lines.js';
@@ -142,7 +142,7 @@ class EventColumns implements EventLog {
   }
 
   event(index: number): TraceEvent {
-    return this.#all?.[index] ?? madeOnce(this.#materialized, index, () => this.#materialize(index));
+    return this.#all?.[index] ?? getOrCreate(this.#materialized, index, () => this.#materialize(index));
   }
 
   events(): readonly TraceEvent[] {

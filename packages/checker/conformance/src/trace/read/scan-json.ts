@@ -14,34 +14,34 @@ export interface Member {
  * The fields of the object at the start of a text, which may be truncated. Empty if it does not start with an object.
  */
 export function members(text: string): readonly Member[] {
-  const found: Member[] = [];
+  const fields: Member[] = [];
   let offset = skipWhitespace(text, 0);
-  if (text[offset] !== '{') return found;
+  if (text[offset] !== '{') return fields;
   do {
     const start = skipWhitespace(text, offset + 1);
     const end = skipValue(text, start);
     const name = parseName(text.slice(start, end));
     const colon = skipWhitespace(text, end);
-    if (name === undefined || text[colon] !== ':') return found;
+    if (name === undefined || text[colon] !== ':') return fields;
     const value = skipWhitespace(text, colon + 1);
-    if (value < text.length) found.push({ name, offset: value });
+    if (value < text.length) fields.push({ name, offset: value });
     offset = skipWhitespace(text, skipValue(text, value));
   } while (text[offset] === ',');
-  return found;
+  return fields;
 }
 
 /** The start offsets of the elements of the array at `start`. */
 export function elements(text: string, start: number): readonly number[] {
-  const found: number[] = [];
-  if (text[start] !== '[') return found;
+  const offsets: number[] = [];
+  if (text[start] !== '[') return offsets;
   for (let offset = start; offset === start || text[offset] === ','; ) {
     const element = skipWhitespace(text, offset + 1);
     const end = skipValue(text, element);
-    if (end === element) return found;
-    found.push(element);
+    if (end === element) return offsets;
+    offsets.push(element);
     offset = skipWhitespace(text, end);
   }
-  return found;
+  return offsets;
 }
 
 /** Converts ascending offsets to one-based line numbers. */

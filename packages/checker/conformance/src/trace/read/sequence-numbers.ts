@@ -1,5 +1,5 @@
 import { InputError, type Place } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import type { TraceEvent, TraceOrder } from '../trace.js';
 import { printable } from './field-errors.js';
 
@@ -33,7 +33,7 @@ function totalOrderChecker(): LogPositions {
   return {
     add(event) {
       const { process, seq, place } = event;
-      const sequence = madeOnce(sequences, process ?? '', () => ({
+      const sequence = getOrCreate(sequences, process ?? '', () => ({
         last: -1,
         uncounted: 0,
         place: undefined,
@@ -72,7 +72,11 @@ function partialOrderChecker(order: 'clock' | 'interval', find: FindPosition): L
   return {
     add(event) {
       const { process = '', seq = 0, clock, place } = event;
-      const sequence = madeOnce(sequences, process, () => ({ next: 0, last: undefined, early: new Map() }));
+      const sequence = getOrCreate(sequences, process, () => ({
+        next: 0,
+        last: undefined,
+        early: new Map(),
+      }));
       if (seq < sequence.next || sequence.early.has(seq))
         throw seqError(event, sequence.next, 'twice', sequence.early.get(seq)?.place ?? find(process, seq));
       const position = { ownClock: order === 'clock' ? clock?.get(process) : undefined, place };
@@ -120,12 +124,12 @@ function seqError(
 ): InputError {
   const subject = process === undefined ? 'the unnamed process' : `process ${printable(process)}`;
   const previous = formatPrevious(place, before);
-  const found = {
+  const descriptions = {
     gap: expected === 0 ? `starts at ${seq}` : `jumps from ${expected - 1}${previous} to ${seq}`,
     back: `goes back from ${expected - 1}${previous} to ${seq}`,
     twice: `repeats ${seq}${previous}`,
   };
-  const message = `seq: ${subject} ${found[problem]}; expected ${expected}. Events are numbered from 0, without gaps or duplicates.`;
+  const message = `seq: ${subject} ${descriptions[problem]}; expected ${expected}. Events are numbered from 0, without gaps or duplicates.`;
   return new InputError('trace-seq', message, place);
 }
 

@@ -168,7 +168,9 @@ class FollowedLog {
         : [current, fstatSync(this.#retired.handle.fd, { bigint: true })];
     return archivesOf(this.#path).filter(
       ({ stats }) =>
-        stats.size > 0n && !held.some((one) => isSameFile(stats, one)) && !this.#known.has(identity(stats)),
+        stats.size > 0n &&
+        !held.some((heldStats) => isSameFile(stats, heldStats)) &&
+        !this.#known.has(identity(stats)),
     );
   }
 }
@@ -235,14 +237,14 @@ function archivesOf(path: string): readonly Archive[] {
     return stats?.isFile() === true ? [{ path: join(folder, other), stats }] : [];
   });
   return archives.toSorted(
-    (one, other) => Number(one.stats.mtimeNs - other.stats.mtimeNs) || byName(one.path, other.path),
+    (a, other) => Number(a.stats.mtimeNs - other.stats.mtimeNs) || byName(a.path, other.path),
   );
 }
 
 /** Breaks ties between modification times: an earlier date is older, and so is a higher generation number. */
-function byName(one: string, other: string): number {
-  const order = one.localeCompare(other, 'en', { numeric: true });
-  return /\.\d{1,4}$/.test(one) ? -order : order;
+function byName(a: string, other: string): number {
+  const order = a.localeCompare(other, 'en', { numeric: true });
+  return /\.\d{1,4}$/.test(a) ? -order : order;
 }
 
 /** Survives a rename. The inode alone is not enough, because it is reused after a file is deleted. */
@@ -250,8 +252,8 @@ function identity({ ino, size, mtimeNs }: BigIntStats): string {
   return `${ino} ${size} ${mtimeNs}`;
 }
 
-function isSameFile(one: BigIntStats, other: BigIntStats): boolean {
-  return one.dev === other.dev && one.ino === other.ino;
+function isSameFile(a: BigIntStats, other: BigIntStats): boolean {
+  return a.dev === other.dev && a.ino === other.ino;
 }
 
 function statOf(path: string): BigIntStats | undefined {

@@ -1,6 +1,6 @@
 import type { Label } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { didYouMean } from '../../spelling.js';
 import { matches, type Pattern } from '../pattern/pattern.js';
 import {
@@ -131,7 +131,7 @@ export class Binder {
       const step = this.stepKey(event());
       if (step === undefined) return id;
       if (seen.has(step))
-        return madeOnce(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
+        return getOrCreate(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
       seen.add(step);
       return id;
     };
@@ -159,10 +159,10 @@ export class Binder {
   /** Finds an action by name. The INSTANCE prefix may be omitted (`Act` for `J!Act`) if that is unambiguous. */
   #find(name: string): readonly [string, ActionVocabulary] | undefined {
     const { actions } = this.#space;
-    const found = actions.get(name);
-    if (found !== undefined) return [name, found];
-    const [only, ...others] = [...actions].filter(([action]) => action.endsWith(`!${name}`));
-    return others.length === 0 ? only : undefined;
+    const resolved = actions.get(name);
+    if (resolved !== undefined) return [name, resolved];
+    const [only, ...rest] = [...actions].filter(([action]) => action.endsWith(`!${name}`));
+    return rest.length === 0 ? only : undefined;
   }
 
   #requireAction(
@@ -171,8 +171,8 @@ export class Binder {
     place: TraceEvent['place'],
   ): readonly [string, ActionVocabulary] {
     const { actions } = this.#space;
-    const found = this.#find(name);
-    if (found !== undefined) return found;
+    const resolved = this.#find(name);
+    if (resolved !== undefined) return resolved;
     const known = [...actions.keys()];
     const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, known)}; ${validNames('action', known)}.`;
     throw new InputError('unknown-action', message, place);

@@ -1,4 +1,4 @@
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import type { StateSpace, StepQuestion } from '../space/state-space.js';
 import { type EventKind, isAsObserved, mayStutter } from './bind.js';
 import {
@@ -61,7 +61,7 @@ export class Matcher {
    */
   closure(state: number): readonly number[] {
     if (!this.hides) return [state];
-    return madeOnce(this.#closures, state, () => this.closures([state]));
+    return getOrCreate(this.#closures, state, () => this.closures([state]));
   }
 
   /**
@@ -107,16 +107,16 @@ export class Matcher {
     const cached = cache.get(state);
     if (cached !== undefined) return cached;
     this.#checkTime();
-    const found = this.#intern([...this.#find(this.#kinds[kind] as EventKind, this.closure(state))]);
-    cache.set(state, found);
-    return found;
+    const successors = this.#intern([...this.#find(this.#kinds[kind] as EventKind, this.closure(state))]);
+    cache.set(state, successors);
+    return successors;
   }
 
-  #intern(found: readonly number[]): readonly number[] {
-    const [only] = found;
+  #intern(successors: readonly number[]): readonly number[] {
+    const [only] = successors;
     if (only === undefined) return noStates;
-    if (found.length > 1) return found;
-    const cached = this.#single.get(only) ?? found;
+    if (successors.length > 1) return successors;
+    const cached = this.#single.get(only) ?? successors;
     this.#single.set(only, cached);
     return cached;
   }
@@ -143,16 +143,16 @@ export class Matcher {
 
   #find(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {
     const { steps, checks } = kind;
-    const found = new Set<number>();
+    const successors = new Set<number>();
     let expanded = 0;
     for (const from of states) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
-      if (mayStutter(kind) && isAsObserved(checks, from)) found.add(from);
+      if (mayStutter(kind) && isAsObserved(checks, from)) successors.add(from);
       for (const { to } of this.#space.steps(from, steps)) {
-        if (!found.has(to) && isAsObserved(checks, to)) found.add(to);
+        if (!successors.has(to) && isAsObserved(checks, to)) successors.add(to);
       }
     }
-    return found;
+    return successors;
   }
 
   #checkTime(): void {

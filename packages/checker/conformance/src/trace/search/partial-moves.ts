@@ -56,7 +56,7 @@ export class PartialMoves {
    *
    * @returns the number of pairs
    */
-  take(pair: Int32Array, process: number, visit: (next: Int32Array) => void): number {
+  forEachSuccessor(pair: Int32Array, process: number, visit: (next: Int32Array) => void): number {
     const state = pair[this.width] as number;
     const targets = this.#targets(pair, process);
     const index = pair[process] as number;

@@ -1,5 +1,5 @@
 import { IntList, TupleTable } from '@synod/spec';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import type { EventOrder } from '../order.js';
 import type { TraceEvent } from '../trace.js';
 import { type PartialEvents, PartialMoves } from './partial-moves.js';
@@ -38,8 +38,8 @@ export function searchPartial(
   const pairs = starts.map((state) => Int32Array.from([...from, state]));
   const moves = new PartialMoves(events);
   const search = (): PartialResult => {
-    const found = searchDepthFirst(moves, pairs, Math.min(patience, maxFrontier));
-    if (found !== undefined) return found;
+    const depthFirstResult = searchDepthFirst(moves, pairs, Math.min(patience, maxFrontier));
+    if (depthFirstResult !== undefined) return depthFirstResult;
     const commute = commuting(matcher, starts, [...new Set(kinds.flat())]);
     const reduced = new PartialMoves(events, commute && stubbornSets(events, commute));
     const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
@@ -59,7 +59,7 @@ export function maximalCuts(
 ): readonly MaximalCut[] {
   const byCut = new Map<string, { readonly cut: Cut; readonly states: Set<number> }>();
   for (const { cut, state } of stuck) {
-    madeOnce(byCut, cut.join(' '), () => ({ cut, states: new Set() })).states.add(state);
+    getOrCreate(byCut, cut.join(' '), () => ({ cut, states: new Set() })).states.add(state);
   }
   const cuts = maximalAmong(
     Array.from(byCut.values(), ({ cut }) => cut),
@@ -144,7 +144,7 @@ function searchDepthFirst(
       id = parent;
     }
   };
-  const found = (id: number): SearchNode => ({
+  const nodeAt = (id: number): SearchNode => ({
     cut: Array.from({ length: width }, (_, process) => pairs.at(id, process)),
     state: pairs.at(id, width),
     walk: (maxSteps) => walkTo(id, maxSteps),
@@ -164,15 +164,15 @@ function searchDepthFirst(
     }
     for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
     const next: Int32Array[] = [];
-    moves.take(pair, process, (target) => next.push(target.slice()));
+    moves.forEachSuccessor(pair, process, (target) => next.push(target.slice()));
     // The last one added is tried first, which favours stuttering.
     for (const target of next.toReversed()) add(target, id);
     if (end !== undefined) break;
     branch.hasSuccessor ||= next.length > 0;
   }
   return end === undefined
-    ? { end, stuck: stuck.map(found), visited: pairs.size }
-    : { end: found(end), stuck: [], visited: pairs.size };
+    ? { end, stuck: stuck.map(nodeAt), visited: pairs.size }
+    : { end: nodeAt(end), stuck: [], visited: pairs.size };
 }
 
 /** Estimates when each event happened. The estimate affects only speed. */
@@ -191,7 +191,7 @@ function apparentTime({ start, clock }: TraceEvent): number {
 }
 
 /** The number of pairs per level that the beam search keeps. */
-const narrow = 300;
+const beamWidth = 300;
 
 /**
  * Returns a beam filter that keeps the cuts closest to the apparent order of events. A search with it can find a
@@ -209,15 +209,15 @@ function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable 
     return prefixSums;
   });
   return (level) => {
-    if (level.size <= narrow) return level;
+    if (level.size <= beamWidth) return level;
     const scores = Float64Array.from({ length: level.size }, (_, row) =>
       sums.reduce((sum, prefixSums, process) => sum + (prefixSums[level.at(row, process)] as number), 0),
     );
     const best = Array.from(scores.keys()).toSorted((a, b) => (scores[a] as number) - (scores[b] as number));
-    const kept = new TupleTable(level.width);
-    for (const row of best.slice(0, narrow))
-      kept.add(Int32Array.from({ length: level.width }, (_, column) => level.at(row, column)));
-    return kept;
+    const beam = new TupleTable(level.width);
+    for (const row of best.slice(0, beamWidth))
+      beam.add(Int32Array.from({ length: level.width }, (_, column) => level.at(row, column)));
+    return beam;
   };
 }
 
@@ -248,12 +248,12 @@ function searchByLevels(
       if ((++visited & 255) === 0 && options.expired?.() === true)
         throw timeoutError(moves.size(pair), place);
       const chosen = moves.choose(pair);
-      for (const process of chosen) moves.take(pair, process, (reached) => next.add(reached));
+      for (const process of chosen) moves.forEachSuccessor(pair, process, (reached) => next.add(reached));
       if (chosen.length > 0) continue;
       const cut = Array.from(pair.subarray(0, moves.width));
-      const found = { cut, state: pair[moves.width] as number, walk: () => undefined };
-      if (moves.size(pair) === moves.events) return { end: found, stuck: [], visited };
-      stuck.push(found);
+      const node = { cut, state: pair[moves.width] as number, walk: () => undefined };
+      if (moves.size(pair) === moves.events) return { end: node, stuck: [], visited };
+      stuck.push(node);
     }
     if (next.size > maxFrontier) {
       const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${moves.size(pair) + 1} of ${moves.events} events. Increase --max-frontier, or log more actions or state.`;

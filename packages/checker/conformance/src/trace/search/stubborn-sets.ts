@@ -38,9 +38,9 @@ export function commuting(
   ): Set<number> | undefined => {
     const reached = new Set<number>();
     for (const next of firsts) {
-      const found = matcher.after(second, next);
-      if (wasEnabled && found.length === 0) return undefined;
-      for (const last of found) reached.add(last);
+      const successors = matcher.after(second, next);
+      if (wasEnabled && successors.length === 0) return undefined;
+      for (const last of successors) reached.add(last);
     }
     return reached;
   };
@@ -118,8 +118,8 @@ export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute):
     let best = enabled;
     for (const seed of enabled) {
       const chosen = stubbornSet(cut, seed);
-      const taken = enabled.filter((process) => chosen.has(process));
-      if (taken.length < best.length) best = taken;
+      const reduced = enabled.filter((process) => chosen.has(process));
+      if (reduced.length < best.length) best = reduced;
       if (best.length === 1) break;
     }
     return best;

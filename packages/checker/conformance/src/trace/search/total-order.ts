@@ -133,13 +133,13 @@ export class TotalSearch {
   #after(kind: number): ReadonlySet<number> | undefined {
     if (this.#matcher.hides) {
       const { patience = defaultStrategyThreshold } = this.#options;
-      const found = this.#matcher.afterAny(
+      const result = this.#matcher.afterAny(
         kind,
         this.states,
         patience * (1 + this.matched / 20) - this.#hiddenStates,
       );
-      this.#hiddenStates += found?.looked ?? 0;
-      return found?.after;
+      this.#hiddenStates += result?.looked ?? 0;
+      return result?.after;
     }
     const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
     const reached = new Set<number>();

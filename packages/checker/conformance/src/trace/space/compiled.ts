@@ -3,7 +3,7 @@ import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
 import { type EngineStates, engineStates, satisfiesConstraints } from '../../engine/state-graph.js';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { interpretations } from '../pattern/empty-objects.js';
 import { integerKey, looseKey, matches, type Pattern, resolveModelValues } from '../pattern/pattern.js';
 import { matchesQuery } from '../search/bind.js';
@@ -59,13 +59,13 @@ export function engineSpace(
     initial,
     values: (state) => states.values(state),
     steps(state, query) {
-      const known = madeOnce(results, query, () => new Map<number, readonly SpaceStep[]>());
-      return madeOnce(known, state, () =>
+      const known = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
+      return getOrCreate(known, state, () =>
         stepsOf(state, asked ? query : undefined).filter(({ label }) => matchesQuery(label, query)),
       );
     },
     range: asked ? createRangeFinder(stepsOf, states) : undefined,
-    unfound: asked ? (state, query) => unfound(stepsOf, state, query) : undefined,
+    unfound: asked ? (state, query) => explainNoStep(stepsOf, state, query) : undefined,
     parameters({ action, parameters }) {
       const names = action === undefined ? undefined : formals.get(action);
       if (names === undefined) return [];
@@ -99,13 +99,13 @@ export function engineInvariants(engine: Engine, states: EngineStates): readonly
 }
 
 function initialStates(engine: Engine, states: EngineStates): readonly number[] {
-  const found = new Set<number>();
+  const initial = new Set<number>();
   withEvaluationContext('the initial states', () =>
     engine.init(() => {
-      if (satisfiesConstraints(engine, engine.successor)) found.add(states.add());
+      if (satisfiesConstraints(engine, engine.successor)) initial.add(states.add());
     }),
   );
-  return [...found];
+  return [...initial];
 }
 
 /** The maximum number of set elements enumerated to cache all transitions of an action. */
@@ -128,7 +128,7 @@ function createStepFinder(
   const labels = new Map<number, Label>();
   const from = new Int32Array(engine.width);
   let count = 0;
-  const labelOf = (number: number): Label => madeOnce(labels, number, () => engine.label(number));
+  const labelOf = (number: number): Label => getOrCreate(labels, number, () => engine.label(number));
   const find = (state: number): readonly SpaceStep[] => {
     const steps: SpaceStep[] = [];
     const seen = new Set<string>();
@@ -157,7 +157,7 @@ function createStepFinder(
     query: StepQuestion,
     overrides?: Partial<AskedSteps>,
   ): readonly SpaceStep[] => {
-    const steps = madeOnce(engineQueries, query, () => toEngineQuery(query));
+    const steps = getOrCreate(engineQueries, query, () => toEngineQuery(query));
     return askFor({ ...steps, ...overrides }, () => find(state));
   };
   const cachedSteps = createActionCache(runQuery);
@@ -221,13 +221,15 @@ function createRangeFinder(stepsOf: StepFinder, states: EngineStates): NonNullab
   };
 }
 
-function unfound(stepsOf: StepFinder, state: number, query: StepQuestion): NoStepReason {
+function explainNoStep(stepsOf: StepFinder, state: number, query: StepQuestion): NoStepReason {
   const notes: StepNotes = { leftOut: false, taken: new Map() };
   stepsOf(state, { ...query, some: true }, { notes });
-  const outside = [...notes.taken.values()].flatMap((taken): readonly Conjunct[] => {
-    if (taken === undefined) return [];
-    const { text, file, line } = taken.span;
-    return [{ text: text.replaceAll(/\s+/g, ' '), file, line, bindings: { [taken.name]: key(taken.value) } }];
+  const outside = [...notes.taken.values()].flatMap((binding): readonly Conjunct[] => {
+    if (binding === undefined) return [];
+    const { text, file, line } = binding.span;
+    return [
+      { text: text.replaceAll(/\s+/g, ' '), file, line, bindings: { [binding.name]: key(binding.value) } },
+    ];
   });
   return { outside, leftOut: notes.leftOut };
 }
@@ -277,10 +279,10 @@ function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValu
     values: values ?? [],
     partial: true,
     at(argument) {
-      const found =
+      const field =
         pattern.entries.find((entry) => entry.key === looseKey(argument)) ??
         pattern.entries.find((entry) => integerKey(entry.argument) === argument);
-      return found && knownValueOf(found.pattern, modelValue);
+      return field && knownValueOf(field.pattern, modelValue);
     },
   };
 }
@@ -291,10 +293,10 @@ function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValu
  */
 function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaValue[] | undefined {
   const value = valueOf(pattern);
-  const found = (value === undefined ? undefined : interpretations(value))?.map((interpretation) =>
+  const resolved = (value === undefined ? undefined : interpretations(value))?.map((interpretation) =>
     resolveModelValues(interpretation, modelValue),
   );
-  return found?.every((values) => values !== undefined) === true ? found.flat() : undefined;
+  return resolved?.every((values) => values !== undefined) === true ? resolved.flat() : undefined;
 }
 
 function valueOf(pattern: Pattern): TlaValue | undefined {

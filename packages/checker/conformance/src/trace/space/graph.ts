@@ -1,6 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { matchesQuery } from '../search/bind.js';
 import type { ActionVocabulary, CoarseLabels, SpaceStep, StateSpace, StepQuestion } from './state-space.js';
 
@@ -21,7 +21,7 @@ export interface GraphSpaceOptions {
 export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): StateSpace {
   const cache = new WeakMap<StepQuestion, Uint8Array>();
   const selectLabels = (query: StepQuestion): Uint8Array =>
-    madeOnce(cache, query, () => labelsAnswering(graph, query));
+    getOrCreate(cache, query, () => matchingLabelMask(graph, query));
   return {
     name: graph.name,
     variables: graph.variables,
@@ -49,7 +49,7 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
 }
 
 /** For each label of a graph, 1 if it matches a query. */
-export function labelsAnswering({ labels }: Pick<StateGraph, 'labels'>, query: StepQuestion): Uint8Array {
+export function matchingLabelMask({ labels }: Pick<StateGraph, 'labels'>, query: StepQuestion): Uint8Array {
   return Uint8Array.from(labels, (label) => (matchesQuery(label, query) ? 1 : 0));
 }
 
@@ -58,10 +58,10 @@ function coarseLabels(
   coarse: ReadonlySet<string> | undefined,
 ): CoarseLabels | undefined {
   if (coarse === undefined || stepLabels.length === 0) return undefined;
-  const found = new Set(labels.map(({ action }) => action).filter((action) => coarse.has(action)));
-  return found.size === 0
+  const coarseActions = new Set(labels.map(({ action }) => action).filter((action) => coarse.has(action)));
+  return coarseActions.size === 0
     ? undefined
-    : { labels: found, all: labels.every(({ action }) => coarse.has(action)) };
+    : { labels: coarseActions, all: labels.every(({ action }) => coarse.has(action)) };
 }
 
 /** The actions that label transitions, plus those whose parameter names are known. */

@@ -1,6 +1,6 @@
 import { type Action, type Label, labelKey, type TransitionSystem } from '@synod/spec';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { matches } from '../pattern/pattern.js';
 import type { SpaceStep, StateInvariant, StateSpace, StepQuestion } from './state-space.js';
 
@@ -18,11 +18,11 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
   const labels = new Map<string, Label>();
   const labelOf = (action: string, parameters: readonly TlaValue[]): Label => {
     const name = labelKey(action, parameters);
-    return madeOnce(labels, name, () => ({ action, parameters, key: name }));
+    return getOrCreate(labels, name, () => ({ action, parameters, key: name }));
   };
   const choices = new WeakMap<StepQuestion, readonly (readonly TlaValue[])[]>();
   const choicesOf = (query: StepQuestion, action: Action): readonly (readonly TlaValue[])[] =>
-    madeOnce(choices, query, () => parametersFor(query, action));
+    getOrCreate(choices, query, () => parametersFor(query, action));
   // Hidden steps reach the same states from many others, so their transitions are cached.
   const results = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
   function* generateSteps(state: number, query: StepQuestion): Iterable<SpaceStep> {
@@ -62,8 +62,8 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     initial,
     values: (state) => states.values(state),
     steps(state, query): Iterable<SpaceStep> {
-      const found = madeOnce(results, query, () => new Map<number, readonly SpaceStep[]>());
-      return madeOnce(found, state, () => [...generateSteps(state, query)]);
+      const byState = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
+      return getOrCreate(byState, state, () => [...generateSteps(state, query)]);
     },
     parameters: (query) => {
       const action = query.action === undefined ? undefined : actions.get(query.action);
@@ -143,8 +143,9 @@ export function operatorOf(
   name: string,
   stateAt: (state: number) => unknown,
 ): ((state: number) => TlaValue) | undefined {
-  const found = system.operators.find((operator) => operator.name === name);
-  if (found !== undefined && found.formals.length === 0) return (state) => found.value(stateAt(state), []);
+  const definition = system.operators.find((operator) => operator.name === name);
+  if (definition !== undefined && definition.formals.length === 0)
+    return (state) => definition.value(stateAt(state), []);
   const mark = name.indexOf('!');
   const refinement = system.refinements.find((candidate) => candidate.name === name.slice(0, mark));
   if (mark < 0 || refinement === undefined) return undefined;

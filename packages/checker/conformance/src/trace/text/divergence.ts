@@ -191,20 +191,20 @@ function statesText(
   { states, stateCount }: PrefixReport,
   reference: StateReport | undefined,
 ): readonly string[] {
-  const [firstState, ...others] = states;
+  const [firstState, ...otherStates] = states;
   if (firstState === undefined) return [];
   const fullState = wholeState(firstState).map((line) => shorten(line, maxLineLength));
-  const shown = others.slice(0, maxStates);
+  const shown = otherStates.slice(0, maxStates);
   const rest = stateCount - 1 - shown.length;
-  const many = `state 1 of ${thousands(stateCount)} candidates`;
+  const candidateHeading = `state 1 of ${thousands(stateCount)} candidates`;
   return [
     ...(reference === undefined
       ? [
-          `  ${stateCount === 1 ? 'state' : many}:`,
+          `  ${stateCount === 1 ? 'state' : candidateHeading}:`,
           ...truncateList(fullState, maxStateLines, '      ', 'lines'),
         ]
       : [
-          `  ${stateCount === 1 ? 'state' : many}, compared with prefix 1:`,
+          `  ${stateCount === 1 ? 'state' : candidateHeading}, compared with prefix 1:`,
           ...differencesText(reference, firstState),
         ]),
     ...shown.flatMap((state, index) => [

@@ -15,8 +15,8 @@ export const kinds: { readonly [kind in MismatchReport['kind']]: string } = {
 
 /** An abbreviated list of a trace's files. */
 export function filesText({ files }: Pick<TraceReport, 'files'>): string {
-  const [first = 'no file', ...others] = files;
-  return others.length > 2 ? `${first} and ${others.length} more` : files.join(', ');
+  const [first = 'no file', ...rest] = files;
+  return rest.length > 2 ? `${first} and ${rest.length} more` : files.join(', ');
 }
 
 /** Formats an event's location: `trace.ndjson:7`, or `event 7` (from 1) if it has no line. */

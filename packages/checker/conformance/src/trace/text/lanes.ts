@@ -38,8 +38,10 @@ export function lanesText(
     ...draw('x', rows.next, colours.red),
     ...draw('.', after, colours.dim),
     ...elided(drawing, omitted('later') + rows.after.length - after.length, 'later'),
-    ...(drawing.left > 0
-      ? [`  ${thousands(drawing.left)} more ${drawing.left === 1 ? 'process is' : 'processes are'} not shown`]
+    ...(drawing.hiddenLaneCount > 0
+      ? [
+          `  ${thousands(drawing.hiddenLaneCount)} more ${drawing.hiddenLaneCount === 1 ? 'process is' : 'processes are'} not shown`,
+        ]
       : []),
     legend(before),
   ];
@@ -55,10 +57,10 @@ type Drawing = ReturnType<typeof layOut>;
 /**
  * Chooses which lanes to show, and their widths.
  *
- * @param near the rows to show, nearest to the cut first
+ * @param visibleRows the rows to show, nearest to the cut first
  */
-function layOut(divergence: DivergenceReport, near: readonly LaneRow[]) {
-  const events = near.filter((row): row is EventRow => row.type === 'event');
+function layOut(divergence: DivergenceReport, visibleRows: readonly LaneRow[]) {
+  const events = visibleRows.filter((row): row is EventRow => row.type === 'event');
   const gutter = Math.max(4, ...events.map(({ event }) => numberOf(event).length));
   const indent = ' '.repeat(gutter + 4);
   const available = columns - indent.length;
@@ -79,7 +81,7 @@ function layOut(divergence: DivergenceReport, near: readonly LaneRow[]) {
     lanes,
     widths: new Map(lanes.map((lane, i) => [lane, widths[i] as number])),
     /** The number of lanes not shown. */
-    left: divergence.lanes.length - lanes.length,
+    hiddenLaneCount: divergence.lanes.length - lanes.length,
     /** The width of the line numbers. */
     gutter,
     indent,
@@ -189,20 +191,20 @@ function alongBehaviour(
       rows.map((row, position) => [row.event.index, { lane: row.lane, place: position }] as const),
     ),
   );
-  const taken = lanes.map(() => 0);
+  const emitted = lanes.map(() => 0);
   const result: LaneRow[] = [];
-  const takeTo = (lane: number, end: number): void => {
-    const from = taken[lane] as number;
+  const emitUpTo = (lane: number, end: number): void => {
+    const from = emitted[lane] as number;
     if (end <= from) return;
     for (const row of lanes[lane]?.slice(from, end) ?? []) result.push(row);
-    taken[lane] = end;
+    emitted[lane] = end;
   };
   for (const { label, event } of behaviour) {
-    const found = event === undefined ? undefined : positions.get(event);
-    if (found !== undefined) takeTo(found.lane, found.place + 1);
+    const position = event === undefined ? undefined : positions.get(event);
+    if (position !== undefined) emitUpTo(position.lane, position.place + 1);
     else if (event === undefined) result.push({ type: 'hidden', label });
   }
-  for (const [lane, rows] of lanes.entries()) takeTo(lane, rows.length);
+  for (const [lane, rows] of lanes.entries()) emitUpTo(lane, rows.length);
   return result;
 }
 

@@ -203,9 +203,9 @@ function missingElement(contains: readonly Json[], specValue: TlaSet): SetDiffer
 function countEqualFields(recorded: Json, value: TlaValue): number {
   const expected = readJson(recorded);
   if (expected === undefined) return 0;
-  const found = partsOf(asInTrace(value));
+  const parts = partsOf(asInTrace(value));
   return [...partsOf(expected)].filter(([argument, part]) => {
-    const actual = found.get(argument);
+    const actual = parts.get(argument);
     return actual !== undefined && key(actual) === key(part);
   }).length;
 }

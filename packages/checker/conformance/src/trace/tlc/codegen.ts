@@ -40,20 +40,20 @@ export interface Names {
   readonly series: (preferred: string) => (index: number) => string;
 }
 
-/** @param taken the identifiers of all modules that the generated one extends */
-export function createNameAllocator(taken: ReadonlySet<string>): Names {
+/** @param reserved the identifiers of all modules that the generated one extends */
+export function createNameAllocator(reserved: ReadonlySet<string>): Names {
   const allocated = new Set<string>();
   const fresh = (preferred: string): string => {
     // Append digits, because underscores are used to rename the bound variables of copied formulas.
     let name = preferred;
-    for (let i = 2; taken.has(name) || allocated.has(name); i++) name = `${preferred}${i}`;
+    for (let i = 2; reserved.has(name) || allocated.has(name); i++) name = `${preferred}${i}`;
     allocated.add(name);
     return name;
   };
   const series = (preferred: string): ((index: number) => string) => {
     let prefix = fresh(preferred);
     const clashes = (): boolean =>
-      [...taken].some((name) => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length)));
+      [...reserved].some((name) => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length)));
     while (clashes()) prefix = fresh(`${prefix}x`);
     return (index) => `${prefix}${index}`;
   };

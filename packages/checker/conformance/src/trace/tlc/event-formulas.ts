@@ -1,6 +1,6 @@
 import type { StepFormulas } from '@synod/compiler';
 import type { TlaValue } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import type { EventOrder } from '../order.js';
 import { Binder, type Check, type EventKind } from '../search/bind.js';
 import type { StateSpace, StepQuestion } from '../space/state-space.js';
@@ -160,7 +160,7 @@ export function buildEventTables(
       return tupleText(
         log.map((event, index) => {
           const id = marked(binder.kind(event), () => event);
-          const kind = madeOnce(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
+          const kind = getOrCreate(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
           const needed = order.needs(process, index);
           const isFree = needed.every((count, other) => other === process || count === 0);
           return events.number(tupleText([kind, isFree ? 0 : needs.number(tupleText(needed))]));

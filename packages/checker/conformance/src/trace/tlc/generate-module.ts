@@ -142,10 +142,12 @@ function constantTexts(
     values.set(name, valueOf(name, text));
   }
   const substitutions = config.substitutions.filter(({ constant }) => !overriding.has(constant));
-  const found = new Set<string>();
-  for (const value of values.values()) addModelValues(value, found);
+  const modelValueNames = new Set<string>();
+  for (const value of values.values()) addModelValues(value, modelValueNames);
   const modelValueName = names.series('ModelValue');
-  const modelValues = new Map([...found].toSorted().map((name, i) => [name, modelValueName(i + 1)]));
+  const modelValues = new Map(
+    [...modelValueNames].toSorted().map((name, i) => [name, modelValueName(i + 1)]),
+  );
   const definitions: string[] = [];
   const lines = Array.from(values, ([name, value]) => {
     const cfgValue = configValue(value);
@@ -184,12 +186,12 @@ function valueOf(name: string, text: string): TlaValue {
   }
 }
 
-function addModelValues(value: TlaValue, found: Set<string>): void {
-  if (typeof value === 'symbol') found.add(nameOf(value));
-  else if (value instanceof TlaSet) for (const element of value) addModelValues(element, found);
+function addModelValues(value: TlaValue, modelValueNames: Set<string>): void {
+  if (typeof value === 'symbol') modelValueNames.add(nameOf(value));
+  else if (value instanceof TlaSet) for (const element of value) addModelValues(element, modelValueNames);
   else if (typeof value === 'object') {
     const { domain, values } = entriesOf(value);
-    for (const inner of [...domain, ...values]) addModelValues(inner, found);
+    for (const inner of [...domain, ...values]) addModelValues(inner, modelValueNames);
   }
 }
 
@@ -282,14 +284,14 @@ function advanceText(name: SearchNames, { call }: SearchSource): string {
   const { trace, cut, own, p, q, event, needs } = name;
   const log = `${name.logs}[${trace}][${p}]`;
   const needed = call('>=', `${cut}[${q}]`, `${needs}[${event}[2]][${q}]`);
-  const taken = [
+  const effect = [
     `(IF ${event}[2] = 0 THEN TRUE ELSE \\A ${q} \\in DOMAIN ${cut} : ${needed})`,
     `${name.take}(${event}[1])`,
     `${cut}' = [${cut} EXCEPT ![${p}] = ${call('+', '@', 1)}]`,
     `${own}' = TRUE`,
   ].join(' /\\ ');
-  const found = `${name.events}[${log}[${call('+', `${cut}[${p}]`, 1)}]]`;
-  return `${call('<', `${cut}[${p}]`, call('Len', log))} /\\ (LET ${event} == ${found} IN ${taken})`;
+  const nextEvent = `${name.events}[${log}[${call('+', `${cut}[${p}]`, 1)}]]`;
+  return `${call('<', `${cut}[${p}]`, call('Len', log))} /\\ (LET ${event} == ${nextEvent} IN ${effect})`;
 }
 
 function nextText(name: SearchNames): string {

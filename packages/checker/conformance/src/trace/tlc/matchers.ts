@@ -1,5 +1,5 @@
 import { InputError, type Json, key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
-import { madeOnce } from '../../memoize.js';
+import { getOrCreate } from '../../memoize.js';
 import { countAmbiguous } from '../pattern/empty-objects.js';
 import { entriesOf, integerKey, isEmptyObject, type Pattern, withIntegerKeys } from '../pattern/pattern.js';
 import { isArray } from '../read/scan-json.js';
@@ -127,7 +127,7 @@ type ExactTest = (value: TlaValue) => Test;
 
 function exactTest(emitter: TestEmitter): ExactTest {
   const known = new Map<string, Test>();
-  const exact: ExactTest = (value) => madeOnce(known, key(value), () => make(value));
+  const exact: ExactTest = (value) => getOrCreate(known, key(value), () => make(value));
   const make = (value: TlaValue): Test => {
     const texts = scalarTexts(value, emitter);
     if (texts !== undefined) return emitter.hasText(texts);
@@ -171,11 +171,11 @@ function setParts({ elements }: TlaSet, exact: ExactTest, emitter: TestEmitter):
   const loose = elements.some((element) => namesModelValue(element, modelValues));
   const size = [isSet, hasSize(loose ? '>=' : '=', elements.length)];
   if (elements.length === 0) return all(size);
-  const others = elements.filter((element) => scalarTexts(element, emitter) === undefined);
+  const compound = elements.filter((element) => scalarTexts(element, emitter) === undefined);
   const texts = elements.flatMap(
     (element) => scalarTexts(element, emitter) ?? constructedText(element, emitter),
   );
-  const each = eachElement(either([...(texts.length === 0 ? [] : [hasText(texts)]), ...others.map(exact)]));
+  const each = eachElement(either([...(texts.length === 0 ? [] : [hasText(texts)]), ...compound.map(exact)]));
   return all([...size, each, ...(loose ? elements.map((element) => someElement(exact(element))) : [])]);
 }
 

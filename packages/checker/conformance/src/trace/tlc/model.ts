@@ -43,9 +43,9 @@ export async function readTlcModel({
   const files = new Map<string, string>();
   const find = findModules(folder, library);
   const modules = await loadModules(module, async (name) => {
-    const found = await find(name);
-    if (found !== undefined) files.set(`${name}.tla`, found.text);
-    return found;
+    const source = await find(name);
+    if (source !== undefined) files.set(`${name}.tla`, source.text);
+    return source;
   });
   const taken = identifiersOf(modules);
   const formulas = stepFormulas(modules, module, config, taken);

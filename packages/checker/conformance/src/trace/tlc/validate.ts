@@ -83,9 +83,9 @@ export async function validateEachWithTlc(
   // Reject invalid traces before TLC starts, where possible.
   const ordered = request.traces.flatMap((trace) => {
     try {
-      const one = { trace, order: orderEvents(trace) };
-      traceModule(model, [one]);
-      return [one];
+      const orderedTrace = { trace, order: orderEvents(trace) };
+      traceModule(model, [orderedTrace]);
+      return [orderedTrace];
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       results.set(trace, error);
@@ -154,13 +154,13 @@ async function runBatchWithRetries(
           ];
           if (!(outcome instanceof InputError)) results.set(trace, { ...outcome, invariants });
         }
-        pending = pending.filter((one) => !retried.includes(one));
+        pending = pending.filter((item) => !retried.includes(item));
         continue;
       }
       // Repeated failures indicate an error in the specification, which would recur for every trace.
       if (failing === undefined || failures >= maxFailures) throw error;
       results.set(failing.trace, error);
-      pending = pending.filter((one) => one !== failing);
+      pending = pending.filter((item) => item !== failing);
     }
   }
 }
@@ -192,7 +192,7 @@ async function withTimeout(
   work: (signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
   const deadline = timeout === undefined ? undefined : AbortSignal.timeout(timeout * 1000);
-  const signals = [interrupted, signal, deadline].filter((one) => one !== undefined);
+  const signals = [interrupted, signal, deadline].filter((item) => item !== undefined);
   try {
     await work(AbortSignal.any(signals));
   } catch (error) {
@@ -229,8 +229,8 @@ async function runBatch(
   }
   const violated = traces.map(() => new Map<string, Reached>());
   if (run.invariants.length > 0) {
-    for await (const one of printed(module.violatedTag))
-      violated[one.trace]?.set(`${one.cut} ${one.state}`, one);
+    for await (const line of printed(module.violatedTag))
+      violated[line.trace]?.set(`${line.cut} ${line.state}`, line);
   }
   return outcomes.map(({ outcome }, i) => ({
     ...outcome,

@@ -107,12 +107,12 @@ function areComparable(values: readonly TlaValue[], names: ModelValueNames): boo
 }
 
 function shapesOf(values: readonly TlaValue[], names: ModelValueNames): readonly Shape[] {
-  const found = new Map<string, Shape>();
+  const shapesByText = new Map<string, Shape>();
   for (const value of values) {
     const shape = shapeOf(value, names);
-    found.set(textOf(shape), shape);
+    shapesByText.set(textOf(shape), shape);
   }
-  return [...found.values()];
+  return [...shapesByText.values()];
 }
 
 function shapeOf(value: TlaValue, names: ModelValueNames): Shape {

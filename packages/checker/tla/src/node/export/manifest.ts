@@ -144,10 +144,10 @@ function expectObject(value: unknown, path: string): Fields {
 /** Validates an object, and returns a copy with only these fields, in this order. */
 function object<T extends object>(fields: { readonly [name in keyof T]: Validator<T[name]> }): Validator<T> {
   return (value, path) => {
-    const found = expectObject(value, path);
+    const source = expectObject(value, path);
     const read = Object.entries<Validator<unknown>>(fields).map(([name, field]) => {
       const fieldPath = /\W/.test(name) ? `${path}["${name}"]` : path === '' ? name : `${path}.${name}`;
-      return [name, field(found[name], fieldPath)];
+      return [name, field(source[name], fieldPath)];
     });
     return Object.fromEntries(read) as T;
   };
@@ -179,9 +179,9 @@ const number: Validator<number> = (value, path) => {
 
 function oneOf<T>(known: readonly T[], message: (value: unknown, path: string) => string): Validator<T> {
   return (value, path) => {
-    const found = known.find((candidate) => candidate === value);
-    if (found === undefined) throw new Mismatch(message(value, path));
-    return found;
+    const match = known.find((candidate) => candidate === value);
+    if (match === undefined) throw new Mismatch(message(value, path));
+    return match;
   };
 }
 

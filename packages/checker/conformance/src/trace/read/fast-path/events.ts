@@ -104,8 +104,8 @@ export class FastEventParser {
   }
 
   #add<T>(field: number, bytes: Uint8Array, table: ByteMemo<T>, value: T | undefined): number {
-    const found = this.#find(field, bytes);
-    if (found !== -2 || value === undefined) return found;
+    const cachedId = this.#find(field, bytes);
+    if (cachedId !== -2 || value === undefined) return cachedId;
     const number = table.add(
       bytes,
       this.#fields.starts[field] as number,
@@ -154,8 +154,8 @@ export class FastEventParser {
 
   /** Returns the ID of an observation, assembling it from cached values if necessary. */
   #observation(field: number, bytes: Uint8Array): number {
-    const found = this.#find(field, bytes);
-    if (found !== -2) return found;
+    const cachedId = this.#find(field, bytes);
+    if (cachedId !== -2) return cachedId;
     const start = this.#fields.starts[field] as number;
     const span = this.#fields.spans[field] as ByteSpan;
     const observation = this.#members(bytes, start, span.end);
@@ -247,16 +247,16 @@ class EventFields {
     for (;;) {
       if (bytes[offset] !== 34) return false;
       const close = nameEnd(bytes, offset, end);
-      const found = close < 0 ? -1 : fieldOf(bytes, offset + 1, close);
-      if (found < 0 || (this.starts[found] as number) >= 0) return false;
+      const fieldId = close < 0 ? -1 : fieldOf(bytes, offset + 1, close);
+      if (fieldId < 0 || (this.starts[fieldId] as number) >= 0) return false;
       offset = skipBlanks(bytes, close + 1);
       if (bytes[offset] !== 58) return false;
       offset = skipBlanks(bytes, offset + 1);
-      const span = this.spans[found] as ByteSpan;
-      const known = guess(found, bytes, offset, span);
+      const span = this.spans[fieldId] as ByteSpan;
+      const known = guess(fieldId, bytes, offset, span);
       if (known < 0 && !scanValue(bytes, offset, end, span)) return false;
-      this.starts[found] = offset;
-      this.known[found] = known;
+      this.starts[fieldId] = offset;
+      this.known[fieldId] = known;
       offset = skipBlanks(bytes, span.end);
       if (bytes[offset] === 125) return skipBlanks(bytes, offset + 1) === end;
       if (bytes[offset] !== 44) return false;
