@@ -58,11 +58,11 @@ function printErrors(messages) {
 /** Describes the first line in which a committed report differs from the new one. */
 function difference(file, folder) {
   const committed = lines(join(root, file));
-  const now = lines(join(folder, basename(file)));
-  const at = now.findIndex((line, index) => line !== committed[index]);
-  if (at === -1 && now.length === committed.length) return [];
-  const line = at === -1 ? now.length : at;
-  const detail = `expected ${JSON.stringify(now[line] ?? '')}, got ${JSON.stringify(committed[line] ?? '')}`;
+  const generated = lines(join(folder, basename(file)));
+  const mismatch = generated.findIndex((line, index) => line !== committed[index]);
+  if (mismatch === -1 && generated.length === committed.length) return [];
+  const line = mismatch === -1 ? generated.length : mismatch;
+  const detail = `expected ${JSON.stringify(generated[line] ?? '')}, got ${JSON.stringify(committed[line] ?? '')}`;
   return [`${file} is out of date at line ${line + 1}: ${detail}; run "npm run api" to regenerate it`];
 }
 
@@ -154,10 +154,10 @@ function configuration({ folder, declarations, report }, outputFolder) {
 
 /** The reports of entry points that no longer exist. */
 function staleReports() {
-  const wanted = new Set(reports().map(({ folder, report }) => join(folder, 'api', `${report}.api.md`)));
+  const expected = new Set(reports().map(({ folder, report }) => join(folder, 'api', `${report}.api.md`)));
   return publishedPackages(root)
     .flatMap(({ folder }) => reportsIn(folder).map((name) => join(folder, 'api', name)))
-    .filter((file) => !wanted.has(file));
+    .filter((file) => !expected.has(file));
 }
 
 function reportsIn(folder) {

@@ -76,15 +76,17 @@ function filesOf(folder, maps) {
 
 /** The declaration files reachable from a package's entry points. The other two thirds cannot be imported. */
 function typesOf(folder, { exports }) {
-  const found = new Set(Object.values(exports).flatMap(({ types }) => (types ? [join(folder, types)] : [])));
+  const reachable = new Set(
+    Object.values(exports).flatMap(({ types }) => (types ? [join(folder, types)] : [])),
+  );
   // Iterating a set also visits the elements added meanwhile.
-  for (const file of found) {
+  for (const file of reachable) {
     for (const [, name] of readFileSync(file, 'utf8').matchAll(/['"](\.\.?\/[^'"]+)\.js['"]/g)) {
       const inner = join(dirname(file), `${name}.d.ts`);
-      if (existsSync(inner)) found.add(inner);
+      if (existsSync(inner)) reachable.add(inner);
     }
   }
-  return found;
+  return reachable;
 }
 
 /** The fields that Node and bundlers read in the package.json nearest to a file. */

@@ -47,7 +47,7 @@ const project = app.converter.convert(entries);
 await app.generateDocs(project, output);
 process.exitCode = app.logger.hasErrors() ? 1 : 0;
 
-/** TypeDoc ignores a `@deprecated` tag on a re-export, so this asks the compiler. */
+/** TypeDoc ignores a `@deprecated` tag on a re-export, so this queries the compiler. */
 function deprecatedExports({ program, sourceFile }) {
   const checker = program.getTypeChecker();
   const symbols = checker.getExportsOfModule(checker.getSymbolAtLocation(sourceFile));

@@ -27,7 +27,7 @@ function main() {
       console.log(`${verdict.padEnd(14)} ${fault.file}: ${fault.breaks}`);
       return { verdict };
     });
-    const count = (wanted) => results.filter(({ verdict }) => verdict === wanted).length;
+    const count = (expected) => results.filter(({ verdict }) => verdict === expected).length;
     console.log(`${count('detected')} of ${results.length} seeded bugs detected`);
     if (count('SURVIVED') > 0) return 1;
     return count('detected') === results.length ? 0 : 2;

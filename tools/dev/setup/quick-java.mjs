@@ -18,11 +18,11 @@ export default async function setup() {
     .update([tlc.java, version, tlc.jar, tlc.sha256].join('\n'))
     .digest('hex');
   const home = join(root, 'node_modules/.synod', `java-${digest.slice(0, 16)}`);
-  if (existsSync(home) || make(home, tlc)) process.env.JAVA_HOME = home;
+  if (existsSync(home) || createJavaHome(home, tlc)) process.env.JAVA_HOME = home;
 }
 
 /** Creates the directory atomically, because another run may be creating it too. Returns whether it exists. */
-function make(home, { java, jar }) {
+function createJavaHome(home, { java, jar }) {
   mkdirSync(join(home, '..'), { recursive: true });
   const staged = mkdtempSync(`${home}-`);
   try {

@@ -4,17 +4,17 @@
 import { configureGlobal, readConfigureGlobal } from 'fast-check';
 import { vi } from 'vitest';
 
-const times = Number(process.env['SYNOD_RUNS'] ?? 1);
-if (!(times > 0))
+const runsFactor = Number(process.env['SYNOD_RUNS'] ?? 1);
+if (!(runsFactor > 0))
   throw new Error(`invalid SYNOD_RUNS: expected a positive number, got ${process.env['SYNOD_RUNS']}.`);
-configureGlobal({ ...readConfigureGlobal(), numRuns: Math.ceil(100 * times) });
-if (times > 1) vi.setConfig({ testTimeout: 120_000 * times });
+configureGlobal({ ...readConfigureGlobal(), numRuns: Math.ceil(100 * runsFactor) });
+if (runsFactor > 1) vi.setConfig({ testTimeout: 120_000 * runsFactor });
 
-const wanted = process.env['SYNOD_SEED'] ?? '1';
-if (wanted !== 'new') {
-  const seed = Number(wanted);
+const requestedSeed = process.env['SYNOD_SEED'] ?? '1';
+if (requestedSeed !== 'new') {
+  const seed = Number(requestedSeed);
   if (!Number.isSafeInteger(seed))
-    throw new Error(`invalid SYNOD_SEED: expected an integer or "new", got ${wanted}.`);
+    throw new Error(`invalid SYNOD_SEED: expected an integer or "new", got ${requestedSeed}.`);
   configureGlobal({ ...readConfigureGlobal(), seed });
 }
 

@@ -1,4 +1,4 @@
-// Tells whether the installation, the build and the assembled package are up to date. Asking pnpm and Turborepo would add
+// Checks whether the installation, the build and the assembled package are up to date. Running pnpm and Turborepo would add
 // seconds to every start of `./synod`.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -39,7 +39,7 @@ export const isAssembled = (root) =>
 
 export const markAssembled = (root) => writeStamp(root, 'assembled', buildFingerprint(root));
 
-/** Covers everything that `npm pack` takes: the built files through their sources, and the `files` of package.json. */
+/** Covers everything that `npm pack` includes: the built files through their sources, and the `files` of package.json. */
 export function tarballFingerprint(root) {
   const { files } = JSON.parse(read(join(root, 'package.json')));
   const readmes = ['.', ...packageFolders(root)].map((folder) => join(folder, 'README.md'));

@@ -26,8 +26,8 @@ async function tarball() {
   const fingerprint = tarballFingerprint(root);
   const lock = join(cache, `${fingerprint}.lock`);
   for (;;) {
-    const found = namesIn(join(cache, fingerprint)).at(0);
-    if (found !== undefined) return join(cache, fingerprint, found);
+    const cached = namesIn(join(cache, fingerprint)).at(0);
+    if (cached !== undefined) return join(cache, fingerprint, cached);
     if (tryLock(lock)) break;
     await sleep(200);
   }

@@ -15,7 +15,7 @@ const usage = `npm run trials [-- [--list] [--seed N] [name...]]
   --seed    base seed for all randomized tests (default: random)`;
 
 /** Randomized trials get their seed on the command line, so that the command alone repeats them. */
-const rows = (seed) => {
+const trialCommands = (seed) => {
   const synod = './synod';
   const interop = 'node tools/dev/bench/dist/interop/main.js';
   return [
@@ -38,7 +38,7 @@ const rows = (seed) => {
     ['ledger', `${synod} ledger --crash-test --every-value`],
     ['import from etcd', `${interop} etcd-import`],
     ['Kubernetes', `${interop} kubernetes`],
-    ['Kubernetes, moved from etcd', `${interop} kubernetes-migration`],
+    ['Kubernetes, migrated from etcd', `${interop} kubernetes-migration`],
     ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
     [
       'drive Python',
@@ -83,7 +83,7 @@ const verdicts = new Map([
 process.exitCode = main();
 
 function main() {
-  const { values, positionals } = read();
+  const { values, positionals } = parseArguments();
   if (values.help) {
     console.log(usage);
     return 0;
@@ -92,22 +92,22 @@ function main() {
   if (!Number.isSafeInteger(seed) || seed < 1)
     return fail(`--seed: expected a positive integer, got ${values.seed}`);
 
-  const all = rows(seed);
-  const chosen = all.filter(
+  const all = trialCommands(seed);
+  const selected = all.filter(
     ([name]) => positionals.length === 0 || positionals.some((part) => name.includes(part)),
   );
-  if (chosen.length === 0)
+  if (selected.length === 0)
     return fail(`no test matches; available tests: ${all.map(([name]) => name).join(', ')}`);
   if (values.list) {
-    for (const [name, command] of chosen) console.log(`${name.padEnd(30)} ${command}`);
+    for (const [name, command] of selected) console.log(`${name.padEnd(30)} ${command}`);
     return 0;
   }
-  return run(chosen);
+  return run(selected);
 }
 
 /** Runs the trials sequentially, because each uses all cores. */
-function run(chosen) {
-  const results = chosen.map(([name, command]) => {
+function run(selected) {
+  const results = selected.map(([name, command]) => {
     console.log(`\n== ${name}\n${command}`);
     const start = performance.now();
     const { status } = spawnSync(command, { cwd: root, shell: true, stdio: 'inherit' });
@@ -123,7 +123,7 @@ function run(chosen) {
   return results.every(({ status }) => status === 0) ? 0 : 2;
 }
 
-function read() {
+function parseArguments() {
   try {
     return parseArgs({
       allowPositionals: true,

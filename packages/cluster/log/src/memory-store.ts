@@ -58,7 +58,7 @@ function createDisk({
         for (const record of appended) added.push(record);
       },
       async sync() {
-        const writing = { met: addedHandshakeRecords, added, isNewSegment };
+        const writing = { handshakeRecords: addedHandshakeRecords, added, isNewSegment };
         [addedHandshakeRecords, added, isNewSegment] = [[], [], false];
         // A real sync is asynchronous too.
         await new Promise((resolve) => {
@@ -66,7 +66,7 @@ function createDisk({
         });
         // A sync that a crash interrupted is lost.
         if (incarnation !== incarnations) return;
-        acquaintances.push(...writing.met);
+        acquaintances.push(...writing.handshakeRecords);
         position += writing.added.length;
         if (writing.isNewSegment) records = writing.added;
         else for (const record of writing.added) records.push(record);

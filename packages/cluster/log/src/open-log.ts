@@ -1,4 +1,4 @@
-import { ending, namesOf, refuseUnknown } from '@synod/runtime/internal';
+import { createShutdown, namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { ApplyStream, type EntriesOptions, type LogEntry } from './apply/stream.js';
 import { handleClientRequest } from './client/handle-request.js';
 import { programRequest } from './client/wire.js';
@@ -92,12 +92,14 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   const members = parseMembers(
     stored?.beginning === undefined ? options : { ...options, ...storedMembers(stored.beginning, options) },
   );
+  // The warning names the member, so it comes after `parseMembers` has rejected a missing or unknown ID.
+  warnIfNoStorage(options);
   const joined = stored === undefined ? await waitToJoin(options, disk, log) : undefined;
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
   options.metrics?.connections(transport.statistics);
   const applyStream = new ApplyStream(unread);
-  const shutdown = ending({
+  const shutdown = createShutdown({
     idle: async () => replicated?.idle(),
     async close(isFailure) {
       const reason = isFailure ? { error: failure } : undefined;
@@ -108,7 +110,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   let failure: unknown;
   const fail = (error: unknown): void => {
     // During a shutdown, closing the store reports the error.
-    if (shutdown.begun) return;
+    if (shutdown.hasStarted) return;
     failure = error;
     shutdown.fail(error);
   };
@@ -122,10 +124,10 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
       applyStream,
       log,
       fail,
-      onRequest(request, respond, gone, flow) {
+      onRequest(request, respond, disconnected, flow) {
         if (replicated === undefined) return;
-        if (request[0] === programRequest) options.onRequest?.(request, respond, gone, flow);
-        else handleClientRequest(replicated, request, respond, flow, shutdown.begun);
+        if (request[0] === programRequest) options.onRequest?.(request, respond, disconnected, flow);
+        else handleClientRequest(replicated, request, respond, flow, shutdown.hasStarted);
       },
     });
     await joined?.close();
@@ -156,7 +158,7 @@ function storedMembers(
   };
 }
 
-function openDisk({ data, id, cluster = 'log', transport }: LogOptions): MemberDisk {
+function warnIfNoStorage({ data, id, transport }: LogOptions): void {
   // Members with a custom transport usually share a process, as in tests, and need no warning.
   if (data === undefined && transport === undefined) {
     const message =
@@ -164,6 +166,9 @@ function openDisk({ data, id, cluster = 'log', transport }: LogOptions): MemberD
       'Set "data" to a directory, or to memoryLogDisk() if this is intended.';
     process.emitWarning(message, { type: 'SynodWarning', code: 'no-data' });
   }
+}
+
+function openDisk({ data, id, cluster = 'log' }: LogOptions): MemberDisk {
   return typeof data === 'string'
     ? openMemberDisk(data, id, cluster)
     : memoryMemberDisk(data ?? memoryLogDisk());
@@ -172,14 +177,14 @@ function openDisk({ data, id, cluster = 'log', transport }: LogOptions): MemberD
 function createLogApi(
   replicated: ReconfigurableLog,
   applyStream: ApplyStream,
-  shutdown: ReturnType<typeof ending>,
+  shutdown: ReturnType<typeof createShutdown>,
   maxCommandBytes: number | undefined,
 ): ReplicatedLog {
   const submit = (command?: Uint8Array): Promise<number> =>
     new Promise((resolve, reject) => {
       const tooLong = command && lengthError(command, maxCommandBytes);
       const errorFor = command === undefined ? barrierError : outcomeError;
-      if (shutdown.begun || tooLong !== undefined)
+      if (shutdown.hasStarted || tooLong !== undefined)
         return reject(tooLong ?? errorFor(replicated.status.member, 'not-executed'));
       replicated.submit(command, (outcome) => {
         if (outcome.type === 'executed') resolve(outcome.index);
@@ -193,7 +198,7 @@ function createLogApi(
       submit(typeof command === 'string' ? new TextEncoder().encode(command) : new Uint8Array(command)),
     barrier: () => submit(),
     entries(options) {
-      refuseUnknown(options, entriesOptionNames, 'entries');
+      rejectUnknownOptions(options, entriesOptionNames, 'entries');
       return applyStream.entries(options);
     },
     applied: (index) => applyStream.applied(index),
@@ -205,7 +210,7 @@ function createLogApi(
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     handOver: (to) => replicated.transferLeadership(to),
     stop() {
-      stopping ??= shutdown.begun
+      stopping ??= shutdown.hasStarted
         ? shutdown.stop()
         : replicated.transferLeadership().then(() => shutdown.stop());
       return stopping;

@@ -9,7 +9,7 @@ import {
   type TlsFiles,
   type Transport,
 } from '@synod/runtime';
-import { namesOf, needOptions, refuseUnknown } from '@synod/runtime/internal';
+import { namesOf, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
 import { defaultMaxCommandBytes } from './errors.js';
 import type { MemoryLogDisk } from './memory-store.js';
 import type { Chunks } from './snapshots/chunks.js';
@@ -119,10 +119,10 @@ const maxCommandBytesCeiling = 15 * 1024 ** 2;
 
 /** @throws RuntimeError `unknown-option`, or `bad-option` if the options are missing or out of range */
 export function checkLogOptions(options: LogOptions): void {
-  needOptions(options, 'openLog');
-  refuseUnknown(options, optionNames, 'openLog');
-  refuseUnknown(options.timing, timingNames, '"timing"');
-  refuseUnknown(options.limits, defaultReplicaLimits, '"limits"');
+  requireOptions(options, 'openLog');
+  rejectUnknownOptions(options, optionNames, 'openLog');
+  rejectUnknownOptions(options.timing, timingNames, '"timing"');
+  rejectUnknownOptions(options.limits, defaultReplicaLimits, '"limits"');
   checkRotatingTrace(options);
   const { maxCommandBytes = defaultMaxCommandBytes } = options;
   if (!(maxCommandBytes >= defaultMaxCommandBytes && maxCommandBytes <= maxCommandBytesCeiling)) {
@@ -135,7 +135,7 @@ const minTraceBytes = 65_536;
 
 function checkRotatingTrace({ trace, rotatingTrace }: LogOptions): void {
   if (rotatingTrace === undefined) return;
-  refuseUnknown(
+  rejectUnknownOptions(
     rotatingTrace,
     namesOf<RotatingTraceOptions>()('directory maxBytes digests'),
     '"rotatingTrace"',
@@ -144,7 +144,7 @@ function checkRotatingTrace({ trace, rotatingTrace }: LogOptions): void {
   if (trace !== undefined)
     throw new RuntimeError('bad-option', 'Set either "trace" or "rotatingTrace", not both.');
   if (typeof directory !== 'string' || directory === '')
-    throw new RuntimeError('bad-option', 'The trace directory must be a path that is not empty.');
+    throw new RuntimeError('bad-option', 'The trace directory must be a non-empty path.');
   if (!(Number.isSafeInteger(maxBytes) && maxBytes >= minTraceBytes)) {
     const message = `The size limit of the trace must be at least ${minTraceBytes} bytes, got ${maxBytes}.`;
     throw new RuntimeError('bad-option', message);

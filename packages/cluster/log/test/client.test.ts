@@ -81,8 +81,11 @@ test.each([
   [{ id: 'a1', members: {}, limits: { keep: 5 } }, 'unknown-option', '"limits" has no option "keep"'],
   [{ id: 'a1', members: {}, timing: { beat: 5 } }, 'unknown-option', '"timing" has no option "beat"'],
 ])('invalid options are reported with a code and a message: %j', async (options, code, message) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
   await expect(openLog(options as never)).rejects.toMatchObject({
     code,
     message: expect.stringContaining(message),
   });
+  expect(warn).not.toHaveBeenCalled();
 });

@@ -1,12 +1,12 @@
 /** A deferred: a promise with its resolve function. Only the first call has an effect. */
-export interface Promised<T> {
+export interface Deferred<T> {
   readonly promise: Promise<T>;
   readonly resolve: (value: T | Promise<T>) => void;
 }
 
 /** Node 20 has no Promise.withResolvers. */
-export function promised<T>(): Promised<T> {
-  const captured: { resolve?: Promised<T>['resolve'] } = {};
+export function createDeferred<T>(): Deferred<T> {
+  const captured: { resolve?: Deferred<T>['resolve'] } = {};
   const promise = new Promise<T>((resolve) => {
     captured.resolve = resolve;
   });

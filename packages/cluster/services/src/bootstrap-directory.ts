@@ -2,7 +2,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Configuration, folderOf } from '@synod/log';
 import { nodeDisk, RuntimeError } from '@synod/runtime';
-import { attempt } from '@synod/runtime/internal';
+import { withDiskErrors } from '@synod/runtime/internal';
 
 /** @throws RuntimeError if the directory contains a node's data */
 export async function checkEmpty(data: string): Promise<void> {
@@ -23,8 +23,8 @@ export async function bootstrapAtomically(
   data: string,
   bootstrap: (dir: string) => Promise<Configuration>,
 ): Promise<Configuration> {
-  await attempt(data, 'created', () => nodeDisk.makeFolder(data));
-  const release = await attempt(data, 'locked', () => nodeDisk.lock(data));
+  await withDiskErrors(data, 'created', () => nodeDisk.makeFolder(data));
+  const release = await withDiskErrors(data, 'locked', () => nodeDisk.lock(data));
   const tempDir = join(data, 'restoring');
   try {
     await checkEmpty(data);
@@ -32,8 +32,8 @@ export async function bootstrapAtomically(
     const configuration = await bootstrap(tempDir);
     const { number } = configuration;
     const dir = folderOf(data, number);
-    await attempt(dir, 'renamed into place', () => nodeDisk.rename(folderOf(tempDir, number), dir));
-    await attempt(data, 'synced', () => nodeDisk.syncFolder(data));
+    await withDiskErrors(dir, 'renamed into place', () => nodeDisk.rename(folderOf(tempDir, number), dir));
+    await withDiskErrors(data, 'synced', () => nodeDisk.syncFolder(data));
     return configuration;
   } finally {
     await rm(tempDir, { recursive: true, force: true });

@@ -2,11 +2,11 @@ import { hostname, networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { addressText, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
 import {
-  filesFor,
   parseJson,
-  pathsFrom,
   readJsonText,
-  refuseConfiguration,
+  rejectConfiguration,
+  resolveTlsPaths,
+  tlsFilesFor,
   tlsSchema,
 } from '@synod/runtime/internal';
 import * as z from 'zod';
@@ -106,15 +106,15 @@ export function readServerConfiguration(file: string): ServerConfiguration {
   const configuration = parseJson(readJsonText(file), schema, file);
   const { members, data, tls, trace } = configuration;
   const ids = Object.keys(members);
-  if (ids.length === 0) refuseConfiguration(file, 'at least one member is required.');
+  if (ids.length === 0) rejectConfiguration(file, 'at least one member is required.');
   const duplicate = ids.find((id, i) => ids.findIndex((other) => members[other] === members[id]) !== i);
   if (duplicate !== undefined)
-    refuseConfiguration(file, `two members have the same address, ${members[duplicate]}.`);
+    rejectConfiguration(file, `two members have the same address, ${members[duplicate]}.`);
   return {
     ...configuration,
     data: resolve(dirname(file), data),
     ...(trace !== undefined && { trace: resolve(dirname(file), trace) }),
-    ...(tls && { tls: pathsFrom(file, tls) }),
+    ...(tls && { tls: resolveTlsPaths(file, tls) }),
   };
 }
 
@@ -143,7 +143,7 @@ export function memberConfiguration(
     id,
     data: data.replaceAll('{id}', id),
     ...(trace !== undefined && { trace: trace.replaceAll('{id}', id) }),
-    ...(tls && { tls: filesFor(id, tls) }),
+    ...(tls && { tls: tlsFilesFor(id, tls) }),
     http: http ?? addressText({ host: '127.0.0.1', port }),
   };
 }
@@ -159,7 +159,7 @@ export function clientConfiguration(
 ): ClientConfiguration {
   return {
     addresses: Object.values(members),
-    options: { cluster, ...(tls && { tls: filesFor(name, tls) }) },
+    options: { cluster, ...(tls && { tls: tlsFilesFor(name, tls) }) },
   };
 }
 

@@ -4,9 +4,9 @@ import type { ReplicateOptions } from './server/options.js';
 
 /** If an option is given under both names, the new one wins. */
 export function withCurrentOptionNames(options: ReplicateOptions): ReplicateOptions {
-  const { figures, remember, gauges = figures, sessionRetentionMs = remember, ...others } = options;
+  const { figures, remember, gauges = figures, sessionRetentionMs = remember, ...rest } = options;
   return {
-    ...others,
+    ...rest,
     ...(gauges && { gauges }),
     ...(sessionRetentionMs !== undefined && { sessionRetentionMs }),
   };

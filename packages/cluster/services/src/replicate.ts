@@ -79,12 +79,12 @@ export interface OpenMember<Command, Result, Query, Reply> {
  */
 export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
-  given: ReplicateOptions,
+  rawOptions: ReplicateOptions,
   extend: (service: Service, stopped: Promise<void>) => Service = (same) => same,
   metrics?: AdditionalMetrics,
 ): Promise<OpenMember<Command, Result, Query, Reply>> {
-  const logOptions = toLogOptions(given);
-  const options = withCurrentOptionNames(given);
+  const logOptions = toLogOptions(rawOptions);
+  const options = withCurrentOptionNames(rawOptions);
   const events = new EventEmitter<ServiceEvents>();
   const reporter = createEventReporter(options, events);
   const state = createStateMachine(await prepareApplication(create, options, reporter), reporter);
@@ -130,7 +130,7 @@ export async function openMember<Command, Result, Query, Reply>(
       return (await session.current()).execute(command) as Promise<Result>;
     },
     read: createReader(instrumented, lifecycle) as (query: Query) => Promise<Reply>,
-    readStale: (question) => copyData(state.query(question)) as Reply,
+    readStale: (query) => copyData(state.query(query)) as Reply,
     status: instrumented.status,
     events,
     timeToLive: state.timeToLive,

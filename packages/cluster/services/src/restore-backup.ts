@@ -1,5 +1,5 @@
 import { type Backup, foundLog, openBackup, skippedNumbers } from '@synod/log';
-import { namesOf, refuseUnknown } from '@synod/runtime/internal';
+import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
 import { encodeEntry } from './protocol/entry.js';
 import { createApplication, type StateMachine } from './state/application.js';
@@ -44,7 +44,7 @@ export async function restoreBackup(
   options: RestoreOptions,
 ): Promise<Restored> {
   const { id, data, address, cluster = 'log' } = options;
-  refuseUnknown(options, optionNames, 'restoreBackup');
+  rejectUnknownOptions(options, optionNames, 'restoreBackup');
   await checkEmpty(data);
   const backup = await openBackup(file);
   const state = createStateMachine(createApplication(create));

@@ -1,5 +1,5 @@
 import type { NodeLog } from '@synod/runtime';
-import { namesOf, refuseUnknown } from '@synod/runtime/internal';
+import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import type { MemberConfiguration } from './configuration.js';
 import { openMember, type Replicated } from './replicate.js';
 import { limitConnections } from './server/client-limits.js';
@@ -33,12 +33,12 @@ const optionNames = namesOf<ServeOptions>()(
  * @throws RuntimeError if the options, the data directory or an address cannot be used
  */
 export async function serveStore(configuration: ServeOptions, log: NodeLog): Promise<ServedStore> {
-  refuseUnknown(configuration, optionNames, 'serveStore');
-  const { maxConnections, trace, traceMaxBytes, ...others } = configuration;
+  rejectUnknownOptions(configuration, optionNames, 'serveStore');
+  const { maxConnections, trace, traceMaxBytes, ...rest } = configuration;
   const tracing = trace === undefined ? {} : { rotatingTrace: { directory: trace, maxBytes: traceMaxBytes } };
   const restoreLimit = limitConnections(maxConnections, log);
   try {
-    const served = await startStore({ ...others, ...tracing }, log);
+    const served = await startStore({ ...rest, ...tracing }, log);
     served.stopped.then(restoreLimit, restoreLimit);
     return served;
   } catch (error) {
@@ -61,14 +61,14 @@ async function startStore(
   };
   const [
     settings,
-    { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...others },
+    { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...rest },
   ] = splitSettings(configuration);
   const election = electionOptions({ heartbeatIntervalMs, electionTimeoutMs });
   const server =
     etcd === undefined
       ? undefined
       : await (await import('./etcd/server.js')).serveEtcd({
-          ...others,
+          ...rest,
           etcd,
           etcdProgress,
           maxRangeMemoryBytes,
@@ -82,7 +82,7 @@ async function startStore(
   // Disable the determinism check: the store's own tests cover that, and the store may be large. Undefined options
   // count as absent.
   const options = {
-    ...others,
+    ...rest,
     ...election,
     log: server === undefined ? log : logAndDetectJoining,
     gauges,

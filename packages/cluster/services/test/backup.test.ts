@@ -82,9 +82,9 @@ test.each([
   };
   await Promise.all([stop(), expect(running).rejects.toThrow(message)]);
   expect(readdirSync(dir)).toEqual(['shop.backup']);
-  const kept = await openBackup(file);
-  expect(kept.index).toBe(7);
-  await kept.close();
+  const previousBackup = await openBackup(file);
+  expect(previousBackup.index).toBe(7);
+  await previousBackup.close();
 });
 
 test('a cancelled backup rejects immediately, even if no member responds', async () => {

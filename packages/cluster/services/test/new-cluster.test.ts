@@ -67,11 +67,11 @@ describe('when a new cluster has replaced the old one', () => {
     const fixture = replaceableStore();
     await runTimers(fixture.client.put('order', '7'));
     fixture.restore();
-    const begun = fixture.service.status;
+    const activeStatus = fixture.service.status;
     fixture.service.status = { role: 'follower', leader: undefined };
     const paid = fixture.client.put('order/paid', 'yes').catch((error: unknown) => error);
     await runTimers(new Promise((resolve) => void setTimeout(resolve, 3000)));
-    fixture.service.status = begun;
+    fixture.service.status = activeStatus;
     expect(await runTimers(paid)).toMatchObject({ code: 'new-cluster' });
     expect((await runTimers(fixture.client.range({ prefix: '' }))).count).toBe(0);
   });

@@ -131,11 +131,11 @@ describe('closing a client', () => {
   });
 });
 
-it('follow rejects a query that is passed instead of a function', async () => {
+it('subscribe rejects a query that is passed instead of a function', async () => {
   const changes = clientOf(memoryService(list)).subscribe('x' as never);
   await expect(changes.next()).rejects.toMatchObject({
     code: 'bad-request',
-    message: 'follow expects a function that returns the query.',
+    message: 'subscribe expects a function that returns the query.',
   });
 });
 

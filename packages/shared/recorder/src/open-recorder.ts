@@ -39,19 +39,19 @@ const chunkBytes = 1024 * 1024;
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {
   rejectUnknownOptions(options, optionNames, 'openRecorder');
   const { process, header, onEvent = () => undefined, slow, sync = false } = options;
-  const found = readExisting(path, process, onEvent);
-  if (found?.header !== undefined)
-    checkHeader(path, found.header, JSON.parse(traceJson(header)) as RecordedHeader);
+  const existing = readExisting(path, process, onEvent);
+  if (existing?.header !== undefined)
+    checkHeader(path, existing.header, JSON.parse(traceJson(header)) as RecordedHeader);
   try {
-    accessSync(found === undefined ? dirname(path) : path, constants.W_OK);
-    if (found !== undefined && sync) rewriteAtomically(path, found.kept);
-    else if (found !== undefined && found.cut > 0) truncateSync(path, found.kept);
+    accessSync(existing === undefined ? dirname(path) : path, constants.W_OK);
+    if (existing !== undefined && sync) rewriteAtomically(path, existing.kept);
+    else if (existing !== undefined && existing.cut > 0) truncateSync(path, existing.kept);
   } catch (cause) {
     throw writeError(path, cause);
   }
   const sink = fileSink(path, { sync });
-  const optional = { ...(found && { resume: found }), ...(slow && { slow }) };
-  return { recorder: recorder({ process, header, sink, ...optional }), found };
+  const optional = { ...(existing && { resume: existing }), ...(slow && { slow }) };
+  return { recorder: recorder({ process, header, sink, ...optional }), found: existing };
 }
 
 function readExisting(
@@ -95,17 +95,17 @@ function readError(path: string, cause: unknown): RecorderError {
 }
 
 /** Rejects a trace with a different header. Only `meta` may differ. */
-function checkHeader(file: string, found: RecordedHeader, expected: RecordedHeader): void {
-  const fields = new Set([...Object.keys(found), ...Object.keys(expected)]);
+function checkHeader(file: string, storedHeader: RecordedHeader, expected: RecordedHeader): void {
+  const fields = new Set([...Object.keys(storedHeader), ...Object.keys(expected)]);
   for (const field of fields) {
     if (field === 'meta' || field === 'order') continue;
-    const [stored, current] = [canonical(found[field]), canonical(expected[field])];
+    const [stored, current] = [canonical(storedHeader[field]), canonical(expected[field])];
     if (stored === current) continue;
     const message = `${formatLocation(file, 1)}: ${field}: the trace was started with ${abbreviate(stored)}, but the value is now ${abbreviate(current)}. Restore the original value, or use a new trace file.`;
     throw new RecorderError('other-header', message);
   }
-  if (found['order'] !== 'clock') {
-    const message = `${formatLocation(file, 1)}: order: the trace was started with ${abbreviate(canonical(found['order']))}, but the recorder writes "clock". Use a new trace file.`;
+  if (storedHeader['order'] !== 'clock') {
+    const message = `${formatLocation(file, 1)}: order: the trace was started with ${abbreviate(canonical(storedHeader['order']))}, but the recorder writes "clock". Use a new trace file.`;
     throw new RecorderError('other-header', message);
   }
 }

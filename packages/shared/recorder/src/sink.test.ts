@@ -22,9 +22,9 @@ function disk(...writeSizes: readonly number[]): FileOperations & { text: string
     },
     write(_, bytes) {
       this.calls.push('write');
-      const taken = Buffer.from(bytes).subarray(0, rest.shift() ?? 0);
-      this.text += taken.toString();
-      return taken.length;
+      const accepted = Buffer.from(bytes).subarray(0, rest.shift() ?? 0);
+      this.text += accepted.toString();
+      return accepted.length;
     },
     sync() {
       this.calls.push('sync');

@@ -35,43 +35,43 @@ func load(args []string) {
 	addresses := strings.Split(*endpoints, ",")
 	value := strings.Repeat("x", *size)
 	if *interval > 0 {
-		acknowledgements(addresses, *certificates, value, *seconds, *interval)
+		printAcknowledgements(addresses, *certificates, value, *seconds, *interval)
 		return
 	}
 
-	counts := time.Now().Add(duration(*warmUp))
-	ends := counts.Add(duration(*seconds))
-	took := make([][]time.Duration, *clients)
+	measureFrom := time.Now().Add(duration(*warmUp))
+	measureUntil := measureFrom.Add(duration(*seconds))
+	latencies := make([][]time.Duration, *clients)
 	var failed atomic.Int64
-	var all sync.WaitGroup
+	var wg sync.WaitGroup
 	shared := make([]*clientv3.Client, *connections)
-	for at := range shared {
-		shared[at] = connect(addresses[at%len(addresses)], *certificates)
+	for i := range shared {
+		shared[i] = connect(addresses[i%len(addresses)], *certificates)
 	}
-	for at := range took {
-		all.Add(1)
+	for i := range latencies {
+		wg.Add(1)
 		go func() {
-			defer all.Done()
-			client := shared[at%len(shared)]
+			defer wg.Done()
+			client := shared[i%len(shared)]
 			for count := 0; ; count++ {
 				before := time.Now()
-				if before.After(ends) {
+				if before.After(measureUntil) {
 					return
 				}
-				if err := do(client, *operation, key(at, count), value); err != nil {
+				if err := do(client, *operation, key(i, count), value); err != nil {
 					failed.Add(1)
-				} else if after := time.Now(); before.After(counts) && after.Before(ends) {
-					took[at] = append(took[at], after.Sub(before))
+				} else if after := time.Now(); before.After(measureFrom) && after.Before(measureUntil) {
+					latencies[i] = append(latencies[i], after.Sub(before))
 				}
 			}
 		}()
 	}
-	time.Sleep(time.Until(counts))
+	time.Sleep(time.Until(measureFrom))
 	fmt.Println("begin")
-	time.Sleep(time.Until(ends))
+	time.Sleep(time.Until(measureUntil))
 	fmt.Println("end")
-	all.Wait()
-	report(took, *seconds, failed.Load())
+	wg.Wait()
+	report(latencies, *seconds, failed.Load())
 }
 
 // do puts or reads a key. Reads are linearizable, which is etcd's default.
@@ -84,23 +84,23 @@ func do(client *clientv3.Client, operation, key, value string) error {
 	return err
 }
 
-// acknowledgements puts a key on each endpoint at a fixed interval, and prints when each write started and was acknowledged.
-func acknowledgements(addresses []string, certificates, value string, seconds float64, interval float64) {
-	var all sync.WaitGroup
+// printAcknowledgements puts a key on each endpoint at a fixed interval, and prints when each write started and was acknowledged.
+func printAcknowledgements(addresses []string, certificates, value string, seconds float64, interval float64) {
+	var wg sync.WaitGroup
 	var lock sync.Mutex
 	for number, address := range addresses {
 		client := connect(address, certificates)
-		all.Add(1)
+		wg.Add(1)
 		go func() {
-			defer all.Done()
+			defer wg.Done()
 			for count := 0; float64(count)*interval < seconds; count++ {
 				go func() {
-					limited, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+					ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 					defer cancel()
-					begun := time.Now().UnixMilli()
-					if _, err := client.Put(limited, key(number, count), value); err == nil {
+					startedAt := time.Now().UnixMilli()
+					if _, err := client.Put(ctx, key(number, count), value); err == nil {
 						lock.Lock()
-						fmt.Println("answered", begun, time.Now().UnixMilli())
+						fmt.Println("answered", startedAt, time.Now().UnixMilli())
 						lock.Unlock()
 					}
 				}()
@@ -108,7 +108,7 @@ func acknowledgements(addresses []string, certificates, value string, seconds fl
 			}
 		}()
 	}
-	all.Wait()
+	wg.Wait()
 }
 
 func connect(address, certificates string) *clientv3.Client {
@@ -124,7 +124,7 @@ func connect(address, certificates string) *clientv3.Client {
 }
 
 func readCertificates(folder string) *tls.Config {
-	own, err := tls.LoadX509KeyPair(filepath.Join(folder, "cert.pem"), filepath.Join(folder, "key.pem"))
+	certificate, err := tls.LoadX509KeyPair(filepath.Join(folder, "cert.pem"), filepath.Join(folder, "key.pem"))
 	if err != nil {
 		fail(err)
 	}
@@ -134,7 +134,7 @@ func readCertificates(folder string) *tls.Config {
 	}
 	trusted := x509.NewCertPool()
 	trusted.AppendCertsFromPEM(authority)
-	return &tls.Config{Certificates: []tls.Certificate{own}, RootCAs: trusted, MinVersion: tls.VersionTLS13}
+	return &tls.Config{Certificates: []tls.Certificate{certificate}, RootCAs: trusted, MinVersion: tls.VersionTLS13}
 }
 
 func key(client, count int) string {
@@ -145,17 +145,17 @@ func duration(seconds float64) time.Duration {
 	return time.Duration(seconds * float64(time.Second))
 }
 
-func report(took [][]time.Duration, seconds float64, failed int64) {
+func report(latencies [][]time.Duration, seconds float64, failed int64) {
 	var sorted []time.Duration
-	for _, times := range took {
+	for _, times := range latencies {
 		sorted = append(sorted, times...)
 	}
 	if len(sorted) == 0 {
 		fail(fmt.Errorf("no request completed within the measurement period"))
 	}
-	sort.Slice(sorted, func(one, other int) bool { return sorted[one] < sorted[other] })
-	milliseconds := func(share float64) float64 {
-		return float64(sorted[int(share*float64(len(sorted)-1))].Microseconds()) / 1000
+	sort.Slice(sorted, func(a, b int) bool { return sorted[a] < sorted[b] })
+	milliseconds := func(quantile float64) float64 {
+		return float64(sorted[int(quantile*float64(len(sorted)-1))].Microseconds()) / 1000
 	}
 	_ = json.NewEncoder(os.Stdout).Encode(map[string]float64{
 		"commands": float64(len(sorted)), "failed": float64(failed), "median": milliseconds(0.5), "late": milliseconds(0.99),

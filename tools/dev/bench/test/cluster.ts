@@ -112,7 +112,7 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
 
 /** Waits until one of these members reports that it is the leader. */
 export async function findLeader(initial: readonly MemberInfo[]): Promise<MemberInfo> {
-  const leads = async (info: MemberInfo): Promise<MemberInfo> => {
+  const requireLeader = async (info: MemberInfo): Promise<MemberInfo> => {
     const response = await fetch(`http://${info.etcd}/v3/maintenance/status`, {
       method: 'POST',
       body: '{}',
@@ -121,7 +121,7 @@ export async function findLeader(initial: readonly MemberInfo[]): Promise<Member
     if (leader !== header.member_id) throw new Error(`${info.id} is not the leader`);
     return info;
   };
-  return vi.waitFor(() => Promise.any(initial.map(leads)), waitOptions);
+  return vi.waitFor(() => Promise.any(initial.map(requireLeader)), waitOptions);
 }
 
 /** The options of `vi.waitFor`, generous enough for an overloaded machine. */

@@ -140,14 +140,14 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
     );
     await members.kill(third);
     await members.start(moved);
-    const there = etcdctlAt([moved]);
-    await vi.waitFor(async () => expect(await there('put fig 2')).toBe('OK'), waitOptions);
+    const movedClient = etcdctlAt([moved]);
+    await vi.waitFor(async () => expect(await movedClient('put fig 2')).toBe('OK'), waitOptions);
     await expectPrinted(
-      there,
+      movedClient,
       ['member remove 1234', 'Error: etcdserver: member not found\n[1]'],
       [`member remove ${etcdId(first)}`, done('removed from')],
     );
-    await awaitMemberList(there, [second, moved]);
+    await awaitMemberList(movedClient, [second, moved]);
     await expectPrinted(etcdctlAt([second]), ['put fig 3 --prev-kv', 'OK\nfig\n2']);
   });
 

@@ -67,9 +67,12 @@ const responses = (name: string): readonly RecordedEvent[] =>
 /** Waits for a fixed number of successful calls rather than a fixed time, so that a slow machine only takes longer. */
 async function awaitCalls(counts: Readonly<Record<string, number>>): Promise<void> {
   const goals = Object.entries(counts).map(([name, more]) => [name, responses(name).length + more] as const);
-  const lacking = (): readonly string[] =>
+  const incompleteHistories = (): readonly string[] =>
     goals.filter(([name, goal]) => responses(name).length < goal).map(([name]) => name);
-  await vi.waitFor(() => expect(lacking(), 'histories that made no progress').toEqual([]), waitOptions);
+  await vi.waitFor(
+    () => expect(incompleteHistories(), 'histories that made no progress').toEqual([]),
+    waitOptions,
+  );
 }
 
 async function runNemesis(members: TestCluster): Promise<void> {

@@ -100,10 +100,10 @@ export async function freeAddresses<Name extends string>(...names: Name[]): Prom
 }
 
 /** Polls until a condition holds. The deadline only ends a hang. */
-export async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+export async function until(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 120_000;
   while (!(await condition())) {
-    if (Date.now() > deadline) throw new Error(`timed out waiting for ${what}`);
+    if (Date.now() > deadline) throw new Error(`timed out waiting for ${description}`);
     await new Promise((wake) => setTimeout(wake, 20));
   }
 }

@@ -103,16 +103,16 @@ function closest(
     .filter(({ external }) => external === before.external);
   if (objects.length < 2) return objects[0];
   const featuresOf = (api: Api, type: ObjectShape): ReadonlySet<string> => {
-    const found = comparison.features.get(type) ?? features(api, type, 2);
-    comparison.features.set(type, found);
-    return found;
+    const result = comparison.features.get(type) ?? features(api, type, 2);
+    comparison.features.set(type, result);
+    return result;
   };
-  const wanted = featuresOf(comparison.before, before);
+  const expected = featuresOf(comparison.before, before);
   const distance = (candidate: ObjectShape): number => {
-    const found = featuresOf(comparison.after, candidate);
-    const missing = [...wanted].filter((feature) => !found.has(feature));
+    const actual = featuresOf(comparison.after, candidate);
+    const missing = [...expected].filter((feature) => !actual.has(feature));
     const weight = missing.reduce((sum, feature) => sum + (/^\.[^.]+:'/.test(feature) ? 100 : 1), 0);
-    return weight + found.size / (found.size + 1);
+    return weight + actual.size / (actual.size + 1);
   };
   const distances = objects.map(distance);
   return objects[distances.indexOf(Math.min(...distances))];
@@ -120,7 +120,7 @@ function closest(
 
 /** The member paths and primitive types within a type, down to a depth. */
 function features(api: Api, shape: Shape, depth: number): ReadonlySet<string> {
-  const found = alternatives(api, shape).flatMap((type) => {
+  const paths = alternatives(api, shape).flatMap((type) => {
     if (typeof type === 'string') return [`:${type}`];
     if (depth === 0) return [];
     const parts = [
@@ -131,7 +131,7 @@ function features(api: Api, shape: Shape, depth: number): ReadonlySet<string> {
       ['', ...features(api, part, depth - 1)].map((feature) => `.${nameOf(key)}${feature}`),
     );
   });
-  return new Set(found);
+  return new Set(paths);
 }
 
 function isFirstVisit(

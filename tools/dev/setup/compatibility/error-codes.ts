@@ -95,11 +95,11 @@ function sourceFiles(root: string): readonly SourceFile[] {
 }
 
 /** The calls and object literals within a node. */
-function descendants(node: ts.Node, found: ts.Node[] = []): readonly ts.Node[] {
+function descendants(node: ts.Node, nodes: ts.Node[] = []): readonly ts.Node[] {
   if (ts.isCallExpression(node) || ts.isNewExpression(node) || ts.isObjectLiteralExpression(node))
-    found.push(node);
-  node.forEachChild((child) => void descendants(child, found));
-  return found;
+    nodes.push(node);
+  node.forEachChild((child) => void descendants(child, nodes));
+  return nodes;
 }
 
 /** A `code` property is an error code if the same object has a message or a type. Elsewhere it may be program text. */
@@ -172,8 +172,8 @@ function declarationOf(identifier: ts.Identifier): Declaration | undefined {
     const variables = [...statements]
       .filter(ts.isVariableStatement)
       .flatMap(({ declarationList }) => [...declarationList.declarations]);
-    const found = [...(ts.isFunctionLike(scope) ? scope.parameters : variables)].find(declares);
-    if (found !== undefined) return found;
+    const match = [...(ts.isFunctionLike(scope) ? scope.parameters : variables)].find(declares);
+    if (match !== undefined) return match;
   }
   return undefined;
 }

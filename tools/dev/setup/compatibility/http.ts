@@ -30,7 +30,8 @@ export async function etcdRoutes(address: string): Promise<readonly string[]> {
     await response.text();
     return response.status === 400;
   };
-  if (await exists('/v3/kv/absent')) throw new Error('the probe cannot tell unknown routes from known ones');
+  if (await exists('/v3/kv/absent'))
+    throw new Error('the probe cannot distinguish unknown routes from known ones');
   const routes = [...(await getRoutes(address, ['/health', '/livez', '/readyz', '/version']))];
   for (const path of [...gatewayRoutes, '/v3beta/kv/range'])
     if (await exists(path)) routes.push(`POST ${path}`);

@@ -192,7 +192,7 @@ function isPublic(member: ts.Symbol): boolean {
     ts.getCombinedModifierFlags(node) & ts.ModifierFlags.NonPublicAccessibilityModifier
   )
     return false;
-  // Members inherited from `Error` or an array are not Synod's, but an iterator tells what is iterated.
+  // Members inherited from `Error` or an array are not Synod's, but an iterator reveals the element type.
   return !isExternal(member) || /^__@(?:asyncI|i)terator@/.test(name);
 }
 

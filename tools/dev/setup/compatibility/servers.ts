@@ -104,12 +104,12 @@ async function serve(
 
 async function observeStore(observer: Observer): Promise<void> {
   const { root, defer, record } = observer;
-  const at = await freeAddresses('a1', 'http', 'etcd');
-  const config = writeConfiguration(observer, 'single', { a1: at.a1 });
+  const addresses = await freeAddresses('a1', 'http', 'etcd');
+  const config = writeConfiguration(observer, 'single', { a1: addresses.a1 });
   const client = ['--config', config, '--timeout', '120'];
-  const a1 = await serve(observer, { config, id: 'a1', http: at.http, etcd: at.etcd });
+  const a1 = await serve(observer, { config, id: 'a1', http: addresses.http, etcd: addresses.etcd });
 
-  const store = await (await importPackage(root, 'services')).connectStore([at.a1], { wait: 120_000 });
+  const store = await (await importPackage(root, 'services')).connectStore([addresses.a1], { wait: 120_000 });
   defer(() => store.close());
   await store.lock('shop', { ttl: 600_000 });
   store.lock('shop', { ttl: 600_000 }).catch(() => {});
@@ -120,22 +120,22 @@ async function observeStore(observer: Observer): Promise<void> {
   await until('the disk to be measured', () => a1.status().space !== undefined);
   await runUntilSuccess(observer, 'status', ...client);
   await runUntilSuccess(observer, 'member list', ...client);
-  record.routes['serve: http'] = await memberRoutes(at.http);
-  record.routes['serve: etcd'] = await etcdRoutes(at.etcd);
-  record.metrics['serve'] = await scrapeMetrics(at.http);
-  const imported = writeConfiguration(observer, 'imported', { a1: at.a1 });
-  await run(observer, 'import-etcd --id a1', at.etcd, '--config', imported);
+  record.routes['serve: http'] = await memberRoutes(addresses.http);
+  record.routes['serve: etcd'] = await etcdRoutes(addresses.etcd);
+  record.metrics['serve'] = await scrapeMetrics(addresses.http);
+  const imported = writeConfiguration(observer, 'imported', { a1: addresses.a1 });
+  await run(observer, 'import-etcd --id a1', addresses.etcd, '--config', imported);
 
-  await observeMembership(observer, at.a1, client);
+  await observeMembership(observer, addresses.a1, client);
   await a1.stop();
   await run(observer, 'member force --id a1 --yes', '--config', config);
-  const restored = writeConfiguration(observer, 'restored', { a1: at.a1 });
+  const restored = writeConfiguration(observer, 'restored', { a1: addresses.a1 });
   await run(observer, 'restore scratch/shop.backup --id a1', '--config', restored);
 }
 
 async function observeMembership(observer: Observer, a1: string, client: readonly string[]): Promise<void> {
-  const at = await freeAddresses('a2', 'a3', 'http2', 'http3');
-  const config = writeConfiguration(observer, 'grown', { a1, a2: at.a2, a3: at.a3 });
+  const addresses = await freeAddresses('a2', 'a3', 'http2', 'http3');
+  const config = writeConfiguration(observer, 'grown', { a1, a2: addresses.a2, a3: addresses.a3 });
   /** Starts an empty server and runs the command that admits it. Only then does the server finish starting. */
   const admit = async (id: string, http: string, line: string, ...extra: string[]): Promise<ServedStore> => {
     let isWaiting = false;
@@ -148,10 +148,10 @@ async function observeMembership(observer: Observer, a1: string, client: readonl
     await runUntilSuccess(observer, line, ...extra, ...client);
     return starting;
   };
-  await admit('a2', at.http2, 'member add a2', at.a2);
-  await (await admit('a3', at.http3, 'member add a3', at.a3)).stop();
+  await admit('a2', addresses.http2, 'member add a2', addresses.a2);
+  await (await admit('a3', addresses.http3, 'member add a3', addresses.a3)).stop();
   rmSync(join(observer.folder, 'grown/a3'), { recursive: true });
-  await admit('a3', at.http3, 'member replace a3');
+  await admit('a3', addresses.http3, 'member replace a3');
   await runUntilSuccess(observer, 'member remove a3', ...client);
   await run(observer, 'member remove absent', ...client);
 }
@@ -191,11 +191,11 @@ async function observeLeaderless({ root, folder, defer, record }: Observer): Pro
 
 async function observeNode(observer: Observer): Promise<void> {
   const { root, folder, defer, record } = observer;
-  const at = await freeAddresses('n1', 'metrics');
+  const addresses = await freeAddresses('n1', 'metrics');
   const config = join(folder, 'cluster.json');
-  writeFileSync(config, JSON.stringify({ cluster: 'senate', nodes: [{ id: 'n1', address: at.n1 }] }));
+  writeFileSync(config, JSON.stringify({ cluster: 'senate', nodes: [{ id: 'n1', address: addresses.n1 }] }));
   const args = ['--config', config, '--id', 'n1', '--data', join(folder, 'n1'), '--log-level', 'error'];
-  const port = at.metrics.replace(/.*:/, '');
+  const port = addresses.metrics.replace(/.*:/, '');
   const node = spawn(process.execPath, [executable(root), 'node', ...args, '--metrics', port], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -207,6 +207,6 @@ async function observeNode(observer: Observer): Promise<void> {
   await run(observer, 'query --instance undecided', ...client);
   await run(observer, 'propose blue', ...client);
   await run(observer, 'query', ...client);
-  record.routes['node'] = await getRoutes(at.metrics, ['/metrics']);
-  record.metrics['node'] = await scrapeMetrics(at.metrics);
+  record.routes['node'] = await getRoutes(addresses.metrics, ['/metrics']);
+  record.metrics['node'] = await scrapeMetrics(addresses.metrics);
 }

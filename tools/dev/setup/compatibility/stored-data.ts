@@ -140,7 +140,7 @@ async function readContent(member: StoreMember): Promise<StoreContent> {
   const size = await read<StoreSize>({ type: 'status' });
   const revisions: Record<number, readonly string[]> = {};
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
-  // A restore skips a billion revisions, so it is the recent ones that are read.
+  // A restore skips a billion revisions, so only the recent ones are read.
   const first = Math.max(1, size.compacted, size.revision - 100);
   let previous: readonly string[] = [];
   for (let revision = first; revision <= size.revision; revision++) {

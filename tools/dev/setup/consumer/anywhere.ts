@@ -27,14 +27,14 @@ export function tla(): string {
 }
 
 /** The error code for invalid constants. */
-export function refusal(): string {
+export function invalidConstantsCode(): string {
   try {
     instantiate(Paxos, { ...one, None: v1 });
   } catch (error) {
     if (error instanceof InputError) return error.code;
     throw error;
   }
-  return 'nothing was refused';
+  return 'no error';
 }
 
 export function paxos(): string {

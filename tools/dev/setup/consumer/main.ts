@@ -15,16 +15,16 @@ import { program } from '@synod/trace';
 import {
   compiler,
   conformance,
+  invalidConstantsCode,
   liveness,
   paxos,
-  refusal,
   roles,
   simulator,
   tla,
   voting,
 } from './anywhere.js';
 
-console.log(`tla: ${tla()}; ${refusal()}`);
+console.log(`tla: ${tla()}; ${invalidConstantsCode()}`);
 console.log(`tla/node: ${await dump()}; ${messages('Error: Invariant Inv is violated.\n')}`);
 console.log(`paxos: ${paxos()}`);
 console.log(`voting: ${voting()}`);

@@ -27,8 +27,8 @@ it('the text that each fault replaces occurs exactly once in its file', () => {
 
 it('there are at least 20 faults, and one in every shipped package', () => {
   expect(faults.length).toBeGreaterThanOrEqual(20);
-  const without = packageFolders(root).filter(
+  const packagesWithoutFault = packageFolders(root).filter(
     (folder) => !faults.some(({ file }) => file.startsWith(folder)),
   );
-  expect(without).toEqual(['tools/dev/bench', 'tools/dev/setup']);
+  expect(packagesWithoutFault).toEqual(['tools/dev/bench', 'tools/dev/setup']);
 });

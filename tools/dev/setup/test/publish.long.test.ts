@@ -48,8 +48,8 @@ describe('the published packages', () => {
   it.each(packed)('$name contains the required files and no tests', slow, async ({ file }) => {
     const { output } = await run('tar', ['tzf', file]);
     const files = output.trimEnd().split('\n');
-    for (const wanted of ['LICENSE', 'README.md', 'dist/index.js', 'dist/index.d.ts', 'src/index.ts']) {
-      expect(files).toContain(`package/${wanted}`);
+    for (const required of ['LICENSE', 'README.md', 'dist/index.js', 'dist/index.d.ts', 'src/index.ts']) {
+      expect(files).toContain(`package/${required}`);
     }
     const forbidden = /\.test\.|tsbuildinfo|tsconfig|\/(?:test|fuzz|fixtures|node_modules)\//;
     expect(files.filter((name) => forbidden.test(name))).toEqual([]);

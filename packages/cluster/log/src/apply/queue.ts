@@ -52,21 +52,21 @@ const overheadBytes = 64;
 /** The array is compacted after this many items have been consumed. */
 const maxConsumedItems = 1000;
 
-/** @param limit the maximum bytes in the queue */
-export function createApplyQueue(limit: number): ApplyQueue {
+/** @param maxBytes the maximum bytes in the queue */
+export function createApplyQueue(maxBytes: number): ApplyQueue {
   let items: ApplyItem[] = [];
   let head = 0;
   let bytes = 0;
   let isFull = false;
   let lastSlot = 0;
-  let count = 0; // the index of the last queued command
+  let lastIndex = 0; // the index of the last queued command
   let current: LogSource | undefined;
   const superseded = new WeakSet<LogSource>();
   let wake: (() => void) | undefined;
   const push = (item: ApplyItem): void => {
     items.push(item);
     bytes += item.size;
-    if (bytes > limit) isFull = true;
+    if (bytes > maxBytes) isFull = true;
     wake?.();
   };
   const isSuperseded = (source: LogSource): boolean => {
@@ -82,7 +82,7 @@ export function createApplyQueue(limit: number): ApplyQueue {
       if (effect.slot !== lastSlot + 1)
         throw new Error(`slot ${effect.slot} is out of order: the previous slot was ${lastSlot}`);
       lastSlot = effect.slot;
-      count = effect.index + effect.batch.commands.length - 1;
+      lastIndex = effect.index + effect.batch.commands.length - 1;
       const size = memoryBytes(effect.batch.commands);
       // The fields are listed because V8 takes a slow path for `{ ...effect, size }`.
       const { type, slot, index, batch } = effect;
@@ -90,13 +90,13 @@ export function createApplyQueue(limit: number): ApplyQueue {
     },
     begin(source, index, skipped = 0) {
       if (isSuperseded(source)) return;
-      if (index !== count + skipped) throw missingCommandsError(count, index - skipped);
-      [lastSlot, count] = [0, index];
+      if (index !== lastIndex + skipped) throw missingCommandsError(lastIndex, index - skipped);
+      [lastSlot, lastIndex] = [0, index];
       push({ type: 'begin', slot: 0, index, skipped, size: 0, source });
     },
     replace({ slot, index }, source) {
       if (isSuperseded(source)) return;
-      count = index;
+      lastIndex = index;
       [items, head, bytes, isFull, lastSlot] = [[], 0, 0, false, slot];
       push({ type: 'restore', slot, index, size: 0, source });
     },
@@ -111,7 +111,7 @@ export function createApplyQueue(limit: number): ApplyQueue {
         head = 0;
       }
       bytes -= item.size;
-      if (bytes <= limit / 2) isFull = false;
+      if (bytes <= maxBytes / 2) isFull = false;
     },
     changed: () =>
       new Promise((resolve) => {
@@ -128,10 +128,10 @@ function memoryBytes(commands: readonly Uint8Array[]): number {
   return commands.reduce((sum, { length }) => sum + length + overheadBytes, overheadBytes);
 }
 
-function missingCommandsError(count: number, index: number): RuntimeError {
+function missingCommandsError(lastIndex: number, index: number): RuntimeError {
   return new RuntimeError(
     'damaged-ledger',
-    `Membership changed after ${index} commands, but only ${count} of them are on this disk. ` +
+    `Membership changed after ${index} commands, but only ${lastIndex} of them are on this disk. ` +
       "Restore the member's data directory, or replace the member.",
   );
 }

@@ -49,9 +49,9 @@ export class ApplyStream {
   /** Set when there will be no more entries. */
   #ended: Failure | undefined;
 
-  /** @param unread the maximum bytes of commands waiting to be applied */
-  constructor(unread: number) {
-    this.#queue = createApplyQueue(unread);
+  /** @param maxUnreadBytes the maximum bytes of commands waiting to be applied */
+  constructor(maxUnreadBytes: number) {
+    this.#queue = createApplyQueue(maxUnreadBytes);
   }
 
   execute(effect: LogEffect & { readonly type: 'execute' }, source: LogSource): void {
@@ -192,10 +192,10 @@ export class ApplyStream {
 
   /** Wakes the callers that wait for this command. */
   #notify(index: number): void {
-    const all = this.#waiters.get(index);
-    if (all === undefined) return;
+    const waiters = this.#waiters.get(index);
+    if (waiters === undefined) return;
     this.#waiters.delete(index);
-    for (const { resolve } of all) resolve();
+    for (const { resolve } of waiters) resolve();
   }
 
   /** Wakes all callers whose command is applied, after the index has jumped. */

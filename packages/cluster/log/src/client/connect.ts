@@ -61,7 +61,7 @@ export interface LogClient {
 }
 
 interface PendingRequest {
-  readonly since: number;
+  readonly sentAt: number;
   readonly settle: (response: ClientResponse | undefined) => void;
 }
 
@@ -114,8 +114,8 @@ function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
   };
   const expiryTimer = setInterval(
     () => {
-      for (const [id, { since }] of pending) {
-        if (performance.now() - since < timeoutMs) return;
+      for (const [id, { sentAt }] of pending) {
+        if (performance.now() - sentAt < timeoutMs) return;
         settle(id, undefined);
       }
     },
@@ -137,7 +137,7 @@ function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
           new LogError('not-executed', `lost the connection to ${channel.node}: ${closeReason}.`),
         );
       lastId += 1;
-      pending.set(lastId, { since: performance.now(), settle: resolve });
+      pending.set(lastId, { sentAt: performance.now(), settle: resolve });
       channel.send(encodeRequest(request(lastId)));
     });
   const requestIndex = async (

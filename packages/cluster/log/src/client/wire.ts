@@ -1,5 +1,5 @@
 import type { Outcome } from '@synod/replica';
-import { packed, unpacked } from '@synod/runtime/internal';
+import { packNumbers, unpackNumbers } from '@synod/runtime/internal';
 import type { Configuration } from '../configuration/configuration.js';
 
 /** A client's request over TCP. Its response carries the same `id`. */
@@ -30,7 +30,7 @@ const responseTags = { executed: 1, 'not-executed': 2, unknown: 3, status: 4, me
 export const programRequest = 16;
 
 export function encodeRequest(request: ClientRequest): Uint8Array {
-  return packed([requestTags[request.type]], [request.id], bodyOf(request));
+  return packNumbers([requestTags[request.type]], [request.id], bodyOf(request));
 }
 
 function bodyOf(request: ClientRequest): Uint8Array {
@@ -40,7 +40,7 @@ function bodyOf(request: ClientRequest): Uint8Array {
 
 /** @returns undefined if the bytes are not a valid request */
 export function decodeRequest(bytes: Uint8Array): ClientRequest | undefined {
-  const [rest, id = 0] = unpacked(bytes, 1, 1) ?? [];
+  const [rest, id = 0] = unpackNumbers(bytes, 1, 1) ?? [];
   if (rest === undefined) return undefined;
   const [kind] = bytes;
   if (kind === requestTags.propose) return { type: 'propose', id, command: rest };
@@ -51,18 +51,18 @@ export function decodeRequest(bytes: Uint8Array): ClientRequest | undefined {
 
 export function encodeResponse(response: ClientResponse): Uint8Array {
   const kind = [responseTags[response.type]];
-  if (response.type === 'executed') return packed(kind, [response.id, response.index]);
+  if (response.type === 'executed') return packNumbers(kind, [response.id, response.index]);
   const text =
     response.type === 'status' ? response.status : response.type === 'members' ? response.result : '';
-  return packed(kind, [response.id], Buffer.from(text));
+  return packNumbers(kind, [response.id], Buffer.from(text));
 }
 
 /** @returns undefined if the bytes are not a valid response */
 export function decodeResponse(bytes: Uint8Array): ClientResponse | undefined {
-  const [rest, id = 0] = unpacked(bytes, 1, 1) ?? [];
+  const [rest, id = 0] = unpackNumbers(bytes, 1, 1) ?? [];
   if (rest === undefined) return undefined;
   const [kind] = bytes;
-  const [trailing, index = 0] = unpacked(rest, 0, 1) ?? [];
+  const [trailing, index = 0] = unpackNumbers(rest, 0, 1) ?? [];
   if (kind === responseTags.executed && trailing?.length === 0) return { type: 'executed', id, index };
   if (kind === responseTags['not-executed']) return { type: 'not-executed', id };
   if (kind === responseTags.unknown) return { type: 'unknown', id };

@@ -26,11 +26,13 @@ test('of two concurrent changes, the later one is not applied to the configurati
   const change = { type: 'add', id: 'a2', address: 'h2:1' } as const;
   const node = { member: 'a2', disk: 'd2', joining: {} } as LogStatus;
   await expect(changeMembers(state, change, async () => node)).resolves.toMatchObject({ number: 3 });
-  const overtaken = async (): Promise<LogStatus> => {
+  const statusAfterOtherChange = async (): Promise<LogStatus> => {
     state.current = fakeRun(3, proposed);
     return node;
   };
-  await expect(changeMembers(state, change, overtaken)).rejects.toMatchObject({ code: 'not-executed' });
+  await expect(changeMembers(state, change, statusAfterOtherChange)).rejects.toMatchObject({
+    code: 'not-executed',
+  });
   // The log of configuration 2 proposed configuration 3, and no log proposed its own number.
   expect(proposed).toEqual([2, 3]);
 });

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outcome } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
-import { refuseUnknown } from '@synod/runtime/internal';
+import { rejectUnknownOptions } from '@synod/runtime/internal';
 import { LogError } from '../errors.js';
 import { timingOf } from '../timing.js';
 import { type Configuration, encodeConfiguration, type MemberChange } from './configuration.js';
@@ -22,7 +22,7 @@ export async function changeMembers(
   change: MemberChange,
   getStatus: typeof fetchStatus = fetchStatus,
 ): Promise<Configuration> {
-  refuseUnknown(change, { type: true, id: true, address: true }, 'A membership change');
+  rejectUnknownOptions(change, { type: true, id: true, address: true }, 'A membership change');
   const { options, current, transport } = state;
   const { id, snapshot } = options;
   const reachable = await reachablePeers(state);

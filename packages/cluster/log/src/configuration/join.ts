@@ -5,7 +5,7 @@ import { type LogOptions, parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import { tcpLimits } from '../transport.js';
 import type { Beginning } from './configuration.js';
-import { isUnseenFounder, probeLatestConfiguration } from './probe-peers.js';
+import { isUnrecordedFounder, probeLatestConfiguration } from './probe-peers.js';
 import { logWaitingToJoin, waitingStatus } from './state.js';
 
 /** A node that has been added, and the transport on which it waited. */
@@ -40,7 +40,7 @@ export async function waitToJoin(
     Object.keys(addresses).flatMap((member) => (member === id ? [] : [addresses[member] ?? ''])),
   );
   let latest = await probeLatestConfiguration(peerAddresses, options);
-  if (latest === undefined || isUnseenFounder(latest, id)) return undefined;
+  if (latest === undefined || isUnrecordedFounder(latest, id)) return undefined;
   const ownAddress = addresses[id] ?? '';
   const identity = await disk.identity();
   const transport = tcpTransport({
@@ -61,7 +61,7 @@ export async function waitToJoin(
     const { id: requestId, type } = request;
     if (type !== 'status') respond(encodeResponse({ id: requestId, type: 'not-executed' }));
     else {
-      poll.hurry();
+      poll.speedUp();
       const status = JSON.stringify(waitingStatus(id, cluster, identity));
       respond(encodeResponse({ id: requestId, type: 'status', status }));
     }
@@ -79,7 +79,7 @@ export async function waitToJoin(
 }
 
 /** The pauses between polls. `hurry` ends the current pause and shortens the following ones. */
-function createPollTimer(): { readonly next: () => Promise<void>; readonly hurry: () => void } {
+function createPollTimer(): { readonly next: () => Promise<void>; readonly speedUp: () => void } {
   let fastUntil = 0;
   let wake: (() => void) | undefined;
   return {
@@ -88,7 +88,7 @@ function createPollTimer(): { readonly next: () => Promise<void>; readonly hurry
         wake = resolve;
         setTimeout(resolve, performance.now() < fastUntil ? pollMs.fast : pollMs.normal);
       }),
-    hurry() {
+    speedUp() {
       fastUntil = performance.now() + pollMs.fastFor;
       wake?.();
     },

@@ -78,6 +78,6 @@ export function clusterIdentity(disks: readonly string[]): string {
 }
 
 /** Whether a node is a founding member whose disk no peer has recorded yet. */
-export function isUnseenFounder({ number, members }: Configuration, id: string): boolean {
+export function isUnrecordedFounder({ number, members }: Configuration, id: string): boolean {
   return number === 1 && members[id]?.disk === '';
 }

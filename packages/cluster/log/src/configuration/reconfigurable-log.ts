@@ -81,10 +81,13 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       const isLeader = (): boolean => member.replica.role === 'leading';
       if (!isLeader() || !member.transferLeadership(to)) return;
       // Members that need a long election timeout are also slow to take over.
-      const slowMs = Math.min(timingOf(context.options).electionTimeoutMs / 2, maxTransferStepMs);
-      await waitUntil(() => !isLeader(), Math.max(shutdownTimeoutMs.ballot, slowMs));
+      const stepTimeoutMs = Math.min(timingOf(context.options).electionTimeoutMs / 2, maxTransferStepMs);
+      await waitUntil(() => !isLeader(), Math.max(shutdownTimeoutMs.ballot, stepTimeoutMs));
       if (!isLeader())
-        await waitUntil(() => hasOtherLeader(member.replica), Math.max(shutdownTimeoutMs.leader, slowMs));
+        await waitUntil(
+          () => hasOtherLeader(member.replica),
+          Math.max(shutdownTimeoutMs.leader, stepTimeoutMs),
+        );
     },
     async idle() {
       const { member } = state.current;
@@ -98,10 +101,10 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       await state.pendingSwitch;
       // Another process may use the data directory after this returns.
       await state.pendingPurge.catch(() => {});
-      const all = [...state.retiring, state.current];
-      for (const run of all) run.resolveNext(undefined);
+      const runs = [...state.retiring, state.current];
+      for (const run of runs) run.resolveNext(undefined);
       // One failed disk operation must not keep the other runs open.
-      const stopped = await Promise.allSettled(all.map((run) => run.stop(failure)));
+      const stopped = await Promise.allSettled(runs.map((run) => run.stop(failure)));
       for (const ended of state.replayed) await ended.close();
       for (const result of stopped) if (result.status === 'rejected') throw result.reason;
     },

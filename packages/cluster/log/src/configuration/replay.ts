@@ -30,9 +30,9 @@ export async function replayEndedLog(
 ): Promise<readonly EndedLog[]> {
   const store = await disk.openEnded(number);
   const { recovered, beginning } = store;
-  const before = recovered.snapshot === undefined ? beginning?.earlier : undefined;
+  const previous = recovered.snapshot === undefined ? beginning?.earlier : undefined;
   const earlierLogs =
-    before === undefined ? [] : await replayEndedLog(disk, before, { id, cluster, applyStream });
+    previous === undefined ? [] : await replayEndedLog(disk, previous, { id, cluster, applyStream });
   const source: LogSource = { open: () => store.readSnapshot(), onSlotApplied: async () => false };
   // Otherwise the application's first entry is the snapshot.
   if (recovered.snapshot === undefined)

@@ -1,6 +1,6 @@
 import type { Cluster } from '@synod/roles';
 import { type AnswerBytes, RuntimeError, systemTimers, type Transport } from '@synod/runtime';
-import { type Acquaintances, acquaint } from '@synod/runtime/internal';
+import { createHandshake, type Handshake } from '@synod/runtime/internal';
 import { type Member, startMember } from '../member/member.js';
 import type { MemberOptions } from '../member/options.js';
 import { withMetrics } from '../status.js';
@@ -20,7 +20,7 @@ export interface RunningMember {
   readonly configuration: number;
   readonly transport: Transport;
   readonly store: LogStore;
-  readonly handshake: Acquaintances;
+  readonly handshake: Handshake;
   readonly member: Member;
   /** @param failure the error, if the node has failed */
   stop(failure?: { readonly error: unknown }): Promise<void>;
@@ -34,12 +34,12 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
   const store = withMetrics(context.store, options.metrics);
   let member: Member | undefined;
   let isStopped = false;
-  const handshake = acquaint({
+  const handshake = createHandshake({
     id,
     cluster,
     ledger: { origin: store.origin, sync: () => store.sync() },
     transport,
-    hasProgress: true,
+    messagesCarryPosition: true,
     isNew,
     timers: systemTimers,
     log,
@@ -64,7 +64,7 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
       await transport.stop();
       await member?.stop(failure);
     } finally {
-      handshake.leave();
+      handshake.stop();
       await store.close();
     }
   };
@@ -72,7 +72,7 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
     // Bind the address first: if another process has the same ID, this one must not touch the trace.
     await transport.start();
     member = startMember({ ...context, store, channel, handshake });
-    handshake.greet();
+    handshake.start();
   } catch (error) {
     await stop({ error }).catch(() => {});
     throw error;

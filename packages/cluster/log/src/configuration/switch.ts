@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AcquaintanceRecord, Cluster, NodeId } from '@synod/roles';
 import { type Address, RuntimeError, type Transport } from '@synod/runtime';
-import { promised } from '@synod/runtime/internal';
+import { createDeferred } from '@synod/runtime/internal';
 import { parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import { type Beginning, type Configuration, parseConfiguration, toCluster } from './configuration.js';
@@ -64,14 +64,14 @@ async function startRun(
   state: ReconfigurationState,
   { number, ...next }: RunSetup,
 ): Promise<ConfigurationRun> {
-  const nextRun = promised<ConfigurationRun | undefined>();
+  const nextRun = createDeferred<ConfigurationRun | undefined>();
   const running = await runConfiguration({
     ...state,
     ...next,
     configuration: number,
     freeBytes: () => state.disk.free(),
     fail: (error) => {
-      if (!isNewcomer(state, next.store, error)) state.fail(error);
+      if (!isRejectedEmptyNode(state, next.store, error)) state.fail(error);
     },
     // The log may end during recovery, before `run` is assigned.
     onEnded: (index, bytes) =>
@@ -88,7 +88,7 @@ async function startRun(
  * Whether peers rejected this node because they know it by another disk, and its present disk is empty. Such a node
  * does not participate, but can be added: `reconfigurationTick` reports how.
  */
-function isNewcomer(
+function isRejectedEmptyNode(
   { options }: ReconfigurationState,
   { beginning, recovered }: RunSetup['store'],
   error: unknown,
@@ -135,8 +135,8 @@ export async function startLaterConfiguration(
 }
 
 function addressesOf(members: Configuration['members']): Readonly<Record<NodeId, Address>> {
-  const all = Object.entries(members).filter(([, { address }]) => address !== '');
-  return Object.fromEntries(all.map(([id, { address }]) => [id, parseMemberAddress(address, id)]));
+  const withAddress = Object.entries(members).filter(([, { address }]) => address !== '');
+  return Object.fromEntries(withAddress.map(([id, { address }]) => [id, parseMemberAddress(address, id)]));
 }
 
 /** Handles the end of a configuration's log. */
@@ -184,7 +184,7 @@ async function switchAfter(
   const { number, members } = beginning.configuration;
   if (state.isStopped || number <= current.configuration) return;
   // A node that did not see the end may be running on a stale copy of its data and may have voted in the next
-  // configuration, so it first waits to hear from its peers.
+  // configuration, so it first waits for its peers' greetings.
   const isNew = beginning.earlier !== undefined;
   const next = await startLaterConfiguration(state, beginning, isNew, current.store.origin.identity);
   state.retiring.push(current);
@@ -194,9 +194,9 @@ async function switchAfter(
   state.hasPurged = false;
   state.isWaiting = false;
   current.resolveNext(next);
-  const all = Object.keys(members).toSorted().join(', ');
-  const message = `switched to configuration ${number} with members ${all}`;
-  log({ level: 'info', event: 'members', fields: { configuration: number, members: all }, message });
+  const memberList = Object.keys(members).toSorted().join(', ');
+  const message = `switched to configuration ${number} with members ${memberList}`;
+  log({ level: 'info', event: 'members', fields: { configuration: number, members: memberList }, message });
   void announceWhenActive(state, next);
 }
 

@@ -53,10 +53,10 @@ function applyChange(
   }
   if (type !== 'add' && existing === undefined)
     throw changeRejected(`${id} is not a member. The members are ${Object.keys(members).join(', ')}.`);
-  const { [id]: _, ...others } = members;
+  const { [id]: _, ...remaining } = members;
   if (type === 'remove') {
-    if (Object.keys(others).length === 0) throw changeRejected(`${id} is the only member.`);
-    return others;
+    if (Object.keys(remaining).length === 0) throw changeRejected(`${id} is the only member.`);
+    return remaining;
   }
   return { ...members, [id]: joiningMember(change, existing, node) };
 }

@@ -92,7 +92,7 @@ function recoverReplica({
   const state = {
     disk,
     identity: () => beginning?.configuration.identity ?? clusterIdentity(cluster.acceptors.map(diskOf)),
-    isMember: () => !isEmpty || handshake.takesPart,
+    isMember: () => !isEmpty || handshake.isParticipating,
     base,
     executed: replica.status.slot,
     maxBal: replica.status.ballot,
@@ -111,7 +111,7 @@ function monitorDiskSpace(
     free: freeBytes,
     // The next snapshot is written while the last one still exists.
     reserve: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
-    others: () => versions.disks,
+    peerDisks: () => versions.disks,
     isQuorum: (members) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(members),
     log,
   });
@@ -141,7 +141,7 @@ export function createComponents(
   const beforeSync = (): void => {
     // The WAL must not get ahead of a rotating trace by more than the promises and votes of one sync.
     if (options.rotatingTrace !== undefined) recorder.flush();
-    handshake.note();
+    handshake.persistPositionsIfDue();
   };
   const host = new Host({ id, replica, store, recorder, perform, fail, beforeSync });
   const snapshots = new SnapshotManager({
@@ -172,7 +172,7 @@ export function createComponents(
   const diskSpace = monitorDiskSpace(context, { versions, snapshots });
   const filter = createInputFilter(context, host, clients, {
     // A leader transfers leadership first.
-    isSidelined: () => diskSpace.isSidelined && replica.status.role !== 'leading',
+    isPausedForSpace: () => diskSpace.isPausedForSpace && replica.status.role !== 'leading',
     hasState: () => hasState({ replica }),
   });
   const components = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createDiskSpaceMonitor } from './disk-space.js';
 
-it('a full member is sidelined while the others form a quorum with free space, and otherwise uses its reserve', async () => {
+it('a full member is paused while the others form a quorum with free space, and otherwise uses its reserve', async () => {
   let free = 1000;
   const others = new Map([
     ['a2', false],
@@ -12,13 +12,13 @@ it('a full member is sidelined while the others form a quorum with free space, a
     id: 'a1',
     free: async () => free,
     reserve: () => 100,
-    others: () => others,
+    peerDisks: () => others,
     isQuorum: ({ size }) => size >= 2,
     log: ({ event }) => events.push(event),
   });
   const check = async (): Promise<readonly boolean[]> => {
     await disk.check();
-    return [disk.isFull, disk.isSidelined, disk.isShort];
+    return [disk.isFull, disk.isPausedForSpace, disk.isQuorumLowOnSpace];
   };
   expect(await check()).toEqual([false, false, false]);
   free = 99;

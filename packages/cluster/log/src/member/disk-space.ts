@@ -7,7 +7,7 @@ interface DiskSpaceOptions {
   readonly free: () => Promise<number | undefined>;
   readonly reserve: () => number;
   /** The recently active peers, and whether each one's disk is nearly full. */
-  readonly others: () => ReadonlyMap<NodeId, boolean>;
+  readonly peerDisks: () => ReadonlyMap<NodeId, boolean>;
   readonly isQuorum: (members: ReadonlySet<NodeId>) => boolean;
   readonly log: NodeLog;
 }
@@ -18,12 +18,12 @@ export interface DiskSpaceMonitor {
   check(): Promise<void>;
   readonly isFull: boolean;
   /** Whether this member should stop participating: its disk is full, and the members with free space form a quorum. */
-  readonly isSidelined: boolean;
+  readonly isPausedForSpace: boolean;
   /**
    * Whether the members with free space are not a quorum. All then continue on their reserves, for writes that free
    * space.
    */
-  readonly isShort: boolean;
+  readonly isQuorumLowOnSpace: boolean;
 }
 
 /**
@@ -35,13 +35,13 @@ export function createDiskSpaceMonitor({
   id,
   free,
   reserve,
-  others,
+  peerDisks,
   isQuorum,
   log,
 }: DiskSpaceOptions): DiskSpaceMonitor {
   let isFull = false;
   const membersWithSpace = (): ReadonlySet<NodeId> => {
-    const peersWithSpace = [...others()].flatMap(([other, full]) => (full ? [] : [other]));
+    const peersWithSpace = [...peerDisks()].flatMap(([other, full]) => (full ? [] : [other]));
     return new Set(isFull ? peersWithSpace : [id, ...peersWithSpace]);
   };
   return {
@@ -65,15 +65,15 @@ export function createDiskSpaceMonitor({
     get isFull() {
       return isFull;
     },
-    get isSidelined() {
+    get isPausedForSpace() {
       return isFull && isQuorum(membersWithSpace());
     },
-    get isShort() {
-      const all = others();
+    get isQuorumLowOnSpace() {
+      const peers = peerDisks();
       return (
-        (isFull || [...all.values()].includes(true)) &&
+        (isFull || [...peers.values()].includes(true)) &&
         !isQuorum(membersWithSpace()) &&
-        isQuorum(new Set([id, ...all.keys()]))
+        isQuorum(new Set([id, ...peers.keys()]))
       );
     },
   };

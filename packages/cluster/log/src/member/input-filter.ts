@@ -21,14 +21,14 @@ type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
  * like a suspended process: the others continue, and it catches up later. Unread commands therefore cannot exhaust its
  * memory.
  *
- * @param isSidelined whether the member has stopped participating because its disk is nearly full
+ * @param isPausedForSpace whether the member has stopped participating because its disk is nearly full
  * @param hasState whether the member has the state that its log starts from
  */
 export function createInputFilter(
   { handshake, applyStream, options }: MemberOptions,
   host: Host,
   clients: PendingRequests,
-  { isSidelined, hasState }: Readonly<Record<'isSidelined' | 'hasState', () => boolean>>,
+  { isPausedForSpace, hasState }: Readonly<Record<'isPausedForSpace' | 'hasState', () => boolean>>,
 ): InputFilter {
   const { requestTimeout } = resolveTiming(options.timing);
   let held: { readonly input: ClientInput; readonly since: number }[] = [];
@@ -38,7 +38,7 @@ export function createInputFilter(
   let isReady = false;
 
   const updatePaused = (): void => {
-    const shouldPause = applyStream.isBehind || isSidelined();
+    const shouldPause = applyStream.isBehind || isPausedForSpace();
     if (isPaused === shouldPause) return;
     isPaused = shouldPause;
     if (isPaused) clients.abandonAll();
@@ -49,7 +49,7 @@ export function createInputFilter(
     const isClient = input.type === 'propose' || input.type === 'barrier';
     if (isPaused) {
       if (isClient) clients.complete(input.id, { type: 'not-executed' });
-    } else if (isReady && (handshake.takesPart || !asksToTakePartInLog(input))) host.step(input);
+    } else if (isReady && (handshake.isParticipating || !asksToTakePartInLog(input))) host.step(input);
     else if (isClient) held.push({ input, since: now });
   };
   const releaseHeld = (): void => {
@@ -57,7 +57,7 @@ export function createInputFilter(
     const pending = held;
     held = [];
     for (const entry of pending) {
-      if (handshake.takesPart && hasState()) step(entry.input);
+      if (handshake.isParticipating && hasState()) step(entry.input);
       else if (now - entry.since < requestTimeout) held.push(entry);
       else clients.complete(entry.input.id, { type: 'not-executed' });
     }

@@ -62,7 +62,7 @@ export function startMember(context: MemberOptions): Member {
   const { transfers } = components.snapshots;
   const { id } = context.options;
   const { tickMs, reachableTicks } = timingOf(context.options);
-  const others = context.cluster.acceptors.filter((other) => other !== id);
+  const peerIds = context.cluster.acceptors.filter((other) => other !== id);
   let now = 0;
   // After the process was suspended, one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
@@ -72,10 +72,10 @@ export function startMember(context: MemberOptions): Member {
     versions.tick(components.diskSpace.isFull);
     now += 1;
     if (now % diskCheckTicks === 0) void components.diskSpace.check();
-    if (components.diskSpace.isSidelined && components.replica.status.role === 'leading')
+    if (components.diskSpace.isPausedForSpace && components.replica.status.role === 'leading')
       transferLeadership(components, reachableTicks);
     if (!hasState(components) && transfers.incoming === undefined && now % snapshotRequestTicks === 1) {
-      const peer = others[Math.floor(now / snapshotRequestTicks) % others.length];
+      const peer = peerIds[Math.floor(now / snapshotRequestTicks) % peerIds.length];
       if (peer !== undefined) components.peers.send(peer, { type: 'want' });
     }
   }, tickMs);
@@ -88,7 +88,7 @@ export function startMember(context: MemberOptions): Member {
     campaign: () => filter.step({ type: 'lead' }),
     transferLeadership: (to) => transferLeadership(components, reachableTicks, to),
     announceSuccessorActive() {
-      for (const other of others) components.peers.send(other, { type: 'gone-on' });
+      for (const other of peerIds) components.peers.send(other, { type: 'gone-on' });
     },
     get hasSnapshot() {
       return components.snapshots.hasSnapshot;
@@ -199,10 +199,10 @@ function standingOf(
 ): LogStanding | undefined {
   const { ballot, index, isCurrent } = components.replica.status;
   // Until the identity handshake completes, this member may have lost a promise.
-  if (!handshake.takesPart || !hasState(components) || ballot < 0) return undefined;
+  if (!handshake.isParticipating || !hasState(components) || ballot < 0) return undefined;
   // With more than three members, two are not a majority.
-  const isPairEnough = cluster.acceptors.length <= 3;
-  return { configuration, ballot, isCurrent: isCurrent && isPairEnough && applyStream.index >= index };
+  const isPairQuorum = cluster.acceptors.length <= 3;
+  return { configuration, ballot, isCurrent: isCurrent && isPairQuorum && applyStream.index >= index };
 }
 
 function statusOf(
@@ -228,7 +228,7 @@ function statusOf(
     ...handshake.status,
     ...(components.filter.isPaused ? { paused: true as const } : {}),
     ...(components.diskSpace.isFull ? { full: true as const } : {}),
-    ...(components.diskSpace.isShort ? { short: true as const } : {}),
+    ...(components.diskSpace.isQuorumLowOnSpace ? { short: true as const } : {}),
     ledger: components.versions.commonRecordVersion(
       members.map((member) => ({ id: member.id, isReachable: member.silence < reachableTicks })),
       configuration,

@@ -1,5 +1,5 @@
 import type { ByteChannel, NodeLog } from '@synod/runtime';
-import type { Acquaintances } from '@synod/runtime/internal';
+import type { Handshake } from '@synod/runtime/internal';
 import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStore } from '../store.js';
@@ -13,7 +13,7 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   /** Returns the free disk space in bytes. */
   readonly freeBytes: () => Promise<number | undefined>;
   readonly channel: ByteChannel;
-  readonly handshake: Acquaintances;
+  readonly handshake: Handshake;
   readonly log: NodeLog;
   readonly fail: (error: unknown) => void;
   /** Called when the log has ended after `index` commands. `next` describes the next configuration. */

@@ -1,7 +1,7 @@
 import type { VectorClock } from '@synod/recorder';
 import { CodecError, type LogMessage } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
-import { logSparingly } from '@synod/runtime/internal';
+import { createRateLimitedLog } from '@synod/runtime/internal';
 import type { MemberTrace } from '../trace/rotating-trace.js';
 import type { MemberOptions } from './options.js';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './wire.js';
@@ -19,7 +19,7 @@ export function createPeers(
   recorder: MemberTrace,
 ): Peers {
   const members = cluster.acceptors;
-  const logRateLimited = logSparingly(log);
+  const logRateLimited = createRateLimitedLog(log);
   const encode = createEncoder(members, () => store.origin.position);
   return {
     send(to, message) {
@@ -27,13 +27,13 @@ export function createPeers(
       channel.send(to, encode(message, recorder.stamp()));
     },
     read(from, bytes) {
-      if (!members.includes(from) || !handshake.listensTo(from)) return undefined;
+      if (!members.includes(from) || !handshake.acceptsFrom(from)) return undefined;
       try {
         const envelope = decodePeerMessage(bytes, members);
         // A member omits the clock only if it records no trace.
         if (envelope?.clock !== undefined || envelope?.message.type === 'log')
           recorder.receive(from, envelope.clock);
-        if (envelope !== undefined) handshake.progress(from, envelope.position);
+        if (envelope !== undefined) handshake.recordPosition(from, envelope.position);
         return envelope?.message;
       } catch (error) {
         if (!(error instanceof CodecError || error instanceof RangeError)) throw error;

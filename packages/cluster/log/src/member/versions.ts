@@ -35,7 +35,7 @@ const expiryTicks = 3 * announceTicks;
 const initialVersions: Versions = { wire: 1, ledger: 1 };
 
 export function createVersionTracker(
-  others: readonly NodeId[],
+  peerIds: readonly NodeId[],
   send: (to: NodeId, message: PeerMessage) => void,
 ): VersionTracker {
   const reported = new Map<NodeId, Versions & { readonly isFull: boolean; readonly receivedAt: number }>();
@@ -44,8 +44,8 @@ export function createVersionTracker(
   const recent = (): readonly (readonly [NodeId, Versions & { readonly isFull: boolean }])[] =>
     [...reported].filter(([, { receivedAt }]) => now - receivedAt <= expiryTicks);
   const versionsOf = (member: NodeId): Versions => {
-    const found = new Map(recent()).get(member);
-    return found === undefined ? initialVersions : { wire: found.wire, ledger: found.ledger };
+    const versions = new Map(recent()).get(member);
+    return versions === undefined ? initialVersions : { wire: versions.wire, ledger: versions.ledger };
   };
   return {
     versionsOf,
@@ -53,21 +53,21 @@ export function createVersionTracker(
       const hasChanged = isFull !== announcedFull;
       announcedFull = isFull;
       if (hasChanged || now % announceTicks === 0)
-        for (const other of others) send(other, { type: 'versions', ...ownVersions, isFull });
+        for (const other of peerIds) send(other, { type: 'versions', ...ownVersions, isFull });
       now += 1;
     },
     receive: (from, { wire, ledger, isFull }) =>
       void reported.set(from, { wire, ledger, isFull, receivedAt: now }),
     commonRecordVersion(members, configuration) {
-      const known = others.map((other) => {
+      const peerVersions = peerIds.map((other) => {
         // Only the leader knows which members are reachable.
         const isReachable = members.find(({ id }) => id === other)?.isReachable;
-        const earlier =
+        const lastKnown =
           isReachable === true ? 1 : Math.min(2, (reported.get(other) ?? initialVersions).ledger);
-        const present = isReachable === false ? 1 : versionsOf(other).ledger;
-        return Math.max(present, earlier, configuration > 1 ? 2 : 1);
+        const current = isReachable === false ? 1 : versionsOf(other).ledger;
+        return Math.max(current, lastKnown, configuration > 1 ? 2 : 1);
       });
-      return Math.min(ownVersions.ledger, ...known);
+      return Math.min(ownVersions.ledger, ...peerVersions);
     },
     get disks() {
       return new Map(recent().map(([id, { isFull }]) => [id, isFull]));

@@ -1,7 +1,7 @@
 import type { VectorClock } from '@synod/recorder';
 import { decodeMessage, encodeMessage, type LogMessage } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
-import { packed, unpacked } from '@synod/runtime/internal';
+import { packNumbers, unpackNumbers } from '@synod/runtime/internal';
 
 /** The messages between members: protocol messages, snapshot transfer, and version exchange. */
 export type PeerMessage =
@@ -56,7 +56,7 @@ export function encodePeerMessage(
   const [kind, ...names] = kinds[message.type];
   const fields = names.map((name) => Number(message[name as keyof PeerMessage]));
   const rest = message.type === 'log' ? encodeMessage(message.message) : undefined;
-  return packed(
+  return packNumbers(
     [kind, counts.length],
     [...counts, position, ...fields],
     message.type === 'piece' ? message.bytes : rest,
@@ -101,8 +101,10 @@ function decodeBody(kind: number | undefined, bytes: Uint8Array): PeerMessage | 
   return { type, ...fields, ...extra } as PeerMessage;
 }
 
-function readNumbers(...args: Parameters<typeof unpacked>): NonNullable<ReturnType<typeof unpacked>> {
-  const found = unpacked(...args);
-  if (found === undefined) throw new RangeError('unexpected end of data');
-  return found;
+function readNumbers(
+  ...args: Parameters<typeof unpackNumbers>
+): NonNullable<ReturnType<typeof unpackNumbers>> {
+  const decoded = unpackNumbers(...args);
+  if (decoded === undefined) throw new RangeError('unexpected end of data');
+  return decoded;
 }

@@ -1,7 +1,7 @@
 import type { SnapshotWriter } from '../store.js';
 
 /**
- * The bytes by which the log may grow for each byte of the snapshot: before the snapshot gives up its pauses, and before
+ * The bytes by which the log may grow for each byte of the snapshot: before the snapshot stops pausing, and before
  * the log has to wait for it.
  */
 const logPerSnapshotByte = { relaxed: 1 / 16, max: 1 / 4 };

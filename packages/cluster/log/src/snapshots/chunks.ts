@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
-import { refuseUnknown } from '@synod/runtime/internal';
+import { rejectUnknownOptions } from '@synod/runtime/internal';
 import type { SnapshotWriter } from '../store.js';
 
 /** The application's serialized state, in chunks. Strings are written as UTF-8. */
@@ -28,7 +28,7 @@ export async function* paced(
   options: PacedOptions = {},
 ): AsyncGenerator<Uint8Array | string, void, undefined> {
   const { areCopied = false, isUrgent = () => false } = options;
-  refuseUnknown(
+  rejectUnknownOptions(
     options,
     { areCopied: true, isUrgent: true } satisfies Record<keyof PacedOptions, true>,
     'paced',

@@ -43,7 +43,7 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
 }
 
 /** Chunks that are held back until `go` is called. */
-function slowly(...parts: readonly string[]): { readonly chunks: Chunks; readonly go: () => void } {
+function gatedChunks(...parts: readonly string[]): { readonly chunks: Chunks; readonly go: () => void } {
   let go = (): void => {};
   const gate = new Promise<void>((resolve) => {
     go = resolve;
@@ -59,7 +59,7 @@ function slowly(...parts: readonly string[]): { readonly chunks: Chunks; readonl
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
 test('the application continues during a snapshot, and no second snapshot starts', async () => {
-  const { chunks, go } = slowly('last');
+  const { chunks, go } = gatedChunks('last');
   let calls = 0;
   const { manager, store, reported } = setup(() => {
     calls += 1;
@@ -135,7 +135,7 @@ test('a failing snapshot stops the member', async () => {
 });
 
 test('stopping waits until the snapshot in progress is discarded', async () => {
-  const { chunks, go } = slowly('last');
+  const { chunks, go } = gatedChunks('last');
   const { manager, reported, failures, store } = setup(() => chunks);
   await manager.maybeSnapshot({ slot: 1, index: 1 }, 10);
   for (let count = 0; count < 5; count += 1) await turn();

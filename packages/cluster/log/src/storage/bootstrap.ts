@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Batch, LogRecord } from '@synod/replica';
 import { clusterOf, type NodeId } from '@synod/roles';
 import { type LogDisk, RuntimeError } from '@synod/runtime';
-import { namesOf, refuseUnknown } from '@synod/runtime/internal';
+import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { type Configuration, encodeConfiguration, toCluster } from '../configuration/configuration.js';
 import { type Chunks, writeChunks } from '../snapshots/chunks.js';
 import { folderOf, openMemberDisk } from './member-disk.js';
@@ -38,7 +38,7 @@ export async function foundLog(
   options: FoundOptions,
   { index, state }: { readonly index: number; readonly state: Chunks },
 ): Promise<Configuration> {
-  refuseUnknown(options, optionNames, 'foundLog');
+  rejectUnknownOptions(options, optionNames, 'foundLog');
   const { folder, node, cluster: name, disk } = options;
   const memberDisk = openMemberDisk(folder, node, name, disk);
   if ((await memberDisk.latest()) !== undefined)
@@ -83,7 +83,7 @@ export interface Survivor {
  * @throws RuntimeError `no-log`, `no-state` or `changing`, or the errors of `openLogStorage`
  */
 export async function forceLog(options: FoundOptions, dryRun = false): Promise<Survivor> {
-  refuseUnknown(options, optionNames, 'forceLog');
+  rejectUnknownOptions(options, optionNames, 'forceLog');
   const { folder, node, cluster: name, disk } = options;
   const latest = await openMemberDisk(folder, node, name, disk).latest();
   if (latest === undefined) throw new RuntimeError('no-log', `${folder} does not contain a log.`);

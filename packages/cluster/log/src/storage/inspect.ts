@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { type LogRecord, openReplica } from '@synod/replica';
 import { clusterOf } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
-import { attempt } from '@synod/runtime/internal';
+import { withDiskErrors } from '@synod/runtime/internal';
 import { type Beginning, skippedBefore } from '../configuration/configuration.js';
 import type { SnapshotPlace } from '../store.js';
 import { folderOf, listConfigurations, readSegmentHeader } from './member-disk.js';
@@ -63,11 +63,11 @@ export async function readLogIn(folder: string, disk: LogDisk = nodeDisk): Promi
 export async function readLogsIn(data: string, disk: LogDisk = nodeDisk): Promise<LogsIn> {
   for (let attempts = 1; ; attempts += 1) {
     const before = await listAllFiles(data, disk);
-    const found = await readOnce(data, disk);
-    if (found.damage.length === 0 || attempts === maxAttempts) return found;
+    const result = await readOnce(data, disk);
+    if (result.damage.length === 0 || attempts === maxAttempts) return result;
     // A file that a running member removes during the inspection looks like corruption.
     const remaining = new Set(await listAllFiles(data, disk));
-    if (before.every((file) => remaining.has(file))) return found;
+    if (before.every((file) => remaining.has(file))) return result;
   }
 }
 
@@ -75,7 +75,7 @@ export async function readLogsIn(data: string, disk: LogDisk = nodeDisk): Promis
 const maxAttempts = 5;
 
 async function listAllFiles(data: string, disk: LogDisk): Promise<readonly string[]> {
-  const folders = await attempt(data, 'read', () => listConfigurations(data, disk));
+  const folders = await withDiskErrors(data, 'read', () => listConfigurations(data, disk));
   const files = folders.map(async (number) => {
     const folder = folderOf(data, number);
     const { segments, snapshots } = await listLogFiles({ disk, folder });
@@ -97,7 +97,7 @@ async function readOnce(data: string, disk: LogDisk): Promise<LogsIn> {
       return undefined;
     }
   };
-  for (const number of await attempt(data, 'read', () => listConfigurations(data, disk))) {
+  for (const number of await withDiskErrors(data, 'read', () => listConfigurations(data, disk))) {
     const logDir = { disk, folder: folderOf(data, number) };
     if (number === 1 && (await hasOnlyDowngradeGuard(logDir))) continue;
     const before = damage.length;
@@ -138,18 +138,18 @@ async function readLog(
   checked: CheckedSnapshot | undefined,
 ): Promise<LogIn | undefined> {
   const { disk, folder } = logDir;
-  const found = await recoverLog(logDir, await listLogFiles(logDir));
-  if (found === undefined) return undefined;
-  const { next, segments, records, torn } = found;
+  const recovered = await recoverLog(logDir, await listLogFiles(logDir));
+  if (recovered === undefined) return undefined;
+  const { next, segments, records, torn } = recovered;
   const { cluster, node, configuration, members, identity, position, start: beginning } = next.head;
   const files = checked === undefined ? [] : [{ file: checked.file, length: checked.length }];
   for (const number of segments) {
     const file = join(folder, segmentName(number));
-    const reader = await attempt(file, 'read', () => disk.openToRead(file));
+    const reader = await withDiskErrors(file, 'read', () => disk.openToRead(file));
     files.push({ file, length: reader?.size ?? 0 });
     await reader?.close();
   }
-  const snapshot = found.snapshot && { slot: found.snapshot.slot, index: found.snapshot.index };
+  const snapshot = recovered.snapshot && { slot: recovered.snapshot.slot, index: recovered.snapshot.index };
   const { status } = openReplica(
     { id: node, cluster: clusterOf([node]), life: 0, isLater: beginning !== undefined },
     { snapshot, records, before: beginning?.earlier === undefined ? undefined : beginning.index },

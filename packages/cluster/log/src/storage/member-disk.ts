@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type Cluster, clusterOf, frameAt, type NodeId, writtenLength } from '@synod/roles';
 import { type LogDisk, nodeDisk } from '@synod/runtime';
-import { attempt, replaceFile } from '@synod/runtime/internal';
+import { replaceFile, withDiskErrors } from '@synod/runtime/internal';
 import { type Beginning, parseBeginning } from '../configuration/configuration.js';
 import type { MemoryLogDisk } from '../memory-store.js';
 import type { LogStore } from '../store.js';
@@ -92,8 +92,8 @@ export function openMemberDisk(
         const { last } = await listLogFiles(logDir);
         const old = await listFileNames(logDir);
         if (number === 1) await writeDowngradeGuard(logDir, last + 1);
-        const removeAtOnce = (): boolean => isUrgent() || opened.get(number)?.isRead === true;
-        for (const file of old) await removeFile(logDir, file, removeAtOnce);
+        const shouldRemoveImmediately = (): boolean => isUrgent() || opened.get(number)?.isRead === true;
+        for (const file of old) await removeFile(logDir, file, shouldRemoveImmediately);
       }
     },
     free: async () => disk.free?.(data),
@@ -112,11 +112,11 @@ export async function readSegmentHeader(
   number: number,
 ): Promise<Fields | undefined> {
   const file = join(folder, segmentName(number));
-  const reader = await attempt(file, 'read', () => disk.openToRead(file));
+  const reader = await withDiskErrors(file, 'read', () => disk.openToRead(file));
   const bytes = (await reader?.read(0, maxHeaderBytes)) ?? new Uint8Array();
   await reader?.close();
-  const found = frameAt(bytes, writtenLength(bytes), 0);
-  return found.type === 'frame' ? parseJson(found.payload) : undefined;
+  const frame = frameAt(bytes, writtenLength(bytes), 0);
+  return frame.type === 'frame' ? parseJson(frame.payload) : undefined;
 }
 
 /** Reads from a segment's header where its log starts. */
@@ -137,7 +137,7 @@ const maxHeaderBytes = 65_536;
 async function writeDowngradeGuard({ disk, folder }: LogDirectory, number: number): Promise<void> {
   const file = join(folder, segmentName(number));
   const head = { segment: segmentVersion + 1, goesOn: 'configuration.N' };
-  const written = await replaceFile({ disk, folder, file, fresh: `${file}.new` }, [framedJson(head)]);
+  const written = await replaceFile({ disk, folder, file, tempFile: `${file}.new` }, [framedJson(head)]);
   await written.close();
 }
 
@@ -151,21 +151,21 @@ async function removeAll(logDir: LogDirectory): Promise<void> {
 }
 
 export function memoryMemberDisk(first: MemoryLogDisk): MemberDisk {
-  const all = (): readonly MemoryLogDisk[] => {
-    const found = [first];
-    for (let next = first.later?.(); next !== undefined; next = next.later?.()) found.push(next);
-    return found;
+  const allDisks = (): readonly MemoryLogDisk[] => {
+    const disks = [first];
+    for (let next = first.later?.(); next !== undefined; next = next.later?.()) disks.push(next);
+    return disks;
   };
-  const numbered = (number: number): MemoryLogDisk | undefined =>
-    all().find(({ beginning }) => (beginning?.configuration.number ?? 1) === number);
+  const diskOf = (number: number): MemoryLogDisk | undefined =>
+    allDisks().find(({ beginning }) => (beginning?.configuration.number ?? 1) === number);
   return {
-    latest: async () => ({ beginning: all().at(-1)?.beginning }),
+    latest: async () => ({ beginning: allDisks().at(-1)?.beginning }),
     async open(number, _, options) {
-      const found = numbered(number) ?? all().at(-1)?.later?.(options);
-      if (found === undefined) throw new Error(`no disk for configuration ${number}`);
-      return found.open();
+      const logDisk = diskOf(number) ?? allDisks().at(-1)?.later?.(options);
+      if (logDisk === undefined) throw new Error(`no disk for configuration ${number}`);
+      return logDisk.open();
     },
-    openEnded: async (number) => (numbered(number) as MemoryLogDisk).open(),
+    openEnded: async (number) => (diskOf(number) as MemoryLogDisk).open(),
     removeLogsBefore: async () => {},
     free: async () => undefined,
     identity: async () => first.open().origin.identity,

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { AcquaintanceRecord, Cluster, NodeId } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError, shortDigest } from '@synod/runtime';
-import { attempt, namesOf, refuseUnknown } from '@synod/runtime/internal';
+import { namesOf, rejectUnknownOptions, withDiskErrors } from '@synod/runtime/internal';
 import type { Beginning } from '../configuration/configuration.js';
 import type { LogStore } from '../store.js';
 import { createPurger } from './purge.js';
@@ -75,9 +75,9 @@ export interface LogStorage extends LogStore {
  */
 export async function openLogStorage(options: LogStorageOptions): Promise<LogStorage> {
   const { folder, disk = nodeDisk } = options;
-  refuseUnknown(options, optionNames, 'openLogStorage');
-  await attempt(folder, 'created', () => disk.makeFolder(folder));
-  const release = await attempt(folder, 'locked', () => disk.lock(folder));
+  rejectUnknownOptions(options, optionNames, 'openLogStorage');
+  await withDiskErrors(folder, 'created', () => disk.makeFolder(folder));
+  const release = await withDiskErrors(folder, 'locked', () => disk.lock(folder));
   try {
     return await open({ disk, folder }, options, release);
   } catch (error) {
@@ -96,11 +96,11 @@ async function open(
   const { cluster, node, configuration = 1, first, hasEnded = false } = options;
   const owner: LogOwner = { cluster: cluster.name, node, configuration, members: shortDigest(cluster) };
   const files = await listLogFiles(logDir);
-  const { next, needed, records, acquaintances, ...found } =
+  const { next, needed, records, acquaintances, ...recovery } =
     (await recoverLog(logDir, files, hasEnded ? undefined : owner)) ?? newLog(owner, first);
   let { last } = files;
   const nextNumber = (): number => (last += 1);
-  const latest = await renameSnapshot(logDir, found.snapshot, nextNumber);
+  const latest = await renameSnapshot(logDir, recovery.snapshot, nextNumber);
   const purger = createPurger(logDir);
   const wal = await startWalReclaimingSpace(logDir, next.records, {
     head: next.head,
@@ -109,7 +109,8 @@ async function open(
     nextNumber,
     needed,
     segmentBytes: options.segmentBytes ?? defaultSegmentBytes,
-    purgeBefore: (kept) => purger.remove((old) => old.segments.filter((n) => n < kept).map(segmentName)),
+    purgeBefore: (firstRetained) =>
+      purger.remove((old) => old.segments.filter((n) => n < firstRetained).map(segmentName)),
   });
   const snapshots = openSnapshotStore({
     logDir,
@@ -214,7 +215,7 @@ async function renameSnapshot(
   if (snapshot === undefined) return undefined;
   const number = nextNumber();
   const path = join(folder, snapshotName(number));
-  await attempt(path, 'renamed into place', () =>
+  await withDiskErrors(path, 'renamed into place', () =>
     disk.rename(join(folder, snapshotName(snapshot.number)), path),
   );
   return { ...snapshot, number };

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DiskReader, LogDisk } from '@synod/runtime';
-import { turns } from '@synod/runtime/internal';
+import { createSerialQueue } from '@synod/runtime/internal';
 import { type LogDirectory, type LogFiles, listLogFiles } from './recover.js';
 
 /**
@@ -68,7 +68,7 @@ export function createPurger(logDir: LogDirectory): {
   readonly remove: (select: (files: LogFiles) => readonly string[]) => void;
   readonly done: () => Promise<void>;
 } {
-  const queue = turns();
+  const queue = createSerialQueue();
   let isClosing = false;
   const run = async (select: (files: LogFiles) => readonly string[], deadline: number): Promise<void> => {
     const isUrgent = (): boolean => isClosing || performance.now() > deadline;
@@ -81,11 +81,11 @@ export function createPurger(logDir: LogDirectory): {
   return {
     remove(select) {
       const deadline = performance.now() + maxPurgeMs;
-      void queue.take(() => run(select, deadline));
+      void queue.run(() => run(select, deadline));
     },
     done() {
       isClosing = true;
-      return queue.take(async () => {});
+      return queue.run(async () => {});
     },
   };
 }

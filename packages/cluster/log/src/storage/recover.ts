@@ -2,12 +2,12 @@ import { join } from 'node:path';
 import type { LogRecord } from '@synod/replica';
 import type { AcquaintanceRecord } from '@synod/roles';
 import { type LogDisk, RuntimeError } from '@synod/runtime';
-import { attempt } from '@synod/runtime/internal';
+import { withDiskErrors } from '@synod/runtime/internal';
 import type { SnapshotPlace } from '../store.js';
 import {
-  type Highest,
-  highestOf,
   type LogOwner,
+  maximaOf,
+  type RecordMaxima,
   readSegment,
   type SegmentHeader,
   type SegmentReading,
@@ -34,17 +34,17 @@ export const segmentName = (number: number): string => `segment.${number}`;
 export const snapshotName = (number: number): string => `snapshot.${number}`;
 
 export async function listLogFiles({ disk, folder }: LogDirectory): Promise<LogFiles> {
-  const found = { segment: [] as number[], snapshot: [] as number[] };
+  const numbers = { segment: [] as number[], snapshot: [] as number[] };
   const unfinished: string[] = [];
   let last = 0;
-  for (const name of await attempt(folder, 'read', () => disk.list(folder))) {
+  for (const name of await withDiskErrors(folder, 'read', () => disk.list(folder))) {
     const [, type, digits, tempSuffix] = /^(segment|snapshot)\.([1-9]\d{0,14})(\.new)?$/.exec(name) ?? [];
     if (type === undefined) continue;
     last = Math.max(last, Number(digits));
-    if (tempSuffix === undefined) found[type as keyof typeof found].push(Number(digits));
+    if (tempSuffix === undefined) numbers[type as keyof typeof numbers].push(Number(digits));
     else unfinished.push(name);
   }
-  return { segments: ascending(found.segment), snapshots: ascending(found.snapshot), unfinished, last };
+  return { segments: ascending(numbers.segment), snapshots: ascending(numbers.snapshot), unfinished, last };
 }
 
 function ascending(numbers: readonly number[]): readonly number[] {
@@ -55,8 +55,8 @@ export interface NumberedSnapshot extends SnapshotPlace {
   readonly number: number;
 }
 
-/** A segment file, as far as compaction needs to know it. */
-export interface SegmentInfo extends Highest {
+/** The metadata of a segment file that compaction needs. */
+export interface SegmentInfo extends RecordMaxima {
   readonly number: number;
   /** The number of records written before its first one. */
   readonly position: number;
@@ -140,10 +140,10 @@ function planNextSegment(
 }
 
 function infoOf({ number, head, reading, records }: Segment): SegmentInfo {
-  return { number, position: head.position, size: reading.offset, ...highestOf(records) };
+  return { number, position: head.position, size: reading.offset, ...maximaOf(records) };
 }
 
-/** A segment, and those of its records that count. */
+/** A segment, and its records up to the start of the next one. */
 interface Segment {
   readonly number: number;
   readonly file: string;
@@ -165,7 +165,7 @@ async function readSegmentFile(
   next: Segment | undefined,
 ): Promise<Segment | undefined> {
   const file = join(folder, segmentName(number));
-  const bytes = await attempt(file, 'read', () => disk.read(file));
+  const bytes = await withDiskErrors(file, 'read', () => disk.read(file));
   const reading = readSegment(bytes ?? new Uint8Array());
   const { records, offset, reason } = reading;
   const head = validateSegment(file, reading, owner, next === undefined);
@@ -210,7 +210,7 @@ function validateSegment(
 
 function checkOwner(
   file: string,
-  found: LogOwner,
+  stored: LogOwner,
   { cluster, node, configuration, members }: LogOwner,
 ): void {
   const mismatch = (code: string, actual: string, expected: string): RuntimeError =>
@@ -218,14 +218,14 @@ function checkOwner(
       code,
       `${file} belongs to ${actual}, not to ${expected}. Use a separate data directory for each member.`,
     );
-  if (found.cluster !== cluster) throw mismatch('other-cluster', `cluster ${found.cluster}`, cluster);
-  if (found.node !== node) throw mismatch('other-node', found.node, node);
-  if (found.configuration === configuration && found.members === members) return;
+  if (stored.cluster !== cluster) throw mismatch('other-cluster', `cluster ${stored.cluster}`, cluster);
+  if (stored.node !== node) throw mismatch('other-node', stored.node, node);
+  if (stored.configuration === configuration && stored.members === members) return;
   throw new RuntimeError(
     'other-configuration',
     `${file} was written with different members or cluster settings: ` +
       `expected configuration ${configuration} (${members}), ` +
-      `got ${found.configuration} (${found.members}). ` +
+      `got ${stored.configuration} (${stored.members}). ` +
       'Start the member with the original member list, and use "synod member" to change it.',
   );
 }

@@ -1,20 +1,20 @@
 import { join } from 'node:path';
 import { type AcquaintanceRecord, encodeAcquaintance } from '@synod/roles';
 import type { DiskFile } from '@synod/runtime';
-import { replaceFile, total, writeDurably } from '@synod/runtime/internal';
+import { replaceFile, totalLength, writeDurably } from '@synod/runtime/internal';
 import { type LogDirectory, type SegmentInfo, segmentName } from './recover.js';
 import {
   encodeLogRecord,
   encodeSegmentHeader,
   encodeSyncMarker,
-  type Highest,
-  highestOf,
-  mergeHighest,
+  maximaOf,
+  mergeMaxima,
+  type RecordMaxima,
   type SegmentHeader,
 } from './segment.js';
 
 /** Encoded records, with the highest slot and ballot among them. */
-export interface EncodedRecords extends Highest {
+export interface EncodedRecords extends RecordMaxima {
   readonly chunks: readonly Uint8Array[];
 }
 
@@ -77,18 +77,23 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
       }
       const chunks = [encodeSyncMarker(position), ...records.chunks];
       await writeDurably(opened, chunks, last.size, file);
-      const { maxSlot, maxBal } = mergeHighest(last, records);
-      const size = last.size + total(chunks);
+      const { maxSlot, maxBal } = mergeMaxima(last, records);
+      const size = last.size + totalLength(chunks);
       segments[segments.length - 1] = { number: last.number, position: last.position, size, maxSlot, maxBal };
     },
     async dropCovered(snapshot) {
       const count = segments.findIndex(({ maxSlot }, i) => maxSlot > snapshot || i === segments.length - 1);
-      const [replaced, kept] = [segments[count - 1], segments[count]];
-      if (current === undefined || replaced === undefined || kept === undefined || kept.position === 0)
+      const [replaced, firstRetained] = [segments[count - 1], segments[count]];
+      if (
+        current === undefined ||
+        replaced === undefined ||
+        firstRetained === undefined ||
+        firstRetained.position === 0
+      )
         return;
-      const { maxBal } = segments.slice(0, count).reduce<Highest>(mergeHighest, highestOf([]));
+      const { maxBal } = segments.slice(0, count).reduce<RecordMaxima>(mergeMaxima, maximaOf([]));
       const promise = { chunks: [encodeLogRecord({ type: 'promise', bal: maxBal })], maxSlot: 0, maxBal };
-      const head = { ...current.head, snapshot, position: kept.position - 1 };
+      const head = { ...current.head, snapshot, position: firstRetained.position - 1 };
       const { opened, info } = await createSegment(options, replaced.number, head, promise);
       segments = [info, ...segments.slice(count)];
       await opened.close();
@@ -113,6 +118,10 @@ async function createSegment(
 ): Promise<{ readonly opened: DiskFile; readonly file: string; readonly info: SegmentInfo }> {
   const file = join(logDir.folder, segmentName(number));
   const chunks = [encodeSegmentHeader(head), ...Array.from(acquaintances(), encodeAcquaintance), ...records];
-  const opened = await replaceFile({ ...logDir, file, fresh: `${file}.new` }, chunks);
-  return { opened, file, info: { number, position: head.position, size: total(chunks), maxSlot, maxBal } };
+  const opened = await replaceFile({ ...logDir, file, tempFile: `${file}.new` }, chunks);
+  return {
+    opened,
+    file,
+    info: { number, position: head.position, size: totalLength(chunks), maxSlot, maxBal },
+  };
 }

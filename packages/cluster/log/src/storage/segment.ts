@@ -58,12 +58,12 @@ export interface SegmentReading {
 }
 
 /** The highest slot (or 0) and the highest ballot (or -1) in some records. */
-export interface Highest {
+export interface RecordMaxima {
   readonly maxSlot: number;
   readonly maxBal: number;
 }
 
-export function highestOf(records: readonly LogRecord[]): Highest {
+export function maximaOf(records: readonly LogRecord[]): RecordMaxima {
   let [maxSlot, maxBal] = [0, -1];
   for (const record of records) {
     if (record.type !== 'promise') maxSlot = Math.max(maxSlot, record.slot);
@@ -72,7 +72,7 @@ export function highestOf(records: readonly LogRecord[]): Highest {
   return { maxSlot, maxBal };
 }
 
-export function mergeHighest(a: Highest, b: Highest): Highest {
+export function mergeMaxima(a: RecordMaxima, b: RecordMaxima): RecordMaxima {
   return { maxSlot: Math.max(a.maxSlot, b.maxSlot), maxBal: Math.max(a.maxBal, b.maxBal) };
 }
 
@@ -125,25 +125,25 @@ export function readSegment(bytes: Uint8Array): SegmentReading {
     return undefined;
   };
   while (offset < bytes.length) {
-    const found = frameAt(bytes, written, offset);
-    if (found.type === 'torn') return result('torn');
-    if (found.type === 'damaged') return result('damaged', found.reason);
+    const parsed = frameAt(bytes, written, offset);
+    if (parsed.type === 'torn') return result('torn');
+    if (parsed.type === 'damaged') return result('damaged', parsed.reason);
     if (head === undefined) {
-      const { segment: version } = parseJson(found.payload);
+      const { segment: version } = parseJson(parsed.payload);
       if (Number(version) > segmentVersion)
         return result('later', `the format version is ${String(version)}`);
-      head = parseSegmentHeader(found.payload);
+      head = parseSegmentHeader(parsed.payload);
       if (head === undefined) return result('damaged', 'the first record is not a segment header');
     } else {
       try {
-        const reason = parsePayload(found.payload);
+        const reason = parsePayload(parsed.payload);
         if (reason !== undefined) return result('damaged', reason);
       } catch (error) {
         if (!(error instanceof CodecError)) throw error;
         return result(error.code === 'unknown-kind' ? 'later' : 'damaged', error.message);
       }
     }
-    offset = found.next;
+    offset = parsed.next;
   }
   return result(head === undefined ? 'torn' : 'whole');
 }

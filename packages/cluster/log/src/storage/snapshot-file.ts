@@ -1,6 +1,6 @@
 import { frame, frameAt, frameHeaderLength, frameWithin, writtenLength } from '@synod/roles';
 import { type DiskFile, type DiskReader, type LogDisk, RuntimeError } from '@synod/runtime';
-import { attempt, turns, writeDurably } from '@synod/runtime/internal';
+import { createSerialQueue, withDiskErrors, writeDurably } from '@synod/runtime/internal';
 import type { SnapshotPlace } from '../store.js';
 import { framedJson, isCount, type LogOwner, parseJson, parseOwner } from './segment.js';
 
@@ -50,7 +50,7 @@ export async function createSnapshotFile(
   path: string,
   head: SnapshotHeader,
 ): Promise<SnapshotFileWriter> {
-  const file: DiskFile = await attempt(path, 'created', () => disk.create(path));
+  const file: DiskFile = await withDiskErrors(path, 'created', () => disk.create(path));
   const start = framedJson(head);
   // All blocks are written from one buffer. A buffer per block would create as much garbage as the state is large, and
   // collecting it would repeatedly pause the member. The buffer stays small for a small state.
@@ -93,11 +93,11 @@ export async function createSnapshotFile(
   };
   // Writes are serialized: a caller that does not await the previous chunk would otherwise modify the buffer while it
   // is being written.
-  const queue = turns();
-  const settled = (): Promise<void> => queue.take(async () => {});
+  const queue = createSerialQueue();
+  const settled = (): Promise<void> => queue.run(async () => {});
   return {
     write: (chunk, isUrgent = false) =>
-      queue.take(() => add(chunk, isUrgent ? syncBytesUrgent : syncBytesNormal)),
+      queue.run(() => add(chunk, isUrgent ? syncBytesUrgent : syncBytesNormal)),
     async end() {
       await settled();
       if (filled > 0) endBlock();
@@ -135,18 +135,18 @@ export async function openSnapshotFile(
   disk: Pick<LogDisk, 'openToRead'>,
   path: string,
 ): Promise<SnapshotFile | undefined> {
-  const reader = await attempt(path, 'read', () => disk.openToRead(path));
+  const reader = await withDiskErrors(path, 'read', () => disk.openToRead(path));
   if (reader === undefined) return undefined;
   try {
-    const { head, begin } = await readHeader(reader, path);
-    const size = await readTrailer(reader, path, begin);
+    const { head, dataOffset } = await readHeader(reader, path);
+    const size = await readTrailer(reader, path, dataOffset);
     return {
       head,
       size,
       length: reader.size,
       close: () => reader.close(),
       read: (from, length) =>
-        readBlocks(reader, path, begin, { from, to: Math.min(from + length, size), size }),
+        readBlocks(reader, path, dataOffset, { from, to: Math.min(from + length, size), size }),
     };
   } catch (error) {
     await reader.close();
@@ -157,11 +157,11 @@ export async function openSnapshotFile(
 async function readHeader(
   reader: DiskReader,
   path: string,
-): Promise<{ readonly head: SnapshotHeader; readonly begin: number }> {
-  const bytes = await attempt(path, 'read', () => reader.read(0, blockLength));
-  const found = frameAt(bytes, writtenLength(bytes), 0);
-  if (found.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
-  const { snapshot, slot, index, taken, ...rest } = parseJson(found.payload);
+): Promise<{ readonly head: SnapshotHeader; readonly dataOffset: number }> {
+  const bytes = await withDiskErrors(path, 'read', () => reader.read(0, blockLength));
+  const parsed = frameAt(bytes, writtenLength(bytes), 0);
+  if (parsed.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
+  const { snapshot, slot, index, taken, ...rest } = parseJson(parsed.payload);
   if (Number(snapshot) > snapshotVersion) {
     throw new RuntimeError(
       'other-version',
@@ -175,18 +175,20 @@ async function readHeader(
     throw corruptionError(path, 0, 'the first record is not a snapshot header');
   }
   const head = { snapshot, ...owner, slot, index, ...(typeof taken === 'string' && { taken }) };
-  return { head, begin: found.next };
+  return { head, dataOffset: parsed.next };
 }
 
 /** @returns the size of the state in bytes */
-async function readTrailer(reader: DiskReader, path: string, begin: number): Promise<number> {
+async function readTrailer(reader: DiskReader, path: string, dataOffset: number): Promise<number> {
   const length = frameOverhead + trailerLength;
   const offset = reader.size - length;
   const bytes =
-    offset < begin ? new Uint8Array() : await attempt(path, 'read', () => reader.read(offset, length));
-  const found = frameAt(bytes, bytes.length, 0);
-  const size = found.type === 'frame' && found.ended ? parseJson(found.payload)['bytes'] : undefined;
-  const end = isCount(size) ? begin + size + Math.ceil(size / blockLength) * frameOverhead : undefined;
+    offset < dataOffset
+      ? new Uint8Array()
+      : await withDiskErrors(path, 'read', () => reader.read(offset, length));
+  const parsed = frameAt(bytes, bytes.length, 0);
+  const size = parsed.type === 'frame' && parsed.ended ? parseJson(parsed.payload)['bytes'] : undefined;
+  const end = isCount(size) ? dataOffset + size + Math.ceil(size / blockLength) * frameOverhead : undefined;
   if (!isCount(size) || end !== offset)
     throw corruptionError(path, Math.max(offset, 0), 'the trailer is missing or invalid');
   return size;
@@ -202,33 +204,33 @@ interface Range {
 async function readBlocks(
   reader: DiskReader,
   path: string,
-  begin: number,
+  dataOffset: number,
   { from, to, size }: Range,
 ): Promise<Uint8Array> {
   if (to <= from) return new Uint8Array();
   const first = Math.floor(from / blockLength);
   const last = Math.ceil(to / blockLength);
-  const offset = begin + first * (blockLength + frameOverhead);
+  const offset = dataOffset + first * (blockLength + frameOverhead);
   const length = Math.min(last * blockLength, size) - first * blockLength + (last - first) * frameOverhead;
-  const bytes = await attempt(path, 'read', () => reader.read(offset, length));
+  const bytes = await withDiskErrors(path, 'read', () => reader.read(offset, length));
   const result = new Uint8Array(to - from);
   for (let block = first, frameOffset = 0; block < last; block += 1) {
-    const found = frameAt(bytes, bytes.length, frameOffset);
+    const parsed = frameAt(bytes, bytes.length, frameOffset);
     const start = block * blockLength;
     if (
-      found.type !== 'frame' ||
-      !found.ended ||
-      found.payload.length !== Math.min(blockLength, size - start)
+      parsed.type !== 'frame' ||
+      !parsed.ended ||
+      parsed.payload.length !== Math.min(blockLength, size - start)
     ) {
       throw corruptionError(
         path,
         offset + frameOffset,
-        found.type === 'damaged' ? found.reason : 'a block is truncated',
+        parsed.type === 'damaged' ? parsed.reason : 'a block is truncated',
       );
     }
-    const part = found.payload.subarray(Math.max(0, from - start), to - start);
+    const part = parsed.payload.subarray(Math.max(0, from - start), to - start);
     result.set(part, Math.max(0, start - from));
-    frameOffset = found.next;
+    frameOffset = parsed.next;
   }
   return result;
 }

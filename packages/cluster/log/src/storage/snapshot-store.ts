@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { RuntimeError } from '@synod/runtime';
-import { attempt, turns } from '@synod/runtime/internal';
+import { createSerialQueue, withDiskErrors } from '@synod/runtime/internal';
 import type { SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../store.js';
 import { type LogDirectory, type NumberedSnapshot, snapshotName } from './recover.js';
 import type { LogOwner } from './segment.js';
@@ -9,7 +9,7 @@ import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapsho
 /** The snapshot files of a log. Only the latest one is kept. */
 export interface SnapshotStore {
   readonly latest: NumberedSnapshot | undefined;
-  write(logDir: SnapshotPlace): Promise<SnapshotWriter>;
+  write(snapshot: SnapshotPlace): Promise<SnapshotWriter>;
   read(): Promise<StoredSnapshot | undefined>;
   /** Whether this snapshot must stay intact: it is or will be the latest one, or it is being read. */
   isNeeded(number: number): boolean;
@@ -38,15 +38,15 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
   /** The current readers. */
   const readers = new Set<Pick<NumberedSnapshot, 'number'>>();
   // Commits are serialized, so that two concurrent ones cannot both become the latest.
-  const commits = turns();
+  const commits = createSerialQueue();
   /** Renames a finished file into place, unless a snapshot with a higher slot was committed in the meantime. */
   const publish = async (tempName: string, { slot, index }: SnapshotPlace): Promise<void> => {
     if (isClosed) throw closedError(folder);
     if (slot <= (latest?.slot ?? -1)) return discard(logDir, tempName);
     const number = nextNumber();
     const path = join(folder, snapshotName(number));
-    await attempt(path, 'renamed into place', () => disk.rename(join(folder, tempName), path));
-    await attempt(folder, 'synced', () => disk.syncFolder(folder));
+    await withDiskErrors(path, 'renamed into place', () => disk.rename(join(folder, tempName), path));
+    await withDiskErrors(folder, 'synced', () => disk.syncFolder(folder));
     latest = { slot, index, number };
     return purge();
   };
@@ -59,7 +59,7 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
         if (isClosed) throw closedError(folder);
         const tempName = `${snapshotName(nextNumber())}.new`;
         return createWriter(options, tempName, snapshot, () =>
-          commits.take(() => publish(tempName, snapshot)),
+          commits.run(() => publish(tempName, snapshot)),
         );
       }),
     read: () =>
@@ -84,7 +84,7 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
     },
     async close() {
       isClosed = true;
-      await commits.take(async () => {}).catch(() => {});
+      await commits.run(async () => {}).catch(() => {});
     },
   };
 }
@@ -130,7 +130,7 @@ function closedError(folder: string): RuntimeError {
 }
 
 async function discard({ disk, folder }: LogDirectory, name: string): Promise<void> {
-  await attempt(join(folder, name), 'removed', () => disk.remove(join(folder, name)));
+  await withDiskErrors(join(folder, name), 'removed', () => disk.remove(join(folder, name)));
 }
 
 /** Reports any failure: a member whose disk fails must stop, whatever it was doing. */

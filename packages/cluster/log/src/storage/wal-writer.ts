@@ -2,7 +2,7 @@ import type { LogRecord } from '@synod/replica';
 import { type AcquaintanceRecord, encodeAcquaintance } from '@synod/roles';
 import type { LedgerOrigin } from '@synod/runtime';
 import { encodeAll, WriteQueue } from '@synod/runtime/internal';
-import { encodeLogRecord, highestOf, mergeHighest, type SegmentHeader } from './segment.js';
+import { encodeLogRecord, maximaOf, mergeMaxima, type SegmentHeader } from './segment.js';
 import { createSegmentWriter, type SegmentWriterOptions } from './segment-writer.js';
 
 /** Appends records to the segments of the write-ahead log (WAL), with group commit. */
@@ -48,24 +48,25 @@ export async function startWalWriter(
   const known = new Map<string, AcquaintanceRecord>();
   for (const record of options.acquaintances) retainHandshakeRecord(known, record);
   const segments = createSegmentWriter({ ...options, acquaintances: () => known.values() });
-  await segments.startSegment(head, { chunks: records.map(encodeLogRecord), ...highestOf(records) });
+  await segments.startSegment(head, { chunks: records.map(encodeLogRecord), ...maximaOf(records) });
   /** The header fields of the next segment, if the next write starts one. */
   let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
-  let queued = highestOf([]);
+  let queued = maximaOf([]);
   const queue = new WriteQueue({
     file: () => segments.file,
     position: head.position + records.length,
     // The replica bounds the backlog by backpressure. A limit here could only make the member fail.
-    most: Infinity,
+    maxBytes: Infinity,
     async write(chunks) {
       const [header, encoded] = [nextHeader, { chunks, maxSlot: queued.maxSlot, maxBal: queued.maxBal }];
-      [nextHeader, queued] = [undefined, highestOf([])];
+      [nextHeader, queued] = [undefined, maximaOf([])];
       if (header !== undefined) await segments.startSegment({ ...head, ...header }, encoded);
       else if (chunks.length > 0) await segments.write(encoded, queue.durable);
     },
     close: () => segments.close(),
   });
-  const dropCovered = (snapshot: number): Promise<void> => queue.take(() => segments.dropCovered(snapshot));
+  const dropCovered = (snapshot: number): Promise<void> =>
+    queue.runExclusive(() => segments.dropCovered(snapshot));
   return {
     origin: {
       identity: head.identity,
@@ -80,15 +81,15 @@ export async function startWalWriter(
     },
     append(appended) {
       queue.push(encodeAll(appended, encodeLogRecord), appended.length);
-      queued = mergeHighest(queued, highestOf(appended));
+      queued = mergeMaxima(queued, maximaOf(appended));
     },
     checkpoint(all, snapshot) {
-      queue.check();
+      queue.checkWritable();
       const chunks = encodeWithin(all, maxCheckpointShare * segmentBytes);
       // The queue remembers a failure, and the next append or sync throws it.
       if (chunks === undefined) return void dropCovered(snapshot).catch(() => {});
       nextHeader = { snapshot, position: queue.added };
-      queued = highestOf(all);
+      queued = maximaOf(all);
       return queue.replace(chunks, all.length);
     },
     dropCovered,
@@ -97,10 +98,10 @@ export async function startWalWriter(
       const failed = async (): Promise<void> => {
         throw cause;
       };
-      await queue.take(failed).catch(() => {});
+      await queue.runExclusive(failed).catch(() => {});
     },
     get size() {
-      return segments.size + queue.waiting;
+      return segments.size + queue.pendingBytes;
     },
     close: () => queue.close(),
   };

@@ -1,5 +1,5 @@
 import { namesOf } from '@synod/options';
-import { refuseUnknown } from '../config/check-options.js';
+import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
 import { type Address, addressText, validateAddress } from '../transport/address.js';
 import { defaultLimits, type Limits } from '../transport/limits.js';
@@ -47,7 +47,7 @@ const channelOptionNames = namesOf<ChannelOptions>()('cluster connectTimeout tls
  */
 export async function connect(address: Address, options: ConnectOptions = {}): Promise<Client> {
   const { requestTimeout = 30_000 } = options;
-  refuseUnknown(options, optionNames, 'connect');
+  rejectUnknownOptions(options, optionNames, 'connect');
   return openConnection(address, options, (link, hello) =>
     createRpcClient(link, hello, address, requestTimeout, defaultLimits.frame),
   );
@@ -78,8 +78,8 @@ export async function connectChannel(
   options: ChannelOptions = {},
   signal?: AbortSignal,
 ): Promise<ClientChannel> {
-  refuseUnknown(options, channelOptionNames, 'connectChannel');
-  refuseUnknown(options.limits, defaultLimits, '"limits"');
+  rejectUnknownOptions(options, channelOptionNames, 'connectChannel');
+  rejectUnknownOptions(options.limits, defaultLimits, '"limits"');
   return openConnection(address, options, createChannel, signal);
 }
 

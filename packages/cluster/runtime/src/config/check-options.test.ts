@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Kinds, wrongOption } from './check-options.js';
+import { type Kinds, optionProblem } from './check-options.js';
 
 interface Options {
   readonly timeout?: number | undefined;
@@ -8,7 +8,7 @@ interface Options {
 }
 
 const known: Kinds<Options> = { timeout: 'time', stale: 'flag', signal: 'signal' };
-const problem = (options: unknown): string | undefined => wrongOption(options as Options, known, 'read');
+const problem = (options: unknown): string | undefined => optionProblem(options as Options, known, 'read');
 
 it.each([
   [{ timeuot: 5 }, 'read has no option "timeuot"; valid options: timeout, stale, signal.'],

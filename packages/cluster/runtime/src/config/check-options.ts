@@ -27,7 +27,7 @@ const kinds: Readonly<Record<Kind, readonly [string, (value: unknown) => boolean
 };
 
 /** Formats a value on one line, for an error message. */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   return inspect(value, { depth: 0, breakLength: Infinity });
 }
 
@@ -40,7 +40,7 @@ export type Kinds<Options> = { readonly [Name in keyof Options]-?: Kind };
  * @param owner the function that takes the options, such as "connectStore"
  * @returns an error message, or undefined if the options are valid
  */
-export function wrongOption<Options extends object>(
+export function optionProblem<Options extends object>(
   options: Options | null | undefined,
   known: Kinds<Options>,
   owner: string,
@@ -48,13 +48,13 @@ export function wrongOption<Options extends object>(
   // JavaScript callers may pass null for no options.
   if (options === undefined || options === null) return undefined;
   if (typeof options !== 'object' || Array.isArray(options))
-    return `${owner} expects an options object (${Object.keys(known).join(', ')}), got ${shown(options)}.`;
+    return `${owner} expects an options object (${Object.keys(known).join(', ')}), got ${formatValue(options)}.`;
   const unknown = unknownName(options, known, owner);
   if (unknown !== undefined) return unknown;
   for (const [name, value] of Object.entries(options)) {
     const [description, isValid] = kinds[known[name as keyof Options]] ?? kinds.any;
     if (value !== undefined && !isValid(value))
-      return `"${name}" for ${owner} must be ${description}, got ${shown(value)}.`;
+      return `"${name}" for ${owner} must be ${description}, got ${formatValue(value)}.`;
   }
   return undefined;
 }
@@ -65,13 +65,13 @@ export function checkOptions<Options extends object>(
   known: Kinds<Options>,
   owner: string,
 ): void {
-  refuseUnknown(options, known, owner);
-  const problem = wrongOption(options, known, owner);
+  rejectUnknownOptions(options, known, owner);
+  const problem = optionProblem(options, known, owner);
   if (problem !== undefined) throw new RuntimeError('bad-option', problem);
 }
 
 /** @throws RuntimeError `bad-option` if the required options are missing */
-export function needOptions(options: unknown, owner: string): void {
+export function requireOptions(options: unknown, owner: string): void {
   if (Object(options) !== options)
     throw new RuntimeError(
       'bad-option',
@@ -86,7 +86,7 @@ export function needOptions(options: unknown, owner: string): void {
  * @param owner the function that takes the options, such as "replicate"
  * @throws RuntimeError `unknown-option`
  */
-export function refuseUnknown(options: object | undefined, known: object, owner: string): void {
+export function rejectUnknownOptions(options: object | undefined, known: object, owner: string): void {
   const problem = unknownName(options, known, owner);
   if (problem !== undefined) throw new RuntimeError('unknown-option', problem);
 }

@@ -1,8 +1,8 @@
 import { type Cluster, defaultTiming, type NodeId, validateCluster } from '@synod/roles';
 import * as z from 'zod';
 import { type Address, addressText, parseAddress } from '../transport/address.js';
-import { pathsFrom, type TlsFiles } from '../transport/tls/credentials.js';
-import { parseJson, readJsonText, refuse } from './json-file.js';
+import { resolveTlsPaths, type TlsFiles } from '../transport/tls/credentials.js';
+import { parseJson, readJsonText, rejectConfiguration } from './json-file.js';
 
 /**
  * Reads a configuration file.
@@ -23,20 +23,24 @@ export function parseConfiguration(text: string, file: string): Configuration {
   const data = parseJson(text, configurationSchema, file);
   const cluster = toCluster(data);
   const [problem] = [...validateNodes(data), ...validateCluster(cluster)];
-  if (problem !== undefined) refuse(file, problem);
+  if (problem !== undefined) rejectConfiguration(file, problem);
   const addresses = data.nodes.map(({ id, address }) => [id, parseNodeAddress(address, id, file)] as const);
-  const duplicate = addresses.find(([, { host, port }], at) =>
-    addresses.slice(0, at).some(([, other]) => other.host === host && other.port === port),
+  const duplicate = addresses.find(([, { host, port }], i) =>
+    addresses.slice(0, i).some(([, other]) => other.host === host && other.port === port),
   );
-  if (duplicate !== undefined) refuse(file, `two nodes have the same address, ${addressText(duplicate[1])}.`);
-  const listen = data.nodes.flatMap(({ id, listen: at }) =>
-    at === undefined
+  if (duplicate !== undefined)
+    rejectConfiguration(file, `two nodes have the same address, ${addressText(duplicate[1])}.`);
+  const listen = data.nodes.flatMap(({ id, listen: listenText }) =>
+    listenText === undefined
       ? []
       : [
           [
             id,
-            parseAddress(at) ??
-              refuse(file, `invalid listen address ${JSON.stringify(at)} for ${id}: expected HOST:PORT.`),
+            parseAddress(listenText) ??
+              rejectConfiguration(
+                file,
+                `invalid listen address ${JSON.stringify(listenText)} for ${id}: expected HOST:PORT.`,
+              ),
           ],
         ],
   );
@@ -44,18 +48,21 @@ export function parseConfiguration(text: string, file: string): Configuration {
     cluster,
     addresses: Object.fromEntries(addresses),
     listen: Object.fromEntries(listen),
-    ...(data.tls && { tls: pathsFrom(file, data.tls) }),
+    ...(data.tls && { tls: resolveTlsPaths(file, data.tls) }),
   };
 }
 
 function validateNodes({ nodes }: ConfigurationFile): readonly string[] {
-  const duplicate = nodes.find(({ id }, at) => nodes.findIndex((other) => other.id === id) !== at);
+  const duplicate = nodes.find(({ id }, i) => nodes.findIndex((other) => other.id === id) !== i);
   return duplicate === undefined ? [] : [`duplicate node ID ${duplicate.id}: each node needs a unique ID.`];
 }
 
 function parseNodeAddress(text: string, id: string, file: string): Address {
   const address = parseAddress(text);
-  return address ?? refuse(file, `invalid address ${JSON.stringify(text)} for ${id}: expected HOST:PORT.`);
+  return (
+    address ??
+    rejectConfiguration(file, `invalid address ${JSON.stringify(text)} for ${id}: expected HOST:PORT.`)
+  );
 }
 
 function toCluster({ cluster: name, nodes, quorums, learning, timing = {} }: ConfigurationFile): Cluster {

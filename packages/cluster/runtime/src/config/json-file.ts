@@ -33,7 +33,7 @@ export function parseJson<T>(text: string, schema: z.ZodType<T>, file: string): 
   if (success) return data;
   // A misspelt field is also reported as missing, but its unknown name is the more useful error.
   const unknown = error.issues.find(({ code }) => code === 'unrecognized_keys');
-  return refuse(file, formatIssue(unknown ?? error.issues[0]));
+  return rejectConfiguration(file, formatIssue(unknown ?? error.issues[0]));
 }
 
 function parseJsonText(text: string, file: string): unknown {
@@ -42,7 +42,11 @@ function parseJsonText(text: string, file: string): unknown {
     return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch (cause) {
     // The message may quote control characters from the file.
-    return refuse(file, `not valid JSON: ${(cause as Error).message.replace(/\p{Cc}/gu, '�')}.`, cause);
+    return rejectConfiguration(
+      file,
+      `not valid JSON: ${(cause as Error).message.replace(/\p{Cc}/gu, '�')}.`,
+      cause,
+    );
   }
 }
 
@@ -63,7 +67,7 @@ function formatIssue(issue: z.core.$ZodIssue | undefined): string {
 }
 
 /** @throws RuntimeError `configuration` */
-export function refuse(file: string, problem: string, cause?: unknown): never {
+export function rejectConfiguration(file: string, problem: string, cause?: unknown): never {
   const message = `invalid configuration in ${file}: ${problem}`;
   throw new RuntimeError('configuration', message, { cause });
 }

@@ -10,7 +10,7 @@ export interface RequestHandler {
   /** @throws RuntimeError `bad-request`, `no-proposer`, `no-learner`, `too-many-clients` */
   handle(
     request: Exclude<ClientRequest, { readonly type: 'status' }>,
-    gone: AbortSignal,
+    signal: AbortSignal,
   ): Promise<ClientResponse>;
   /** Handles the quorum probes that nodes exchange for their clients' queries. Returns false for any other message. */
   readonly handleProbeMessage: QuorumProbes['handleProbeMessage'];
@@ -23,12 +23,12 @@ export function createRequestHandler(context: NodeContext): RequestHandler {
   const isAcceptor = cluster.acceptors.includes(id);
   // A node that may have lost its ledger cannot know whether it has voted.
   const hasVoted = (name: string): boolean | undefined =>
-    isAcceptor && handshake.takesPart
+    isAcceptor && handshake.isParticipating
       ? instances.find(name)?.state.acceptor?.maxVal !== undefined
       : undefined;
   const { startProbe, handleProbeMessage } = createQuorumProbes(context, hasVoted);
   return {
-    async handle(request, gone) {
+    async handle(request, signal) {
       checkInstanceName(request.instance, limits);
       if (request.type === 'propose') checkValue(request.value, limits);
       checkRole(id, cluster, request.type);
@@ -44,14 +44,14 @@ export function createRequestHandler(context: NodeContext): RequestHandler {
         waiting += delta;
       });
       const isQuery = request.type === 'query';
-      const { answer, leave } = instance.clients.wait(isQuery, gone);
+      const { result, cancel } = instance.clients.wait(isQuery, signal);
       const onUndetermined = (): void => step(instance, { type: 'query', chance: random() });
       const stopProbe = isQuery
-        ? startProbe(instance.name, { onNoneChosen: leave, onUndetermined })
+        ? startProbe(instance.name, { onNoneChosen: cancel, onUndetermined })
         : undefined;
       if (!isQuery) step(instance, { ...request, type: 'propose', chance: random() });
       try {
-        return await answer;
+        return await result;
       } finally {
         stopProbe?.();
         instances.evictIfUnused(instance);

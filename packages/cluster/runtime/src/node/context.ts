@@ -1,5 +1,5 @@
 import type { Input } from '@synod/roles';
-import type { Acquaintances } from './handshake.js';
+import type { Handshake } from './handshake.js';
 import type { Instance, Instances } from './instances.js';
 import type { NodeLimits, NodeOptions } from './options.js';
 import type { OpenTraces } from './traces.js';
@@ -10,7 +10,7 @@ export interface NodeContext extends Required<Omit<NodeOptions, 'traces' | 'limi
   /** Undefined if the node writes no trace. */
   readonly traces: OpenTraces | undefined;
   readonly instances: Instances;
-  readonly handshake: Acquaintances;
+  readonly handshake: Handshake;
   /** Passes an input to the roles of an instance, if the node may process it now. */
   readonly step: (instance: Instance, input: Input) => void;
 }

@@ -64,7 +64,7 @@ function runEffect(context: NodeContext, instance: Instance, effect: Released<In
       log(
         debugLine(instance, 'undecided', `${id} learned that no value was chosen below ballot ${effect.bal}`),
       );
-      return instance.clients?.none();
+      return instance.clients?.noneChosen();
     case 'exhausted': {
       const message =
         `${id} has run out of ballots in instance ${instance.name}: ` +

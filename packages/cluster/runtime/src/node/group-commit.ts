@@ -36,7 +36,7 @@ export function createGroupCommit(context: NodeContext, fail: (error: unknown) =
   const sync = async (): Promise<void> => {
     const { appended } = counts;
     const started = performance.now();
-    handshake.note();
+    handshake.persistPositionsIfDue();
     await ledger.sync();
     metrics.synced((performance.now() - started) / 1000, appended - counts.durable);
     counts.durable = appended;

@@ -2,7 +2,7 @@ import { type AcquaintanceRecord, clusterOf, type Greeting, type Input } from '@
 import { expect, test } from 'vitest';
 import type { Ledger } from '../storage/ledger.js';
 import type { Transport } from '../transport/transport.js';
-import { type Acquaintances, acquaint } from './handshake.js';
+import { createHandshake, type Handshake } from './handshake.js';
 import type { Instance } from './instances.js';
 
 const acquaintances: readonly AcquaintanceRecord[] = [
@@ -14,7 +14,7 @@ const prepare: Input = { type: 'message', from: 'a3', message: { type: '1a', bal
 
 /** Restarts node a2 with a ledger of two entries. */
 function restart(): {
-  readonly handshake: Acquaintances;
+  readonly handshake: Handshake;
   readonly receive: (from: string, greeting: Partial<Greeting>) => void;
   readonly fireTimers: () => void;
   readonly failures: readonly unknown[];
@@ -27,7 +27,7 @@ function restart(): {
   const transport: Pick<Transport, 'greet' | 'greeting' | 'onGreeting'> = { greet: () => {} };
   const remember = (record: AcquaintanceRecord): void => void remembered.push(record);
   const origin = { identity: 'two', acquaintances, position: 2, remember };
-  const handshake = acquaint({
+  const handshake = createHandshake({
     id: 'a2',
     cluster: clusterOf(['a1', 'a2', 'a3']),
     ledger: { origin, sync: async () => {} } as unknown as Ledger,
@@ -42,7 +42,7 @@ function restart(): {
     fail: (error) => failures.push(error),
     step: () => {},
   });
-  handshake.greet();
+  handshake.start();
   return {
     handshake,
     failures,
@@ -59,7 +59,7 @@ function restart(): {
 test("a restarted acceptor first waits for all peers' greetings, because its ledger may be a stale copy", () => {
   const { handshake, receive, failures } = restart();
   receive('a3', { identity: 'three', heard: 2 });
-  expect(handshake.holds({} as Instance, prepare)).toBe(true);
+  expect(handshake.withholds({} as Instance, prepare)).toBe(true);
   receive('a1', { identity: 'one', heard: 4 });
   expect(failures).toMatchObject([{ code: 'old-ledger' }]);
 });
@@ -68,25 +68,25 @@ test('it participates once all peers have confirmed it, or after a timeout for t
   const confirmed = restart();
   confirmed.receive('a3', { identity: 'three', heard: 2 });
   confirmed.receive('a1', { identity: 'one', heard: 2 });
-  expect(confirmed.handshake.holds({} as Instance, prepare)).toBe(false);
+  expect(confirmed.handshake.withholds({} as Instance, prepare)).toBe(false);
   const alone = restart();
-  expect(alone.handshake.holds({} as Instance, prepare)).toBe(true);
+  expect(alone.handshake.withholds({} as Instance, prepare)).toBe(true);
   alone.fireTimers();
-  expect(alone.handshake.holds({} as Instance, prepare)).toBe(false);
+  expect(alone.handshake.withholds({} as Instance, prepare)).toBe(false);
 });
 
 test('it reports the latest ledger position of each peer, and persists it with the next sync', () => {
   const { handshake, receive, greeting, remembered } = restart();
   receive('a1', { identity: 'one', position: 5 });
-  for (const position of [6, 8, 7]) handshake.progress('a1', position);
+  for (const position of [6, 8, 7]) handshake.recordPosition('a1', position);
   expect(greeting('a1')).toMatchObject({ confirms: 'one', heard: 8 });
-  handshake.note();
-  handshake.note();
+  handshake.persistPositionsIfDue();
+  handshake.persistPositionsIfDue();
   expect(remembered).toEqual([{ type: 'heard', node: 'a1', position: 8 }]);
-  handshake.progress('a1', 9);
-  handshake.note();
+  handshake.recordPosition('a1', 9);
+  handshake.persistPositionsIfDue();
   expect(remembered).toHaveLength(1);
-  handshake.progress('a1', 10);
-  handshake.note();
+  handshake.recordPosition('a1', 10);
+  handshake.persistPositionsIfDue();
   expect(remembered.at(-1)).toEqual({ type: 'heard', node: 'a1', position: 10 });
 });

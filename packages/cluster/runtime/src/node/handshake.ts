@@ -19,31 +19,31 @@ import type { Timers } from './options.js';
 import { createPeerPositions, recordsOf } from './peer-positions.js';
 
 /** A node's running identity handshake, which decides whether it may participate. */
-export interface Acquaintances {
+export interface Handshake {
   /** Whether the node may promise, vote and start ballots. */
-  readonly takesPart: boolean;
+  readonly isParticipating: boolean;
   /** `waitsFor` lists the nodes with which the handshake is incomplete, if any. */
   readonly status: { readonly waitsFor?: string };
   /**
    * Whether an input must be withheld from the roles, because the node does not participate yet. A client's proposal is
    * kept and delivered later.
    */
-  holds(instance: Instance, input: Input): boolean;
+  withholds(instance: Instance, input: Input): boolean;
   /** The identity of a peer's ledger, if it is known. */
   identityOf(node: NodeId): string | undefined;
   /** Whether the node accepts messages from a peer. */
-  listensTo(from: NodeId): boolean;
+  acceptsFrom(from: NodeId): boolean;
   /** Call it for each message that carries its sender's ledger position. */
-  progress(from: NodeId, position: number): void;
+  recordPosition(from: NodeId, position: number): void;
   /** Starts the handshake. Call it once the transport has started. */
-  greet(): void;
+  start(): void;
   /** Periodically records the peers' ledger positions. Call it before each sync of the ledger. */
-  note(): void;
+  persistPositionsIfDue(): void;
   /** Appends the latest positions to the ledger, and stops the handshake. */
-  leave(): void;
+  stop(): void;
 }
 
-export interface AcquaintOptions {
+export interface HandshakeOptions {
   readonly id: NodeId;
   readonly cluster: Cluster;
   readonly ledger: Pick<Ledger, 'origin' | 'sync'>;
@@ -53,7 +53,7 @@ export interface AcquaintOptions {
    * Whether every message carries its sender's ledger position. Otherwise greetings do, and a new one precedes nearly
    * every message.
    */
-  readonly hasProgress?: boolean;
+  readonly messagesCarryPosition?: boolean;
   /** Whether the ledger was just created. It then cannot be a stale copy, so the node need not wait for its peers. */
   readonly isNew?: boolean;
   readonly log: NodeLog;
@@ -77,20 +77,20 @@ const greetingTimeoutMs = 1000;
  * For a node that participates immediately: its ledger has no identity, its transport cannot send greetings, or it has
  * no durable state.
  */
-const noHandshake: Acquaintances = {
-  takesPart: true,
+const noHandshake: Handshake = {
+  isParticipating: true,
   status: {},
-  holds: () => false,
+  withholds: () => false,
   identityOf: () => undefined,
-  listensTo: () => true,
-  progress: () => {},
-  greet: () => {},
-  note: () => {},
-  leave: () => {},
+  acceptsFrom: () => true,
+  recordPosition: () => {},
+  start: () => {},
+  persistPositionsIfDue: () => {},
+  stop: () => {},
 };
 
 /** Runs the identity handshake (`acquaintance` in `@synod/roles`) on a node's ledger and transport. */
-export function acquaint(options: AcquaintOptions): Acquaintances {
+export function createHandshake(options: HandshakeOptions): Handshake {
   const { id, cluster, ledger, transport } = options;
   const hasDurableState = cluster.acceptors.includes(id) || cluster.proposers.includes(id);
   if (ledger.origin !== undefined && transport.greet !== undefined && hasDurableState)
@@ -99,23 +99,23 @@ export function acquaint(options: AcquaintOptions): Acquaintances {
   return noHandshake;
 }
 
-function runHandshake(options: AcquaintOptions, origin: LedgerOrigin): Acquaintances {
-  const { id, cluster, ledger, transport, fail, hasProgress } = options;
+function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshake {
+  const { id, cluster, ledger, transport, fail, messagesCarryPosition } = options;
   const initial = origin.position;
   const machine = acquaintance(id, cluster);
   let state = machine.restored(origin.identity, origin.acquaintances);
   const proposals = createPendingProposals(options.step);
   let isStopped = false;
   const positions = createPeerPositions(machine, origin);
-  const greetings = awaitGreetings(options, () => takesPart() && proposals.release());
-  const takesPart = (): boolean => greetings.isOver(state) && machine.takesPart(state);
+  const greetings = awaitGreetings(options, () => isParticipating() && proposals.release());
+  const isParticipating = (): boolean => greetings.isDone(state) && machine.takesPart(state);
   const step = (input: AcquaintanceInput): void => {
     if (isStopped) return;
     const { state: next, effects } = machine.step(positions.applyTo(state), input);
     state = next;
     isStopped = effects.some(({ type }) => type === 'outcast');
     for (const effect of effects) runEffect(options, effect);
-    if (takesPart()) proposals.release();
+    if (isParticipating()) proposals.release();
     const records = recordsOf(effects);
     if (records.length > 0) void write(records);
   };
@@ -130,34 +130,39 @@ function runHandshake(options: AcquaintOptions, origin: LedgerOrigin): Acquainta
   };
   const waitsFor = (): readonly NodeId[] => (isStopped ? [] : machine.waitsFor(state));
   transport.greeting = (to) =>
-    machine.greeting(state, to, hasProgress ? initial : origin.position, positions.buffered.get(to));
+    machine.greeting(
+      state,
+      to,
+      messagesCarryPosition ? initial : origin.position,
+      positions.buffered.get(to),
+    );
   transport.onGreeting = (from, greeting) =>
     step({ type: 'greeting', from, greeting, position: origin.position });
   return {
-    get takesPart() {
-      return takesPart();
+    get isParticipating() {
+      return isParticipating();
     },
     get status() {
       return waitsFor().length === 0 ? {} : { waitsFor: waitsFor().join(', ') };
     },
-    holds(instance, input) {
-      if (takesPart() || !asksToTakePart(input)) return false;
+    withholds(instance, input) {
+      if (isParticipating() || !asksToTakePart(input)) return false;
       proposals.hold(instance, input);
       return true;
     },
     identityOf: (node) => state.known.get(node),
-    listensTo: (from) => from === id || machine.listensTo(state, from),
-    progress: (from, position) => positions.update(from, position),
-    greet() {
+    acceptsFrom: (from) => from === id || machine.listensTo(state, from),
+    recordPosition: (from, position) => positions.update(from, position),
+    start() {
       step({ type: 'start' });
       greetings.start();
       retryGreetings(options, waitsFor, () => step({ type: 'timeout' }));
     },
-    note() {
+    persistPositionsIfDue() {
       // Positions are written with the next sync, so that a query alone causes no write.
       if (positions.isDue(state)) state = positions.persist(state);
     },
-    leave() {
+    stop() {
       greetings.stop();
       if (isStopped) return;
       isStopped = true;
@@ -176,34 +181,34 @@ function runHandshake(options: AcquaintOptions, origin: LedgerOrigin): Acquainta
  * @param onTimeout called if the wait times out
  */
 function awaitGreetings(
-  { id, cluster, timers, isNew = false }: AcquaintOptions,
+  { id, cluster, timers, isNew = false }: HandshakeOptions,
   onTimeout: () => void,
 ): {
   readonly start: () => void;
   readonly stop: () => void;
-  readonly isOver: (state: AcquaintanceState) => boolean;
+  readonly isDone: (state: AcquaintanceState) => boolean;
 } {
   const peers = [...cluster.acceptors, ...cluster.proposers].filter((other) => other !== id);
-  let isOver = isNew;
+  let isDone = isNew;
   let stop: (() => void) | undefined;
   return {
     start() {
       stop = timers.after(greetingTimeoutMs, () => {
-        isOver = true;
+        isDone = true;
         onTimeout();
       });
     },
     stop: () => stop?.(),
-    isOver({ present }) {
-      isOver ||= peers.every((other) => present.has(other));
-      return isOver;
+    isDone({ present }) {
+      isDone ||= peers.every((other) => present.has(other));
+      return isDone;
     },
   };
 }
 
 /** Holds clients' proposals until the node participates. */
-function createPendingProposals(step: AcquaintOptions['step']): {
-  readonly hold: AcquaintOptions['step'];
+function createPendingProposals(step: HandshakeOptions['step']): {
+  readonly hold: HandshakeOptions['step'];
   readonly release: () => void;
 } {
   const held = new Map<Instance, Input>();
@@ -223,11 +228,11 @@ function createPendingProposals(step: AcquaintOptions['step']): {
 }
 
 function runEffect(
-  { id, transport, log, fail, hasProgress = false }: AcquaintOptions,
+  { id, transport, log, fail, messagesCarryPosition = false }: HandshakeOptions,
   effect: AcquaintanceEffect,
 ): void {
   if (effect.type === 'greet') transport.greet?.(effect.to);
-  if (effect.type === 'outcast') fail(stateLossError(id, effect.why, hasProgress));
+  if (effect.type === 'outcast') fail(stateLossError(id, effect.why, messagesCarryPosition));
   if (effect.type !== 'met') return;
   log({
     level: 'info',
@@ -266,7 +271,7 @@ function stateLossError(id: NodeId, loss: Outcast, isLog: boolean): RuntimeError
 
 /** Retransmits greetings while a peer is missing, because they may be lost. */
 function retryGreetings(
-  { id, cluster, timers, log }: AcquaintOptions,
+  { id, cluster, timers, log }: HandshakeOptions,
   waitsFor: () => readonly NodeId[],
   resend: () => void,
 ): void {

@@ -37,8 +37,8 @@ export async function pinoLog(node: string, level: LogLevel): Promise<NodeLog> {
   const logger: Logger = pino.pino(options, { write: (line) => void process.stderr.write(line) });
   return lossy(level, ({ level: lineLevel, event, fields, message }) => {
     // Field names must be unique: `node` is the writer, so another node is logged as `peer`.
-    const { node: peer, ...others } = fields;
-    const context = peer === undefined || peer === node ? others : { peer, ...others };
+    const { node: peer, ...rest } = fields;
+    const context = peer === undefined || peer === node ? rest : { peer, ...rest };
     logger[lineLevel]({ event, ...context }, message ?? event);
   });
 }
@@ -105,10 +105,10 @@ const eventFormats: Readonly<Record<string, (id: string, fields: Fields) => stri
 
 /** Formats an event. One without a format or a message is printed as its name and its fields. */
 function formatEvent(id: string, { event, fields, message }: Omit<NodeLogLine, 'level'>): string {
-  const { times = 1, ...others } = fields;
-  const formatted = Object.hasOwn(eventFormats, event) ? eventFormats[event]?.(id, others) : undefined;
-  const all = Object.entries(others).map(([name, value]) => `${name} ${value}`);
-  const text = formatted ?? message ?? [`${id}: ${event}`, ...all].join(', ');
+  const { times = 1, ...rest } = fields;
+  const formatted = Object.hasOwn(eventFormats, event) ? eventFormats[event]?.(id, rest) : undefined;
+  const pairs = Object.entries(rest).map(([name, value]) => `${name} ${value}`);
+  const text = formatted ?? message ?? [`${id}: ${event}`, ...pairs].join(', ');
   return Number(times) > 1 ? `${text} (${times} times so far)` : text;
 }
 

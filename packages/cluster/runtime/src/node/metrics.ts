@@ -83,8 +83,8 @@ export async function prometheus(node: string): Promise<Prometheus> {
       action: (action) => actions.inc({ action }),
       rejection: () => rejections.inc(),
       decided: () => decided.inc(),
-      synced(took, records) {
-        syncs.observe(took);
+      synced(durationSeconds, records) {
+        syncs.observe(durationSeconds);
         batches.observe(records);
       },
       message: (direction, type) => messages.inc({ direction, type }),

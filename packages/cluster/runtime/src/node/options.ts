@@ -1,6 +1,6 @@
 import { namesOf } from '@synod/options';
 import { type Cluster, defaultTiming, type NodeId } from '@synod/roles';
-import { refuseUnknown } from '../config/check-options.js';
+import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
 import type { Ledger } from '../storage/ledger.js';
 import type { Transport } from '../transport/transport.js';
@@ -37,11 +37,11 @@ const clusterFieldNames = namesOf<Cluster>()(
 
 /** @throws RuntimeError `unknown-option` */
 export function checkNodeOptions(options: NodeOptions): void {
-  refuseUnknown(options, optionNames, 'startNode');
-  refuseUnknown(options.limits, defaultNodeLimits, '"limits"');
+  rejectUnknownOptions(options, optionNames, 'startNode');
+  rejectUnknownOptions(options.limits, defaultNodeLimits, '"limits"');
   // `clusterOf` passes unknown fields through.
-  refuseUnknown(options.cluster, clusterFieldNames, 'The cluster');
-  refuseUnknown(options.cluster.timing, defaultTiming, "The cluster's timing");
+  rejectUnknownOptions(options.cluster, clusterFieldNames, 'The cluster');
+  rejectUnknownOptions(options.cluster.timing, defaultTiming, "The cluster's timing");
 }
 
 /** A node's source of timers. */

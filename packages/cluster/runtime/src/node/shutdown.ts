@@ -1,9 +1,9 @@
-import { promised } from '../deferred.js';
+import { createDeferred } from '../deferred.js';
 
 /** Shuts a node down, exactly once. */
-export interface Ending {
+export interface Shutdown {
   /** Whether the shutdown has started. The node then accepts no new work. */
-  readonly begun: boolean;
+  readonly hasStarted: boolean;
   /** Shuts down after a failure. Pending effects do not run. */
   readonly fail: (error: unknown) => void;
   /** Shuts down gracefully: accepts no new work, and finishes the work in progress. Settles like `ended`. */
@@ -12,29 +12,29 @@ export interface Ending {
   readonly ended: Promise<void>;
 }
 
-export interface EndingOptions {
+export interface ShutdownOptions {
   /** Resolves when no effect is waiting for the ledger. */
   readonly idle: () => Promise<void>;
   /** Closes all resources. After a failure, some of them may no longer work. */
   readonly close: (failed: boolean) => Promise<void>;
 }
 
-export function ending({ idle, close }: EndingOptions): Ending {
-  let begun = false;
-  const { promise: ended, resolve: settle } = promised<void>();
+export function createShutdown({ idle, close }: ShutdownOptions): Shutdown {
+  let hasStarted = false;
+  const { promise: ended, resolve: settle } = createDeferred<void>();
   // Not every caller awaits the shutdown, and an unhandled rejection would terminate the process.
   ended.catch(() => {});
   return {
-    get begun() {
-      return begun;
+    get hasStarted() {
+      return hasStarted;
     },
     fail(error) {
-      begun = true;
-      settle(failed(close, error));
+      hasStarted = true;
+      settle(closeAfterFailure(close, error));
     },
     stop() {
-      if (!begun) {
-        begun = true;
+      if (!hasStarted) {
+        hasStarted = true;
         settle(closeGracefully(idle, close));
       }
       return ended;
@@ -43,12 +43,15 @@ export function ending({ idle, close }: EndingOptions): Ending {
   };
 }
 
-async function closeGracefully(idle: EndingOptions['idle'], close: EndingOptions['close']): Promise<void> {
+async function closeGracefully(
+  idle: ShutdownOptions['idle'],
+  close: ShutdownOptions['close'],
+): Promise<void> {
   await idle();
   await close(false);
 }
 
-async function failed(close: EndingOptions['close'], error: unknown): Promise<never> {
+async function closeAfterFailure(close: ShutdownOptions['close'], error: unknown): Promise<never> {
   try {
     await close(true);
   } catch {

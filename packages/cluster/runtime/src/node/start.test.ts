@@ -102,10 +102,10 @@ describe('a node', () => {
 
   it('releases a client that stops waiting', async () => {
     const { running } = await start(fakeDisk());
-    const gone = new AbortController();
-    const answer = running.ask({ type: 'query', instance: 'law' }, gone.signal);
+    const cancellation = new AbortController();
+    const answer = running.ask({ type: 'query', instance: 'law' }, cancellation.signal);
     await expect(running.ask({ type: 'status' })).resolves.toMatchObject({ status: { waiting: 1 } });
-    gone.abort();
+    cancellation.abort();
     await expect(answer).resolves.toEqual({ type: 'unknown' });
     await expect(running.ask({ type: 'status' })).resolves.toMatchObject({ status: { waiting: 0 } });
   });

@@ -6,7 +6,7 @@ import type { Transport } from '../transport/transport.js';
 import { createRequestHandler, type RequestHandler } from './client-requests.js';
 import type { NodeContext } from './context.js';
 import { createGroupCommit } from './group-commit.js';
-import { acquaint } from './handshake.js';
+import { createHandshake } from './handshake.js';
 import { createStepper, type Instance, restoreInstances } from './instances.js';
 import { noMetrics } from './metrics.js';
 import {
@@ -16,17 +16,17 @@ import {
   type NodeOptions,
   systemTimers,
 } from './options.js';
-import { ending } from './shutdown.js';
+import { createShutdown } from './shutdown.js';
 import { openTraces, repairTraces } from './traces.js';
 
 export interface RunningNode {
   /**
    * Handles a request from a client in the same process.
    *
-   * @param gone aborted when the client stops waiting
+   * @param signal aborted when the client stops waiting
    * @throws RuntimeError `bad-request`, `no-proposer`, `no-learner`, `too-many-clients`, `stopping`
    */
-  readonly ask: (request: ClientRequest, gone?: AbortSignal) => Promise<ClientResponse>;
+  readonly ask: (request: ClientRequest, signal?: AbortSignal) => Promise<ClientResponse>;
   /** Shuts down gracefully: finishes the work in progress, makes it durable, and closes everything. */
   readonly stop: () => Promise<void>;
   /**
@@ -51,30 +51,39 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const limits = { ...defaultNodeLimits, ...options.limits };
   const traces = options.traces && openTraces(options.traces, limits.openTraces);
   const role = node(id, cluster);
-  const shutdown = ending({
+  const shutdown = createShutdown({
     idle: () => groupCommit.idle(),
     close: (isFailure) => close(context, isFailure),
   });
   const step = (instance: Instance, input: Input): void => {
-    if (!shutdown.begun && !handshake.holds(instance, input)) stepRoles(instance, input);
+    if (!shutdown.hasStarted && !handshake.withholds(instance, input)) stepRoles(instance, input);
   };
   const stepRoles = createStepper(role, { id, log }, (instance, effects) =>
     groupCommit.push(instance, effects),
   );
-  const handshake = acquaint({ id, cluster, ledger, transport, timers, log, fail: shutdown.fail, step });
+  const handshake = createHandshake({
+    id,
+    cluster,
+    ledger,
+    transport,
+    timers,
+    log,
+    fail: shutdown.fail,
+    step,
+  });
   const instances = restoreInstances(role, ledger.entries);
   const resolved = { ...options, timers, random, log, metrics, reached, limits };
   const context: NodeContext = { ...resolved, traces, instances, handshake, step };
   const groupCommit = createGroupCommit(context, shutdown.fail);
   let ready = false;
   const clients = createRequestHandler(context);
-  const ask: RunningNode['ask'] = async (request, gone = new AbortController().signal) => {
-    if (shutdown.begun || !ready)
+  const handleRequest: RunningNode['ask'] = async (request, signal = new AbortController().signal) => {
+    if (shutdown.hasStarted || !ready)
       throw new RuntimeError(
         'stopping',
         `${id} ${ready ? 'is stopping' : 'is not ready'}. Try another node.`,
       );
-    if (request.type !== 'status') return clients.handle(request, gone);
+    if (request.type !== 'status') return clients.handle(request, signal);
     const { waiting } = clients;
     const status = {
       node: id,
@@ -86,11 +95,11 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     return { type: 'status', status };
   };
   const receive = createReceiver(context, clients);
-  transport.onRequest = ask;
+  transport.onRequest = handleRequest;
   transport.onFailure = shutdown.fail;
   transport.onReceive = (from, envelope) => {
     try {
-      if (ready && !shutdown.begun) receive(from, envelope);
+      if (ready && !shutdown.hasStarted) receive(from, envelope);
     } catch (error) {
       shutdown.fail(error);
     }
@@ -103,12 +112,12 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
       if (events > 0) log({ level: 'info', event: 'trace-repaired', fields: { events } });
     }
     ready = true;
-    handshake.greet();
+    handshake.start();
   } catch (error) {
     shutdown.fail(error);
     await shutdown.ended;
   }
-  return { ask, stop: shutdown.stop, stopped: shutdown.ended };
+  return { ask: handleRequest, stop: shutdown.stop, stopped: shutdown.ended };
 }
 
 /** These messages follow an event of their sender, so they lack a clock only if the sender writes no trace. */
@@ -127,7 +136,7 @@ function createReceiver(context: NodeContext, clients: RequestHandler): Transpor
     return Object.entries(clock).every(([name, count]) => members.has(name) && !isFar(count, own[name] ?? 0));
   };
   return (from, { instance: name, message, clock }) => {
-    if (!members.has(from) || !handshake.listensTo(from)) return metrics.ignored();
+    if (!members.has(from) || !handshake.acceptsFrom(from)) return metrics.ignored();
     if (clients.handleProbeMessage(from, name, message)) return;
     if (!isInstanceName(name, limits)) return metrics.ignored();
     // No recorded event depends on a query, so a query starts no trace.
@@ -161,7 +170,7 @@ async function close(
     if (isFailure) failClients();
     else traces?.close();
   } finally {
-    handshake.leave();
+    handshake.stop();
     await ledger.close();
   }
 }

@@ -1,7 +1,7 @@
 import { compactLedger, encodeAcquaintance, encodeEntry, readLedger } from '@synod/roles';
 import { RuntimeError } from '../error.js';
-import { attempt, type DiskFile } from './disk.js';
-import { type FilePlace, replaceFile, writeDurably } from './durable-write.js';
+import { type DiskFile, withDiskErrors } from './disk.js';
+import { type AtomicFilePaths, replaceFile, writeDurably } from './durable-write.js';
 import {
   compactAt as compactFrom,
   type Ledger,
@@ -9,7 +9,7 @@ import {
   type LedgerOrigin,
   maxLedgerBytes,
 } from './ledger.js';
-import { encodeAll, total, WriteQueue } from './write-queue.js';
+import { encodeAll, totalLength, WriteQueue } from './write-queue.js';
 
 export interface DiskLedger extends Ledger {
   readonly origin: LedgerOrigin;
@@ -27,7 +27,7 @@ export interface DiskLedgerOptions {
   readonly size: number;
   readonly entries: readonly LedgerEntry[];
   readonly origin: Omit<LedgerOrigin, 'remember'>;
-  readonly paths: FilePlace;
+  readonly paths: AtomicFilePaths;
   readonly release: () => Promise<void>;
   readonly compactAt: number | undefined;
 }
@@ -42,7 +42,7 @@ export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
     position: options.origin.position,
     async write(chunks) {
       if (chunks.length === 0) return;
-      const length = total(chunks);
+      const length = totalLength(chunks);
       if (size + length > maxLedgerBytes) throw ledgerFullError(paths.file);
       await writeDurably(opened, chunks, size, paths.file);
       size += length;
@@ -51,11 +51,11 @@ export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
   });
   const compact = (): Promise<void> => {
     const upTo = size;
-    return queue.take(async () => {
+    return queue.runExclusive(async () => {
       const chunks = await readCompacted(paths, upTo, size);
       const previous = opened;
       opened = await replaceFile(paths, chunks);
-      size = total(chunks);
+      size = totalLength(chunks);
       compactThreshold = Math.max(compactAt, 2 * size);
       await previous.close();
     });
@@ -74,11 +74,11 @@ export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
       return size;
     },
     get waiting() {
-      return queue.waiting;
+      return queue.pendingBytes;
     },
     append: (entry) => queue.push(encodeAll([entry], encodeEntry), 1),
     sync: () => queue.sync(),
-    compact: () => (queue.isOpen ? compact() : Promise.reject(queue.closed())),
+    compact: () => (queue.isOpen ? compact() : Promise.reject(queue.closedError())),
     compactIfLarge: async () => {
       if (size > compactThreshold && queue.isOpen) await compact();
     },
@@ -99,11 +99,11 @@ function ledgerFullError(file: string): RuntimeError {
  * @param upTo the end of the part to compact; everything after it is kept
  */
 async function readCompacted(
-  { disk, file }: FilePlace,
+  { disk, file }: AtomicFilePaths,
   upTo: number,
   size: number,
 ): Promise<readonly Uint8Array[]> {
-  const bytes = await attempt(file, 'read', () => disk.read(file));
+  const bytes = await withDiskErrors(file, 'read', () => disk.read(file));
   const reading = readLedger((bytes ?? new Uint8Array()).subarray(0, upTo));
   if (bytes?.length !== size || reading.head === undefined || reading.rest !== 'whole') {
     throw new RuntimeError(

@@ -91,7 +91,7 @@ function diskError(path: string, verb: string, cause: unknown): RuntimeError {
 }
 
 /** Runs a file operation, and converts a failure to a RuntimeError. */
-export async function attempt<T>(path: string, verb: string, work: () => Promise<T>): Promise<T> {
+export async function withDiskErrors<T>(path: string, verb: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {

@@ -1,15 +1,15 @@
 import { type ReplaceStep, replaceSteps } from '@synod/roles';
-import { attempt, type Disk, type DiskFile } from './disk.js';
+import { type Disk, type DiskFile, withDiskErrors } from './disk.js';
 import { writeChunkBytes } from './ledger.js';
-import { total } from './write-queue.js';
+import { totalLength } from './write-queue.js';
 
 /** The paths for replacing a file atomically. */
-export interface FilePlace {
+export interface AtomicFilePaths {
   readonly disk: Disk;
   readonly folder: string;
   readonly file: string;
   /** The temporary file, which is written first and then renamed. */
-  readonly fresh: string;
+  readonly tempFile: string;
 }
 
 /**
@@ -26,10 +26,10 @@ export async function writeDurably(
 ): Promise<void> {
   const { writeThrough } = file;
   // Data that fits in one write-through call needs no separate sync.
-  if (writeThrough !== undefined && total(chunks) <= maxWriteBytes)
+  if (writeThrough !== undefined && totalLength(chunks) <= maxWriteBytes)
     return await writeAll({ write: writeThrough }, chunks, position, path, maxWriteBytes);
   await writeAll(file, chunks, position, path, maxWriteBytes);
-  await attempt(path, 'synced', () => file.sync());
+  await withDiskErrors(path, 'synced', () => file.sync());
 }
 
 function writeAll(
@@ -40,7 +40,7 @@ function writeAll(
   maxWriteBytes: number = writeChunkBytes,
 ): Promise<void> {
   let offset = position;
-  return attempt(path, 'written', async () => {
+  return withDiskErrors(path, 'written', async () => {
     for (const bytes of coalesce(chunks)) {
       for (let done = 0; done < bytes.length; ) {
         const written = await file.write(bytes.subarray(done, done + maxWriteBytes), offset);
@@ -76,16 +76,16 @@ function* coalesce(chunks: readonly Uint8Array[]): Iterable<Uint8Array> {
  * @returns the new file, open for writing, with durable contents
  */
 export async function replaceFile(
-  { disk, folder, file, fresh }: FilePlace,
+  { disk, folder, file, tempFile }: AtomicFilePaths,
   chunks: readonly Uint8Array[],
 ): Promise<DiskFile> {
-  const created = await attempt(fresh, 'created', () => disk.create(fresh));
+  const created = await withDiskErrors(tempFile, 'created', () => disk.create(tempFile));
   let isRenamed = false;
   const steps: Readonly<Record<ReplaceStep, () => Promise<void>>> = {
-    write: () => writeAll(created, chunks, 0, fresh),
-    sync: () => attempt(fresh, 'synced', () => created.sync()),
-    rename: () => attempt(file, 'replaced', () => disk.rename(fresh, file)),
-    'sync-folder': () => attempt(folder, 'synced', () => disk.syncFolder(folder)),
+    write: () => writeAll(created, chunks, 0, tempFile),
+    sync: () => withDiskErrors(tempFile, 'synced', () => created.sync()),
+    rename: () => withDiskErrors(file, 'replaced', () => disk.rename(tempFile, file)),
+    'sync-folder': () => withDiskErrors(folder, 'synced', () => disk.syncFolder(folder)),
   };
   try {
     for (const step of replaceSteps) {

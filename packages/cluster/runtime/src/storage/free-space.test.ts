@@ -3,17 +3,17 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { spaceOn } from './free-space.js';
+import { diskSpaceOf } from './free-space.js';
 
 /** The statfs result of a host directory in some containers. */
 const shared = async () => ({ bavail: 1000, blocks: 5000, bsize: 1_048_576 });
 
 it("counts in the file system's fragment size, which may differ from its optimal block size", async () => {
-  expect(await spaceOn('data', shared, async () => 4096)).toEqual({ free: 4_096_000, total: 20_480_000 });
+  expect(await diskSpaceOf('data', shared, async () => 4096)).toEqual({ free: 4_096_000, total: 20_480_000 });
   const newer = async () => ({ ...(await shared()), frsize: 512 });
   const never = () => Promise.reject(new Error('unexpected lookup'));
-  expect(await spaceOn('data', newer, never)).toEqual({ free: 512_000, total: 2_560_000 });
-  expect(await spaceOn('data', shared, async () => undefined)).toMatchObject({ free: 1000 * 1_048_576 });
+  expect(await diskSpaceOf('data', newer, never)).toEqual({ free: 512_000, total: 2_560_000 });
+  expect(await diskSpaceOf('data', shared, async () => undefined)).toMatchObject({ free: 1000 * 1_048_576 });
 });
 
 it.skipIf(process.platform !== 'linux')('reports the same size as df', async () => {
@@ -21,7 +21,7 @@ it.skipIf(process.platform !== 'linux')('reports the same size as df', async () 
     .trim()
     .split('\n');
   const kilobytes = Number(lines.at(-1)?.split(/\s+/)[1]);
-  expect(Math.floor((await spaceOn(import.meta.dirname)).total / 1024)).toBe(kilobytes);
+  expect(Math.floor((await diskSpaceOf(import.meta.dirname)).total / 1024)).toBe(kilobytes);
 });
 
 it.skipIf(process.platform !== 'linux')(
@@ -33,8 +33,8 @@ it.skipIf(process.platform !== 'linux')(
       rmSync(folder, { recursive: true });
     });
     vi.stubEnv('PATH', folder);
-    expect(await spaceOn(folder, shared)).toMatchObject({ free: 1000 * 1_048_576 });
+    expect(await diskSpaceOf(folder, shared)).toMatchObject({ free: 1000 * 1_048_576 });
     writeFileSync(join(folder, 'stat'), '#!/bin/sh\necho 4096\n', { mode: 0o755 });
-    expect(await spaceOn(folder, shared)).toMatchObject({ free: 4_096_000 });
+    expect(await diskSpaceOf(folder, shared)).toMatchObject({ free: 4_096_000 });
   },
 );

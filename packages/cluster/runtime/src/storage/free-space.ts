@@ -10,7 +10,7 @@ export interface Space {
 }
 
 /** The relevant fields of `statfs`. Node 26 and later provide `frsize`. */
-export interface Counts {
+export interface FileSystemStats {
   readonly bavail: number;
   readonly blocks: number;
   readonly bsize: number;
@@ -26,9 +26,9 @@ const fragmentSizes = new Map<string, Promise<number | undefined>>();
  *
  * @param fragmentSizeOf queries `frsize` where Node does not provide it
  */
-export async function spaceOn(
+export async function diskSpaceOf(
   folder: string,
-  statFileSystem: (folder: string) => Promise<Counts> = statfs,
+  statFileSystem: (folder: string) => Promise<FileSystemStats> = statfs,
   fragmentSizeOf: (folder: string) => Promise<number | undefined> = fragmentSizeOnLinux,
 ): Promise<Space> {
   const { bavail, blocks, bsize, frsize } = await statFileSystem(folder);

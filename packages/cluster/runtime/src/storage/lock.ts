@@ -89,10 +89,10 @@ async function createLockSocket(
 /** Checks a directory entry: removes a stale lock, and throws if the lock's process is running. */
 async function checkLock(folder: string, socketDir: SocketDirectory, name: string): Promise<void> {
   const [, pid, started, isNew] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+(\.new)?$/.exec(name) ?? [];
-  const found = await lstat(join(folder, name)).catch(() => undefined);
-  if (pid === undefined || started === undefined || found === undefined) return;
+  const stats = await lstat(join(folder, name)).catch(() => undefined);
+  if (pid === undefined || started === undefined || stats === undefined) return;
   const process = { pid: Number(pid), started, namespace: '' };
-  if (found.isSocket()) {
+  if (stats.isSocket()) {
     if (await isListening(socketDir.path(name))) {
       // The other process has not finished locking, and will find this lock.
       if (isNew !== undefined) return;

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import { namesOf } from '@synod/options';
-import { refuseUnknown } from '../config/check-options.js';
+import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
 import type { DiskFile, LogDisk } from './disk.js';
 
@@ -60,7 +60,7 @@ export interface MemoryDisk extends LogDisk {
 /** Creates an in-memory disk for tests. Directories need not be created. */
 export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
   const { files = [], fault = () => undefined } = options;
-  refuseUnknown(options, optionNames, 'memoryDisk');
+  rejectUnknownOptions(options, optionNames, 'memoryDisk');
   const names = new Map([...files].map(([path, bytes]) => [path, memoryFile(bytes)]));
   const durableNames = new Map(names);
   /** The paths that the next sync of their directory makes durable. */
@@ -76,7 +76,7 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
     unsynced: (path) => names.get(path)?.unsynced() ?? 0,
     crashed(crash = {}) {
       const { kept = 0, zeros = 0, renamed = false } = crash;
-      refuseUnknown(crash, crashOptionNames, 'crashed');
+      rejectUnknownOptions(crash, crashOptionNames, 'crashed');
       const surviving = renamed ? names : durableNames;
       return memoryDisk({ files: [...surviving].map(([path, file]) => [path, file.crashed(kept, zeros)]) });
     },

@@ -13,13 +13,13 @@ import { dirname, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RuntimeError } from '../error.js';
 import type { DiskFile, DiskReader, LogDisk } from './disk.js';
-import { spaceOn } from './free-space.js';
+import { diskSpaceOf } from './free-space.js';
 import { maxLedgerBytes } from './ledger.js';
 import { lockFolder } from './lock.js';
 
 /** The local file system. */
 export const nodeDisk: LogDisk = {
-  makeFolder: makeDurably,
+  makeFolder: makeFolderDurably,
   read: (file) => ifExists(() => read(file)),
   open: async (file) => diskFile(file, await open(file, 'r+')),
   create: async (file) => diskFile(file, await open(file, 'w')),
@@ -29,7 +29,7 @@ export const nodeDisk: LogDisk = {
   list: async (folder) => (await ifExists(() => withDescriptor(folder, () => readdir(folder)))) ?? [],
   remove: (file) => rm(file, { force: true }),
   openToRead,
-  free: async (folder) => (await spaceOn(folder)).free,
+  free: async (folder) => (await diskSpaceOf(folder)).free,
 };
 
 /** How often an operation is retried while no file descriptor is free, and after how many retries a warning is emitted. */
@@ -67,27 +67,29 @@ async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
   // Only on Linux does O_DSYNC guarantee as much as a sync.
   if (process.platform !== 'linux') return opened;
   // For a small write, one call instead of two takes two thirds of the elapsed and CPU time.
-  const through = await open(file, constants.O_WRONLY | constants.O_DSYNC).catch(async (error: unknown) => {
-    await handle.close();
-    throw error;
-  });
+  const dsyncHandle = await open(file, constants.O_WRONLY | constants.O_DSYNC).catch(
+    async (error: unknown) => {
+      await handle.close();
+      throw error;
+    },
+  );
   return {
     ...opened,
     writeThrough: (bytes, position) =>
       new Promise((done, failed) => {
-        write(through.fd, bytes, 0, bytes.length, position, (error, written) => {
+        write(dsyncHandle.fd, bytes, 0, bytes.length, position, (error, written) => {
           if (error === null) done(written);
           else failed(error);
         });
       }),
     async close() {
-      await through.close();
+      await dsyncHandle.close();
       await handle.close();
     },
   };
 }
 
-async function makeDurably(folder: string): Promise<void> {
+async function makeFolderDurably(folder: string): Promise<void> {
   const path = resolve(folder);
   const created: string[] = [];
   try {
@@ -136,11 +138,11 @@ async function ifExists<T>(work: () => Promise<T>): Promise<T | undefined> {
 }
 
 async function read(file: string): Promise<Uint8Array> {
-  const found = await stat(file);
+  const stats = await stat(file);
   // Opening a pipe could block forever.
-  if (!found.isFile())
+  if (!stats.isFile())
     throw new RuntimeError('damaged-ledger', `${file} is not a regular file; expected a write-ahead log.`);
-  const { size } = found;
+  const { size } = stats;
   if (size > maxLedgerBytes) {
     const message =
       `${file} is ${size} bytes, which exceeds the limit of ${maxLedgerBytes}. ` +
@@ -166,8 +168,8 @@ async function openToRead(file: string): Promise<DiskReader | undefined> {
     async read(position, length) {
       const bytes = Buffer.allocUnsafe(length);
       let done = 0;
-      for (let got = -1; got !== 0 && done < length; done += got) {
-        got = (await handle.read(bytes, done, length - done, position + done)).bytesRead;
+      for (let bytesRead = -1; bytesRead !== 0 && done < length; done += bytesRead) {
+        bytesRead = (await handle.read(bytes, done, length - done, position + done)).bytesRead;
       }
       return bytes.subarray(0, done);
     },

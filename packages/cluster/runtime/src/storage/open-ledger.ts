@@ -12,11 +12,11 @@ import {
   mendLedger,
   readLedger,
 } from '@synod/roles';
-import { refuseUnknown } from '../config/check-options.js';
+import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
-import { attempt, type Disk } from './disk.js';
+import { type Disk, withDiskErrors } from './disk.js';
 import { createDiskLedger, type DiskLedger, type DiskLedgerOptions } from './disk-ledger.js';
-import { type FilePlace, replaceFile } from './durable-write.js';
+import { type AtomicFilePaths, replaceFile } from './durable-write.js';
 import type { LedgerOrigin } from './ledger.js';
 import { nodeDisk } from './node-disk.js';
 
@@ -50,11 +50,11 @@ export const ledgerFile = 'ledger';
  */
 export async function openLedger(folder: string, options: LedgerOptions): Promise<DiskLedger> {
   const { disk = nodeDisk } = options;
-  refuseUnknown(options, optionNames, 'openLedger');
+  rejectUnknownOptions(options, optionNames, 'openLedger');
   const file = join(folder, ledgerFile);
-  const paths: FilePlace = { disk, folder, file, fresh: `${file}.new` };
-  await attempt(folder, 'created', () => disk.makeFolder(folder));
-  const release = await attempt(folder, 'locked', () => disk.lock(folder));
+  const paths: AtomicFilePaths = { disk, folder, file, tempFile: `${file}.new` };
+  await withDiskErrors(folder, 'created', () => disk.makeFolder(folder));
+  const release = await withDiskErrors(folder, 'locked', () => disk.lock(folder));
   try {
     return createDiskLedger({
       ...(await recover(paths, options)),
@@ -69,18 +69,18 @@ export async function openLedger(folder: string, options: LedgerOptions): Promis
 }
 
 async function recover(
-  paths: FilePlace,
+  paths: AtomicFilePaths,
   options: LedgerOptions,
 ): Promise<Pick<DiskLedgerOptions, 'opened' | 'size' | 'entries' | 'origin'>> {
   const { disk, file } = paths;
-  const bytes = await attempt(file, 'read', () => disk.read(file));
-  const found = bytes && readLedger(bytes);
-  if (found !== undefined) validateLedger(file, found, options);
-  const isCurrentFormat = bytes !== undefined && found?.head?.identity !== undefined;
+  const bytes = await withDiskErrors(file, 'read', () => disk.read(file));
+  const existing = bytes && readLedger(bytes);
+  if (existing !== undefined) validateLedger(file, existing, options);
+  const isCurrentFormat = bytes !== undefined && existing?.head?.identity !== undefined;
   const chunks = isCurrentFormat
-    ? [withoutTornTail(bytes, found)]
-    : encodeWithIdentity(found ?? { head: options });
-  const reading = isCurrentFormat ? found : readLedger(Buffer.concat(chunks));
+    ? [withoutTornTail(bytes, existing)]
+    : encodeWithIdentity(existing ?? { head: options });
+  const reading = isCurrentFormat ? existing : readLedger(Buffer.concat(chunks));
   // The previous process may have stopped because of a failed sync. These bytes would then be readable but not on disk,
   // and no later sync would write them.
   const opened = await replaceFile(paths, chunks);
@@ -181,7 +181,7 @@ export interface LedgerIn {
  */
 export async function readLedgerIn(folder: string): Promise<LedgerIn> {
   const file = join(folder, ledgerFile);
-  const bytes = await attempt(file, 'read', () => nodeDisk.read(file));
+  const bytes = await withDiskErrors(file, 'read', () => nodeDisk.read(file));
   if (bytes === undefined) {
     throw new RuntimeError(
       'no-ledger',

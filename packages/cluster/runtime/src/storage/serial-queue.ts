@@ -1,18 +1,18 @@
 /** A serial queue: runs tasks one at a time, until one fails. */
-export interface Turns {
+export interface SerialQueue {
   /**
    * Resolves when this task and all earlier ones are done.
    *
    * @throws the first error of any task
    */
-  take(work: () => Promise<void>): Promise<void>;
+  run(work: () => Promise<void>): Promise<void>;
   readonly failure: Error | undefined;
 }
 
-export function turns(): Turns {
+export function createSerialQueue(): SerialQueue {
   let failure: Error | undefined;
   let last: Promise<void> = Promise.resolve();
-  const run = async (previous: Promise<void>, work: () => Promise<void>): Promise<void> => {
+  const runAfter = async (previous: Promise<void>, work: () => Promise<void>): Promise<void> => {
     await previous;
     if (failure !== undefined) throw failure;
     try {
@@ -23,8 +23,8 @@ export function turns(): Turns {
     }
   };
   return {
-    take(work) {
-      const done = run(last, work);
+    run(work) {
+      const done = runAfter(last, work);
       last = done.catch(() => {});
       return done;
     },

@@ -9,7 +9,7 @@ test('the backlog is bounded, including the write in flight', async () => {
   });
   const queue = new WriteQueue({
     file: () => 'data/ledger',
-    most: 1000,
+    maxBytes: 1000,
     write: (chunks) => {
       writes.push(chunks.length);
       return disk;
@@ -23,7 +23,7 @@ test('the backlog is bounded, including the write in flight', async () => {
   expect(add).toThrow('data/ledger are too slow: 800 bytes are queued');
   done();
   await synced;
-  expect([queue.waiting, queue.durable, writes]).toEqual([0, 2, [2]]);
+  expect([queue.pendingBytes, queue.durable, writes]).toEqual([0, 2, [2]]);
   add();
   await queue.close();
   expect([queue.durable, writes]).toEqual([3, [2, 1]]);

@@ -1,6 +1,6 @@
 import { RuntimeError } from '../error.js';
 import { maxBacklogBytes } from './ledger.js';
-import { turns } from './serial-queue.js';
+import { createSerialQueue } from './serial-queue.js';
 
 export interface WriteQueueOptions {
   /** The file name, for error messages. */
@@ -12,7 +12,7 @@ export interface WriteQueueOptions {
   /** Closes the file. It is called once, even after a failure. */
   readonly close: () => Promise<void>;
   /** The maximum backlog in bytes. */
-  readonly most?: number;
+  readonly maxBytes?: number;
 }
 
 /**
@@ -25,10 +25,10 @@ export class WriteQueue {
   durable: number;
   added: number;
   /** The number of bytes that are queued or being written. */
-  waiting = 0;
+  pendingBytes = 0;
   readonly #options: WriteQueueOptions;
   #chunks: Uint8Array[] = [];
-  readonly #tasks = turns();
+  readonly #tasks = createSerialQueue();
   #nextSync: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
@@ -43,8 +43,8 @@ export class WriteQueue {
   }
 
   /** @throws RuntimeError `closed`, or the error of a failed disk */
-  check(): void {
-    if (!this.isOpen) throw this.closed();
+  checkWritable(): void {
+    if (!this.isOpen) throw this.closedError();
     if (this.#tasks.failure !== undefined) throw this.#tasks.failure;
   }
 
@@ -54,12 +54,12 @@ export class WriteQueue {
    * @throws RuntimeError `disk-behind`, `closed`, or the error of a failed disk
    */
   push(chunks: readonly Uint8Array[], count: number): void {
-    this.check();
-    const { file, most = maxBacklogBytes } = this.#options;
-    if (this.waiting + total(chunks) > most) {
+    this.checkWritable();
+    const { file, maxBytes = maxBacklogBytes } = this.#options;
+    if (this.pendingBytes + totalLength(chunks) > maxBytes) {
       throw new RuntimeError(
         'disk-behind',
-        `writes to ${file()} are too slow: ${this.waiting} bytes are queued. ` +
+        `writes to ${file()} are too slow: ${this.pendingBytes} bytes are queued. ` +
           'Use a faster disk, or reduce the client load.',
       );
     }
@@ -68,21 +68,21 @@ export class WriteQueue {
 
   /** Replaces all queued records. */
   replace(chunks: readonly Uint8Array[], count: number): void {
-    this.waiting -= total(this.#chunks);
+    this.pendingBytes -= totalLength(this.#chunks);
     this.#chunks = [];
     this.#add(chunks, count);
   }
 
   #add(chunks: readonly Uint8Array[], count: number): void {
     for (const chunk of chunks) this.#chunks.push(chunk);
-    this.waiting += total(chunks);
+    this.pendingBytes += totalLength(chunks);
     this.added += count;
   }
 
   /** Resolves when all added records are durable. Calls made during a sync share the next one. */
   sync(): Promise<void> {
-    if (!this.isOpen) return Promise.reject(this.closed());
-    this.#nextSync ??= this.take(() => {
+    if (!this.isOpen) return Promise.reject(this.closedError());
+    this.#nextSync ??= this.runExclusive(() => {
       this.#nextSync = undefined;
       return this.#flush();
     });
@@ -94,29 +94,29 @@ export class WriteQueue {
     const chunks = this.#chunks;
     this.#chunks = [];
     await this.#options.write(chunks);
-    this.waiting -= total(chunks);
+    this.pendingBytes -= totalLength(chunks);
     this.durable = added;
   }
 
   /** Runs another operation on the file after all earlier ones. If it fails, nothing more is written. */
-  take(work: () => Promise<void>): Promise<void> {
-    return this.#tasks.take(work);
+  runExclusive(work: () => Promise<void>): Promise<void> {
+    return this.#tasks.run(work);
   }
 
   /** Writes the queued records, unless the disk has failed, and closes the file. */
   close(): Promise<void> {
     this.#closing ??= (
-      this.#tasks.failure === undefined ? this.take(() => this.#flush()) : Promise.resolve()
+      this.#tasks.failure === undefined ? this.runExclusive(() => this.#flush()) : Promise.resolve()
     ).finally(() => this.#options.close());
     return this.#closing;
   }
 
-  closed(): RuntimeError {
+  closedError(): RuntimeError {
     return new RuntimeError('closed', `${this.#options.file()} is closed.`);
   }
 }
 
-export function total(chunks: readonly Uint8Array[]): number {
+export function totalLength(chunks: readonly Uint8Array[]): number {
   let length = 0;
   for (const chunk of chunks) length += chunk.length;
   return length;

@@ -62,11 +62,14 @@ it('ports share the slots, and a closed connection frees its slot', async () => 
 it('a flood evicts only the oldest sockets in the overflow pool of its own port', async () => {
   const limiter = tinyLimiter();
   const [flooded, quiet] = [await listen(limiter, 'flooded'), await listen(limiter, 'quiet')];
-  const kept = [await flooded.accept(), await flooded.accept(), await quiet.accept()];
-  flooded.port.exempt(kept[1] as Socket);
+  const survivors = [await flooded.accept(), await flooded.accept(), await quiet.accept()];
+  flooded.port.exempt(survivors[1] as Socket);
   const flood: Socket[] = [];
   for (let n = 0; n < 20; n += 1) flood.push(await flooded.accept());
-  expect([...kept, ...flood].filter(({ destroyed }) => !destroyed)).toEqual([...kept, ...flood.slice(-4)]);
+  expect([...survivors, ...flood].filter(({ destroyed }) => !destroyed)).toEqual([
+    ...survivors,
+    ...flood.slice(-4),
+  ]);
   expect(limiter.rejected.get('flooded')).toBe(16);
   expect(flooded.lines.map(({ fields }) => fields['times'])).toEqual([1, 2, 4, 8, 16]);
 });

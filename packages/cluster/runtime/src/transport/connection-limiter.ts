@@ -1,7 +1,7 @@
 import type { Server, Socket } from 'node:net';
 import { addressText } from './address.js';
 import { descriptorLimit } from './descriptor-limit.js';
-import { type Log, logSparingly } from './logging.js';
+import { createRateLimitedLog, type Log } from './logging.js';
 
 /**
  * Keeps inbound connections from using up the file descriptors of the process.
@@ -123,7 +123,7 @@ interface Accepted {
 
 function guard(slots: Slots, server: Server, options: GuardOptions): GuardedPort {
   const { name, log, maxSlots = Number.POSITIVE_INFINITY, onRejected } = options;
-  const logRateLimited = logSparingly(log);
+  const logRateLimited = createRateLimitedLog(log);
   const byEndpoints = new Map<string, Accepted>();
   const holders = new Set<Accepted>();
   const overflow = new Set<Accepted>();

@@ -9,14 +9,14 @@ import { readResponse } from './wire/validate-frame.js';
 export interface RequestContext {
   readonly limits: Limits;
   readonly log: Log;
-  readonly answer: AnswerRequest;
+  readonly onRequest: AnswerRequest;
 }
 
 /** Handles a client's request. Never rejects. */
 export async function handleRequest(
-  { limits, log, answer }: RequestContext,
+  { limits, log, onRequest }: RequestContext,
   request: ClientRequest,
-  gone: AbortSignal,
+  signal: AbortSignal,
 ): Promise<ClientResponse> {
   // A frame between nodes must fit the value and the fields around it.
   const maxValueBytes = Math.floor(limits.frame / 2);
@@ -24,7 +24,7 @@ export async function handleRequest(
     return failureResponse('bad-request', `The value exceeds the limit of ${maxValueBytes} bytes.`);
   }
   try {
-    return readResponse(await answer(request, gone));
+    return readResponse(await onRequest(request, signal));
   } catch (error) {
     if (error instanceof RuntimeError) return failureResponse(error.code, error.message);
     const fields = { request: request.type, detail: String(error) };

@@ -12,7 +12,7 @@ export type Log = (line: LogLine) => void;
  * A rate-limited log, for events that remote parties can trigger at will. For each kind it logs the first, second,
  * fourth, eighth, … occurrence, with the count in the field `times`.
  */
-export function logSparingly(
+export function createRateLimitedLog(
   log: Log,
 ): (kind: string, line: LogLine & { readonly message?: string }) => void {
   const counts = new Map<string, number>();

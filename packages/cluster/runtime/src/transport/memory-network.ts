@@ -1,7 +1,7 @@
 import { namesOf } from '@synod/options';
 import { type Greeting, type NodeId, saysTheSame } from '@synod/roles';
 import { type Client, type ClientResponse, createClient } from '../client/client.js';
-import { refuseUnknown } from '../config/check-options.js';
+import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
 import { type ChannelEnds, createByteChannel } from './byte-channel.js';
 import { handleRequest, notReady, type RequestContext } from './handle-request.js';
@@ -48,10 +48,10 @@ const optionNames = namesOf<MemoryNetworkOptions>()('delay cluster log limits');
  */
 export function memoryNetwork(nodes: readonly NodeId[], options: MemoryNetworkOptions = {}): MemoryNetwork {
   const { delay = () => 0, cluster = 'synod', log = () => undefined } = options;
-  refuseUnknown(options, optionNames, 'memoryNetwork');
-  refuseUnknown(options.limits, defaultLimits, '"limits"');
+  rejectUnknownOptions(options, optionNames, 'memoryNetwork');
+  rejectUnknownOptions(options.limits, defaultLimits, '"limits"');
   const limits = { ...defaultLimits, ...options.limits };
-  const present = new Map<NodeId, MemoryNode>();
+  const nodesById = new Map<NodeId, MemoryNode>();
   const laterConfigurations = new Map<string, Map<NodeId, MemoryNode>>();
   const join = (
     id: NodeId,
@@ -63,13 +63,13 @@ export function memoryNetwork(nodes: readonly NodeId[], options: MemoryNetworkOp
       laterConfigurations.set(logConfiguration, nextMembers);
       return join(id, acceptors, nextMembers);
     };
-    const node = memoryNode(id, all, { present: members, delay, limits, log, next });
+    const node = memoryNode(id, all, { nodesById: members, delay, limits, log, next });
     members.set(id, node);
     return node.transport;
   };
   return {
-    transport: (id) => join(id, nodes, present),
-    client: (id) => memoryClient(id, cluster, () => present.get(id), { limits, log }),
+    transport: (id) => join(id, nodes, nodesById),
+    client: (id) => memoryClient(id, cluster, () => nodesById.get(id), { limits, log }),
   };
 }
 
@@ -82,21 +82,21 @@ function memoryClient(
   node: NodeId,
   cluster: string,
   find: () => MemoryNode | undefined,
-  limits: Omit<RequestContext, 'answer'>,
+  limits: Omit<RequestContext, 'onRequest'>,
 ): Client {
   const closing = new AbortController();
   return createClient({
     node,
     cluster,
     send: (request) => {
-      const found = find();
-      if (closing.signal.aborted || !found?.running) return Promise.reject(connectionLostError(node));
-      const { onRequest: answer } = found.transport;
-      const gone = AbortSignal.any([closing.signal, found.stopped]);
+      const target = find();
+      if (closing.signal.aborted || !target?.running) return Promise.reject(connectionLostError(node));
+      const { onRequest } = target.transport;
+      const signal = AbortSignal.any([closing.signal, target.stopped]);
       const ended = new Promise<ClientResponse>((_, reject) => {
-        gone.addEventListener('abort', () => reject(connectionLostError(node)), { once: true });
+        signal.addEventListener('abort', () => reject(connectionLostError(node)), { once: true });
       });
-      return Promise.race([handleRequest({ ...limits, answer }, request, gone), ended]);
+      return Promise.race([handleRequest({ ...limits, onRequest }, request, signal), ended]);
     },
     close() {
       closing.abort();
@@ -122,7 +122,7 @@ interface MemoryNode {
 
 /** The network as one node sees it. */
 interface MemoryContext {
-  readonly present: ReadonlyMap<NodeId, MemoryNode>;
+  readonly nodesById: ReadonlyMap<NodeId, MemoryNode>;
   readonly delay: (from: NodeId, to: NodeId) => number | undefined;
   readonly limits: Limits;
   readonly log: Log;
@@ -131,7 +131,7 @@ interface MemoryContext {
 }
 
 function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext): MemoryNode {
-  const { present, delay, limits } = context;
+  const { nodesById, delay, limits } = context;
   const counters = newCounters();
   const stopping = new AbortController();
   let started = false;
@@ -139,7 +139,7 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
   const schedule = (to: NodeId, deliver: () => void): void => deliverAfter(delay(id, to), deliver);
   const greet = createGreeter(
     (to) => transport.greeting?.(to),
-    (to, greeting) => schedule(to, () => present.get(to)?.onGreeting(id, greeting)),
+    (to, greeting) => schedule(to, () => nodesById.get(to)?.onGreeting(id, greeting)),
   );
   const channelTo = (to: NodeId): PeerChannel => ({
     send(bytes) {
@@ -148,10 +148,10 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
       counters.bytesSent += bytes.length;
       schedule(to, () => {
         const frame = decodeFrame(bytes.subarray(headerLength));
-        if (frame.type === 'bytes') present.get(to)?.input.onReceive(id, frame.bytes);
+        if (frame.type === 'bytes') nodesById.get(to)?.input.onReceive(id, frame.bytes);
         if (frame.type !== 'envelope') return;
         const { type: _, ...envelope } = frame;
-        present.get(to)?.deliver(id, envelope);
+        nodesById.get(to)?.deliver(id, envelope);
       });
     },
   });

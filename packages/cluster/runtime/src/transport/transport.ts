@@ -17,7 +17,7 @@ export interface Envelope {
  *
  * @param gone aborted when the client stops waiting
  */
-export type AnswerRequest = (request: ClientRequest, gone: AbortSignal) => Promise<ClientResponse>;
+export type AnswerRequest = (request: ClientRequest, signal: AbortSignal) => Promise<ClientResponse>;
 
 /** One client's share of the memory that a node has for all its clients. */
 export interface ClientFlow {
@@ -37,8 +37,8 @@ export interface ClientFlow {
  */
 export type AnswerBytes = (
   request: Uint8Array,
-  answer: (response: Uint8Array) => void,
-  gone: AbortSignal,
+  respond: (response: Uint8Array) => void,
+  disconnected: AbortSignal,
   flow?: ClientFlow,
 ) => void;
 

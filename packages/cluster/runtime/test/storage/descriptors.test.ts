@@ -22,11 +22,11 @@ const operations = {
 };
 const results = {};
 for (const [name, operation] of Object.entries(operations)) {
-  const taken = [];
-  try { for (;;) taken.push(openSync('/dev/null')); } catch {}
+  const descriptors = [];
+  try { for (;;) descriptors.push(openSync('/dev/null')); } catch {}
   const result = operation().then(() => 'done', (error) => error.code);
   await sleep(50);
-  for (const descriptor of taken) closeSync(descriptor);
+  for (const descriptor of descriptors) closeSync(descriptor);
   results[name] = await result;
 }
 console.log(JSON.stringify(results));

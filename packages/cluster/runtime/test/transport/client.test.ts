@@ -47,9 +47,9 @@ describe('a client', () => {
         if (answers.length === 100) for (const answer of answers.toReversed()) answer();
       });
     const connected = await client(transport.address);
-    const asked = Array.from({ length: 100 }, (_, index) => connected.propose('law', `v${index}`));
-    expect((await Promise.all(asked)).map(({ val }) => val)).toEqual(
-      Array.from(asked, (_, index) => `v${index}`),
+    const proposals = Array.from({ length: 100 }, (_, index) => connected.propose('law', `v${index}`));
+    expect((await Promise.all(proposals)).map(({ val }) => val)).toEqual(
+      Array.from(proposals, (_, index) => `v${index}`),
     );
   });
 
@@ -109,30 +109,30 @@ describe('a client', () => {
 
   it("fails when the connection is lost, and the node's handler is aborted", async () => {
     const { transport } = await startServer();
-    const gone: AbortSignal[] = [];
-    let asked: () => void = () => undefined;
+    const signals: AbortSignal[] = [];
+    let onRequested: () => void = () => undefined;
     transport.onRequest = (_request, signal) => {
-      gone.push(signal);
-      asked();
+      signals.push(signal);
+      onRequested();
       return new Promise(() => undefined);
     };
     const connected = await client(transport.address);
     const closed = await client(transport.address);
     const received = new Promise<void>((resolve) => {
-      asked = () => gone.length === 2 && resolve();
+      onRequested = () => signals.length === 2 && resolve();
     });
     const waiting = [connected.query('law'), closed.query('law')].map((answer) =>
       answer.catch((error: unknown) => error),
     );
     await received;
     const aborted = new Promise((resolve) =>
-      gone.forEach((signal) => signal.addEventListener('abort', resolve)),
+      signals.forEach((signal) => signal.addEventListener('abort', resolve)),
     );
     await closed.close();
     await aborted;
     await transport.stop();
     for (const error of await Promise.all(waiting)) expect(error).toMatchObject({ code: 'connection-lost' });
-    expect(gone.every((signal) => signal.aborted)).toBe(true);
+    expect(signals.every((signal) => signal.aborted)).toBe(true);
     await expect(connected.status()).rejects.toMatchObject({ code: 'connection-lost' });
   });
 

@@ -78,8 +78,12 @@ export async function backUpFromAny(
     Promise.resolve(members.connection()).then(requestStatus),
   ).finally(() => members.close());
   const { leader = '', addresses: all = {} } = status ?? {};
-  const { [leader]: last, ...others } = all;
-  const order = new Set([...Object.values(others), ...(last === undefined ? [] : [last]), ...addresses]);
+  const { [leader]: leaderAddress, ...followers } = all;
+  const order = new Set([
+    ...Object.values(followers),
+    ...(leaderAddress === undefined ? [] : [leaderAddress]),
+    ...addresses,
+  ]);
   let lastError: unknown;
   for (const address of order) {
     try {
@@ -127,7 +131,7 @@ async function download(
     for await (const message of streamResponses(start, end)) {
       // Time spent on the local disk does not count against the member's timeout.
       clearTimeout(timer);
-      const done = await output.take(message as BackupMessage);
+      const done = await output.handle(message as BackupMessage);
       if (done !== undefined) return done;
       timer = startTimer();
     }
@@ -144,7 +148,7 @@ function createBackupWriter(file: string): {
   /**
    * Returns the backup after the last message, once it is durable. @throws RuntimeError if the file cannot be written
    */
-  readonly take: (message: BackupMessage) => Promise<BackedUp | undefined>;
+  readonly handle: (message: BackupMessage) => Promise<BackedUp | undefined>;
   /** Removes an incomplete backup. */
   readonly discard: () => Promise<void>;
 } {
@@ -152,15 +156,15 @@ function createBackupWriter(file: string): {
   let writer: SnapshotWriter | undefined;
   let [bytes, checksum] = [0, 0];
   return {
-    async take(message) {
+    async handle(message) {
       if (message instanceof Uint8Array) {
         bytes += message.length;
         checksum = crc32(message, checksum);
         await writer?.write(message);
       } else if (message !== null && 'index' in message) {
         info = message;
-        const { member: node, ...more } = message;
-        writer = await createBackup(file, { ...more, node, taken: new Date().toISOString() });
+        const { member: node, ...rest } = message;
+        writer = await createBackup(file, { ...rest, node, taken: new Date().toISOString() });
       } else if (message !== null && info !== undefined) {
         if (message.bytes !== bytes || message.checksum !== checksum)
           throw backupError(info.member, 'result');

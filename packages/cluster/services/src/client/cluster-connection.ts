@@ -102,7 +102,7 @@ function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): Clus
       isUsed = true;
       void monitor.probeNow();
     };
-    discovery.learn(member.status);
+    discovery.recordStatus(member.status);
     // Reset the backoff.
     monitor.scheduleProbe(true);
     if (member.rank !== 2) monitor.scheduleProbe(false);
@@ -226,7 +226,7 @@ async function findBetterMember(
   discovery: LeaderDiscovery,
 ): Promise<ProbeResult> {
   if (status === undefined) return { current, hasLeader: false };
-  discovery.learn(status);
+  discovery.recordStatus(status);
   const refreshed = { ...current, status, rank: rankOf(status) };
   if (refreshed.rank === 2) return { current: refreshed, hasLeader: true };
   const other = await discovery.connectBest(leaderAddress(status)).catch(() => undefined);

@@ -22,11 +22,11 @@ test('a command that is cancelled while it is queued is never sent', async () =>
   const send = (): Promise<Outcome> => new Promise((resolve) => void responders.push(resolve));
   const noop = (): void => {};
   const queue = new CommandQueue({ session: 1, send, timeout: 300_000, onAlive: noop, onEnded: noop });
-  let isWanted = true;
+  let shouldSend = true;
   // The first command fills the window, so the second waits.
   const first = queue.run(new Uint8Array(5_000_000));
-  const second = queue.run(encodeData('b'), () => isWanted).catch((error: unknown) => error);
-  isWanted = false;
+  const second = queue.run(encodeData('b'), () => shouldSend).catch((error: unknown) => error);
+  shouldSend = false;
   responders[0]?.({ type: 'answered', answer: encodeData({ answer: 1 }) });
   expect([await first, await second]).toMatchObject([1, { code: 'not-executed' }]);
   await queue.idle();

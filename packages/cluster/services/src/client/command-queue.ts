@@ -39,7 +39,7 @@ interface Command {
   readonly bytes: Uint8Array;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
-  readonly isWanted: (() => boolean) | undefined;
+  readonly shouldSend: (() => boolean) | undefined;
   isInFlight: boolean;
   /** Whether any attempt ended with an unknown outcome. */
   mayHaveExecuted: boolean;
@@ -99,7 +99,7 @@ export class CommandQueue {
   }
 
   /** @throws ServiceError */
-  async run(bytes: Uint8Array, isWanted?: () => boolean): Promise<unknown> {
+  async run(bytes: Uint8Array, shouldSend?: () => boolean): Promise<unknown> {
     const error = this.#admissionError(bytes);
     if (error !== undefined) throw error;
     this.#lastTicket += 1;
@@ -110,7 +110,7 @@ export class CommandQueue {
         bytes,
         resolve,
         reject,
-        isWanted,
+        shouldSend,
         isInFlight: false,
         mayHaveExecuted: false,
       });
@@ -145,7 +145,7 @@ export class CommandQueue {
     for (const [ticket, command] of this.#queued) {
       if (this.#sent.size >= maxInFlight || this.#sentBytes >= maxInFlightBytes) return;
       this.#queued.delete(ticket);
-      if (command.isWanted?.() === false) {
+      if (command.shouldSend?.() === false) {
         this.#bytes -= command.bytes.length;
         command.reject(new ServiceError('not-executed', 'the command was cancelled before it was sent.'));
         this.#notifyIfIdle();
@@ -249,8 +249,9 @@ export class CommandQueue {
   }
 
   #endedError(executed: boolean | undefined): ServiceError {
-    const { over } = this.#options;
-    if (executed === false && over?.aborted === true) return over.reason as ServiceError;
+    const { over: clusterReplaced } = this.#options;
+    if (executed === false && clusterReplaced?.aborted === true)
+      return clusterReplaced.reason as ServiceError;
     if (executed === undefined) {
       const message =
         "the session has ended, so the command's outcome cannot be determined. Read the state to check whether it was executed.";

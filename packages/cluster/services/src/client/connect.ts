@@ -157,7 +157,11 @@ export function createServiceClient<Command, Result, Query, Reply>(
   /** The cluster that this client's commands have been sent to, if there were any. */
   let commandContext: ClusterContext | undefined;
   const quorumReader = createQuorumReader(dial);
-  const { query, drain } = createQueryRunner(() => currentContext().cluster, quorumReader, timing.timeout);
+  const { query: runQuery, drain } = createQueryRunner(
+    () => currentContext().cluster,
+    quorumReader,
+    timing.timeout,
+  );
   const leases = new Set<ClientSession>();
   const client: ServiceClient<Command, Result, Query, Reply> = {
     async execute(command) {
@@ -173,15 +177,15 @@ export function createServiceClient<Command, Result, Query, Reply>(
         throw withConnectionError(error, cluster);
       }
     },
-    read: (question) => query('read', question) as Promise<Reply>,
-    readStale: (question) => query('stale', question) as Promise<Reply>,
-    subscribe: (question, signal) => {
+    read: (query) => runQuery('read', query) as Promise<Reply>,
+    readStale: (query) => runQuery('stale', query) as Promise<Reply>,
+    subscribe: (query, signal) => {
       const end = signal === undefined ? closing.signal : AbortSignal.any([closing.signal, signal]);
-      return subscribe(currentContext().cluster, question, end) as AsyncIterableIterator<Reply>;
+      return subscribe(currentContext().cluster, query, end) as AsyncIterableIterator<Reply>;
     },
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    follow: (question, signal) => client.subscribe(question, signal),
-    status: () => query('status') as Promise<ServiceStatus>,
+    follow: (query, signal) => client.subscribe(query, signal),
+    status: () => runQuery('status') as Promise<ServiceStatus>,
     async openSession(ttl) {
       if (closing.signal.aborted) throw clientClosedError();
       const { send, options } = currentContext();
@@ -234,7 +238,7 @@ interface QueryRunner {
   readonly drain: () => Promise<void>;
 }
 
-type RunQuery = (type: 'read' | 'stale' | 'status', question?: unknown) => Promise<unknown>;
+type RunQuery = (type: 'read' | 'stale' | 'status', query?: unknown) => Promise<unknown>;
 
 /** Runs queries and retries them, which is safe because they are read-only. */
 function createQueryRunner(
@@ -245,19 +249,19 @@ function createQueryRunner(
   let inFlight = 0;
   /** Called when the last query in flight finishes. */
   const idleWaiters: (() => void)[] = [];
-  const query: RunQuery = async (type, question) => {
+  const runQuery: RunQuery = async (type, query) => {
     if (inFlight >= maxQueriesInFlight)
       throw new ServiceError('busy', 'too many queries in flight. Retry when some have completed.');
-    const body = encodeData(question);
-    const caller = { waits: true };
+    const body = encodeData(query);
+    const caller = { isWaiting: true };
     let lastError: unknown;
     const retry = async (): Promise<unknown> => {
-      for (let attempt = 0; caller.waits; attempt += 1) {
+      for (let attempt = 0; caller.isWaiting; attempt += 1) {
         try {
           const connection = await currentCluster().connection();
           // Concurrent reads go to the leader alone, because they share its ReadIndex round.
-          const isAlone = type === 'read' && inFlight === 1;
-          const response = await (isAlone
+          const isOnlyQuery = type === 'read' && inFlight === 1;
+          const response = await (isOnlyQuery
             ? quorumReader.read(connection, body)
             : connection.request(type, body));
           if (response?.type === 'result') return decodeResult(response.body);
@@ -274,7 +278,7 @@ function createQueryRunner(
     inFlight += 1;
     try {
       return await withTimeout(timeout, retry(), () => {
-        caller.waits = false;
+        caller.isWaiting = false;
         return noQuorumError(
           currentCluster().unavailableReason?.() ??
             (lastError instanceof Error ? lastError.message : undefined),
@@ -286,7 +290,7 @@ function createQueryRunner(
     }
   };
   return {
-    query,
+    query: runQuery,
     async drain() {
       if (inFlight === 0) return;
       const idle = new Promise<void>((resolve) => void idleWaiters.push(resolve));

@@ -29,7 +29,7 @@ export interface ConnectedMember {
 
 /** Finds the leader, and remembers the cluster's addresses and identity. */
 export interface LeaderDiscovery {
-  learn(status: ServiceStatus): void;
+  recordStatus(status: ServiceStatus): void;
   /** Creates the discovery for the cluster that has replaced this one. It never returns to this cluster. */
   forSuccessor(): LeaderDiscovery;
   /**
@@ -61,7 +61,7 @@ export function createLeaderDiscovery(
     }
   };
   return {
-    learn(status) {
+    recordStatus(status) {
       knownAddresses = new Set([...Object.values(status.addresses), ...seeds]);
       identity ??= status.identity;
     },
@@ -118,8 +118,8 @@ async function findBest(
       if (decided.signal.aborted) return;
       decided.abort();
       clearTimeout(timer);
-      const [best, ...others] = candidates.toSorted((a, b) => b.rank - a.rank);
-      for (const { connection } of others) void connection.close();
+      const [best, ...rest] = candidates.toSorted((a, b) => b.rank - a.rank);
+      for (const { connection } of rest) void connection.close();
       if (best === undefined) reject(unreachableError([...tried], failures));
       else resolve(best);
     };

@@ -129,10 +129,12 @@ async function dialSecondMember(
   // Earlier versions would not respond to these requests.
   if (status?.glances !== true || status.identity === undefined) return undefined;
   const { member, identity, addresses } = status;
-  const others = Object.entries(addresses).flatMap(([id, address]) => (id === member ? [] : [address]));
-  const address = others[rotation % others.length];
+  const peerAddresses = Object.entries(addresses).flatMap(([id, address]) =>
+    id === member ? [] : [address],
+  );
+  const address = peerAddresses[rotation % peerAddresses.length];
   // With more than three members, two are not a quorum.
-  if (address === undefined || others.length > 2) return undefined;
+  if (address === undefined || peerAddresses.length > 2) return undefined;
   const { connection, status: otherStatus } = await connectToMember(address, dial, {
     statusTimeoutMs,
     identity,

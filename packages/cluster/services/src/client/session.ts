@@ -43,8 +43,8 @@ export interface ClientSession {
 
 /** A session that also supports cancellation and waiting for its commands. */
 export interface CommandSession extends ClientSession {
-  /** @param isWanted called just before the command is first sent; if it returns false, the command never executes */
-  execute(command: unknown, isWanted?: () => boolean): Promise<unknown>;
+  /** @param shouldSend called just before the command is first sent; if it returns false, the command never executes */
+  execute(command: unknown, shouldSend?: () => boolean): Promise<unknown>;
   /**
    * Resolves when every command has an outcome. The log may still execute some after the session appears to have ended.
    */
@@ -60,39 +60,39 @@ export async function openSession(send: Send, options: SessionOptions): Promise<
 }
 
 async function openCommandSession(send: Send, options: SessionOptions): Promise<CommandSession> {
-  const { ttl, timeout, why, over } = options;
+  const { ttl, timeout, why: unavailableReason, over: clusterReplaced } = options;
   if (!Number.isFinite(ttl) || ttl < 0 || ttl > maxTtlMs)
     throw new ServiceError(
       'bad-request',
       `ttl must be a number of milliseconds from 0 to ${maxTtlMs}, got ${inspect(ttl)}.`,
     );
   let hasTimedOut = false;
-  const isWanted = (): boolean => !hasTimedOut;
+  const shouldSend = (): boolean => !hasTimedOut;
   const { limitOpens } = keepAliveBatcherFor(send);
   const open = async (): Promise<CommandSession> => {
-    for (let attempt = 0; isWanted(); attempt += 1) {
+    for (let attempt = 0; shouldSend(); attempt += 1) {
       let sentAt = 0;
       const outcome = await limitOpens<Outcome>(async () => {
         sentAt = performance.now();
-        return isWanted() ? send(encodeEntry({ type: 'open', ttl })) : { type: 'ended' };
+        return shouldSend() ? send(encodeEntry({ type: 'open', ttl })) : { type: 'ended' };
       });
       // The local member has stopped, or the caller has timed out. An abandoned session expires by itself.
-      if (outcome.type === 'ended' || !isWanted()) break;
+      if (outcome.type === 'ended' || !shouldSend()) break;
       if (outcome.type === 'open') return createSession(send, outcome.session, sentAt, options);
       await backoffWithJitter(attempt);
     }
-    over?.throwIfAborted();
-    throw noLeaderError(why?.());
+    clusterReplaced?.throwIfAborted();
+    throw noLeaderError(unavailableReason?.());
   };
   return withTimeout(timeout, open(), () => {
     hasTimedOut = true;
-    return noLeaderError(why?.());
+    return noLeaderError(unavailableReason?.());
   });
 }
 
 function createSession(send: Send, id: number, openedAt: number, options: SessionOptions): CommandSession {
-  const { ttl, timeout, over: cluster } = options;
-  const over = new AbortController();
+  const { ttl, timeout, over: clusterReplaced } = options;
+  const endController = new AbortController();
   const keepAlives = keepAliveBatcherFor(send);
   let confirmedAt = openedAt;
   const onAlive = (sentAt: number): void => {
@@ -102,7 +102,7 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
     // Stop the keep-alives, because the owner now considers the session ended.
     keepAlives.delete(registration);
     clearTimeout(expiryTimer);
-    over.abort(cluster?.aborted === true ? cluster.reason : sessionEndedError(ttl));
+    endController.abort(clusterReplaced?.aborted === true ? clusterReplaced.reason : sessionEndedError(ttl));
   };
   const commands = new CommandQueue({ ...options, session: id, send, onAlive, onEnded: end });
   const checkExpiry = (): void => {
@@ -127,7 +127,7 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
   keepAlives.add(registration);
   const close = async (): Promise<void> => {
     keepAlives.delete(registration);
-    for (let attempt = 0; !over.signal.aborted; attempt += 1) {
+    for (let attempt = 0; !endController.signal.aborted; attempt += 1) {
       const outcome = await send(encodeEntry({ type: 'close', session: id }));
       if (outcome.type === 'ended') return;
       await backoffWithJitter(attempt);
@@ -137,13 +137,13 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
     id,
     get ended() {
       // After a process pause, the caller may run before the expiry timer does.
-      if (!over.signal.aborted && performance.now() > confirmedAt + ttl) end();
-      return over.signal;
+      if (!endController.signal.aborted && performance.now() > confirmedAt + ttl) end();
+      return endController.signal;
     },
     get left() {
-      return over.signal.aborted ? 0 : Math.max(0, confirmedAt + ttl - performance.now());
+      return endController.signal.aborted ? 0 : Math.max(0, confirmedAt + ttl - performance.now());
     },
-    execute: async (command, isWanted) => commands.run(encodeData(command), isWanted),
+    execute: async (command, shouldSend) => commands.run(encodeData(command), shouldSend),
     settled: () => commands.idle(),
     async close() {
       // After the timeout, every command has been resolved or rejected.

@@ -20,7 +20,7 @@ export async function* subscribe(
 ): AsyncGenerator<unknown, void, undefined> {
   // JavaScript callers may pass the query itself.
   if (typeof query !== 'function')
-    throw new ServiceError('bad-request', 'follow expects a function that returns the query.');
+    throw new ServiceError('bad-request', 'subscribe expects a function that returns the query.');
   for (let attempt = 0; !signal.aborted; attempt += 1) {
     const body = encodeData(query());
     const connection = await unlessAborted(signal, Promise.resolve(cluster.connection())).catch(

@@ -40,14 +40,14 @@ export function usedBytes(member: EtcdMember): number {
 }
 
 /** Under automatic retention the history is compacted to free space, so only the store's own quota check applies. */
-function historyCounts(member: EtcdMember): boolean {
+function historyCountsAgainstQuota(member: EtcdMember): boolean {
   const { fixedLimit, settings } = member.query({ type: 'retention' }) as RetentionReply;
   return fixedLimit !== undefined || settings.autoCompaction === false;
 }
 
 /** The size of the store without the history that it would compact to make space for a write. */
 export function bytesAgainstQuota(member: EtcdMember): number {
-  return historyCounts(member) ? usedBytes(member) : member.size().bytes;
+  return historyCountsAgainstQuota(member) ? usedBytes(member) : member.size().bytes;
 }
 
 /**
@@ -58,7 +58,7 @@ export function bytesAgainstQuota(member: EtcdMember): number {
 export async function checkSpace(member: EtcdMember, bytes: number): Promise<void> {
   const hasSpace = (): boolean =>
     raisedAlarms(member).length === 0 &&
-    (usedBytes(member) + bytes <= member.size().quota || !historyCounts(member));
+    (usedBytes(member) + bytes <= member.size().quota || !historyCountsAgainstQuota(member));
   checkAlarms(member);
   if (hasSpace()) return;
   // Space may just have been freed through another member.

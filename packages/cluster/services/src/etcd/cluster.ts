@@ -40,9 +40,9 @@ type ClusterHandlers = Pick<
 export function clusterHandlers(member: EtcdMember): ClusterHandlers {
   const find = async (id: number, call: Call): Promise<ListedMember> => {
     await member.readBarrier(call);
-    const found = listMembers(member).find(({ ID }) => ID === id);
-    if (found === undefined) throw etcdError('member-not-found');
-    return found;
+    const listed = listMembers(member).find(({ ID }) => ID === id);
+    if (listed === undefined) throw etcdError('member-not-found');
+    return listed;
   };
   const listResponse = (): Awaited<ReturnType<Handlers['MemberList']>> => ({
     header: member.header(),

@@ -11,7 +11,7 @@ import type { EtcdMember } from './member.js';
 import { WatchStream } from './watch.js';
 import type { Call, Listener } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/errors.js';
-import { type Handlers, isOpenEnded, type Method, takesManyRequests } from './wire/methods.js';
+import { type Handlers, isClientStreaming, isOpenEnded, type Method } from './wire/methods.js';
 import type { Incoming } from './wire/schema.js';
 
 type Unary = (request: object, call: Call) => Promise<object>;
@@ -105,7 +105,7 @@ export class Dispatcher {
 }
 
 function createListener(method: Method, handler: unknown, call: Call, timeoutMs: number): Listener<object> {
-  if (takesManyRequests(method)) return (handler as Stream)(call);
+  if (isClientStreaming(method)) return (handler as Stream)(call);
   let hasRequest = false;
   return {
     onRequest(request) {

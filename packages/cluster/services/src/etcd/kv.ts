@@ -36,8 +36,8 @@ export function kvHandlers(
       await reserveFor(member, call, [range]);
       checkReadable(member.state(), range.revision);
       const reader = new RangeReader(member, call, [range]);
-      const found = await reader.read(range, reader.revision);
-      return streamResponse(call, { header: member.header(reader.revision), ...found });
+      const selection = await reader.read(range, reader.revision);
+      return streamResponse(call, { header: member.header(reader.revision), ...selection });
     },
     async Put(request, call) {
       const result = await write(member, toPut(request), call);

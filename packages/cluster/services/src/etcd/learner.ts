@@ -87,8 +87,8 @@ export class Learner {
   /** A learner buffers a forwarded range on its heap, so all ranges together are limited to a fraction of the heap. */
   #forwarder(client: ServiceClient, call: Call): ReadRange<KeyValue> {
     const maxBytes = Math.min(this.#options.maxRangeBytes, getHeapStatistics().heap_size_limit / 8);
-    let [held, queryCount] = [0, 0];
-    call.onEnd(() => (this.#heldBytes -= held));
+    let [callBytes, queryCount] = [0, 0];
+    call.onEnd(() => (this.#heldBytes -= callBytes));
     return async (range) => {
       // The first query is for the whole range. Only a range that needs pagination can be rejected.
       if (queryCount++ > 0 && this.#heldBytes > maxBytes)
@@ -99,7 +99,7 @@ export class Learner {
       const reply = (await client.readStale(range)) as RangeReply;
       call.checkActive();
       const bytes = reply.kvs.reduce((sum, { key, value }) => sum + key.length + value.length + 200, 0);
-      held += bytes;
+      callBytes += bytes;
       this.#heldBytes += bytes;
       return reply;
     };

@@ -11,7 +11,7 @@ import type { Handlers } from './wire/methods.js';
 import type { Incoming, Outgoing } from './wire/schema.js';
 
 /** etcd's limit for the TTL of a lease, in seconds. */
-const maxTtl = 9_000_000_000;
+const maxTtlSeconds = 9_000_000_000;
 
 type LeaseHandlers = Pick<
   Handlers,
@@ -22,7 +22,7 @@ type LeaseHandlers = Pick<
 export function leaseHandlers(member: EtcdMember): LeaseHandlers {
   return {
     async LeaseGrant({ ID, TTL }, call) {
-      if (TTL > maxTtl) throw etcdError('ttl-too-large');
+      if (TTL > maxTtlSeconds) throw etcdError('ttl-too-large');
       // A shorter lease could expire during an election.
       const minTtl = Math.ceil(member.timeouts.minLeaseTtlMs / 1000);
       const [id, ttl] = [ID === '0' ? randomLeaseId() : ID, Math.max(minTtl, TTL)];

@@ -31,8 +31,8 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
       return { header: member.header((await write(member, { type: 'delete', key }, call)).revision) };
     },
     async Campaign(request, call) {
-      const { entered, ...leader } = await enqueueAndWait(member, request, call);
-      return { header: member.header(entered), leader: { name: request.name, ...leader } };
+      const { enqueueRevision, ...leader } = await enqueueAndWait(member, request, call);
+      return { header: member.header(enqueueRevision), leader: { name: request.name, ...leader } };
     },
     async Proclaim({ leader, value }, call) {
       const { key, lease } = requireLeaderKey(leader);
@@ -133,7 +133,7 @@ async function enqueueAndWait(
   member: EtcdMember,
   { name, lease: requestedLease, value }: Incoming<'LockRequest'> & { readonly value?: Uint8Array },
   call: Call,
-): Promise<QueueEntry & { readonly lease: string; readonly entered: number }> {
+): Promise<QueueEntry & { readonly lease: string; readonly enqueueRevision: number }> {
   const lease = requestedLease === '0' ? randomLeaseId() : requestedLease;
   if (requestedLease === '0')
     await member.execute({ type: 'grant', id: lease, ttl: defaultLeaseTtlMs }, call);
@@ -153,7 +153,7 @@ async function enqueueAndWait(
     if (value !== undefined && Buffer.compare(stored.value, value) !== 0)
       await ifStillOwner(member, entry, put, call);
     await waitUntilFirst(member, queue, entry, call);
-    return { ...entry, lease, entered: revision };
+    return { ...entry, lease, enqueueRevision: revision };
   } catch (error) {
     // If this member is stopping, the client retries on another one, and keeps its position.
     if (call.hasEnded && !member.isStopping) await ifStillOwner(member, entry, { type: 'delete', key });

@@ -162,8 +162,8 @@ export class EtcdMember {
       await this.waitForLeader(call, performance.now() + this.timeouts.requestMs);
     const session = command.type === 'renew' ? this.#keepAliveSession : this.#session;
     try {
-      const isWanted = call && ((): boolean => call.isActive);
-      return (await (await session.current()).execute(command, isWanted)) as ResultV2 & {
+      const shouldSend = call && ((): boolean => call.isActive);
+      return (await (await session.current()).execute(command, shouldSend)) as ResultV2 & {
         readonly type: Type;
       };
     } catch (error) {

@@ -3,7 +3,7 @@ import type { AdditionalMetrics } from '../server/metrics.js';
 import { bytesAgainstQuota } from './alarms.js';
 import type { EtcdMember } from './member.js';
 import type { Call } from './wire/call.js';
-import { grpcMethods, isOpenEnded, type Method, takesManyRequests } from './wire/methods.js';
+import { grpcMethods, isClientStreaming, isOpenEnded, type Method } from './wire/methods.js';
 
 /** The metrics that etcd's standard alert rules use, under etcd's names. docs/etcd-compatibility.md lists them. */
 export interface EtcdMetrics extends AdditionalMetrics {
@@ -155,6 +155,6 @@ function registerCallMetrics(registry: Registry): EtcdMetrics['observe'] {
 
 function labelsOf(path: string, method: Method): Readonly<Record<string, string>> {
   const [, grpc_service = '', grpc_method = ''] = path.split('/');
-  const streamType = takesManyRequests(method) ? 'bidi_stream' : 'server_stream';
+  const streamType = isClientStreaming(method) ? 'bidi_stream' : 'server_stream';
   return { grpc_type: method.isStream ? streamType : 'unary', grpc_service, grpc_method };
 }

@@ -6,7 +6,7 @@ import {
   RuntimeError,
   type TlsFiles,
 } from '@synod/runtime';
-import { logSparingly } from '@synod/runtime/internal';
+import { createRateLimitedLog } from '@synod/runtime/internal';
 import type { AdditionalMetrics } from '../server/metrics.js';
 import { defaultSettings } from '../store/settings.js';
 import { skipWhileRunning } from '../util/async.js';
@@ -137,7 +137,7 @@ function requestLimit(member: EtcdMember | undefined, { maxRequestBytes = 0 }: E
 /** Returns the task to run on each tick. */
 function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => void {
   const { service, log } = member.parts;
-  const rateLimitedLog = logSparingly(log);
+  const rateLimitedLog = createRateLimitedLog(log);
   let [ticks, leaderlessTicks] = [0, 0];
   const onError = (error: unknown): void => {
     // Other errors are transient, and the step is retried.

@@ -1,4 +1,4 @@
-import { packed } from '@synod/runtime/internal';
+import { packNumbers } from '@synod/runtime/internal';
 
 /** A log entry. Entries wrap the application's commands, because sessions are part of the replicated state. */
 export type Entry =
@@ -57,8 +57,8 @@ type NumericEntryType = Exclude<Entry['type'], 'run'>;
 /** An entry's first byte, the range of how many numbers follow, and the conversions to and from these numbers. */
 type Codec<Type> = readonly [
   kind: number,
-  least: number,
-  most: number,
+  minCount: number,
+  maxCount: number,
   write: (entry: EntryOf<Type>) => readonly number[],
   read: (numbers: readonly number[]) => Omit<EntryOf<Type>, 'type'>,
 ];
@@ -105,9 +105,9 @@ export const maxTtlMs: number = 2 ** (8 * numberBytes) - 1;
 
 export function encodeEntry(entry: Entry): Uint8Array {
   if (entry.type === 'run')
-    return packed([runKind], [entry.session, entry.sequence, entry.forget], entry.command);
+    return packNumbers([runKind], [entry.session, entry.sequence, entry.forget], entry.command);
   const [kind, , , write] = codecs[entry.type] as Codec<NumericEntryType>;
-  return packed([kind], write(entry));
+  return packNumbers([kind], write(entry));
 }
 
 /** Decodes an entry that may belong to a consistency check. @returns undefined for the lower kinds, which never do */

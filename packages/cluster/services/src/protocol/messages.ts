@@ -1,5 +1,5 @@
 import { programRequest } from '@synod/log';
-import { packed, unpacked } from '@synod/runtime/internal';
+import { packNumbers, unpackNumbers } from '@synod/runtime/internal';
 import { decodeData, encodeData } from './data.js';
 import type { Outcome } from './results.js';
 
@@ -61,12 +61,12 @@ const answeredKind = 0;
 const responseKinds = { outcome: 1, result: 2, unavailable: 3, glanced: 4, news: 5 } as const;
 
 export function encodeServiceRequest({ type, id, body }: ServiceRequest): Uint8Array {
-  return packed([programRequest, requestKinds.indexOf(type)], [id], body);
+  return packNumbers([programRequest, requestKinds.indexOf(type)], [id], body);
 }
 
 /** @returns undefined for malformed bytes, and for a request that only later versions know */
 export function decodeServiceRequest(bytes: Uint8Array): ServiceRequest | undefined {
-  const [body, id = 0] = unpacked(bytes, 2, 1) ?? [];
+  const [body, id = 0] = unpackNumbers(bytes, 2, 1) ?? [];
   const type = requestKinds[bytes[1] ?? -1];
   return body === undefined || bytes[0] !== programRequest || type === undefined
     ? undefined
@@ -77,27 +77,31 @@ export function encodeServiceResponse(response: ServiceResponse): Uint8Array {
   const { type, id } = response;
   if (type === 'glanced') {
     const { configuration, ballot, body } = response;
-    return packed([programRequest, responseKinds.glanced], [id, configuration, ballot], body);
+    return packNumbers([programRequest, responseKinds.glanced], [id, configuration, ballot], body);
   }
   if (type !== 'outcome')
-    return packed([programRequest, responseKinds[type]], [id], type === 'result' ? response.body : undefined);
+    return packNumbers(
+      [programRequest, responseKinds[type]],
+      [id],
+      type === 'result' ? response.body : undefined,
+    );
   const { outcome } = response;
   // In the common case, the application's result is sent as stored, without encoding it again.
   return outcome.type === 'answered'
-    ? packed([programRequest, answeredKind], [id], outcome.answer)
-    : packed([programRequest, responseKinds.outcome], [id], encodeData(outcome));
+    ? packNumbers([programRequest, answeredKind], [id], outcome.answer)
+    : packNumbers([programRequest, responseKinds.outcome], [id], encodeData(outcome));
 }
 
 /** @returns undefined for malformed bytes, and for a response that only later versions know */
 export function decodeServiceResponse(bytes: Uint8Array): ServiceResponse | undefined {
-  const [rest, id = 0] = unpacked(bytes, 2, 1) ?? [];
+  const [rest, id = 0] = unpackNumbers(bytes, 2, 1) ?? [];
   if (rest === undefined || bytes[0] !== programRequest) return undefined;
   const kind = bytes[1];
   if (kind === answeredKind) return { type: 'outcome', id, outcome: { type: 'answered', answer: rest } };
   if (kind === responseKinds.outcome) return { type: 'outcome', id, outcome: decodeData(rest) as Outcome };
   if (kind === responseKinds.result) return { type: 'result', id, body: rest };
   if (kind === responseKinds.news) return { type: 'news', id: 0 };
-  const [body, configuration = 0, ballot = 0] = unpacked(rest, 0, 2) ?? [];
+  const [body, configuration = 0, ballot = 0] = unpackNumbers(rest, 0, 2) ?? [];
   if (kind === responseKinds.glanced && body !== undefined)
     return { type: 'glanced', id, configuration, ballot, body };
   return kind === responseKinds.unavailable ? { type: 'unavailable', id } : undefined;

@@ -6,7 +6,7 @@ import { type ApplyLoopOptions, startApplyLoop } from './apply-loop.js';
 function leader(): { sent: unknown[]; status: Record<string, unknown>; state: Record<string, unknown> } {
   const sent: unknown[] = [];
   const status = { role: 'leading', configuration: 1, ballot: 1, applied: 5, ledger: 1 };
-  const state = { sessions: new Map(), ended: new Map(), digest: 0, isShort: false };
+  const state = { sessions: new Map(), ended: new Map(), digest: 0, isLowDisk: false };
   const send = async (entry: Uint8Array): Promise<void> => void sent.push(decodeEntry(entry));
   const log = { status: () => ({ ...status }), entries: () => ({ [Symbol.asyncIterator]: () => endless }) };
   const endless = { next: () => new Promise(() => {}) };
@@ -43,7 +43,7 @@ test('enters the low-disk mode only if all members support it, and always leaves
     Object.assign(status, { ledger: 2 });
     await vi.advanceTimersByTimeAsync(100);
     expect(sent).toEqual([{ type: 'room', isShort: true }]);
-    Object.assign(state, { isShort: true });
+    Object.assign(state, { isLowDisk: true });
     Object.assign(status, { ledger: 1, short: false });
     await vi.advanceTimersByTimeAsync(100);
     expect(sent.slice(1)).toEqual([{ type: 'room', isShort: false }]);

@@ -60,7 +60,7 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   const updateLowDiskMode = (): void => {
     const { role, short = false, ledger = 1 } = status;
     // Earlier versions ignore the entry. That is harmless only when it leaves the mode.
-    if (role !== 'leading' || short === state.isShort || isProposing || (short && ledger < 2)) return;
+    if (role !== 'leading' || short === state.isLowDisk || isProposing || (short && ledger < 2)) return;
     isProposing = true;
     void propose({ type: 'room', isShort: short }).finally(() => {
       isProposing = false;

@@ -1,10 +1,10 @@
 import { type NodeLog, RuntimeError } from '@synod/runtime';
-import { connectionLimiter, logSparingly, shown } from '@synod/runtime/internal';
+import { connectionLimiter, createRateLimitedLog, formatValue } from '@synod/runtime/internal';
 
 /** @throws RuntimeError `bad-option` unless the limit is an integer from 1 to `max` */
 export function checkLimit(name: string, limit: number, max: number): void {
   if (Number.isInteger(limit) && limit >= 1 && limit <= max) return;
-  const message = `${name} must be an integer from 1 to ${max}, got ${shown(limit)}.`;
+  const message = `${name} must be an integer from 1 to ${max}, got ${formatValue(limit)}.`;
   throw new RuntimeError('bad-option', message);
 }
 
@@ -40,7 +40,7 @@ export interface WatchLimit {
 const defaultMaxWatches = 200_000;
 
 export function createWatchLimit(limit: number = defaultMaxWatches, log: NodeLog = () => {}): WatchLimit {
-  const rateLimitedLog = logSparingly(log);
+  const rateLimitedLog = createRateLimitedLog(log);
   const reason = `too many watches on this member (maxWatches is ${limit})`;
   let open = 0;
   const watches = {

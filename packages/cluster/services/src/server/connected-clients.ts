@@ -3,7 +3,7 @@ import { encodeServiceResponse } from '../protocol/messages.js';
 /** The clients that are connected to a member. */
 export interface ConnectedClients {
   /** Call it with each request. */
-  register(respond: (bytes: Uint8Array) => void, drained: AbortSignal): void;
+  register(respond: (bytes: Uint8Array) => void, disconnected: AbortSignal): void;
   /** Notifies the clients of a new leader. They request the status and reconnect. */
   notifyLeaderChange(): void;
   /**

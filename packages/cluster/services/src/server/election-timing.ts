@@ -1,6 +1,6 @@
 import type { LogOptions, LogStatus } from '@synod/log';
 import { RuntimeError } from '@synod/runtime';
-import { shown } from '@synod/runtime/internal';
+import { formatValue } from '@synod/runtime/internal';
 
 /** Failure detection among members. Use the same values on all of them. */
 export interface ElectionSettings {
@@ -50,7 +50,7 @@ export function electionOptions({
 function checkRange(name: string, value: number, min: number, max: number, minNote: string = ''): void {
   if (Number.isInteger(value) && value >= min && value <= max) return;
   const range = `an integer from ${min}${minNote} to ${max}`;
-  throw new RuntimeError('bad-option', `${name} must be ${range}, got ${shown(value)}.`);
+  throw new RuntimeError('bad-option', `${name} must be ${range}, got ${formatValue(value)}.`);
 }
 
 /** Timeouts that must be long enough to cover an election. */

@@ -8,7 +8,7 @@ import type { ServiceEvents } from './options.js';
 /** Reports a member's events to its logger and its event listeners. */
 export interface EventReporter extends Required<Observer> {
   readonly report: (level: 'info' | 'error', event: string, detail: string) => void;
-  readonly onLeaderChange: (onLeaderChange: string | undefined) => void;
+  readonly onLeaderChange: (leader: string | undefined) => void;
   /** Reports that the member has failed. @returns the error for all further calls */
   readonly onFailure: (error: unknown) => ServiceError;
   readonly onDivergence: (difference: Difference) => void;

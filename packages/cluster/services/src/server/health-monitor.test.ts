@@ -72,13 +72,13 @@ it('reports a slow disk when half of its syncs are slow, and recovery when few a
   write(4, 0.2);
   expect(disk.check()).toBeUndefined();
   write(30, 0.2);
-  expect(disk.check()).toBe('begun');
+  expect(disk.check()).toBe('raised');
   write(30, 0.2);
   expect(disk.check()).toBeUndefined();
   // An idle period is no evidence either way.
   expect(Array.from({ length: 9 }, () => disk.check())).toEqual(Array(9).fill(undefined));
   write(20, 0.01);
-  expect(disk.check()).toBe('over');
+  expect(disk.check()).toBe('cleared');
 });
 
 it('reports lag when a member takes 10 s to reach an earlier position of the leader', () => {
@@ -92,10 +92,10 @@ it('reports lag when a member takes 10 s to reach an earlier position of the lea
     undefined,
   ]);
   expect(sample(15, 295, 900)).toBeUndefined();
-  expect(sample(20, 299, 1500)).toBe('begun');
+  expect(sample(20, 299, 1500)).toBe('raised');
   expect([sample(25, 310, 2000), sample(30, 400, 2500)]).toEqual([undefined, undefined]);
   // Without a leader, it is unknown whether it has caught up.
   expect(sample(40, 400)).toBeUndefined();
-  expect(sample(45, 2600, 2600)).toBe('over');
+  expect(sample(45, 2600, 2600)).toBe('cleared');
   expect(sample(60, 2600, 2600)).toBeUndefined();
 });

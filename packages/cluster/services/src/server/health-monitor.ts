@@ -2,7 +2,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LogMetrics, ReplicatedLog } from '@synod/log';
 import type { NodeLog } from '@synod/runtime';
-import { spaceOn } from '@synod/runtime/internal';
+import { diskSpaceOf } from '@synod/runtime/internal';
 import type { Condition, Space, Trouble } from '../protocol/status.js';
 import { skipWhileRunning } from '../util/async.js';
 
@@ -110,7 +110,7 @@ function reportChange(
   change: WarningChange,
 ): void {
   if (change === undefined) return;
-  const hasEnded = change === 'over';
+  const hasEnded = change === 'cleared';
   if (hasEnded) troubles.delete(trouble);
   else troubles.add(trouble);
   const message = warningMessages[trouble][change](id);
@@ -122,22 +122,23 @@ function reportChange(
   });
 }
 
-const warningMessages: Readonly<Record<Trouble, Readonly<Record<'begun' | 'over', (id: string) => string>>>> =
-  {
-    'disk-slow': {
-      begun: (id) => `${id} has a slow disk: syncs often take longer than 0.1 s`,
-      over: (id) => `${id}'s disk latency is back to normal`,
-    },
-    'far-behind': {
-      begun: (id) => `${id} is lagging more than 10 s behind the leader`,
-      over: (id) => `${id} has caught up with the leader`,
-    },
-  };
+const warningMessages: Readonly<
+  Record<Trouble, Readonly<Record<'raised' | 'cleared', (id: string) => string>>>
+> = {
+  'disk-slow': {
+    raised: (id) => `${id} has a slow disk: syncs often take longer than 0.1 s`,
+    cleared: (id) => `${id}'s disk latency is back to normal`,
+  },
+  'far-behind': {
+    raised: (id) => `${id} is lagging more than 10 s behind the leader`,
+    cleared: (id) => `${id} has caught up with the leader`,
+  },
+};
 
 /** Undefined if the file system does not report it. */
 async function readDiskSpace(dir: string): Promise<Space | undefined> {
   try {
-    return { ...(await spaceOn(dir)), data: await directorySize(dir) };
+    return { ...(await diskSpaceOf(dir)), data: await directorySize(dir) };
   } catch {
     return undefined;
   }
@@ -158,7 +159,7 @@ async function directorySize(dir: string): Promise<number> {
 }
 
 /** Whether a warning has started or ended. Undefined if nothing has changed. */
-export type WarningChange = 'begun' | 'over' | undefined;
+export type WarningChange = 'raised' | 'cleared' | undefined;
 
 /** A longer sync counts as slow, because commands wait for it. */
 const slowSyncSeconds = 0.1;
@@ -195,7 +196,7 @@ export function createSlowDiskDetector(): SlowDiskDetector {
       // Too few syncs are no evidence of recovery.
       else if (total >= minSyncs && 10 * slowCount <= total) isSlow = false;
       if (isSlow === wasSlow) return undefined;
-      return isSlow ? 'begun' : 'over';
+      return isSlow ? 'raised' : 'cleared';
     },
   };
 }
@@ -218,19 +219,19 @@ export interface LagSample {
  * commands would mean little.
  */
 export function createLagDetector(): (sample: LagSample) => WarningChange {
-  let goal: { readonly index: number; readonly since: number } | undefined;
+  let target: { readonly index: number; readonly since: number } | undefined;
   let isLagging = false;
   return ({ leaderIndex, applied, now }) => {
     const wasLagging = isLagging;
     const isCaughtUp = leaderIndex !== undefined && applied >= leaderIndex;
-    if (goal !== undefined && applied >= goal.index) {
-      if (now - goal.since < maxLagMs) isLagging = false;
-      goal = undefined;
+    if (target !== undefined && applied >= target.index) {
+      if (now - target.since < maxLagMs) isLagging = false;
+      target = undefined;
     }
     if (isCaughtUp) isLagging = false;
-    else if (leaderIndex !== undefined) goal ??= { index: leaderIndex, since: now };
-    if (goal !== undefined && now - goal.since >= maxLagMs) isLagging = true;
+    else if (leaderIndex !== undefined) target ??= { index: leaderIndex, since: now };
+    if (target !== undefined && now - target.since >= maxLagMs) isLagging = true;
     if (isLagging === wasLagging) return undefined;
-    return isLagging ? 'begun' : 'over';
+    return isLagging ? 'raised' : 'cleared';
   };
 }

@@ -1,5 +1,5 @@
 import type { LogOptions } from '@synod/log';
-import { namesOf, needOptions, refuseUnknown } from '@synod/runtime/internal';
+import { namesOf, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
 import type { Difference } from '../protocol/status.js';
 import { checkLimit } from './client-limits.js';
 import type { Gauges } from './metrics.js';
@@ -49,8 +49,8 @@ const serviceOptionNames = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
 
 /** Validates the options and extracts those of the log. @throws RuntimeError `unknown-option` or `bad-option` */
 export function toLogOptions(options: ReplicateOptions): LogOptions {
-  needOptions(options, 'replicate');
-  refuseUnknown(options, { ...logOptionNames, ...serviceOptionNames }, 'replicate');
+  requireOptions(options, 'replicate');
+  rejectUnknownOptions(options, { ...logOptionNames, ...serviceOptionNames }, 'replicate');
   if (options.maxWatches !== undefined) checkLimit('maxWatches', options.maxWatches, 10_000_000);
   return Object.fromEntries(
     Object.entries(options).filter(([name]) => !Object.hasOwn(serviceOptionNames, name)),

@@ -27,7 +27,7 @@ const maxUnackedBytes = 1_048_576;
 const smallWatchBytes = 1024;
 
 interface Client {
-  readonly respond: (respond: ServiceResponse) => void;
+  readonly respond: (response: ServiceResponse) => void;
   isDisconnected: boolean;
   readonly flow: ClientFlow;
   readonly queries: QueryQueue;

@@ -93,8 +93,8 @@ export function sendBackup(
     }
   };
   return {
-    acknowledge(taken) {
-      flow.unackedBytes = Math.max(0, flow.unackedBytes - taken);
+    acknowledge(ackedBytes) {
+      flow.unackedBytes = Math.max(0, flow.unackedBytes - ackedBytes);
       flow.wake();
     },
     stop() {

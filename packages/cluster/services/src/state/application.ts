@@ -1,5 +1,5 @@
 import { RuntimeError } from '@synod/runtime';
-import { shown } from '@synod/runtime/internal';
+import { formatValue } from '@synod/runtime/internal';
 
 /** The position of a command in the log, and the session that sent it. */
 export interface CommandContext {
@@ -91,7 +91,7 @@ export function createApplication(create: () => StateMachine): StateMachine {
   if (typeof Object(application).apply === 'function') return application;
   throw new RuntimeError(
     'bad-option',
-    `The state machine factory must return { apply, query, snapshot, restore }, got ${shown(application)}.`,
+    `The state machine factory must return { apply, query, snapshot, restore }, got ${formatValue(application)}.`,
   );
 }
 

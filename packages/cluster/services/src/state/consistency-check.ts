@@ -47,7 +47,7 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
   const histories = new Map<number, Digests>();
   const proposeDigests = createDigestProposer(options, member);
   /** The last checkpoint at which all members agreed. */
-  let agreed = 0;
+  let lastAgreedIndex = 0;
   /** The last applied index when this member proposed its digest history. */
   let historySentAt: number | undefined;
   let isLocated = false;
@@ -58,7 +58,7 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
     if (historySentAt !== undefined) return;
     historySentAt = history.last;
     // Include the last agreed checkpoint, which shows that the divergence started after it.
-    propose({ type: 'digests', member, ...history.since(agreed) });
+    propose({ type: 'digests', member, ...history.since(lastAgreedIndex) });
   };
   const compare = (digest: Digest): void => {
     const { point } = digest;
@@ -77,7 +77,7 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
       if (!isLocated && point === unlocatedAt) report('answers', answers);
       proposeHistory();
     } else if (isDifferent(states)) report('state', states);
-    else if (byMember.size === members().length) agreed = Math.max(agreed, point);
+    else if (byMember.size === members().length) lastAgreedIndex = Math.max(lastAgreedIndex, point);
   };
   return {
     onApplied(index, digest, bytes) {

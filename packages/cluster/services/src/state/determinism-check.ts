@@ -46,13 +46,13 @@ export function withShadowInstance({
   const restoreShadow = async (isUpToDate: boolean): Promise<void> => {
     nextRestoreAt = commandCount + Math.min(Math.max(commandCount, 1), maxCommandsBetweenRestores);
     const index = lastIndex;
-    const isUnchanged = await shadow.replace(create, async (other, before) => {
-      if (!(await copyState(application, other, maxStateBytes))) {
+    const isUnchanged = await shadow.replace(create, async (replacement, outgoing) => {
+      if (!(await copyState(application, replacement, maxStateBytes))) {
         shadow.stop();
         onTooLarge();
         return true;
       }
-      return !isUpToDate || recentQueries.haveSameReplies(before, other);
+      return !isUpToDate || recentQueries.haveSameReplies(outgoing, replacement);
     });
     isRestored = true;
     if (!isUnchanged) diverge(index, true);
@@ -203,7 +203,7 @@ interface ShadowInstance {
    */
   replace<T>(
     create: () => StateMachine,
-    prepare: (other: StateMachine, before: StateMachine) => Promise<T>,
+    prepare: (replacement: StateMachine, outgoing: StateMachine) => Promise<T>,
   ): Promise<T>;
   stop(): void;
   readonly isStopped: boolean;
@@ -242,13 +242,13 @@ function createShadowInstance(first: StateMachine, caughtUp: () => void): Shadow
     async replace(create, prepare) {
       if (replacing !== undefined) await replacing;
       catchUp();
-      const before = application ?? create();
-      const other = spare ?? create();
-      const prepared = prepare(other, before);
+      const outgoing = application ?? create();
+      const replacement = spare ?? create();
+      const prepared = prepare(replacement, outgoing);
       replacing = prepared.catch(() => {});
       try {
         const result = await prepared;
-        if (application !== undefined) [application, spare] = [other, before];
+        if (application !== undefined) [application, spare] = [replacement, outgoing];
         return result;
       } finally {
         replacing = undefined;

@@ -67,7 +67,7 @@ export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
     if (lastActivity.size > sessions.size)
       for (const session of lastActivity.keys()) if (!sessions.has(session)) lastActivity.delete(session);
     if (!isLeading() || isProposing) return;
-    const forgettable = retention.old(now);
+    const forgettable = retention.forgettable(now);
     const batches: Entry[] = [];
     for (let i = 0; i < expired.length; i += maxExpiredPerEntry)
       batches.push({ type: 'expire', sessions: expired.slice(i, i + maxExpiredPerEntry) });
@@ -101,24 +101,24 @@ function createEndedRetention({
   tickMs,
   endedRetentionMs = 3_600_000,
 }: LeaseExpiryOptions): {
-  readonly old: (now: number) => readonly number[];
+  readonly forgettable: (now: number) => readonly number[];
   readonly clear: () => void;
 } {
   /** Samples of the most recently ended session, with the tick at which each was taken. */
   let samples: { readonly at: number; readonly last: number }[] = [];
   const step = Math.ceil(endedRetentionMs / tickMs / 60);
   return {
-    old(now) {
+    forgettable(now) {
       const at = samples.at(-1)?.at ?? -Infinity;
       const last = now - at < step ? undefined : [...ended.keys()].at(-1);
       if (last !== undefined) samples.push({ at: now, last });
       const [first] = samples;
       if (first === undefined || (now - first.at) * tickMs <= endedRetentionMs) return [];
-      const all = [...ended.keys()];
-      const old = all.slice(0, all.indexOf(first.last) + 1);
+      const endedIds = [...ended.keys()];
+      const forgettable = endedIds.slice(0, endedIds.indexOf(first.last) + 1);
       // Sessions beyond the batch limit follow at the next tick.
-      if (old.length === 0) samples = samples.slice(1);
-      return old.slice(0, maxForgottenPerEntry);
+      if (forgettable.length === 0) samples = samples.slice(1);
+      return forgettable.slice(0, maxForgottenPerEntry);
     },
     clear() {
       samples = [];

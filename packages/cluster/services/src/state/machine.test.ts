@@ -155,7 +155,7 @@ test('the low-disk mode rejects commands that could grow the state, and survives
       for await (const chunk of chunks) yield Buffer.from(chunk);
     })(),
   );
-  expect(restored.isShort).toBe(true);
+  expect(restored.isLowDisk).toBe(true);
   state.apply(5, short(false));
   expect(applyAndGetResult(state, 6, run(1, 3, 'x'))).toMatchObject({ answer: expect.anything() });
 });

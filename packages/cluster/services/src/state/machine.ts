@@ -59,7 +59,7 @@ export function createStateMachine(application: StateMachine, observer: Observer
     sessions: new Map(),
     ended: new Map(),
     digest: 0,
-    isShort: false,
+    isLowDisk: false,
     isUpgraded: false,
     index: 0,
     apply(index, entry) {
@@ -125,9 +125,9 @@ function createApplier(
     discardResults(open, forget);
     const isCacheFull = open.results.size >= maxCachedResults || open.resultBytes >= maxCachedResultBytes;
     if (sequence !== open.lastSequence + 1 || isCacheFull) return;
-    const { isUpgraded, isShort } = state;
+    const { isUpgraded, isLowDisk } = state;
     const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
-    const result = executeCommand(application, command, { context, isShort }, observer);
+    const result = executeCommand(application, command, { context, isLowDisk }, observer);
     open.lastSequence = sequence;
     open.results.set(sequence, result);
     open.resultBytes += result.length;
@@ -157,7 +157,7 @@ function createApplier(
         for (const session of entry.sessions) ended.delete(session);
         return;
       case 'room':
-        state.isShort = entry.isShort;
+        state.isLowDisk = entry.isShort;
         return;
       case 'upgrade':
         state.isUpgraded = true;
@@ -236,7 +236,7 @@ function createSubscribers(
 function executeCommand(
   application: StateMachine,
   command: Uint8Array,
-  { context, isShort }: { readonly context: CommandContext; readonly isShort: boolean },
+  { context, isLowDisk }: { readonly context: CommandContext; readonly isLowDisk: boolean },
   observer: Observer,
 ): Uint8Array {
   const { index } = context;
@@ -245,7 +245,7 @@ function executeCommand(
     // Decode from a copy. The application may mutate the bytes, and the log may still send the original to other
     // members.
     const decoded = decodeData(Buffer.from(command));
-    if (isShort && optionalMethods(application).allowedWhenDiskFull?.(decoded, context) !== true)
+    if (isLowDisk && optionalMethods(application).allowedWhenDiskFull?.(decoded, context) !== true)
       throw lowDiskRejection();
     const answer = application.apply(decoded, context);
     result = answer instanceof Promise ? rejectAsyncResult(answer) : { answer };

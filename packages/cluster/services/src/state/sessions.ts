@@ -20,7 +20,7 @@ export interface SessionState {
   /** The running checksum of all results, in order. */
   digest: number;
   /** Whether commands that could grow the state are rejected, because disk space is low. */
-  isShort: boolean;
+  isLowDisk: boolean;
   /** Whether commands that earlier versions reject are executed. */
   isUpgraded: boolean;
 }

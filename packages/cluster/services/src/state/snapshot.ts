@@ -21,7 +21,7 @@ interface StoredSessions {
 /** Format 2 has the same layout. It stops earlier versions from opening an upgraded state. */
 const formats = { first: 1, upgraded: 2 };
 
-export function encodeSessions({ sessions, ended, digest, isShort, isUpgraded }: SessionState): Uint8Array {
+export function encodeSessions({ sessions, ended, digest, isLowDisk, isUpgraded }: SessionState): Uint8Array {
   const stored: StoredSessions = {
     format: isUpgraded ? formats.upgraded : formats.first,
     sessions: Array.from(sessions, ([id, { ttl, activity, lastSequence, results }]) => [
@@ -33,7 +33,7 @@ export function encodeSessions({ sessions, ended, digest, isShort, isUpgraded }:
     ]),
     ended: [...ended],
     digest,
-    ...(isShort && { isShort }),
+    ...(isLowDisk && { isShort: true }),
   };
   return encodeData(stored);
 }
@@ -52,7 +52,7 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
   to.sessions.clear();
   to.ended.clear();
   to.digest = digest;
-  to.isShort = isShort;
+  to.isLowDisk = isShort;
   to.isUpgraded = stored.format === formats.upgraded;
   for (const [id, ttl, activity, last, answers] of sessions) {
     // Copy the results, because they are views that would keep the snapshot's buffer in memory.

@@ -38,10 +38,10 @@ export class ClusterMetadata {
 
   /** The notes of one kind, keyed by the rest of their names. */
   ofKind(kind: 'url' | 'member' | 'learner' | 'alarm'): ReadonlyMap<string, string> {
-    const found = new Map<string, string>();
+    const entries = new Map<string, string>();
     for (const [name, text] of this.#notes)
-      if (name.startsWith(kind)) found.set(name.slice(kind.length + 1), text);
-    return found;
+      if (name.startsWith(kind)) entries.set(name.slice(kind.length + 1), text);
+    return entries;
   }
 
   get alarms(): readonly Alarm[] {

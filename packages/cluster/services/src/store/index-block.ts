@@ -68,23 +68,24 @@ export function mergeTombstones(
   arrays: SlabBuffers,
   { refs, length }: Block,
   deletedIn: number,
-  others: Tombstones,
+  existing: Tombstones,
 ): Tombstones {
-  const all: Tombstones = { refs: [], deletedAt: [] };
+  const merged: Tombstones = { refs: [], deletedAt: [] };
   let next = 0;
   const add = (ref: number, revision: number): void =>
-    void (all.refs.push(ref) + all.deletedAt.push(revision));
-  const addOther = (): void => {
-    add(others.refs[next] as number, others.deletedAt[next] as number);
+    void (merged.refs.push(ref) + merged.deletedAt.push(revision));
+  const addExisting = (): void => {
+    add(existing.refs[next] as number, existing.deletedAt[next] as number);
     next += 1;
   };
   for (const ref of refs.subarray(0, length)) {
     const key = keyOf(arrays, ref);
-    while (next < others.refs.length && compareKey(arrays, others.refs[next] as number, key) < 0) addOther();
+    while (next < existing.refs.length && compareKey(arrays, existing.refs[next] as number, key) < 0)
+      addExisting();
     add(ref, deletedIn);
   }
-  while (next < others.refs.length) addOther();
-  return all;
+  while (next < existing.refs.length) addExisting();
+  return merged;
 }
 
 /** Copies a part of a block into a new one. */
@@ -118,23 +119,23 @@ export function partitionBlock(
   block: Block,
   matches: (ref: number) => boolean,
   generation: number,
-): readonly [meant: Block | undefined, others: Block | undefined] {
-  const [matching, others] = [emptyBlock(generation), emptyBlock(generation)];
+): readonly [matching: Block | undefined, rest: Block | undefined] {
+  const [matching, rest] = [emptyBlock(generation), emptyBlock(generation)];
   for (let i = 0; i < block.length; i += 1) {
     const ref = block.refs[i] as number;
-    const part = matches(ref) ? matching : others;
+    const part = matches(ref) ? matching : rest;
     part.refs[part.length] = ref;
     part.heads[part.length] = block.heads[i] as number;
     part.deletedAt[part.length] = block.deletedAt[i] as number;
     part.length += 1;
   }
   if (matching.length === 0) return [undefined, block];
-  if (others.length === 0) return [block, undefined];
+  if (rest.length === 0) return [block, undefined];
   matching.prefix = block.prefix;
-  others.prefix = block.prefix;
+  rest.prefix = block.prefix;
   matching.totals = computeTotals(arrays, matching, 0, matching.length);
-  others.totals = addTotals(block.totals, matching.totals, -1);
-  return [matching, others];
+  rest.totals = addTotals(block.totals, matching.totals, -1);
+  return [matching, rest];
 }
 
 /** @returns the position of the first item whose key is not less than `key` */

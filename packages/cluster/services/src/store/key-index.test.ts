@@ -9,10 +9,10 @@ import {
   deletionRevision,
   getItem,
   type KeyIndex,
+  removeItems,
+  removeLeased,
   setItem,
   snapshotItems,
-  takeItems,
-  takeLeased,
   visitItems,
 } from './key-index.js';
 import { copyArrays, createSlabs } from './slabs.js';
@@ -89,8 +89,8 @@ it('moves a span of whole blocks in between existing items', () => {
   const [first, last] = [keys[3] as string, keys[4 * blockCapacity] as string];
   for (const key of keys) setItem(live, key, itemOf(key, 3));
   for (const key of ['a', 'k0002!', 'k9', 'z']) setItem(tombstones, key, itemOf(key, 2), 5);
-  const taken = takeItems(live, { from: first, to: last });
-  addBlocks(tombstones, taken, 9);
+  const removed = removeItems(live, { from: first, to: last });
+  addBlocks(tombstones, removed, 9);
   const moved = keys.slice(3, 4 * blockCapacity);
   expect(keysIn(live, '', '~', false)).toEqual([...keys.slice(0, 3), ...keys.slice(4 * blockCapacity)]);
   expect(keysIn(tombstones, '', '~', false)).toEqual(['a', 'k0002!', ...moved, 'k9', 'z']);
@@ -99,13 +99,13 @@ it('moves a span of whole blocks in between existing items', () => {
     deletionRevision(tombstones, first),
     deletionRevision(tombstones, 'k9'),
   ]).toEqual([keys.length + 4, 9, 5]);
-  expect(taken.reduce((sum, { totals }) => sum + totals.keys + totals.leased, 0)).toBe(6 * moved.length);
+  expect(removed.reduce((sum, { totals }) => sum + totals.keys + totals.leased, 0)).toBe(6 * moved.length);
   // The moved items can be changed without affecting the blocks that were taken.
   setItem(tombstones, `${first}!`, itemOf(`${first}!`, 4), 10);
   for (const key of moved) deleteItem(tombstones, key);
   expect(keysIn(tombstones, '', '~', false)).toEqual(['a', 'k0002!', `${first}!`, 'k9', 'z']);
   expect(
-    taken.flatMap(({ refs, length }) =>
+    removed.flatMap(({ refs, length }) =>
       Array.from(refs.subarray(0, length), (ref) => keyOf(slabs.arrays, ref)),
     ),
   ).toEqual(moved);
@@ -122,7 +122,7 @@ it.each([2, 7, 500])(
     const before = keys.filter((_, i) => i % rarity === 0).map((key) => `${key}!`);
     for (const key of before) setItem(tombstones, key, itemOf(key, 2), 5);
     const copy = snapshotItems(live);
-    addBlocks(tombstones, takeLeased(live, 1), 9);
+    addBlocks(tombstones, removeLeased(live, 1), 9);
     const moved = keys.filter((_, i) => isLeased(i));
     expect(keysIn(live, '', '~', false)).toEqual(keys.filter((_, i) => !isLeased(i)));
     expect(keysIn(tombstones, '', '~', false)).toEqual([...moved, ...before].sort());

@@ -48,9 +48,9 @@ export function createKeyIndex(slabs: Slabs): KeyIndex {
 /** @returns the ref of a key's item, or 0 */
 export function getItem(keyIndex: KeyIndex, key: string): number {
   const { block, offset } = positionOf(keyIndex, key);
-  const found = keyIndex.blocks[block];
-  if (found === undefined || offset === found.length) return 0;
-  const ref = found.refs[offset] as number;
+  const candidate = keyIndex.blocks[block];
+  if (candidate === undefined || offset === candidate.length) return 0;
+  const ref = candidate.refs[offset] as number;
   return compareKey(keyIndex.slabs.arrays, ref, key) === 0 ? ref : 0;
 }
 
@@ -115,46 +115,46 @@ export function snapshotItems(keyIndex: KeyIndex): readonly Uint32Array[] {
 }
 
 /** Removes all items of a span. @returns them in blocks, which must not be modified */
-export function takeItems(keyIndex: KeyIndex, span: Span): readonly Block[] {
-  const taken: Block[] = [];
+export function removeItems(keyIndex: KeyIndex, span: Span): readonly Block[] {
+  const removed: Block[] = [];
   let [first, wholeBlocks] = [0, 0];
   for (const { block: index, low, high } of partsOf(keyIndex, span)) {
     const block = keyIndex.blocks[index] as Block;
     if (high - low === block.length) {
-      taken.push(block);
+      removed.push(block);
       keyIndex.size -= block.length;
       first = index - wholeBlocks;
       wholeBlocks += 1;
     } else if (low < high) {
-      taken.push(sliceBlock(keyIndex.slabs.arrays, block, low, high, 0));
+      removed.push(sliceBlock(keyIndex.slabs.arrays, block, low, high, 0));
       removeFromBlock(keyIndex, index, low, high);
     }
   }
   removeBlocks(keyIndex, first, wholeBlocks);
-  return taken;
+  return removed;
 }
 
 /** Removes all items that are attached to a lease. @returns them in blocks, which must not be modified */
-export function takeLeased(keyIndex: KeyIndex, lease: number): readonly Block[] {
+export function removeLeased(keyIndex: KeyIndex, lease: number): readonly Block[] {
   const { slabs, generation } = keyIndex;
   const isAttached = (ref: number): boolean => numberOf(slabs.arrays, ref, 'lease') === lease;
-  const taken: Block[] = [];
+  const removed: Block[] = [];
   const remaining = { blocks: [] as Block[], lowerBounds: [] as string[] };
-  for (const [offset, block] of keyIndex.blocks.entries()) {
-    const [attached, others] =
+  for (const [index, block] of keyIndex.blocks.entries()) {
+    const [attached, rest] =
       block.totals.leased === 0
         ? [undefined, block]
         : partitionBlock(slabs.arrays, block, isAttached, generation);
     if (attached !== undefined) {
-      taken.push(attached);
+      removed.push(attached);
       keyIndex.size -= attached.length;
     }
-    if (others === undefined) continue;
-    remaining.blocks.push(others);
-    remaining.lowerBounds.push(keyIndex.lowerBounds[offset] as string);
+    if (rest === undefined) continue;
+    remaining.blocks.push(rest);
+    remaining.lowerBounds.push(keyIndex.lowerBounds[index] as string);
   }
   Object.assign(keyIndex, remaining, { lastLookup: noPosition });
-  return taken;
+  return removed;
 }
 
 /** Adds sorted blocks whose keys were all deleted by one revision. None of the keys may be in the index already. */
@@ -175,14 +175,14 @@ export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deletedI
     for (const ref of first.refs.subarray(0, first.length))
       setItem(keyIndex, keyOf(arrays, ref), ref, deletedIn);
   } else {
-    const others: Tombstones = { refs: [], deletedAt: [] };
+    const existing: Tombstones = { refs: [], deletedAt: [] };
     visitItems(
       keyIndex,
       span,
-      (ref, revision) => others.refs.push(ref) + others.deletedAt.push(revision) > 0,
+      (ref, revision) => existing.refs.push(ref) + existing.deletedAt.push(revision) > 0,
     );
-    takeItems(keyIndex, span);
-    insertBlocks(keyIndex, packBlocks(arrays, mergeTombstones(arrays, first, deletedIn, others)));
+    removeItems(keyIndex, span);
+    insertBlocks(keyIndex, packBlocks(arrays, mergeTombstones(arrays, first, deletedIn, existing)));
   }
 }
 
@@ -302,11 +302,11 @@ function removeBlocks(keyIndex: KeyIndex, first: number, count: number): void {
 }
 
 /** Returns a block for modification, after copying it if a snapshot may share it. */
-function writableBlock(keyIndex: KeyIndex, offset: number): Block {
+function writableBlock(keyIndex: KeyIndex, index: number): Block {
   const { blocks, generation, slabs } = keyIndex;
-  const block = blocks[offset] as Block;
+  const block = blocks[index] as Block;
   if (block.generation === generation) return block;
   const copy = sliceBlock(slabs.arrays, block, 0, block.length, generation);
-  blocks[offset] = copy;
+  blocks[index] = copy;
   return copy;
 }

@@ -117,8 +117,8 @@ function freeReleased(slabs: Slabs): void {
   if (cells.length === 0) slabs.released.pop();
 }
 
-function freeNow(all: Slabs, ref: number): void {
-  const { arrays, slabs, unused, withFreeCells } = all;
+function freeNow(allocator: Slabs, ref: number): void {
+  const { arrays, slabs, unused, withFreeCells } = allocator;
   const number = slabOf(ref);
   const slab = slabs[number] as Slab;
   slab.free[slab.freeCount] = ref % unitsPerSlab;
@@ -129,7 +129,7 @@ function freeNow(all: Slabs, ref: number): void {
   if (slab.freeCount < slab.free.length || sameSize?.size === 1) return;
   sameSize?.delete(number);
   slabs[number] = undefined;
-  all.bytes -= (arrays[number] as Buffer).length;
+  allocator.bytes -= (arrays[number] as Buffer).length;
   arrays[number] = emptyBuffer;
   unused.push(number);
 }
@@ -164,15 +164,16 @@ function unpin(slabs: Slabs, { cells }: Pin): void {
   slabs.released.push(cells);
 }
 
-function addSlab(all: Slabs, length: number): number {
-  const { arrays, slabs, unused, generation } = all;
+function addSlab(allocator: Slabs, length: number): number {
+  const { arrays, slabs, unused, generation } = allocator;
   const number = unused.pop() ?? slabs.length;
+  // This message becomes a replicated result, so its wording must not change.
   if (number >= maxSlabs) throw new RangeError('the store has no room for more than 2 ** 32 places');
   const count = length > maxSharedCellBytes ? 1 : Math.floor(slabBytes / length);
   const free = Uint16Array.from({ length: count }, (_, i) => ((count - 1 - i) * length) / alignment);
   slabs[number] = { length, free, freeCount: count, generation };
   arrays[number] = Buffer.allocUnsafeSlow(count * length);
-  all.bytes += count * length;
+  allocator.bytes += count * length;
   return number;
 }
 

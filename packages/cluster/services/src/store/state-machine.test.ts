@@ -221,8 +221,8 @@ it('reuses the buffers of snapshot chunks that are handed back, and no others', 
   const kvStore = store();
   for (let i = 0; i < 40; i += 1)
     apply(kvStore, { type: 'put', key: bytes(`k${i}`), value: Buffer.alloc(9000, i) });
-  const kept: Buffer[] = [];
-  for await (const chunk of kvStore.snapshot()) kept.push(chunk as Buffer);
+  const retained: Buffer[] = [];
+  for await (const chunk of kvStore.snapshot()) retained.push(chunk as Buffer);
   const copied: Buffer[] = [];
   const memory = new Set<unknown>();
   const chunks = kvStore.snapshot() as AsyncGenerator<Buffer, void, unknown>;
@@ -231,7 +231,7 @@ it('reuses the buffers of snapshot chunks that are handed back, and no others', 
     if (next.value.length > 9000) memory.add(next.value.buffer);
   }
   expect(memory.size).toBe(1);
-  expect(Buffer.concat(copied).equals(Buffer.concat(kept))).toBe(true);
+  expect(Buffer.concat(copied).equals(Buffer.concat(retained))).toBe(true);
 });
 
 describe('a stored snapshot', () => {

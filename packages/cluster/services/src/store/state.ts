@@ -19,9 +19,9 @@ import {
   deletionRevision,
   getItem,
   type KeyIndex,
+  removeItems,
+  removeLeased,
   setItem,
-  takeItems,
-  takeLeased,
   visitItems,
 } from './key-index.js';
 import type { Span } from './keys.js';
@@ -116,7 +116,7 @@ export function loadItem(state: State, item: Item): void {
 export function deleteSpan(state: State, revision: number, span: Span): number {
   const { live } = state;
   const count = countItems(live, span);
-  if (count > blockCapacity) deleteMany(state, revision, takeItems(live, span));
+  if (count > blockCapacity) deleteMany(state, revision, removeItems(live, span));
   else {
     const refs: number[] = [];
     visitItems(live, span, (ref) => refs.push(ref) > 0);
@@ -131,7 +131,7 @@ function deleteLeased(state: State, revision: number, lease: number): number {
   const keys = leases.get(lease) ?? new Set();
   const { size } = keys;
   // Scanning an item is far cheaper than deleting one individually, so scan the whole index for a large lease.
-  if (size > blockCapacity && size > live.size / 64) deleteMany(state, revision, takeLeased(live, lease));
+  if (size > blockCapacity && size > live.size / 64) deleteMany(state, revision, removeLeased(live, lease));
   else for (const key of [...keys].sort()) deleteSpan(state, revision, { from: key });
   return size;
 }
@@ -162,21 +162,21 @@ function deleteMany(state: State, revision: number, deleted: readonly Block[]): 
 /** Detaches deleted keys from their leases. A lease that loses all its keys is dropped without decoding them. */
 function detachFromLeases(state: State, deleted: readonly Block[]): void {
   const { leases, slabs } = state;
-  const losses = new Map<number, number>();
+  const deletedPerLease = new Map<number, number>();
   const visit = (onItem: (ref: number, lease: number) => void): void => {
     for (const { refs, length } of deleted)
       for (const ref of refs.subarray(0, length)) onItem(ref, numberOf(slabs.arrays, ref, 'lease'));
   };
-  visit((_, lease) => losses.set(lease, (losses.get(lease) ?? 0) + 1));
-  losses.delete(0);
-  for (const [lease, count] of losses)
+  visit((_, lease) => deletedPerLease.set(lease, (deletedPerLease.get(lease) ?? 0) + 1));
+  deletedPerLease.delete(0);
+  for (const [lease, count] of deletedPerLease)
     if (leases.get(lease)?.size === count) {
       leases.delete(lease);
-      losses.delete(lease);
+      deletedPerLease.delete(lease);
     }
-  if (losses.size > 0)
+  if (deletedPerLease.size > 0)
     visit((ref, lease) => {
-      if (losses.has(lease)) moveLease(state, keyOf(slabs.arrays, ref), lease, 0);
+      if (deletedPerLease.has(lease)) moveLease(state, keyOf(slabs.arrays, ref), lease, 0);
     });
 }
 

@@ -45,11 +45,11 @@ export function unlessAborted<T>(signal: AbortSignal | undefined, work: Promise<
 }
 
 /** Limits the number of concurrent tasks. The others wait in FIFO order. */
-export function semaphore(maxBackoffMs: number): <T>(work: () => Promise<T>) => Promise<T> {
+export function semaphore(maxConcurrent: number): <T>(work: () => Promise<T>) => Promise<T> {
   const waiters: (() => void)[] = [];
   let running = 0;
   return async (work) => {
-    if (running < maxBackoffMs) running += 1;
+    if (running < maxConcurrent) running += 1;
     else await new Promise<void>((resolve) => void waiters.push(resolve));
     try {
       return await work();

@@ -129,7 +129,7 @@ it('gives a client without a valid certificate the reason, and runs none of its 
   members['a1'] = await freeAddress();
   const { etcd: url = '' } = await start('a1', { tls: trusted.files('a1') });
   const trust = { ca: readFileSync(trusted.files('a1').ca), checkServerIdentity: () => undefined };
-  const presenting = (issuer: typeof trusted) => ({
+  const tlsOptionsFrom = (issuer: typeof trusted) => ({
     ...trust,
     cert: readFileSync(issuer.files('client').cert),
     key: readFileSync(issuer.files('client').key),
@@ -145,7 +145,7 @@ it('gives a client without a valid certificate the reason, and runs none of its 
   // A rejected connection is closed after a second, which an overloaded machine may miss.
   for (const [options, reason] of [
     [trust, 'no client certificate was presented'],
-    [presenting(foreign), 'the client certificate was rejected'],
+    [tlsOptionsFrom(foreign), 'the client certificate was rejected'],
   ] as const)
     await eventually(async () => {
       expect(await statusOf(openSession(url, options), 'Put', { key })).toContain(`16 synod: ${reason}`);
@@ -156,7 +156,8 @@ it('gives a client without a valid certificate the reason, and runs none of its 
       /^16 .*requires TLS/,
     ),
   );
-  expect(await get(presenting(trusted))).toBe('200 ok\n');
-  const keepValue = () => statusOf(openSession(url, presenting(trusted)), 'Put', { key, ignore_value: true });
+  expect(await get(tlsOptionsFrom(trusted))).toBe('200 ok\n');
+  const keepValue = () =>
+    statusOf(openSession(url, tlsOptionsFrom(trusted)), 'Put', { key, ignore_value: true });
   await eventually(async () => expect(await keepValue()).toBe('3 etcdserver: key not found'));
 });

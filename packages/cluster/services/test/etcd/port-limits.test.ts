@@ -101,7 +101,7 @@ describe('headers', () => {
         Buffer.of(0, 127, 127),
       ]),
     ],
-  ])('closes a connection whose %s headers drip', async (_, start) => {
+  ])('closes a connection whose %s headers arrive too slowly', async (_, start) => {
     const socket = await openSocket((await testPort({ receiveTimeoutMs: 100 })).url);
     socket.write(start);
     const drip = setInterval(() => socket.write('a'), 50);

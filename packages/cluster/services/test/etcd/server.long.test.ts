@@ -51,12 +51,12 @@ it('fails requests that require a leader immediately if there is none, and still
 it("returns responses beyond the state machine's size limit, and a snapshot of all keys", async () => {
   const { call, folder } = await singleMember();
   for (let i = 0; i < 10; i += 1) await call('Put', { key: b(`k${i}`), value: Buffer.alloc(1_000_000, i) });
-  const lasts = (kvs: { value: Buffer }[]) => kvs.map(({ value }) => value[999_999]).join('');
+  const lastBytes = (kvs: { value: Buffer }[]) => kvs.map(({ value }) => value[999_999]).join('');
   const [{ kvs }] = await call('Range', all);
   const [{ responses }] = await call('Txn', { success: [{ request_range: all }] });
   const file = Buffer.concat((await call('Snapshot')).map(({ blob }) => blob));
   const [{ prev_kvs: deleted }] = await call('DeleteRange', { ...all, prev_kv: true });
-  expect([kvs, responses[0].response_range.kvs, deleted].map(lasts)).toEqual(Array(3).fill('0123456789'));
+  expect([kvs, responses[0].response_range.kvs, deleted].map(lastBytes)).toEqual(Array(3).fill('0123456789'));
 
   expect([file.length % 512, file.subarray(-32)]).toEqual([
     32,
@@ -73,7 +73,7 @@ it("returns responses beyond the state machine's size limit, and a snapshot of a
   };
   await restoreBackup(store as never, join(folder, 'backup'), restoreOptions);
   const [restored] = await (await other.start('b1')).call('Range', all);
-  expect(lasts(restored.kvs)).toBe('0123456789');
+  expect(lastBytes(restored.kvs)).toBe('0123456789');
 });
 
 it('raises an alarm when keys and history fill the quota, which blocks only etcd clients', async () => {

@@ -55,14 +55,14 @@ describe('a watch', () => {
         yield* replies;
       },
     } as unknown as StoreService;
-    const seenWith = async (progress?: boolean): Promise<readonly (readonly [number, number])[]> => {
+    const collectRevisions = async (progress?: boolean): Promise<readonly (readonly [number, number])[]> => {
       const seen: [number, number][] = [];
       for await (const { revision, events } of watch(service, 'key', { revision: 1, progress }))
         seen.push([revision, events.length]);
       return seen;
     };
-    expect(await seenWith()).toEqual([[7, 1]]);
-    expect(await seenWith(true)).toEqual([
+    expect(await collectRevisions()).toEqual([[7, 1]]);
+    expect(await collectRevisions(true)).toEqual([
       [5, 0],
       [7, 1],
       [9, 0],

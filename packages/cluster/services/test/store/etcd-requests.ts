@@ -11,49 +11,50 @@ const values = ['', '1', '2', '\xff'].map(base64);
 /** A fixed pseudo-random sequence of etcd requests that exercise a few keys in many ways. */
 export function requests(count: number): readonly Request[] {
   let seed = 1;
-  const below = (bound: number): number => {
+  const randomBelow = (bound: number): number => {
     seed = (seed * 1_103_515_245 + 12_345) % 2 ** 31;
     return Math.floor(seed / 65_536) % bound;
   };
-  const pick = <T>(all: readonly T[]): T => all[below(all.length)] as T;
-  const some = <T>(bound: number, make: () => T): readonly T[] => Array.from({ length: below(bound) }, make);
-  const sometimes = (field: Json): Json => (below(3) === 0 ? field : {});
+  const pick = <T>(all: readonly T[]): T => all[randomBelow(all.length)] as T;
+  const some = <T>(bound: number, make: () => T): readonly T[] =>
+    Array.from({ length: randomBelow(bound) }, make);
+  const sometimes = (field: Json): Json => (randomBelow(3) === 0 ? field : {});
   const span = (ends: readonly string[], oneIn = 2): Json => ({
     key: pick(keys),
-    ...(below(oneIn) === 0 && { range_end: pick(ends) }),
+    ...(randomBelow(oneIn) === 0 && { range_end: pick(ends) }),
   });
   const put = (): Json => ({ key: pick(keys), value: pick(values), ...sometimes({ prev_kv: true }) });
   const range = (revision: number): Json => ({
     ...span([...keys, base64('\0')]),
-    ...sometimes({ revision: Math.max(0, revision + 1 - below(12)) }),
-    ...sometimes({ limit: below(4) }),
+    ...sometimes({ revision: Math.max(0, revision + 1 - randomBelow(12)) }),
+    ...sometimes({ limit: randomBelow(4) }),
     ...sometimes({ keys_only: true }),
-    ...(below(9) === 0 && { count_only: true }),
+    ...(randomBelow(9) === 0 && { count_only: true }),
     // etcd does not define the order of ties when sorting by anything but the key.
     ...sometimes({ sort_target: 'KEY', sort_order: pick(['ASCEND', 'DESCEND']) }),
   });
   const deletion = (ends = keys): Json => ({ ...span(ends, 7), ...sometimes({ prev_kv: true }) });
   const operation = (revision: number): Json => {
-    const kind = below(3);
+    const kind = randomBelow(3);
     if (kind === 0) return { request_put: put() };
     // etcd does not detect that an open-ended deletion overlaps a put.
     if (kind === 1) return { request_delete_range: deletion(keys.slice(1)) };
     return { request_range: range(revision) };
   };
   const comparison = (revision: number): Json => {
-    const recent = Math.max(0, revision - below(9));
+    const recent = Math.max(0, revision - randomBelow(9));
     const operand = pick([
       { target: 'VALUE', value: pick(values) },
-      { target: 'VERSION', version: below(3) },
+      { target: 'VERSION', version: randomBelow(3) },
       { target: 'CREATE', create_revision: recent },
       { target: 'MOD', mod_revision: recent },
-      { target: 'LEASE', lease: below(2) },
+      { target: 'LEASE', lease: randomBelow(2) },
     ]);
     return { ...span(keys), ...operand, result: pick(['EQUAL', 'NOT_EQUAL', 'LESS', 'GREATER']) };
   };
   const request: Request = (revision) => {
-    const kind = below(40);
-    if (kind === 0) return ['compaction', { revision: Math.max(0, revision + 1 - below(15)) }];
+    const kind = randomBelow(40);
+    if (kind === 0) return ['compaction', { revision: Math.max(0, revision + 1 - randomBelow(15)) }];
     if (kind < 14) return ['put', put()];
     if (kind < 18) return ['deleterange', deletion([...keys, base64('\0')])];
     if (kind < 27) return ['range', range(revision)];

@@ -1,12 +1,14 @@
 /** A fixed pseudo-random sequence of commands: valid ones, invalid ones, and those that need an upgrade. */
 export function* randomCommands(count: number): Generator {
   let seed = 1;
-  const below = (limit: number) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
-  const oneOf = (...all: readonly unknown[]) => all[below(all.length)];
-  const rarely = (times: number, rare: unknown, usual?: unknown) => (below(times) === 0 ? rare : usual);
-  const key = () => rarely(40, oneOf(Buffer.of(), 'x', 5, null), Buffer.of(below(4)));
+  const randomBelow = (limit: number) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+  const oneOf = (...all: readonly unknown[]) => all[randomBelow(all.length)];
+  const rarely = (times: number, rare: unknown, usual?: unknown) => (randomBelow(times) === 0 ? rare : usual);
+  const key = () => rarely(40, oneOf(Buffer.of(), 'x', 5, null), Buffer.of(randomBelow(4)));
   const list = (make: () => unknown) =>
-    below(60) === 0 ? oneOf(5, [null], Array(129).fill(null)) : Array.from({ length: below(3) }, make);
+    randomBelow(60) === 0
+      ? oneOf(5, [null], Array(129).fill(null))
+      : Array.from({ length: randomBelow(3) }, make);
   const condition = () => ({
     key: key(),
     target: oneOf('version', 'lease', 'value', 'mod', 'create'),
@@ -21,7 +23,7 @@ export function* randomCommands(count: number): Generator {
     failure: list(() => operation(depth)),
   });
   const operation = (depth: number): object =>
-    below(12) === 0 && depth < 3
+    randomBelow(12) === 0 && depth < 3
       ? txn(depth + 1)
       : {
           type: rarely(
@@ -33,10 +35,10 @@ export function* randomCommands(count: number): Generator {
           rangeEnd: rarely(2, key()),
           value: rarely(12, 'keep', key()),
           lease: rarely(6, oneOf(1, '1', 'keep', -1, 9)),
-          prevKv: below(2) === 0,
-          limit: below(3),
+          prevKv: randomBelow(2) === 0,
+          limit: randomBelow(3),
           sort: oneOf('key', 'mod', 'value'),
-          minModRevision: rarely(3, below(500)),
+          minModRevision: rarely(3, randomBelow(500)),
         };
-  for (let i = 0; i < count; i += 1) yield below(2) === 0 ? operation(0) : txn(0);
+  for (let i = 0; i < count; i += 1) yield randomBelow(2) === 0 ? operation(0) : txn(0);
 }

@@ -19,9 +19,9 @@ import (
 // The mirrors stop when they see this key.
 const lastKey = "keys/last"
 
-func anyKey(prefix string) string { return fmt.Sprint(prefix, rand.IntN(3)) }
+func randomKey(prefix string) string { return fmt.Sprint(prefix, rand.IntN(3)) }
 
-func described(kvs ...*mvccpb.KeyValue) []object {
+func describeKeys(kvs ...*mvccpb.KeyValue) []object {
 	all := []object{}
 	for _, kv := range kvs {
 		all = append(all, object{
@@ -34,7 +34,7 @@ func described(kvs ...*mvccpb.KeyValue) []object {
 
 // keys puts one key and reads another. The mirrors and the ordered reads observe these keys.
 func (w *worker) keys() {
-	key, value := anyKey("keys/"), w.unique()
+	key, value := randomKey("keys/"), w.unique()
 	w.call("keys", "put", []string{key, value}, "info", func(ctx context.Context) (any, error) {
 		put, err := w.Put(ctx, key, value)
 		if err != nil {
@@ -42,17 +42,17 @@ func (w *worker) keys() {
 		}
 		return object{"revision": put.Header.Revision}, nil
 	})
-	key = anyKey("keys/")
+	key = randomKey("keys/")
 	w.call("keys", "get", key, "fail", func(ctx context.Context) (any, error) {
-		return found(w.Get(ctx, key))
+		return rangeResult(w.Get(ctx, key))
 	})
 }
 
-func found(got *clientv3.GetResponse, err error) (any, error) {
+func rangeResult(response *clientv3.GetResponse, err error) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return object{"revision": got.Header.Revision, "kvs": described(got.Kvs...)}, nil
+	return object{"revision": response.Header.Revision, "kvs": describeKeys(response.Kvs...)}, nil
 }
 
 // ordering reads from each member in turn, and relies on the revisions in the responses.
@@ -60,7 +60,7 @@ func (w *worker) ordering() {
 	kv := ordering.NewKV(w.KV, ordering.NewOrderViolationSwitchEndpointClosure(w.Client))
 	for range 10 {
 		w.call("ordering", "range", nil, "fail", func(ctx context.Context) (any, error) {
-			return found(kv.Get(ctx, "keys/", clientv3.WithPrefix(), clientv3.WithSerializable()))
+			return rangeResult(kv.Get(ctx, "keys/", clientv3.WithPrefix(), clientv3.WithSerializable()))
 		})
 		pause()
 	}
@@ -69,11 +69,11 @@ func (w *worker) ordering() {
 // mirror copies the keys. The function that it returns watches their changes and keeps requesting progress notifications.
 func (w *worker) mirror() func() {
 	var syncer mirror.Syncer
-	insist(func(ctx context.Context) error {
+	retry(func(ctx context.Context) error {
 		syncer = mirror.NewSyncer(w.Client, "keys/", 0)
 		pages, errs := syncer.SyncBase(ctx)
 		for page := range pages {
-			w.tell("mirror", "ok", "change", described(page.Kvs...))
+			w.emit("mirror", "ok", "change", describeKeys(page.Kvs...))
 		}
 		return <-errs
 	})
@@ -88,10 +88,10 @@ func (w *worker) mirror() func() {
 		for change := range changes {
 			must(change.Err())
 			if change.IsProgressNotify() {
-				w.tell("mirror", "ok", "progress", change.Header.Revision)
+				w.emit("mirror", "ok", "progress", change.Header.Revision)
 			}
 			for _, event := range change.Events {
-				w.tell("mirror", "ok", "change", described(event.Kv))
+				w.emit("mirror", "ok", "change", describeKeys(event.Kv))
 				if string(event.Kv.Key) == lastKey {
 					return
 				}
@@ -106,33 +106,33 @@ func (w *worker) stm() {
 	from, amount, receipt := rand.IntN(3), 1+rand.IntN(1000), "receipts/"+w.unique()
 	accounts := []int{from, (from + 1) % 3}
 	w.call("stm", "move", append(accounts, amount), "fail", func(ctx context.Context) (any, error) {
-		had := make([]int, 2)
+		balances := make([]int, 2)
 		_, err := concurrency.NewSTM(w.Client, func(stm concurrency.STM) error {
-			for at, change := range []int{-amount, amount} {
-				key := fmt.Sprint("stm/", accounts[at])
-				had[at], _ = strconv.Atoi(stm.Get(key))
-				stm.Put(key, strconv.Itoa(had[at]+change))
+			for i, change := range []int{-amount, amount} {
+				key := fmt.Sprint("stm/", accounts[i])
+				balances[i], _ = strconv.Atoi(stm.Get(key))
+				stm.Put(key, strconv.Itoa(balances[i]+change))
 			}
 			stm.Put(receipt, stm.Get(receipt)+"moved")
 			return nil
 		}, concurrency.WithAbortContext(ctx))
-		if err != nil && !w.hasMoved(receipt) {
+		if err != nil && !w.didTransfer(receipt) {
 			return nil, err
 		}
-		return had, nil
+		return balances, nil
 	})
 }
 
-// hasMoved resolves the outcome of a transfer whose response was lost, because too many unknown outcomes make the history intractable.
+// didTransfer resolves the outcome of a transfer whose response was lost, because too many unknown outcomes make the history intractable.
 // It writes the receipt if there is none, so that a transfer that is still in flight fails with a conflict.
-func (w *worker) hasMoved(receipt string) (has bool) {
-	insist(func(ctx context.Context) error {
+func (w *worker) didTransfer(receipt string) (transferred bool) {
+	retry(func(ctx context.Context) error {
 		moved := clientv3.Compare(clientv3.Value(receipt), "=", "moved")
-		answer, err := w.Txn(ctx).If(moved).Else(clientv3.OpPut(receipt, "given up")).Commit()
-		has = err == nil && answer.Succeeded
+		response, err := w.Txn(ctx).If(moved).Else(clientv3.OpPut(receipt, "given up")).Commit()
+		transferred = err == nil && response.Succeeded
 		return err
 	})
-	return has
+	return transferred
 }
 
 // leasing reads from a cache that other writers must invalidate first. Its own writes are nested transactions.
@@ -144,21 +144,21 @@ func (w *worker) leasing() {
 		kv, end, err := leasing.NewKV(w.Client, "owners/", concurrency.WithLease(session.Lease()))
 		must(err)
 		defer end()
-		for begun, isWell := time.Now(), true; isWell && time.Since(begun) < time.Second; pause() {
-			key, value := anyKey("leasing/"), w.unique()
+		for startedAt, ok := time.Now(), true; ok && time.Since(startedAt) < time.Second; pause() {
+			key, value := randomKey("leasing/"), w.unique()
 			if rand.IntN(3) == 0 {
-				isWell = w.call("leasing", "put", []string{key, value}, "info", func(ctx context.Context) (any, error) {
+				ok = w.call("leasing", "put", []string{key, value}, "info", func(ctx context.Context) (any, error) {
 					_, err := kv.Txn(ctx).Then(clientv3.OpPut(key, value)).Commit()
 					return nil, err
 				})
 				continue
 			}
-			isWell = w.call("leasing", "get", key, "fail", func(ctx context.Context) (any, error) {
-				got, err := kv.Get(ctx, key)
-				if err != nil || len(got.Kvs) == 0 {
+			ok = w.call("leasing", "get", key, "fail", func(ctx context.Context) (any, error) {
+				response, err := kv.Get(ctx, key)
+				if err != nil || len(response.Kvs) == 0 {
 					return nil, err
 				}
-				return string(got.Kvs[0].Value), nil
+				return string(response.Kvs[0].Value), nil
 			})
 		}
 	})

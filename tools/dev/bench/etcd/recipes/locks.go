@@ -8,12 +8,12 @@ import (
 )
 
 // hold acquires an exclusive resource, does some work, and releases it. If the release fails, closing the session releases it.
-func (w *worker) hold(history string, take, give func(context.Context) error, work func()) {
-	if !w.call(history, "acquire", nil, "fail", func(ctx context.Context) (any, error) { return true, take(ctx) }) {
+func (w *worker) hold(history string, acquire, release func(context.Context) error, work func()) {
+	if !w.call(history, "acquire", nil, "fail", func(ctx context.Context) (any, error) { return true, acquire(ctx) }) {
 		return
 	}
 	work()
-	w.call(history, "release", nil, "info", func(ctx context.Context) (any, error) { return true, give(ctx) })
+	w.call(history, "release", nil, "info", func(ctx context.Context) (any, error) { return true, release(ctx) })
 }
 
 func (w *worker) mutex() {

@@ -17,7 +17,7 @@ import (
 )
 
 // A TTL in seconds that outlasts any test, however slow the machine is.
-const hour = 3600
+const longTTLSeconds = 3600
 
 type object = map[string]any
 
@@ -31,14 +31,14 @@ type worker struct {
 func main() {
 	endpoints := os.Args[1:]
 	first := connect("first", endpoints)
-	insist(func(ctx context.Context) error {
+	retry(func(ctx context.Context) error {
 		_, err := first.Put(ctx, "keys/first", "before the mirrors")
 		return err
 	})
 	// A mirror with one endpoint resumes there after the member restarts. The last mirror fails over to another member.
 	var mirrors sync.WaitGroup
-	for at := range endpoints {
-		mirrors.Go(connect(fmt.Sprint("mirror ", at), endpoints[at:at+1]).mirror())
+	for i := range endpoints {
+		mirrors.Go(connect(fmt.Sprint("mirror ", i), endpoints[i:i+1]).mirror())
 	}
 	mirrors.Go(connect("mirror", endpoints).mirror())
 
@@ -48,8 +48,8 @@ func main() {
 		"keys": (*worker).keys, "ordering": (*worker).ordering, "stm": (*worker).stm, "leasing": (*worker).leasing,
 		"mutex": (*worker).mutex, "election": (*worker).election, "expiry": (*worker).expiry,
 	} {
-		for at := range 3 {
-			w := connect(fmt.Sprint(name, " ", at), endpoints)
+		for i := range 3 {
+			w := connect(fmt.Sprint(name, " ", i), endpoints)
 			loop := func() {
 				for ; stop.Err() == nil; pause() {
 					work(w)
@@ -65,7 +65,7 @@ func main() {
 	_, _ = io.Copy(io.Discard, os.Stdin)
 	cancel()
 	writers.Wait()
-	insist(func(ctx context.Context) error {
+	retry(func(ctx context.Context) error {
 		_, err := first.Put(ctx, lastKey, "")
 		return err
 	})
@@ -82,24 +82,24 @@ func connect(name string, endpoints []string) *worker {
 
 var output sync.Mutex
 
-// tell prints an event. Lines appear in real-time order.
-func (w *worker) tell(history, kind, f string, value any) {
+// emit prints an event. Lines appear in real-time order.
+func (w *worker) emit(history, kind, f string, value any) {
 	output.Lock()
 	defer output.Unlock()
 	must(json.NewEncoder(os.Stdout).Encode(object{"history": history, "process": w.name, "type": kind, "f": f, "value": value}))
 }
 
-// call prints an invocation and its response. After an error, the type is `otherwise`: "fail" (no effect) or "info" (outcome unknown).
-func (w *worker) call(history, f string, args any, otherwise string, do func(context.Context) (any, error)) bool {
-	ctx, cancel := limited()
+// call prints an invocation and its response. After an error, the type is `errorType`: "fail" (no effect) or "info" (outcome unknown).
+func (w *worker) call(history, f string, args any, errorType string, do func(context.Context) (any, error)) bool {
+	ctx, cancel := timeoutContext()
 	defer cancel()
-	w.tell(history, "invoke", f, args)
-	answer, err := do(ctx)
+	w.emit(history, "invoke", f, args)
+	response, err := do(ctx)
 	if err != nil {
-		w.tell(history, otherwise, f, err.Error())
+		w.emit(history, errorType, f, err.Error())
 		return false
 	}
-	w.tell(history, "ok", f, answer)
+	w.emit(history, "ok", f, response)
 	return true
 }
 
@@ -111,9 +111,9 @@ func (w *worker) unique() string {
 
 // withSession runs with its own lease and then revokes it, so that a delayed request cannot affect the next session.
 func (w *worker) withSession(work func(*concurrency.Session)) {
-	ctx, cancel := limited()
+	ctx, cancel := timeoutContext()
 	defer cancel()
-	lease, err := w.Grant(ctx, hour)
+	lease, err := w.Grant(ctx, longTTLSeconds)
 	if err != nil {
 		return
 	}
@@ -121,7 +121,7 @@ func (w *worker) withSession(work func(*concurrency.Session)) {
 	must(err)
 	work(session)
 	session.Orphan()
-	insist(func(ctx context.Context) error {
+	retry(func(ctx context.Context) error {
 		if _, err := w.Revoke(ctx, lease.ID); err != nil && err.Error() != "etcdserver: requested lease not found" {
 			return err
 		}
@@ -129,10 +129,10 @@ func (w *worker) withSession(work func(*concurrency.Session)) {
 	})
 }
 
-// insist retries until the operation succeeds.
-func insist(do func(context.Context) error) {
+// retry repeats the operation until it succeeds.
+func retry(do func(context.Context) error) {
 	for ; ; pause() {
-		ctx, cancel := limited()
+		ctx, cancel := timeoutContext()
 		err := do(ctx)
 		cancel()
 		if err == nil {
@@ -141,7 +141,7 @@ func insist(do func(context.Context) error) {
 	}
 }
 
-func limited() (context.Context, context.CancelFunc) {
+func timeoutContext() (context.Context, context.CancelFunc) {
 	return context.WithTimeout(context.Background(), 10*time.Second)
 }
 

@@ -76,7 +76,7 @@ interface Extras {
   /** The Markdown tables that follow the event table. */
   readonly tables: readonly string[];
   /** Extra fields for the JSON output. */
-  readonly more: object;
+  readonly extraJson: object;
 }
 
 /** Synod's targets, and the measurements that have no etcd counterpart and run after the workloads. */
@@ -119,7 +119,7 @@ export async function benchServers(
       ? outageSentence(synodResult, etcdResult, etcdApiResult)
       : [eventTable(results, extras.events), ...extras.tables].join('\n\n');
   await writeReport(
-    { headings, rows, text, markdown, results, extraJson: extras?.more ?? {} },
+    { headings, rows, text, markdown, results, extraJson: extras?.extraJson ?? {} },
     { json, write, root, markers },
   );
   return [...findings, ...rows].every(({ met }) => met !== false) ? 0 : 1;

@@ -31,10 +31,10 @@ function etcdTarget(program: string, certificates: string | undefined): Benchmar
     loadCommand: [program, 'load', ...(certificates === undefined ? [] : [`--certificates=${certificates}`])],
     async start(folder): Promise<readonly Server[]> {
       const ports = await freePorts(6);
-      const members = ['a1', 'a2', 'a3'].map((name, at) => ({
+      const members = ['a1', 'a2', 'a3'].map((name, i) => ({
         name,
-        client: `${scheme}://127.0.0.1:${ports[at]}`,
-        peer: `${scheme}://127.0.0.1:${ports[at + 3]}`,
+        client: `${scheme}://127.0.0.1:${ports[i]}`,
+        peer: `${scheme}://127.0.0.1:${ports[i + 3]}`,
       }));
       const initialCluster = members.map(({ name, peer }) => `${name}=${peer}`).join(',');
       return members.map(({ name, client, peer }) => ({

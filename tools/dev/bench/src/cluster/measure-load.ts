@@ -42,15 +42,15 @@ export async function measureLoad(
     'warm-up': warmUp,
     ...(operation && { operation }),
   });
-  const used = (): readonly [number, number] => [
+  const cpuTimes = (): readonly [number, number] => [
     servers.reduce((sum, server) => sum + cpuSeconds(server.process), 0),
     cpuSeconds(process),
   ];
-  let before = used();
+  let before = cpuTimes();
   let after = before;
   for await (const line of createInterface({ input: process.stdout })) {
-    if (line === 'begin') before = used();
-    else if (line === 'end') after = used();
+    if (line === 'begin') before = cpuTimes();
+    else if (line === 'end') after = cpuTimes();
     else {
       const { commands, failed, median, late } = JSON.parse(line) as Record<
         'commands' | 'failed' | 'median' | 'late',
@@ -59,10 +59,16 @@ export async function measureLoad(
       // Tolerate a few failures, because the leader may change on a busy machine.
       if (failed > commands / 100)
         throw new Error(`too many failures: ${failed} commands failed and ${commands} succeeded`);
-      const [ofServers, ofClients] = [0, 1].map(
-        (at) => (((after[at] ?? 0) - (before[at] ?? 0)) * 1e6) / commands,
+      const [serverCpuUs, clientCpuUs] = [0, 1].map(
+        (i) => (((after[i] ?? 0) - (before[i] ?? 0)) * 1e6) / commands,
       ) as [number, number];
-      return { commandsASecond: commands / seconds, median, late, servers: ofServers, clients: ofClients };
+      return {
+        commandsASecond: commands / seconds,
+        median,
+        late,
+        servers: serverCpuUs,
+        clients: clientCpuUs,
+      };
     }
   }
   throw new Error('the load generator exited without results; see its output above');

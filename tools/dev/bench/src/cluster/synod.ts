@@ -20,8 +20,8 @@ export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | un
     async start(folder): Promise<readonly Server[]> {
       const free = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
       const members = { a1: free[0], a2: free[1], a3: free[2] };
-      return Object.keys(members).map((id, at) => {
-        const memberConfig = { id, data: join(folder, id), http: free[3 + at], etcd: free[6 + at] };
+      return Object.keys(members).map((id, i) => {
+        const memberConfig = { id, data: join(folder, id), http: free[3 + i], etcd: free[6 + i] };
         const configuration = JSON.stringify({
           cluster: 'bench',
           members,
@@ -59,17 +59,17 @@ export function synodTarget(
   reportsStalls: boolean = false,
   trace: string = '',
 ): BenchmarkTarget {
-  const more = certificates === undefined ? [] : [certificates];
+  const certificateFolders = certificates === undefined ? [] : [certificates];
   return {
     name: 'synod',
     loadCommand: [
       process.execPath,
       program(`${kind}-load`),
-      ...more.map((folder) => `--certificates=${folder}`),
+      ...certificateFolders.map((folder) => `--certificates=${folder}`),
     ],
     async start(folder): Promise<readonly Server[]> {
       const ports = await freePorts(3);
-      const members = Object.fromEntries(ports.map((port, at) => [`a${at + 1}`, `127.0.0.1:${port}`]));
+      const members = Object.fromEntries(ports.map((port, i) => [`a${i + 1}`, `127.0.0.1:${port}`]));
       return Object.entries(members).map(([id, address]) => {
         const logFile = join(folder, `${id}.log`);
         const args = kind === 'service' ? [heapGrowth] : [];

@@ -108,13 +108,13 @@ export function eventTable(results: readonly TargetResults[], otherEvents: reado
 }
 
 function medians(runs: readonly LoadStats[]): LoadStats {
-  const of = (field: keyof LoadStats): number => summarize(runs.map((run) => run[field])).median;
+  const medianOf = (field: keyof LoadStats): number => summarize(runs.map((run) => run[field])).median;
   return {
-    commandsASecond: of('commandsASecond'),
-    median: of('median'),
-    late: of('late'),
-    servers: of('servers'),
-    clients: of('clients'),
+    commandsASecond: medianOf('commandsASecond'),
+    median: medianOf('median'),
+    late: medianOf('late'),
+    servers: medianOf('servers'),
+    clients: medianOf('clients'),
   };
 }
 
@@ -125,6 +125,6 @@ const cpuText = ({ servers, clients }: LoadStats): string =>
   Number.isNaN(servers) ? '' : `${servers.toFixed(0)} + ${clients.toFixed(0)}`;
 
 function failoverTime({ outages }: TargetResults): string {
-  const { median, least, most } = summarize(outages);
-  return `${median.toFixed(2)} s (${least.toFixed(2)}–${most.toFixed(2)})`;
+  const { median, least: min, most: max } = summarize(outages);
+  return `${median.toFixed(2)} s (${min.toFixed(2)}–${max.toFixed(2)})`;
 }

@@ -28,7 +28,7 @@ export const secrets = '/api/v1/namespaces/default/secrets';
 export const events = '/api/v1/namespaces/default/events';
 
 /** An Event, which the API server attaches to a lease. */
-export const anEvent: object = {
+export const leasedEvent: object = {
   metadata: { name: 'leased' },
   involvedObject: { kind: 'ConfigMap', namespace: 'default', name: 'a' },
 };

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { makeCertificates } from '../cluster/certificates.js';
 import {
   ApiServer,
-  anEvent,
   collect,
   configMaps,
   events,
+  leasedEvent,
   type Resource,
   secrets,
   type WatchEvent,
@@ -29,7 +29,7 @@ export async function kubernetesTrial(trial: Trial): Promise<void> {
   await trial.step('pagination', () => checkPagination(api));
   await trial.step('leader kill', () => checkLeaderKill(trial, api, cluster));
   await trial.step('leases', async () => {
-    await api.expect(201, 'POST', events, anEvent);
+    await api.expect(201, 'POST', events, leasedEvent);
     await trial.eventually(() => api.expect(404, 'GET', `${events}/leased`));
     return 'an Event expired with its lease';
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { EtcdImport } from '@synod/services';
 import { makeCertificates } from '../cluster/certificates.js';
-import { ApiServer, anEvent, collect, configMaps, events, secrets } from './api-server.js';
+import { ApiServer, collect, configMaps, events, leasedEvent, secrets } from './api-server.js';
 import { allKeys, base64, gateway, largePrefix, SynodCluster, startEtcd } from './stores.js';
 import type { Output, Trial } from './trial.js';
 
@@ -91,10 +91,10 @@ async function compareStores(
     assert.equal(actual.length, expected.length);
     for (const [i, kv] of actual.entries()) assert.deepEqual(kv, expected[i]);
     for (const ID of leases) {
-      const [ours, theirs] = await Promise.all(
+      const [synodLease, etcdLease] = await Promise.all(
         [url, etcd].map((store) => gateway(store, 'lease/timetolive', { ID })),
       );
-      assert.equal(ours?.grantedTTL, theirs?.grantedTTL ?? 'a TTL');
+      assert.equal(synodLease?.grantedTTL, etcdLease?.grantedTTL ?? 'a TTL');
     }
     assert(Number((await gateway(url, 'maintenance/status')).header.revision) > latest);
     await assert.rejects(allKeys(url, latest), /compacted/);
@@ -115,7 +115,7 @@ export async function kubernetesMigrationTrial(trial: Trial): Promise<void> {
       object: await api.expect(201, 'POST', collection, { metadata: { name: 'a' }, data: { key: 'b25l' } }),
     })),
   );
-  const event = await api.expect(201, 'POST', events, anEvent);
+  const event = await api.expect(201, 'POST', events, leasedEvent);
   await api.stop();
   await trial.step('import', async () => {
     const imported = resultOf(await cluster.importFrom(url));

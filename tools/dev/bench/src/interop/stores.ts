@@ -104,10 +104,10 @@ export class SynodCluster {
     const members = Object.fromEntries(ids.map((id, i) => [id, addresses[i]]));
     for (const [i, id] of ids.entries()) {
       // The API server compacts, and a trial must not mistake the store's own compaction for that.
-      const own = { autoCompaction: false, etcd: addresses[3 + i], http: addresses[6 + i] };
+      const memberOptions = { autoCompaction: false, etcd: addresses[3 + i], http: addresses[6 + i] };
       writeFileSync(
         cluster.#config(id),
-        JSON.stringify({ cluster: name, members, data: `${name}/{id}`, ...own }),
+        JSON.stringify({ cluster: name, members, data: `${name}/{id}`, ...memberOptions }),
       );
     }
     return cluster;

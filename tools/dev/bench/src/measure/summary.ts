@@ -14,10 +14,10 @@ export function summarize(values: readonly number[]): Summary {
   const middle = sorted.length / 2;
   const low = sorted[Math.ceil(middle) - 1];
   const high = sorted[Math.floor(middle)];
-  const [least] = sorted;
-  const most = sorted.at(-1);
-  if (low === undefined || high === undefined || least === undefined || most === undefined) {
+  const [min] = sorted;
+  const max = sorted.at(-1);
+  if (low === undefined || high === undefined || min === undefined || max === undefined) {
     throw new RangeError('nothing was measured');
   }
-  return { median: (low + high) / 2, least, most, runs: sorted.length };
+  return { median: (low + high) / 2, least: min, most: max, runs: sorted.length };
 }

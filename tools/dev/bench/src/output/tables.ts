@@ -88,10 +88,10 @@ function resultRow({ row, subject, baseline, ratio, met }: RowResult): ResultRow
 }
 
 /** The median, and the range if there were several runs. */
-function secondsText({ seconds: { median, least, most, runs } }: VariantResult): string {
+function secondsText({ seconds: { median, least: min, most: max, runs } }: VariantResult): string {
   return runs === 1
     ? shortSeconds(median)
-    : `${shortSeconds(median)} (${shortSeconds(least)}–${shortSeconds(most)})`;
+    : `${shortSeconds(median)} (${shortSeconds(min)}–${shortSeconds(max)})`;
 }
 
 function shortSeconds(seconds: number): string {
@@ -115,7 +115,7 @@ function bytesText(amount: RowResult['row']['amount'], { peakBytes }: VariantRes
 }
 
 /** Describes a goal. */
-function goalText(goal: Goal, of: NonNullable<Row['amount']>['of'] | undefined): string {
+function goalText(goal: Goal, unit: NonNullable<Row['amount']>['of'] | undefined): string {
   switch (goal.type) {
     case 'times faster': {
       const memory = goal.peakBytes === undefined ? '' : `, under ${goal.peakBytes / 1e9} GB`;
@@ -126,6 +126,6 @@ function goalText(goal: Goal, of: NonNullable<Row['amount']>['of'] | undefined):
     case 'seconds':
       return `under ${goal.below} s`;
     case 'a second':
-      return `${goal.atLeast} ${of ?? ''} per second`;
+      return `${goal.atLeast} ${unit ?? ''} per second`;
   }
 }

@@ -22,7 +22,7 @@ export async function runClosedLoop(
   { clients, connections, seconds, 'warm-up': warmUp }: LoadArguments,
 ): Promise<void> {
   const shared = await Promise.all(
-    Array.from({ length: Number(connections) }, (_, at) => connect(endpoints[at % endpoints.length] ?? '')),
+    Array.from({ length: Number(connections) }, (_, i) => connect(endpoints[i % endpoints.length] ?? '')),
   );
   const measureFrom = performance.now() + Number(warmUp) * 1000;
   const measureUntil = measureFrom + Number(seconds) * 1000;
@@ -31,12 +31,12 @@ export async function runClosedLoop(
   const run = async (send: SendRequest, id: number): Promise<void> => {
     let before = performance.now();
     for (let count = 0; before < measureUntil; count += 1) {
-      const isDone = await send(keyOf(id, count)).then(
+      const succeeded = await send(keyOf(id, count)).then(
         () => true,
         () => false,
       );
       const after = performance.now();
-      if (!isDone) failed += 1;
+      if (!succeeded) failed += 1;
       else if (before >= measureFrom && after < measureUntil) latencies.push(after - before);
       before = after;
     }
@@ -51,8 +51,8 @@ export async function runClosedLoop(
   await Promise.all(all);
   if (latencies.length === 0) throw new Error('no request completed within the measurement period');
   const sorted = Float64Array.from(latencies).toSorted();
-  const [median, late] = [0.5, 0.99].map((share) => sorted[Math.floor(share * (sorted.length - 1))]);
-  console.log(JSON.stringify({ commands: sorted.length, failed, median, late }));
+  const [median, p99] = [0.5, 0.99].map((quantile) => sorted[Math.floor(quantile * (sorted.length - 1))]);
+  console.log(JSON.stringify({ commands: sorted.length, failed, median, late: p99 }));
 }
 
 /** Puts a key on each endpoint at a fixed interval, and prints when each write started and was acknowledged. */

@@ -61,9 +61,9 @@ async function fill(keys: number): Promise<void> {
     while (next < keys) {
       const from = next;
       next += keysPerTxn;
-      const success = Array.from({ length: Math.min(keysPerTxn, keys - from) }, (_, at) => ({
+      const success = Array.from({ length: Math.min(keysPerTxn, keys - from) }, (_, i) => ({
         type: 'put' as const,
-        key: Buffer.from(`key ${from + at}`),
+        key: Buffer.from(`key ${from + i}`),
         value: value.subarray(0, 100),
       }));
       await client.execute({ type: 'txn', compare: [], success });

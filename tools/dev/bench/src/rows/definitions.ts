@@ -16,7 +16,7 @@ import {
 
 /** Creates the rows of the chosen groups, generating only the inputs that they need. */
 export async function createRows(
-  chosen: readonly Group[],
+  selected: readonly Group[],
   bench: BenchContext,
   withLarge: boolean,
 ): Promise<readonly Row[]> {
@@ -28,7 +28,7 @@ export async function createRows(
     growth: () => growthRows(bench, withLarge),
   };
   const rows: Row[] = [];
-  for (const group of chosen) rows.push(...(await factories[group]()));
+  for (const group of selected) rows.push(...(await factories[group]()));
   return rows;
 }
 
@@ -88,9 +88,9 @@ const sizes: readonly (PaxosSize & StateCounts)[] = [
  * @param withLarge whether to include 4 ballots; only the `explore` group compares that size with TLC
  */
 async function growthRows(bench: BenchContext, withLarge: boolean): Promise<readonly Row[]> {
-  const chosen = sizes.filter(({ ballots }) => withLarge || ballots < 4);
+  const selected = sizes.filter(({ ballots }) => withLarge || ballots < 4);
   return Promise.all(
-    chosen.map(async (size): Promise<Row> => {
+    selected.map(async (size): Promise<Row> => {
       const files = await writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, 'nothing');
       return {
         id: `growth-${size.acceptors}-${size.ballots}`,
@@ -151,7 +151,7 @@ async function validateRows({ root, scratch }: BenchContext): Promise<readonly R
       ...(events === 5000 ? { goal: { type: 'times faster', atLeast: 30 } satisfies Goal } : {}),
     }),
   );
-  const others = ['model', 'graph'].map(
+  const engineRows = ['model', 'graph'].map(
     (engine): Row => ({
       id: `validate-${engine}`,
       group: 'validate',
@@ -160,7 +160,7 @@ async function validateRows({ root, scratch }: BenchContext): Promise<readonly R
       amount: { of: 'events', count: 5000 },
     }),
   );
-  return [...rows, ...others, ...(await millionEventRows(trace, (file) => validation('spec', file)))];
+  return [...rows, ...engineRows, ...(await millionEventRows(trace, (file) => validation('spec', file)))];
 }
 
 async function millionEventRows(

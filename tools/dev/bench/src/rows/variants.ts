@@ -28,14 +28,14 @@ export function tlcVariant(
   maxRuns?: number,
 ): Variant {
   const args = tlcArguments(bench, join('tlc', module), '2', `${module}.cfg`);
-  const counted = `^${generated} states generated, ${distinct} distinct states found, 0 states left`;
+  const countsPattern = `^${generated} states generated, ${distinct} distinct states found, 0 states left`;
   return {
     name: 'TLC',
     command: {
       command: bench.tlc.java,
       arguments: [...args, module],
       cwd: folder,
-      expectedOutput: new RegExp(counted, 'm'),
+      expectedOutput: new RegExp(countsPattern, 'm'),
     },
     ...(maxRuns === undefined ? {} : { maxRuns }),
   };

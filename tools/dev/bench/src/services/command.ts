@@ -81,7 +81,7 @@ function benchServices(
         if (snapshot !== undefined) findings.push(snapshotText(snapshot));
         const events = changes === undefined ? [] : failoverRows(changes);
         const tables = snapshot === undefined ? [] : [snapshotTable(snapshot)];
-        return { findings, events, tables, more: { changes, snapshot, tls } };
+        return { findings, events, tables, extraJson: { changes, snapshot, tls } };
       },
     };
   });

@@ -73,8 +73,8 @@ export async function measureFailover(
   };
   const failOver = async (faultSignal: 'SIGTERM' | 'SIGSTOP'): Promise<number> => {
     await sleep(settleMs);
-    const at = await findLeader(servers, synod, signal);
-    const { process: leader, logFile, address } = servers[at] as Server;
+    const index = await findLeader(servers, synod, signal);
+    const { process: leader, logFile, address } = servers[index] as Server;
     const exited = faultSignal === 'SIGTERM' ? once(leader, 'exit') : undefined;
     const startedAt = Date.now();
     leader.kill(faultSignal);
@@ -85,7 +85,7 @@ export async function measureFailover(
       await exited;
       const [program = '', ...args] = leader.spawnargs;
       const restarted = { address, logFile, process: startServer(logFile, program, ...args) };
-      servers[at] = restarted;
+      servers[index] = restarted;
       // Wait for the restart, or the next fault would leave no majority.
       while (!(await isReachable(restarted, synod))) await sleep(50, undefined, { signal });
     }
@@ -119,8 +119,8 @@ async function findLeader(
   signal: AbortSignal,
 ): Promise<number> {
   for (;;) {
-    for (const [at, server] of servers.entries())
-      if (await target.isLeader(server).catch(() => false)) return at;
+    for (const [index, server] of servers.entries())
+      if (await target.isLeader(server).catch(() => false)) return index;
     await sleep(50, undefined, { signal });
   }
 }
@@ -154,6 +154,6 @@ export function failoverRows({ stopped, paused }: FailoverStats): readonly Cells
 const rounded = (ms: number): string => thousands(Math.round(ms));
 
 function latencyText(latenciesMs: readonly number[]): string {
-  const { median, least, most } = summarize(latenciesMs);
-  return `${rounded(median)} ms (${rounded(least)}–${rounded(most)})`;
+  const { median, least: min, most: max } = summarize(latenciesMs);
+  return `${rounded(median)} ms (${rounded(min)}–${rounded(max)})`;
 }

@@ -89,23 +89,23 @@ export async function measureSnapshot(
     while (samples.length === 0) await sleep(100);
     const baselineMs = 2000 * warmUp;
     await sleep(2 * baselineMs);
-    const begun = Date.now();
+    const startedAt = Date.now();
     // Members take snapshots one at a time, as they do in production.
     for (const server of Array.from({ length: snapshotsPerMember }, () => servers).flat()) {
-      const earlier = await snapshotSlot(server, options);
+      const previousSlot = await snapshotSlot(server, options);
       server.process.kill('SIGUSR2');
-      while ((await snapshotSlot(server, options)) === earlier) await sleep(100);
+      while ((await snapshotSlot(server, options)) === previousSlot) await sleep(100);
     }
-    const written = Date.now();
+    const writtenAt = Date.now();
     // Include the deletion of the last old snapshot.
     await sleep(1000);
-    const ended = Date.now();
+    const endedAt = Date.now();
     // Let the requests that have started complete.
     await sleep(1000);
     const stalls = servers.flatMap(({ logFile }) => readStalls(logFile));
-    const before = maxLatenciesBetween(samples, stalls, begun - baselineMs, begun);
-    const during = maxLatenciesBetween(samples, stalls, begun, ended);
-    return { keys, seconds: (written - begun) / 1000, before, during };
+    const before = maxLatenciesBetween(samples, stalls, startedAt - baselineMs, startedAt);
+    const during = maxLatenciesBetween(samples, stalls, startedAt, endedAt);
+    return { keys, seconds: (writtenAt - startedAt) / 1000, before, during };
   } finally {
     probing?.kill('SIGKILL');
     await stopCluster(cluster);
@@ -113,8 +113,8 @@ export async function measureSnapshot(
 }
 
 function parseSample(line: string): Sample {
-  const [what = '', begun, time, work = 0] = line.split(' ');
-  return { kind: what, startedAt: Number(begun), durationMs: Number(time), work: Number(work) };
+  const [kind = '', startedAt, time, work = 0] = line.split(' ');
+  return { kind, startedAt: Number(startedAt), durationMs: Number(time), work: Number(work) };
 }
 
 /** The stalls that a member has reported in its output. */
@@ -129,23 +129,23 @@ export function maxLatenciesBetween(
   from: number,
   to: number,
 ): MaxLatencies {
-  const longest = (all: readonly Sample[], what: string): number =>
+  const maxDurationMs = (all: readonly Sample[], kind: string): number =>
     all.reduce(
       (max, sample) =>
-        sample.kind === what && sample.startedAt >= from && sample.startedAt < to
+        sample.kind === kind && sample.startedAt >= from && sample.startedAt < to
           ? Math.max(max, sample.durationMs)
           : max,
       0,
     );
   return {
-    get: longest(samples, 'get'),
-    put: longest(samples, 'put'),
-    stop: longest(stalls, 'stop'),
-    work: longest(
+    get: maxDurationMs(samples, 'get'),
+    put: maxDurationMs(samples, 'put'),
+    stop: maxDurationMs(stalls, 'stop'),
+    work: maxDurationMs(
       stalls.map((stop) => ({ ...stop, durationMs: stop.work })),
       'stop',
     ),
-    client: longest(samples, 'stop'),
+    client: maxDurationMs(samples, 'stop'),
   };
 }
 

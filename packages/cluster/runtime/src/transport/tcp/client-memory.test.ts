@@ -6,7 +6,7 @@ import { defaultLimits } from '../limits.js';
 import { newCounters } from '../statistics.js';
 import { encodeFrame } from '../wire/codec.js';
 import { type ClientMemory, clientMemory } from './client-memory.js';
-import { type Closed, createConnection } from './connection.js';
+import { type CloseInfo, createConnection } from './connection.js';
 
 const MiB = 1_048_576;
 const limits = { ...defaultLimits, frame: 64 * MiB, queue: 128 * MiB, patience: 60_000, heartbeat: 60_000 };
@@ -20,7 +20,7 @@ async function clientOf(memory: ClientMemory) {
   server.close();
   const link = createConnection(accepted, limits, newCounters());
   link.trust();
-  const closed = new Promise<Closed>((resolve) => {
+  const closed = new Promise<CloseInfo>((resolve) => {
     link.onClose = resolve;
   });
   onTestFinished(() => {

@@ -122,13 +122,13 @@ function countUnread({ budget, total, sending }: Pool, account: Account, bytes: 
 
 function sweep({ budget, total, sending }: Pool): void {
   // Below this, even a response of half the budget still fits.
-  const isShort = total.unread > (3 * budget) / 8;
+  const isMemoryShort = total.unread > (3 * budget) / 8;
   for (const account of sending) {
     const { link } = account;
     const sent = link.socket.bytesWritten - link.socket.writableLength;
     account.stalledSweeps = sent === account.sent ? account.stalledSweeps + 1 : 0;
     account.sent = sent;
-    if (isShort && account.stalledSweeps >= maxStalledSweeps)
+    if (isMemoryShort && account.stalledSweeps >= maxStalledSweeps)
       link.close('slow', 'the client is not reading its responses, and other clients need the memory');
   }
 }

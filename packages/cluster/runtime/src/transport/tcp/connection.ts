@@ -13,7 +13,7 @@ import { type KeepAlive, startKeepAlive } from './keep-alive.js';
 export type ReceivedFrame = Exclude<Decoded, { readonly type: 'malformed' | 'ping' | 'pong' }>;
 
 /** Why a connection closed. `reason` is set if this side rejected it. */
-export interface Closed {
+export interface CloseInfo {
   readonly reason?: RefusalReason;
   readonly detail: string;
 }
@@ -25,7 +25,7 @@ export interface Connection {
   /** Called with each frame. Set it before any can arrive. */
   onFrame: (frame: ReceivedFrame) => void;
   /** Called once, when the connection closes. */
-  onClose: (closed: Closed) => void;
+  onClose: (closed: CloseInfo) => void;
   /** Called when the bytes of an unfinished frame or of unsent frames may have changed, and with zeros on close. */
   onBuffered: (unfinished: number, unsent: number) => void;
   /** Decides when a received chunk is handled (default: immediately). */
@@ -65,7 +65,7 @@ export function createConnection(socket: Socket, limits: Limits, counters: Count
     link.close('slow', 'timed out waiting for the handshake or the rest of a frame'),
   );
   let keepAlive: KeepAlive | undefined;
-  let closed: Closed | undefined;
+  let closed: CloseInfo | undefined;
   const report = (): void => {
     if (closed === undefined) link.onBuffered(input.heldBytes, output.unsent);
   };

@@ -1,13 +1,13 @@
 import type { Socket } from 'node:net';
 import { namesOf } from '@synod/options';
 import type { Cluster, Greeting, NodeId } from '@synod/roles';
-import { refuseUnknown } from '../../config/check-options.js';
+import { rejectUnknownOptions } from '../../config/check-options.js';
 import { clusterDigest } from '../../config/digest.js';
 import { RuntimeError } from '../../error.js';
 import { type Address, validateAddress } from '../address.js';
 import type { ChannelInput } from '../byte-channel.js';
 import { defaultLimits, type Limits } from '../limits.js';
-import { type Log, type LogLine, logSparingly } from '../logging.js';
+import { createRateLimitedLog, type Log, type LogLine } from '../logging.js';
 import type { Counters } from '../statistics.js';
 import { type CurrentCredentials, credentials, type TlsFiles } from '../tls/credentials.js';
 import type { AnswerRequest, Envelope } from '../transport.js';
@@ -46,8 +46,8 @@ const optionNames = namesOf<TcpOptions>()(
  */
 export function validateTcpOptions(options: TcpOptions, nodes: ReadonlySet<NodeId>): Address {
   const { id, cluster, addresses } = options;
-  refuseUnknown(options, optionNames, 'tcpTransport');
-  refuseUnknown(options.limits, defaultLimits, '"limits"');
+  rejectUnknownOptions(options, optionNames, 'tcpTransport');
+  rejectUnknownOptions(options.limits, defaultLimits, '"limits"');
   const effective: Readonly<Record<NodeId, Address>> =
     options.listen === undefined ? addresses : { ...addresses, [id]: options.listen };
   if (!nodes.has(id)) {
@@ -56,8 +56,8 @@ export function validateTcpOptions(options: TcpOptions, nodes: ReadonlySet<NodeI
   for (const name of [cluster.name, ...nodes]) {
     const problem = nameProblem(name) ?? clockProblem(name, nodes);
     if (problem !== undefined) {
-      const shown = JSON.stringify(name.slice(0, 50));
-      throw new RuntimeError('bad-name', `Invalid name ${shown}: ${problem}.`);
+      const quotedName = JSON.stringify(name.slice(0, 50));
+      throw new RuntimeError('bad-name', `Invalid name ${quotedName}: ${problem}.`);
     }
   }
   for (const node of nodes) {
@@ -96,7 +96,7 @@ export interface TcpContext {
   readonly greeting: (to: NodeId) => Greeting | undefined;
   /** Delivers a peer's greeting, which is undefined if its release is too old to send one. */
   readonly onGreeting: (from: NodeId, greeting: Greeting | undefined) => void;
-  readonly answer: AnswerRequest;
+  readonly onRequest: AnswerRequest;
   /** Receives the bytes of other protocols from peers and clients. */
   readonly channel: ChannelInput;
   readonly fail: (error: RuntimeError) => void;
@@ -112,7 +112,7 @@ export function createContext(
   counters: Counters,
   callbacks: Pick<
     TcpContext,
-    'onAdmitted' | 'deliver' | 'greeting' | 'onGreeting' | 'answer' | 'channel' | 'fail'
+    'onAdmitted' | 'deliver' | 'greeting' | 'onGreeting' | 'onRequest' | 'channel' | 'fail'
   >,
 ): TcpContext {
   const { id, cluster, random = Math.random, log = () => undefined } = options;
@@ -132,7 +132,7 @@ export function createContext(
     counters,
     random,
     log,
-    logRateLimited: logSparingly(log),
+    logRateLimited: createRateLimitedLog(log),
     track(socket) {
       sockets.add(socket);
       socket.once('close', () => sockets.delete(socket));

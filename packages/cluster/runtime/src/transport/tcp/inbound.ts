@@ -4,7 +4,7 @@ import { TLSSocket } from 'node:tls';
 import type { NodeId } from '@synod/roles';
 import type { GuardedPort } from '../connection-limiter.js';
 import { failureResponse, handleRequest } from '../handle-request.js';
-import { callerProblem, checkMemberCertificate } from '../tls/credentials.js';
+import { checkMemberCertificate, clientCertificateProblem } from '../tls/credentials.js';
 import type { ClientFlow } from '../transport.js';
 import { encodeFrame, headerLength } from '../wire/codec.js';
 import { type ClientHello, type Frame, type NodeHello, wireVersion } from '../wire/frame.js';
@@ -20,7 +20,7 @@ export interface Inbound {
   /** Counts and logs a failed TLS handshake. */
   readonly onTlsFailure: (detail: string) => void;
   /** Closes the peer connections of one transport. */
-  leave(context: TcpContext): void;
+  detach(context: TcpContext): void;
   /** Closes all connections. */
   stop(): void;
 }
@@ -55,7 +55,7 @@ export function createInbound(
   const latest = (): TcpContext => contexts.at(-1) ?? context;
   const forClients: TcpContext = {
     ...context,
-    answer: (request, gone) => latest().answer(request, gone),
+    onRequest: (request, signal) => latest().onRequest(request, signal),
     channel: {
       onReceive: (...received) => latest().channel.onReceive(...received),
       onRequest: (...request) => latest().channel.onRequest(...request),
@@ -66,9 +66,9 @@ export function createInbound(
       clearInterval(sweeping);
       for (const link of links) link.close(undefined, 'stopped', []);
     },
-    leave(leaving) {
-      for (const link of peers.get(leaving)?.values() ?? []) link.close(undefined, 'stopped', []);
-      peers.delete(leaving);
+    detach(detached) {
+      for (const link of peers.get(detached)?.values() ?? []) link.close(undefined, 'stopped', []);
+      peers.delete(detached);
     },
     onTlsFailure(detail) {
       context.counters.refused.tls += 1;
@@ -103,7 +103,7 @@ function checkSecurity({ id, credentials }: TcpContext, socket: Socket): HelloPr
   if (credentials === undefined) return undefined;
   if (!(socket instanceof TLSSocket))
     return { reason: 'tls', message: `${id} requires TLS. Connect with a client certificate.` };
-  const problem = callerProblem(socket);
+  const problem = clientCertificateProblem(socket);
   return problem === undefined ? undefined : certificateProblem(id, problem);
 }
 
@@ -149,9 +149,9 @@ function admitClient(
 }
 
 function peersOf(context: TcpContext, peers: Peers): Map<NodeId, Connection> {
-  const found = peers.get(context) ?? new Map<NodeId, Connection>();
-  peers.set(context, found);
-  return found;
+  const connections = peers.get(context) ?? new Map<NodeId, Connection>();
+  peers.set(context, connections);
+  return connections;
 }
 
 /** Checks that the certificate of a peer names the member that its hello claims to be. */
@@ -258,25 +258,25 @@ function handlePeerFrame(
 /** Handles the requests of an admitted client. Responses are sent as they become ready, in any order. */
 function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): void {
   const { limits, counters } = context;
-  const gone = new AbortController();
-  setMaxListeners(0, gone.signal);
+  const disconnect = new AbortController();
+  setMaxListeners(0, disconnect.signal);
   let inFlight = 0;
 
   const serve = async ({ id, request }: Frame & { readonly type: 'request' }): Promise<void> => {
     inFlight += 1;
-    const response = await handleRequest(context, request, gone.signal);
+    const response = await handleRequest(context, request, disconnect.signal);
     inFlight -= 1;
     link.write(limitResponseSize({ type: 'response', id, response }, limits.frame));
   };
   const previousOnClose = link.onClose;
   link.onClose = (closed) => {
-    gone.abort();
+    disconnect.abort();
     previousOnClose(closed);
   };
   const respond = (bytes: Uint8Array): void => link.write({ type: 'bytes', bytes });
   const handleBytes = (bytes: Uint8Array): void => {
     try {
-      if (!context.channel.onRequest(bytes, respond, gone.signal, flow))
+      if (!context.channel.onRequest(bytes, respond, disconnect.signal, flow))
         link.close(
           'unexpected',
           'a replicated log client connected, but this node does not serve a replicated log',

@@ -36,10 +36,10 @@ export interface Peer extends PeerChannel {
 export function createPeer(context: TcpContext, node: NodeId, address: () => Address): Peer {
   const { limits, counters, credentials, log } = context;
   const greetings = createGreeter(context, node);
-  const written = (frames: number): void => {
+  const onWritten = (frames: number): void => {
     counters.sent += frames;
   };
-  const outbox = createOutbox(limits.queue, written, () => greetings.first());
+  const outbox = createOutbox(limits.queue, onWritten, () => greetings.first());
   let wasConnected = false;
   let duplicates = 0;
   let stop: (() => void) | undefined;
@@ -54,7 +54,7 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
         onConnected(result.link);
         return;
       }
-      if (greetings.isOlder(result)) return connect();
+      if (greetings.isOlderRelease(result)) return connect();
       if (result.type !== 'greeted') logConnectionFailure(context, node, target, result);
       duplicates = result.type === 'refused' && result.reason === 'duplicate-id' ? duplicates + 1 : 0;
       connectLater();
@@ -66,13 +66,13 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
     stop = () => attempt.abort();
   };
   const connectLater = (): void => {
-    redialer.later();
+    redialer.schedule();
     stop = redialer.stop;
   };
   const onConnected = (link: Connection): void => {
     if (wasConnected) counters.reconnects += 1;
     wasConnected = true;
-    redialer.reached();
+    redialer.resetBackoff();
     link.onFrame = ({ type }) => link.close('unexpected', `expected a pong, got a "${type}" frame`);
     link.onClose = ({ reason, detail }) => {
       outbox.attach(undefined);
@@ -97,15 +97,15 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
     greet: () => outbox.wake(),
     start: connect,
     stop: () => stop?.(),
-    dialNow: redialer.now,
+    dialNow: redialer.dialNow,
   };
 }
 
-/** Schedules redials with exponential backoff and jitter. `now` skips the remaining delay. */
+/** Schedules redials with exponential backoff and jitter. `dialNow` skips the remaining delay. */
 function createRedialer(
   { limits, random }: TcpContext,
   connect: () => void,
-): Readonly<Record<'later' | 'now' | 'reached' | 'stop', () => void>> {
+): Readonly<Record<'schedule' | 'dialNow' | 'resetBackoff' | 'stop', () => void>> {
   const timing = { ...defaultTiming, backoff: limits.backoff };
   let attempts = 0;
   let timer: NodeJS.Timeout | undefined;
@@ -113,19 +113,19 @@ function createRedialer(
     clearTimeout(timer);
     timer = undefined;
   };
-  const now = (): void => {
+  const dialNow = (): void => {
     if (timer === undefined) return;
     stop();
     connect();
   };
   return {
-    now,
+    dialNow,
     stop,
-    later() {
-      timer = setTimeout(now, backoffDelay(timing, attempts, random()));
+    schedule() {
+      timer = setTimeout(dialNow, backoffDelay(timing, attempts, random()));
       attempts += 1;
     },
-    reached() {
+    resetBackoff() {
       attempts = 0;
     },
   };
@@ -181,7 +181,7 @@ interface Greeter {
   /**
    * Whether the node rejected the last hello because it runs an older release. The next hello uses the older version.
    */
-  isOlder(result: DialResult): boolean;
+  isOlderRelease(result: DialResult): boolean;
   /** Call it for each new connection. */
   connected(hello: NodeHello): void;
   /** The greeting that must precede all other frames, if it has changed. */
@@ -190,18 +190,18 @@ interface Greeter {
 
 function createGreeter(context: TcpContext, node: NodeId): Greeter {
   let version: NodeHello['version'] = greetingVersion;
-  let greets = false;
+  let sendsGreetings = false;
   let lastSent: Greeting | undefined;
   return {
     hello() {
       const { hello } = context;
-      greets = context.greeting(node) !== undefined && version === greetingVersion;
+      sendsGreetings = context.greeting(node) !== undefined && version === greetingVersion;
       // The node may be upgraded, so the attempt after this one tries the new version again.
       version = greetingVersion;
-      return greets ? { ...hello, version } : hello;
+      return sendsGreetings ? { ...hello, version } : hello;
     },
-    isOlder(result) {
-      if (!greets || result.type !== 'refused' || result.reason !== 'other-version') return false;
+    isOlderRelease(result) {
+      if (!sendsGreetings || result.type !== 'refused' || result.reason !== 'other-version') return false;
       version = wireVersion;
       return true;
     },

@@ -46,7 +46,7 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     counters.received += 1;
     transport.onReceive(from, envelope);
   };
-  const greeted = (from: NodeId, greeting: Greeting | undefined): void => {
+  const deliverGreeting = (from: NodeId, greeting: Greeting | undefined): void => {
     if (!stopped) transport.onGreeting?.(from, greeting);
   };
   const { channel, input } = createByteChannel(
@@ -57,8 +57,8 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     onAdmitted: (node) => peers.get(node)?.dialNow(),
     deliver,
     greeting: (to) => transport.greeting?.(to),
-    onGreeting: greeted,
-    answer: (request, gone) => transport.onRequest(request, gone),
+    onGreeting: deliverGreeting,
+    onRequest: (request, signal) => transport.onRequest(request, signal),
     channel: input,
     fail: (error) => {
       if (!stopped) transport.onFailure(error);
@@ -94,7 +94,7 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     async stop() {
       stopped = true;
       for (const peer of peers.values()) peer.stop();
-      await port.leave(context);
+      await port.detach(context);
     },
     next(members) {
       const next = { ...options, ...members };
@@ -116,7 +116,7 @@ interface Port {
   /** Accepts connections for a transport. The first one starts the listener. */
   open(context: TcpContext): Promise<void>;
   /** Stops accepting connections for a transport. The last one closes the listener. */
-  leave(context: TcpContext): Promise<void>;
+  detach(context: TcpContext): Promise<void>;
 }
 
 function createPort(requested: Address): Port {
@@ -145,11 +145,11 @@ function createPort(requested: Address): Port {
       const { server } = await opened;
       if (contexts.length === 0) server.close();
     },
-    async leave(context) {
+    async detach(context) {
       const index = contexts.indexOf(context);
       if (index >= 0) contexts.splice(index, 1);
       const { server, inbound } = (await opened?.catch(() => undefined)) ?? {};
-      inbound?.leave(context);
+      inbound?.detach(context);
       if (contexts.length > 0) return;
       inbound?.stop();
       await stopSockets(server, sockets, context.limits.patience);
@@ -175,7 +175,7 @@ function createPortServer(
   const inbound = createInbound(contexts, context, port);
   const { accept, onTlsFailure } = inbound;
   const handleSocket =
-    credentials === undefined ? accept : tlsServer(credentials, limits, { accept, failed: onTlsFailure });
+    credentials === undefined ? accept : tlsServer(credentials, limits, { accept, onFailure: onTlsFailure });
   server.on('connection', (socket) => {
     track(socket);
     handleSocket(socket);

@@ -12,7 +12,7 @@ import {
   type TLSSocket,
 } from 'node:tls';
 import { namesOf } from '@synod/options';
-import { refuseUnknown } from '../../config/check-options.js';
+import { rejectUnknownOptions } from '../../config/check-options.js';
 import { readAtMost } from '../../config/json-file.js';
 import { RuntimeError } from '../../error.js';
 import type { Address } from '../address.js';
@@ -34,13 +34,13 @@ export interface TlsFiles {
 const fileNames = namesOf<TlsFiles>()('ca cert key');
 
 /** Resolves the paths relative to the directory of the configuration file. */
-export function pathsFrom(file: string, { ca, cert, key }: TlsFiles): TlsFiles {
+export function resolveTlsPaths(file: string, { ca, cert, key }: TlsFiles): TlsFiles {
   const from = (path: string): string => resolve(dirname(file), path);
   return { ca: from(ca), cert: from(cert), key: from(key) };
 }
 
 /** The files of one member or client, with its name substituted for `{id}`. */
-export function filesFor(id: string, { ca, cert, key }: TlsFiles): TlsFiles {
+export function tlsFilesFor(id: string, { ca, cert, key }: TlsFiles): TlsFiles {
   const filled = (path: string): string => path.replaceAll('{id}', id);
   return { ca: filled(ca), cert: filled(cert), key: filled(key) };
 }
@@ -75,7 +75,7 @@ export function credentials(
   files: TlsFiles,
   { member, log = () => undefined }: Owner = {},
 ): CurrentCredentials {
-  refuseUnknown(files, fileNames, '"tls"');
+  rejectUnknownOptions(files, fileNames, '"tls"');
   const missing = (['ca', 'cert', 'key'] as const).find((name) => (files[name] as unknown) === undefined);
   if (missing !== undefined) {
     const message =
@@ -254,7 +254,7 @@ export function checkMemberCertificate(
 }
 
 /** Verifies the certificate of a connecting client or peer. Returns the problem, or undefined if it is accepted. */
-export function callerProblem(socket: TLSSocket): string | undefined {
+export function clientCertificateProblem(socket: TLSSocket): string | undefined {
   // Node reports a resumed session as authorized, even if it started without a certificate.
   if (socket.getPeerX509Certificate() === undefined) return 'no certificate was presented';
   return socket.authorized ? undefined : describeVerifyError(String(socket.authorizationError));

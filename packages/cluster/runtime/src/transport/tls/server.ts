@@ -4,14 +4,14 @@ import type { Limits } from '../limits.js';
 import { tlsHandshakeByte } from '../tcp/connection.js';
 import type { CurrentCredentials } from './credentials.js';
 
-export interface TlsCalls {
+export interface TlsServerOptions {
   /**
    * Receives a connection. It is either a `TLSSocket`, whose certificate must still be checked, or a plain socket if
    * the other side does not use TLS, so that it can be sent an error.
    */
   readonly accept: (socket: Socket) => void;
   /** Called with the reason when a TLS handshake fails. */
-  readonly failed: (detail: string) => void;
+  readonly onFailure: (detail: string) => void;
   /** The ALPN protocols that a client may choose from. */
   readonly protocols?: readonly string[];
 }
@@ -19,29 +19,29 @@ export interface TlsCalls {
 /** Returns a handler that runs the TLS handshake on each socket, with the current certificates. */
 export function tlsServer(
   current: CurrentCredentials,
-  { patience }: Pick<Limits, 'patience'>,
-  { accept, failed, protocols }: TlsCalls,
+  { patience: timeoutMs }: Pick<Limits, 'patience'>,
+  { accept, onFailure, protocols }: TlsServerOptions,
 ): (socket: Socket) => void {
   let used = current();
   const server = createTlsServer({
     ...used.options,
     ...(protocols && { ALPNProtocols: [...protocols] }),
     requestCert: true,
-    // A client with an invalid certificate is sent the reason: see `callerProblem`.
+    // A client with an invalid certificate is sent the reason: see `clientCertificateProblem`.
     rejectUnauthorized: false,
-    handshakeTimeout: patience,
+    handshakeTimeout: timeoutMs,
   });
   server.on('secureConnection', accept);
   server.on('tlsClientError', ({ message }, socket) => {
     // Node leaves the socket open when a handshake times out.
     socket.destroy();
-    failed(message);
+    onFailure(message);
   });
   return (socket) => {
     const latest = current();
     if (latest !== used) server.setSecureContext(latest.options);
     used = latest;
-    const timer = setTimeout(() => socket.destroy(), patience);
+    const timer = setTimeout(() => socket.destroy(), timeoutMs);
     const cancelTimer = (): void => clearTimeout(timer);
     socket.once('close', cancelTimer);
     socket.on('error', () => undefined);

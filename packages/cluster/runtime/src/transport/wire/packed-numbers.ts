@@ -2,7 +2,11 @@
 const width = 6;
 
 /** Encodes a prefix of single bytes, then integers of six bytes each, then a payload. */
-export function packed(prefix: readonly number[], numbers: readonly number[], rest?: Uint8Array): Buffer {
+export function packNumbers(
+  prefix: readonly number[],
+  numbers: readonly number[],
+  rest?: Uint8Array,
+): Buffer {
   const bytes = Buffer.allocUnsafe(prefix.length + width * numbers.length + (rest?.length ?? 0));
   let offset = 0;
   for (const byte of prefix) offset = bytes.writeUInt8(byte, offset);
@@ -16,7 +20,7 @@ export function packed(prefix: readonly number[], numbers: readonly number[], re
  *
  * @returns the payload, which is a view of the input, and the integers; or undefined if the input is too short
  */
-export function unpacked(
+export function unpackNumbers(
   input: Uint8Array,
   prefixLength: number,
   count: number,

@@ -91,8 +91,8 @@ export function shape<T extends object>(
     if (unknownField !== undefined) throw new Malformed('unknown field');
     const result: Record<string, unknown> = {};
     for (const [field, read] of reads) {
-      const found = read(Object.hasOwn(map, field) ? map[field] : undefined);
-      if (found !== undefined) result[field] = found;
+      const parsed = read(Object.hasOwn(map, field) ? map[field] : undefined);
+      if (parsed !== undefined) result[field] = parsed;
     }
     return result as T;
   };

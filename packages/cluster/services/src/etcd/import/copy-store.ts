@@ -29,7 +29,7 @@ export interface CopySummary {
 const maxRevision = 2 ** 47;
 
 /** The shortest TTL that etcd grants, in seconds. */
-const endedLeaseTtl = 2;
+const endedLeaseTtlSeconds = 2;
 
 /** Builds the replicated state of a store from the keys and leases of etcd. @throws ServiceError */
 export async function copyStore(
@@ -53,7 +53,7 @@ export async function copyStore(
       const lease =
         id === '0'
           ? { lease: 0 }
-          : { lease: state.grants.get(id)?.session ?? grant(id, endedLeaseTtl), leaseId: id };
+          : { lease: state.grants.get(id)?.session ?? grant(id, endedLeaseTtlSeconds), leaseId: id };
       loadItem(state, {
         key: toBinaryString(key),
         value: toBinaryString(value),

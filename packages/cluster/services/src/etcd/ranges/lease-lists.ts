@@ -13,7 +13,7 @@ const bytesPerEntry = 24;
 
 const leasesPerStep = 4096;
 
-function identity(length: number): Uint32Array {
+function sequentialIndices(length: number): Uint32Array {
   return new Uint32Array(length).map((_, index) => index);
 }
 
@@ -36,7 +36,7 @@ export async function listLeases(member: EtcdMember, call: Call): Promise<LazyLi
       if ((i + 1) % leasesPerStep === 0) yield;
     }
     const order = yield* sortInSteps(
-      identity(ids.length),
+      sequentialIndices(ids.length),
       (a, b) => (remainingMs[a] as number) - (remainingMs[b] as number),
     );
     return lazyList(order, (i) => ({ ID: ids[i] as string }));
@@ -50,14 +50,14 @@ export async function listLeasedKeys(
   call: Call,
   id: string,
 ): Promise<LazyList<Uint8Array>> {
-  const keysNow = (): ReadonlySet<string> => {
+  const currentKeys = (): ReadonlySet<string> => {
     const { grants, leases } = member.state();
     return leases.get(grants.get(id)?.session ?? 0) ?? new Set();
   };
-  await reserveList(member, call, keysNow().size);
+  await reserveList(member, call, currentKeys().size);
   function* list(): Steps<LazyList<Uint8Array>> {
-    const keys = [...keysNow()];
-    const order = yield* sortInSteps(identity(keys.length), (a, b) =>
+    const keys = [...currentKeys()];
+    const order = yield* sortInSteps(sequentialIndices(keys.length), (a, b) =>
       compare(keys[a] as string, keys[b] as string),
     );
     return lazyList(order, (i) => fromBinaryString(keys[i] as string));

@@ -1,5 +1,5 @@
 import { RuntimeError } from '@synod/runtime';
-import { shown } from '@synod/runtime/internal';
+import { formatValue } from '@synod/runtime/internal';
 import { bytesUpTo, changeAfter } from '../../store/history.js';
 import type { State } from '../../store/state.js';
 import type { Call } from '../wire/call.js';
@@ -33,7 +33,7 @@ export interface Pin {
 
 interface Reservation {
   readonly bytes: number;
-  readonly since: number;
+  readonly queuedAt: number;
   readonly wake: () => void;
   readonly share: Share;
   pin?: Pin;
@@ -69,7 +69,7 @@ export class RangeBudget {
   constructor(currentState: () => State | undefined, maxBytes: number = 256 * mebibyte) {
     const [min, max] = [4 * mebibyte, 1024 ** 4];
     if (!Number.isInteger(maxBytes) || maxBytes < min || maxBytes > max) {
-      const message = `maxRangeMemoryBytes must be an integer from ${min} to ${max}, got ${shown(maxBytes)}.`;
+      const message = `maxRangeMemoryBytes must be an integer from ${min} to ${max}, got ${formatValue(maxBytes)}.`;
       throw new RuntimeError('bad-option', message);
     }
     this.#currentState = currentState;
@@ -90,7 +90,7 @@ export class RangeBudget {
     const share = this.#shares.get(connection) ?? { bytes: 0, waiting: new Map() };
     this.#shares.set(connection, share);
     await new Promise<void>((wake) => {
-      const reservation = { bytes, since: performance.now(), wake, share };
+      const reservation = { bytes, queuedAt: performance.now(), wake, share };
       this.#waiting.set(call, reservation);
       share.waiting.set(call, reservation);
       this.#turns.add(share);
@@ -170,8 +170,8 @@ export class RangeBudget {
           exhausted('too much of the store was overwritten and compacted while the response was sent'),
         );
     }
-    for (const [call, { since }] of this.#waiting) {
-      if (now - Math.max(since, this.#lastProgress) < maxWaitMs) return;
+    for (const [call, { queuedAt }] of this.#waiting) {
+      if (now - Math.max(queuedAt, this.#lastProgress) < maxWaitMs) return;
       call.fail(exhausted('too many large responses are in progress'));
     }
   }

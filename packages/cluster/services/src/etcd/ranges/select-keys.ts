@@ -31,8 +31,8 @@ function candidatesIn({ live, tombstones }: State, span: Span): number {
 
 /** The entries of the array in which a range collects its items. A sorted range prunes it to the limit when it is full. */
 function capacityFor({ limit, sort, countOnly }: Range, count: number): number {
-  const kept = sort === 'key' ? limit : 2 * limit;
-  return countOnly ? 0 : Math.min(count, limit === 0 ? count : kept + 2 * keysPerStep);
+  const retained = sort === 'key' ? limit : 2 * limit;
+  return countOnly ? 0 : Math.min(count, limit === 0 ? count : retained + 2 * keysPerStep);
 }
 
 /** The memory that `selectKeys` needs. Sorting takes a second array. */
@@ -68,8 +68,8 @@ export function* selectKeys(state: State, range: Range, segments: readonly Segme
     }
     yield;
   }
-  const found = refs.subarray(0, length);
-  const sorted = order === undefined ? found : yield* sortInSteps(found, order);
+  const selected = refs.subarray(0, length);
+  const sorted = order === undefined ? selected : yield* sortInSteps(selected, order);
   return { refs: sorted.subarray(0, Math.min(limit, length)), count, more: matches > limit };
 }
 

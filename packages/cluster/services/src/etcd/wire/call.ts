@@ -277,7 +277,7 @@ export class Call<Response extends object = object> {
     this.#markEnded();
   }
 
-  /** Continues when other calls have drained, if they are what holds this one up. */
+  /** Waits for capacity if the backlog of other calls is blocking this one. */
   #awaitCapacity(): void {
     if (this.responses?.isFull !== true) return;
     this.#cancelCapacityWait ??= this.responses.whenCapacity(() => {

@@ -92,12 +92,12 @@ export abstract class Exchange {
     const parts = this.#unsent.splice(0, count);
     this.send(
       count === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts),
-      this.connection.guard(() => this.#written()),
+      this.connection.guard(() => this.#onWritten()),
     );
     if (this.#ending !== undefined && this.#unsent.length === 0) this.finish(this.#ending.trailers);
   }
 
-  #written(): void {
+  #onWritten(): void {
     if (this.isClosed) return;
     this.unreadBytes -= this.sending;
     this.sending = 0;

@@ -98,7 +98,7 @@ function ignore(): void {}
 function serveStreams(state: Session, handle: RequestHandler): void {
   const { session, connection } = state;
   let abandonedBytes = 0;
-  const abandoned = (unsentBytes: number): void => {
+  const onAbandoned = (unsentBytes: number): void => {
     abandonedBytes += unsentBytes;
     if (abandonedBytes > maxAbandonedBytes) goAway(state);
   };
@@ -109,7 +109,7 @@ function serveStreams(state: Session, handle: RequestHandler): void {
     if (state.refusesStreams) return void setImmediate(() => stream.close(constants.NGHTTP2_REFUSED_STREAM));
     const headers = rawHeaders as Headers;
     const rejection = admissionError(connection, headers);
-    const exchange = new Http2Exchange(connection, stream, abandoned);
+    const exchange = new Http2Exchange(connection, stream, onAbandoned);
     if (rejection === undefined) return exchange.listen(handle, headers);
     // A rejection has no body, because flow control would let the client keep the stream open.
     rejectGrpc(exchange, rejection, isGrpc(headers) ? undefined : { ':status': String(rejection.http) });
@@ -128,7 +128,7 @@ function admissionError(connection: Connection, headers: Headers): EtcdError | u
 
 function limitPings(state: Session): void {
   const { session, connection } = state;
-  const pinged = (): void => {
+  const onPing = (): void => {
     connection.pings += 1;
     if (connection.pings <= maxPings) return;
     session.removeAllListeners('ping');
@@ -136,7 +136,7 @@ function limitPings(state: Session): void {
     goAway(state, constants.NGHTTP2_ENHANCE_YOUR_CALM, Buffer.from('too_many_pings'));
     connection.onTick = () => connection.drop(`it sent more than ${maxPings} PINGs per second`);
   };
-  session.on('ping', connection.guard(pinged));
+  session.on('ping', connection.guard(onPing));
 }
 
 /**
@@ -152,11 +152,11 @@ function superviseLiveness(state: Session): void {
   const { receiveTimeoutMs } = port.limits;
   let awaited: 'SETTINGS' | 'PING' | undefined = 'SETTINGS';
   let [waitedMs, writtenBeforePing] = [0, 0];
-  const acknowledged = (): void => {
+  const onAcknowledged = (): void => {
     awaited = undefined;
     waitedMs = 0;
   };
-  session.once('localSettings', acknowledged);
+  session.once('localSettings', onAcknowledged);
   connection.onTick = (elapsedMs) => {
     const isIdle = exchanges.size === 0;
     if (isIdle && (state.refusesStreams || state.hasReceivedGoaway)) session.destroy();
@@ -173,7 +173,7 @@ function superviseLiveness(state: Session): void {
     else {
       awaited = 'PING';
       [waitedMs, writtenBeforePing] = [0, socket.bytesWritten];
-      session.ping(acknowledged);
+      session.ping(onAcknowledged);
     }
   };
 }
@@ -183,12 +183,12 @@ const headersOnly = { endStream: true, sendDate: false };
 
 class Http2Exchange extends Exchange {
   readonly #stream: ServerHttp2Stream;
-  readonly #abandoned: (bytes: number) => void;
+  readonly #onAbandoned: (bytes: number) => void;
 
-  constructor(connection: Connection, stream: ServerHttp2Stream, abandoned: (bytes: number) => void) {
+  constructor(connection: Connection, stream: ServerHttp2Stream, onAbandoned: (bytes: number) => void) {
     super(connection);
     this.#stream = stream;
-    this.#abandoned = abandoned;
+    this.#onAbandoned = onAbandoned;
   }
 
   listen(handle: RequestHandler, headers: Headers): void {
@@ -207,7 +207,7 @@ class Http2Exchange extends Exchange {
     stream.on(
       'close',
       connection.guard(() => {
-        if (this.sending > 0) this.#abandoned(this.sending);
+        if (this.sending > 0) this.#onAbandoned(this.sending);
         this.closed();
       }),
     );

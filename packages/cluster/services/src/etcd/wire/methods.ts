@@ -79,7 +79,7 @@ for (const [name, [service, path, request, response, ...other]] of Object.entrie
 }
 
 /** Whether the client may send more than one request on a call. */
-export function takesManyRequests({ name }: Method): boolean {
+export function isClientStreaming({ name }: Method): boolean {
   return name === 'Watch' || name === 'LeaseKeepAlive';
 }
 

@@ -3,10 +3,10 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { type Address, addressText, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
 import {
-  callerProblem,
+  clientCertificateProblem,
   connectionLimiter,
+  createRateLimitedLog,
   credentials,
-  logSparingly,
   tlsServer,
 } from '@synod/runtime/internal';
 import { Connections } from './connections.js';
@@ -56,7 +56,7 @@ export async function openPort(options: PortOptions): Promise<Port> {
   const { id, address, tls, log, begin, endpoints, limits = portLimits() } = options;
   const secure = tls && credentials(tls, { member: id });
   const sockets = new Set<Socket>();
-  const rateLimitedLog = logSparingly(log);
+  const rateLimitedLog = createRateLimitedLog(log);
   const logRejection = (detail: string): void =>
     rateLimitedLog('etcd', {
       level: 'warn',
@@ -79,13 +79,13 @@ export async function openPort(options: PortOptions): Promise<Port> {
         logRejection(problem);
         return rejecting.accept(socket, isHttp2, new EtcdError('unauthenticated', `synod: ${problem}.`));
       }
-      const excess = guarded.refusal(socket);
-      if (excess === undefined) served.accept(socket, isHttp2);
-      else rejecting.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${excess}.`));
+      const refusal = guarded.refusal(socket);
+      if (refusal === undefined) served.accept(socket, isHttp2);
+      else rejecting.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${refusal}.`));
     });
-  const calls = { accept, failed: logRejection, protocols: ['h2', 'http/1.1'] };
+  const tlsOptions = { accept, onFailure: logRejection, protocols: ['h2', 'http/1.1'] };
   const onConnection =
-    secure === undefined ? accept : tlsServer(secure, { patience: handshakeTimeoutMs }, calls);
+    secure === undefined ? accept : tlsServer(secure, { patience: handshakeTimeoutMs }, tlsOptions);
   const server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: 15_000 }, (socket) => {
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
@@ -183,6 +183,6 @@ function checkClientCertificate(socket: Socket): string | undefined {
   // Go clients also withhold a certificate whose authority the server does not list.
   if (socket.getPeerX509Certificate() === undefined)
     return "no client certificate was presented; this member requires one signed by the cluster's certificate authority";
-  const problem = callerProblem(socket);
+  const problem = clientCertificateProblem(socket);
   return problem && `the client certificate was rejected: ${problem}`;
 }

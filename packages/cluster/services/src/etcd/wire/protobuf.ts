@@ -68,7 +68,7 @@ const maxMessageBytes = 2 ** 31 - 1;
 const lengths = new WeakMap<object, number>();
 
 /** Up to this size, the pages of a message are kept while it is measured, instead of being encoded twice. */
-const maxKeptBytes = 1_048_576;
+const maxCachedBytes = 1_048_576;
 
 /**
  * Encodes a large message page by page. Concatenated partial messages decode as one message.
@@ -81,23 +81,23 @@ export function* encodeInChunks(
   message: object,
   prefixFor: (length: number) => Uint8Array,
 ): Chunks {
-  const kept: Uint8Array[] = [];
-  const length = yield* measure(types[name], message, kept);
+  const cachedPages: Uint8Array[] = [];
+  const length = yield* measure(types[name], message, cachedPages);
   yield prefixFor(length);
-  const isComplete = kept.reduce((sum, page) => sum + page.length, 0) === length;
-  if (!isComplete) kept.length = 0;
-  for (const chunk of isComplete ? kept : chunksOf(types[name], message)) yield chunk;
+  const isComplete = cachedPages.reduce((sum, page) => sum + page.length, 0) === length;
+  if (!isComplete) cachedPages.length = 0;
+  for (const chunk of isComplete ? cachedPages : chunksOf(types[name], message)) yield chunk;
   return undefined;
 }
 
-/** Finds the length of a large message by encoding its pages. @param kept collects the first pages that are not nested */
-function* measure(type: MessageType, message: object, kept?: Uint8Array[]): Steps<number> {
+/** Finds the length of a large message by encoding its pages. @param cachedPages collects the first pages that are not nested */
+function* measure(type: MessageType, message: object, cachedPages?: Uint8Array[]): Steps<number> {
   let length = 0;
   for (const page of splitMessage(type, message)) {
     if ('partial' in page) {
       const writer = write(type, page.partial);
       length += writer.pos;
-      if (length <= maxKeptBytes) kept?.push(writer.finish());
+      if (length <= maxCachedBytes) cachedPages?.push(writer.finish());
     } else {
       const nested = yield* measure(page.type, page.nested);
       lengths.set(page.nested, nested);

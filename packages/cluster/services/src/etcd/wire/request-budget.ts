@@ -3,7 +3,7 @@ import { EtcdError } from './errors.js';
 import type { PortLimits } from './limits.js';
 
 /** Smaller requests are bounded by the limit on calls, so a flood of large ones never gets them rejected. */
-const freeBytes = 1024;
+const maxExemptBytes = 1024;
 
 /** The memory that the unfinished requests of a port hold. */
 export interface RequestBudget {
@@ -37,7 +37,7 @@ export class RequestCharge {
    */
   set(held: number, isEvictable: boolean): void {
     const { port } = this.#share;
-    const bytes = held > freeBytes ? held : 0;
+    const bytes = held > maxExemptBytes ? held : 0;
     if (bytes === 0 && this.#bytes === 0) return;
     const growth = bytes - this.#bytes;
     if (growth > 0) this.#evictFor(growth);

@@ -2,7 +2,7 @@ import { Call, type Listener, type Responder } from './call.js';
 import type { Connection } from './connections.js';
 import { EtcdError } from './errors.js';
 import type { Receiver } from './exchange.js';
-import { isOpenEnded, type Method, type StartHandler, takesManyRequests } from './methods.js';
+import { isClientStreaming, isOpenEnded, type Method, type StartHandler } from './methods.js';
 import { RequestCharge } from './request-budget.js';
 
 /** Splits a request body into messages. Each method may throw an EtcdError. */
@@ -96,9 +96,9 @@ class RequestReader implements Receiver {
   }
 
   tick(elapsedMs: number): void {
-    const isExpected = this.#pending.length > 0 || !takesManyRequests(this.#method);
+    const isExpected = this.#pending.length > 0 || !isClientStreaming(this.#method);
     const isLate = this.#state === 'reading' && isExpected && this.#call.acceptsRequests;
-    if (!isLate || this.#received >= progressBytes) return this.#progressed();
+    if (!isLate || this.#received >= progressBytes) return this.#resetStallTimer();
     this.#silentMs += elapsedMs;
     const { receiveTimeoutMs } = this.#connection.port.limits;
     if (this.#silentMs <= receiveTimeoutMs) return;
@@ -110,7 +110,7 @@ class RequestReader implements Receiver {
     this.#call.closed();
   }
 
-  #progressed(): void {
+  #resetStallTimer(): void {
     this.#silentMs = 0;
     this.#received = 0;
   }
@@ -170,10 +170,10 @@ class RequestReader implements Receiver {
   #dispatch(request: object | undefined, length: number): void {
     if (request === undefined) return;
     this.#call.checkActive();
-    this.#progressed();
+    this.#resetStallTimer();
     this.#fragments = 0;
     // A unary request stays in memory until its call ends.
-    if (!takesManyRequests(this.#method)) this.#stop(length);
+    if (!isClientStreaming(this.#method)) this.#stop(length);
     this.#listener.onRequest(request);
   }
 

@@ -1,4 +1,4 @@
-import { type Kinds, shown, wrongOption } from '@synod/runtime/internal';
+import { formatValue, type Kinds, optionProblem } from '@synod/runtime/internal';
 import { ServiceError } from '../../protocol/errors.js';
 import type { Bytes, KeyRange } from '../commands.js';
 import { prefixEnd } from '../keys.js';
@@ -28,7 +28,7 @@ export function toBytes(data: Data): Bytes {
 
 /** For JavaScript callers, whose arguments are not type-checked. */
 function typeMismatch(value: unknown, expected: string): ServiceError {
-  return new ServiceError('bad-request', `expected ${expected}, got ${shown(value)}.`);
+  return new ServiceError('bad-request', `expected ${expected}, got ${formatValue(value)}.`);
 }
 
 /** As a key, the smallest key. As a range end, no upper bound. */
@@ -68,7 +68,7 @@ export function checkFields<Fields extends object>(
   kinds: Kinds<Fields>,
   owner: string,
 ): void {
-  const problem = wrongOption(fields, kinds, owner);
+  const problem = optionProblem(fields, kinds, owner);
   if (problem !== undefined) throw new ServiceError('bad-request', problem);
 }
 
@@ -79,5 +79,5 @@ export function checkFields<Fields extends object>(
  */
 export function checkName(name: unknown, owner: string): void {
   if (typeof name !== 'string')
-    throw new ServiceError('bad-request', `the name of ${owner} must be a string, got ${shown(name)}.`);
+    throw new ServiceError('bad-request', `the name of ${owner} must be a string, got ${formatValue(name)}.`);
 }

@@ -55,10 +55,10 @@ export async function waitForDeletion(
       // After a compaction, read the key to see what was missed.
       if (!(error instanceof CompactedError)) throw error;
     }
-    const now = await store.range(key);
-    if (now.kvs[0]?.createRevision !== createRevision) return;
-    onPut?.(now.kvs[0].lease);
-    revision = now.revision + 1;
+    const current = await store.range(key);
+    if (current.kvs[0]?.createRevision !== createRevision) return;
+    onPut?.(current.kvs[0].lease);
+    revision = current.revision + 1;
   }
 }
 

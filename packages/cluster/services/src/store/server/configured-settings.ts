@@ -1,5 +1,5 @@
 import { RuntimeError } from '@synod/runtime';
-import { shown } from '@synod/runtime/internal';
+import { formatValue } from '@synod/runtime/internal';
 import type { StoreSettings, StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { noHistoryLimit } from '../history-limit.js';
@@ -9,8 +9,8 @@ import { defaultSettings, type SettingName, settingNames, settingNote, settingPr
 export function splitSettings<Options extends StoreSettings>(
   options: Options,
 ): readonly [StoreSettings, Omit<Options, SettingName>] {
-  const others = Object.entries(options).filter(([name]) => !Object.hasOwn(defaultSettings, name));
-  return [readSettings(options), Object.fromEntries(others) as Omit<Options, SettingName>];
+  const rest = Object.entries(options).filter(([name]) => !Object.hasOwn(defaultSettings, name));
+  return [readSettings(options), Object.fromEntries(rest) as Omit<Options, SettingName>];
 }
 
 function readSettings(options: StoreSettings): StoreSettings {
@@ -18,7 +18,7 @@ function readSettings(options: StoreSettings): StoreSettings {
   for (const name of present) {
     const problem = settingProblem(name, options[name]);
     if (problem !== undefined)
-      throw new RuntimeError('bad-option', `${name} must be ${problem}, got ${shown(options[name])}.`);
+      throw new RuntimeError('bad-option', `${name} must be ${problem}, got ${formatValue(options[name])}.`);
   }
   const conflict = present.find((name) => name === 'historyBytes' || name === 'historyRetentionSeconds');
   if (options.autoCompaction === false && conflict !== undefined)
@@ -73,10 +73,11 @@ function readRecord(notes: SettingsView['notes'], id: string): StoreSettings | u
 export function editedSettings(configured: StoreSettings, view: SettingsView): readonly SettingName[] {
   const { id, members, notes, effective } = view;
   const record = readRecord(notes, id);
-  const others = members.filter((other) => other !== id).map((other) => readRecord(notes, other));
+  const peerRecords = members.filter((other) => other !== id).map((other) => readRecord(notes, other));
   return settingNames.filter((name) => {
     const [value, previous] = [configured[name], record?.[name]];
-    const isShared = (candidate: unknown): boolean => others.some((other) => other?.[name] === candidate);
+    const isShared = (candidate: unknown): boolean =>
+      peerRecords.some((other) => other?.[name] === candidate);
     if (value === previous || value === effective[name]) return false;
     // A removed setting is reset by the last member that had it, unless it was overridden meanwhile.
     if (value === undefined) return effective[name] === previous && !isShared(previous);

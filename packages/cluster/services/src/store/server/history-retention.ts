@@ -40,11 +40,11 @@ export class HistoryRetention {
 
   /** Call it regularly on every member, so that a new leader knows the age of the history. @param now in milliseconds */
   observe({ revision, settings }: RetentionReply, now: number): void {
-    const period = 1000 * (settings.historyRetentionSeconds ?? defaultSettings.historyRetentionSeconds);
+    const periodMs = 1000 * (settings.historyRetentionSeconds ?? defaultSettings.historyRetentionSeconds);
     const samples = this.#samples;
-    if (now - (samples.at(-1)?.time ?? -Infinity) >= period / samplesPerPeriod)
+    if (now - (samples.at(-1)?.time ?? -Infinity) >= periodMs / samplesPerPeriod)
       samples.push({ time: now, revision });
-    while (now - (samples[0]?.time ?? now) >= period) this.#expired = samples.shift()?.revision ?? 0;
+    while (now - (samples[0]?.time ?? now) >= periodMs) this.#expired = samples.shift()?.revision ?? 0;
   }
 
   /** The next command that this member should propose, if any. */
