@@ -41,7 +41,8 @@ export interface Variables {
 export const none = '[bal |-> -1, val |-> None]';
 export const vote = (bal: number, val: string): string => `[bal |-> ${bal}, val |-> ${val}]`;
 
-const each = ([a1, a2]: readonly (string | number)[]): TlaValue => parseValue(`(a1 :> ${a1} @@ a2 :> ${a2})`);
+const perAcceptor = ([a1, a2]: readonly (string | number)[]): TlaValue =>
+  parseValue(`(a1 :> ${a1} @@ a2 :> ${a2})`);
 
 /** The initial state with these variables changed. */
 export function state(variables: Variables = {}): State {
@@ -55,10 +56,10 @@ export function state(variables: Variables = {}): State {
   } = variables;
   const { done = ['<<>>', '<<>>'], base = [0, 0] } = variables;
   return {
-    maxBal: each(maxBal),
-    accepted: each(accepted.map((votes) => `<<${votes.join(', ')}>>`)),
-    done: each(done),
-    base: each(base),
+    maxBal: perAcceptor(maxBal),
+    accepted: perAcceptor(accepted.map((votes) => `<<${votes.join(', ')}>>`)),
+    done: perAcceptor(done),
+    base: perAcceptor(base),
     msgs: set(msgs.map((text) => parseValue(text))),
   } as unknown as State;
 }

@@ -3,12 +3,12 @@ import type { Acceptor, Ballot, Value } from '@synod/voting';
 import { describe, expect, it } from 'vitest';
 import {
   constants,
-  type Each,
   m1a,
   m1b,
   m2a,
   m2b,
   message,
+  type PerAcceptor,
   state,
   texts,
   type Variables,
@@ -160,8 +160,8 @@ describe('Phase2b', () => {
   const phase2b = (variables: Variables): readonly string[] => texts(Phase2b(state(variables), a1));
 
   it('votes for the proposed value, and raises maxBal', () => {
-    const others: Each = [0, 2, -1];
-    const before: Variables = { maxBal: others, maxVBal: [0, 1, -1], maxVal: ['v1', 'v3', 'None'] };
+    const initialMaxBal: PerAcceptor = [0, 2, -1];
+    const before: Variables = { maxBal: initialMaxBal, maxVBal: [0, 1, -1], maxVal: ['v1', 'v3', 'None'] };
     const after: Variables = {
       maxBal: [1, 2, -1],
       maxVBal: [1, 1, -1],

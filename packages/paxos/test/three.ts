@@ -19,15 +19,15 @@ export function constants(assignment: Assignment = {}): Constants {
 }
 
 /** One value for each of a1, a2 and a3. */
-export type Each = readonly [a1: string | number, a2: string | number, a3: string | number];
+export type PerAcceptor = readonly [a1: string | number, a2: string | number, a3: string | number];
 
-const each = ([a1, a2, a3]: Each): string => `(a1 :> ${a1} @@ a2 :> ${a2} @@ a3 :> ${a3})`;
+const perAcceptor = ([a1, a2, a3]: PerAcceptor): string => `(a1 :> ${a1} @@ a2 :> ${a2} @@ a3 :> ${a3})`;
 
 /** The variables of a state, as TLA+ text. */
 export interface Variables {
-  readonly maxBal?: Each;
-  readonly maxVBal?: Each;
-  readonly maxVal?: Each;
+  readonly maxBal?: PerAcceptor;
+  readonly maxVBal?: PerAcceptor;
+  readonly maxVal?: PerAcceptor;
   readonly msgs?: readonly string[];
 }
 
@@ -36,9 +36,9 @@ export function state(variables: Variables = {}): State {
   const { maxBal = [-1, -1, -1], maxVBal = [-1, -1, -1], msgs = [] } = variables;
   const { maxVal = ['None', 'None', 'None'] } = variables;
   return {
-    maxBal: parseValue(each(maxBal)),
-    maxVBal: parseValue(each(maxVBal)),
-    maxVal: parseValue(each(maxVal)),
+    maxBal: parseValue(perAcceptor(maxBal)),
+    maxVBal: parseValue(perAcceptor(maxVBal)),
+    maxVal: parseValue(perAcceptor(maxVal)),
     msgs: set(msgs.map((text) => parseValue(text))),
   } as unknown as State;
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { acceptor, ballot, constants, type Each, state, text, texts, value } from '../test/three.js';
+import { acceptor, ballot, constants, type PerAcceptor, state, text, texts, value } from '../test/three.js';
 import { IncreaseMaxBal, Init, Next, VoteFor } from './actions.js';
 
 const k = constants();
 const a1 = acceptor('a1');
-const none: Each = ['{}', '{}', '{}'];
+const none: PerAcceptor = ['{}', '{}', '{}'];
 
 it('Init: no acceptor has voted or promised', () => {
   expect(texts(Init(k))).toEqual([text(none, [-1, -1, -1])]);
@@ -28,7 +28,7 @@ describe('IncreaseMaxBal', () => {
 });
 
 describe('VoteFor', () => {
-  const voteFor = (votes: Each, maxBal: Each, b: number, v = 'v1'): readonly string[] =>
+  const voteFor = (votes: PerAcceptor, maxBal: PerAcceptor, b: number, v = 'v1'): readonly string[] =>
     texts(VoteFor(k, state(votes, maxBal), a1, ballot(b), value(v)));
 
   it('casts a vote', () => {
@@ -59,7 +59,7 @@ describe('VoteFor', () => {
     expect(voteFor(['{<<0, v1>>}', '{}', '{}'], [1, 1, 1], 1)).not.toEqual([]);
   });
 
-  it.each<Each>([
+  it.each<PerAcceptor>([
     ['{}', '{<<0, v2>>}', '{}'],
     ['{}', '{}', '{<<0, v2>>}'],
     ['{}', '{<<0, v1>>, <<0, v2>>}', '{}'],

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { constants, type Each, state } from '../test/three.js';
+import { constants, type PerAcceptor, state } from '../test/three.js';
 import { Inv, OneValuePerBallot, OneVote, TypeOK, VotesSafe } from './invariants.js';
 
 const k = constants();
-const none: Each = ['{}', '{}', '{}'];
-const at0: Each = [0, 0, 0];
+const none: PerAcceptor = ['{}', '{}', '{}'];
+const at0: PerAcceptor = [0, 0, 0];
 const operators = { TypeOK, VotesSafe, OneVote, OneValuePerBallot, Inv };
 
 describe('the invariants are TRUE', () => {
-  it.each<[string, Each, Each]>([
+  it.each<[string, PerAcceptor, PerAcceptor]>([
     ['in the initial state', none, [-1, -1, -1]],
     ['when a value is chosen', ['{<<0, v1>>}', '{<<0, v1>>}', '{}'], at0],
     ['when two ballots have votes', ['{<<0, v1>>}', '{<<0, v1>>, <<1, v1>>}', '{<<1, v1>>}'], [0, 1, 1]],
@@ -25,7 +25,7 @@ describe('the invariants are TRUE', () => {
 });
 
 describe('an invariant is FALSE', () => {
-  it.each<[string, Each, Each]>([
+  it.each<[string, PerAcceptor, PerAcceptor]>([
     ['TypeOK: a vote in a ballot outside Ballot', ['{<<0, v1>>, <<7, v1>>}', '{}', '{}'], at0],
     ['TypeOK: a vote for a value outside Value', ['{<<0, v9>>}', '{}', '{}'], at0],
     ['TypeOK: a promise of a ballot outside Ballot', none, [0, 7, -1]],
@@ -44,7 +44,7 @@ describe('an invariant is FALSE', () => {
     expect(operators[name](k, state(votes, maxBal))).toBe(false);
   });
 
-  it.each<[string, Each, Each]>([
+  it.each<[string, PerAcceptor, PerAcceptor]>([
     ['TypeOK', none, [0, 7, -1]],
     ['VotesSafe', ['{<<1, v1>>}', '{}', '{}'], [1, -1, -1]],
     ['OneValuePerBallot', ['{<<0, v1>>}', '{<<0, v2>>}', '{}'], at0],

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { acceptor, ballot, constants, type Each, quorum, state, value } from '../test/three.js';
+import { acceptor, ballot, constants, type PerAcceptor, quorum, state, value } from '../test/three.js';
 import { CannotVoteAt, DidNotVoteAt, NoneOtherChoosableAt, SafeAt, ShowsSafeAt } from './safety.js';
 
 const k = constants();
-const none: Each = ['{}', '{}', '{}'];
+const none: PerAcceptor = ['{}', '{}', '{}'];
 const [a1, v1, v2] = [acceptor('a1'), value('v1'), value('v2')];
 
 describe('DidNotVoteAt', () => {
@@ -28,7 +28,7 @@ describe('CannotVoteAt', () => {
 });
 
 describe('NoneOtherChoosableAt', () => {
-  it.each<[string, Each, Each, boolean]>([
+  it.each<[string, PerAcceptor, PerAcceptor, boolean]>([
     ['all members of a quorum voted for v', ['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [0, 0, -1], true],
     ['all members of a quorum cannot vote any more', none, [1, -1, 1], true],
     [
@@ -46,7 +46,7 @@ describe('NoneOtherChoosableAt', () => {
 });
 
 describe('SafeAt', () => {
-  it.each<[string, Each, Each, number, boolean]>([
+  it.each<[string, PerAcceptor, PerAcceptor, number, boolean]>([
     ['ballot 0, whatever has happened', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [0, 0, 0], 0, true],
     ['a quorum has promised', none, [1, 1, -1], 1, true],
     ['no acceptor has promised', none, [0, 0, 0], 1, false],
@@ -59,7 +59,7 @@ describe('SafeAt', () => {
 });
 
 describe('ShowsSafeAt', () => {
-  const shows = (votes: Each, maxBal: Each, b: number, v = v1): boolean =>
+  const shows = (votes: PerAcceptor, maxBal: PerAcceptor, b: number, v = v1): boolean =>
     ShowsSafeAt(k, state(votes, maxBal), quorum('{a1, a2}'), ballot(b), v);
 
   it('a quorum that has promised and not voted shows that every value is safe', () => {
@@ -74,14 +74,14 @@ describe('ShowsSafeAt', () => {
   });
 
   it('the highest vote must be for the value: /\\ (c # -1) => \\E a \\in Q : VotedFor(a, c, v)', () => {
-    const votes: Each = ['{<<0, v1>>}', '{}', '{<<0, v2>>}'];
+    const votes: PerAcceptor = ['{<<0, v1>>}', '{}', '{<<0, v2>>}'];
     expect(shows(votes, [1, 1, 1], 1)).toBe(true);
     // An acceptor outside the quorum cast the vote for v2.
     expect(shows(votes, [1, 1, 1], 1, v2)).toBe(false);
   });
 
   it('no member may have voted after it: /\\ \\A d \\in (c+1)..(b-1), a \\in Q : DidNotVoteAt(a, d)', () => {
-    const votes: Each = ['{<<0, v1>>}', '{<<1, v2>>}', '{}'];
+    const votes: PerAcceptor = ['{<<0, v1>>}', '{<<1, v2>>}', '{}'];
     expect(shows(votes, [2, 2, 2], 2)).toBe(false);
     expect(shows(votes, [2, 2, 2], 2, v2)).toBe(true);
     // A vote in b itself is not below b.

@@ -1,6 +1,6 @@
 import { explore, instantiate } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
-import { type Assignment, constants, type Each, state } from '../test/three.js';
+import { type Assignment, constants, type PerAcceptor, state } from '../test/three.js';
 import { Voting } from './specification.js';
 import { AllSafeAtZero, ChoosableThm, ShowsSafety, VotesSafeImpliesConsistency } from './theorems.js';
 
@@ -22,7 +22,7 @@ describe('the theorems', () => {
 });
 
 describe('the hypotheses of the theorems are necessary', () => {
-  it.each<[string, Each, Each, boolean, Assignment?]>([
+  it.each<[string, PerAcceptor, PerAcceptor, boolean, Assignment?]>([
     [
       'VotesSafeImpliesConsistency: two values are chosen, by unsafe votes',
       ['{<<0, v1>>}', '{<<0, v1>>, <<1, v2>>}', '{<<1, v2>>}'],

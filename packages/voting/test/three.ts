@@ -20,13 +20,13 @@ export function constants(assignment: Assignment = {}): Constants {
 }
 
 /** One value for each of a1, a2 and a3. */
-export type Each = readonly [a1: string | number, a2: string | number, a3: string | number];
+export type PerAcceptor = readonly [a1: string | number, a2: string | number, a3: string | number];
 
-const each = ([a1, a2, a3]: Each): string => `(a1 :> ${a1} @@ a2 :> ${a2} @@ a3 :> ${a3})`;
+const perAcceptor = ([a1, a2, a3]: PerAcceptor): string => `(a1 :> ${a1} @@ a2 :> ${a2} @@ a3 :> ${a3})`;
 
 /** Builds a state from each acceptor's votes and maxBal. */
-export function state(votes: Each, maxBal: Each): State {
-  return { votes: parseValue(each(votes)), maxBal: parseValue(each(maxBal)) } as State;
+export function state(votes: PerAcceptor, maxBal: PerAcceptor): State {
+  return { votes: parseValue(perAcceptor(votes)), maxBal: parseValue(perAcceptor(maxBal)) } as State;
 }
 
 /** Formats states for comparison. */
@@ -35,11 +35,11 @@ export function texts(states: Iterable<State>): readonly string[] {
 }
 
 /** Formats one state as {@link texts} does. */
-export function text(votes: Each, maxBal: Each): string {
-  return `votes ${each(votes)} maxBal ${each(maxBal)}`;
+export function text(votes: PerAcceptor, maxBal: PerAcceptor): string {
+  return `votes ${perAcceptor(votes)} maxBal ${perAcceptor(maxBal)}`;
 }
 
 export const acceptor = (name: string): Acceptor => parseValue(name) as Acceptor;
 export const value = (name: string): Value => parseValue(name) as Value;
 export const ballot = (number: number): Ballot => number as Ballot;
-export const quorum = (text_: string): Quorum => parseValue(text_) as Quorum;
+export const quorum = (source: string): Quorum => parseValue(source) as Quorum;

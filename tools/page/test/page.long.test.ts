@@ -49,11 +49,11 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'a1 promises ballot 0');
     await press(page, 'a1 promises ballot 0');
     await expectText(page, 'a1 has promised ballot 0, and no higher ballot has started');
-    const again = await open(browser, await page.evaluate(() => location.hash));
-    await expectText(again.page, 'a1 has promised ballot 0, and no higher ballot has started');
-    await again.page.evaluate(() => location.assign('#specification/MCPaxosTiny/0/Phase1a(1)'));
-    await expectText(again.page, 'a1 promises ballot 1');
-    expect([...errors, ...again.errors]).toEqual([]);
+    const reopened = await open(browser, await page.evaluate(() => location.hash));
+    await expectText(reopened.page, 'a1 has promised ballot 0, and no higher ballot has started');
+    await reopened.page.evaluate(() => location.assign('#specification/MCPaxosTiny/0/Phase1a(1)'));
+    await expectText(reopened.page, 'a1 promises ballot 1');
+    expect([...errors, ...reopened.errors]).toEqual([]);
   });
 
   it('finds a counterexample for a simpler algorithm', async () => {

@@ -239,8 +239,8 @@ describe('a counterexample', () => {
     path: ['', 'Ask', 'Retry'],
     states: [{ pc: '"idle"' }, { pc: '"wait"' }, { pc: '"backoff"' }],
   };
-  const show = (more: Partial<Violation>): string => {
-    const violation = { headline: 'Served is violated.', conditions: [], reasons: [], ...more };
+  const show = (overrides: Partial<Violation>): string => {
+    const violation = { headline: 'Served is violated.', conditions: [], reasons: [], ...overrides };
     return render(h(CounterexampleView, { place, violation, openSpecification: ignore }));
   };
 

@@ -57,8 +57,9 @@ describe('help', () => {
       for (const example of examples) {
         const invoked = vi.fn<(name: string) => void>();
         const fresh = program(() => {});
-        for (const each of fresh.commands)
-          for (const cmd of [each, ...each.commands]) cmd.action(() => invoked(each.name()));
+        for (const subcommand of fresh.commands)
+          for (const cmd of [subcommand, ...subcommand.commands])
+            cmd.action(() => invoked(subcommand.name()));
         const words = Array.from(
           example.matchAll(/'([^']*)'|(\S+)/g),
           ([, quoted, plain]) => quoted ?? plain,
@@ -140,18 +141,18 @@ describe('a renamed option', () => {
     ['cluster', '--decision-timeout 7', '--bound 7'],
     ['story', '--narrate run.ndjson', '--tell run.ndjson'],
     ['story', '--terminology parliament', '--words parliament'],
-  ])('has the same value under both names in synod %s', async (call, current, former) => {
+  ])('has the same value under both names in synod %s', async (call, current, deprecated) => {
     const values: unknown[] = [];
-    for (const option of [current, former]) {
+    for (const option of [current, deprecated]) {
       const fresh = program(() => {});
-      for (const each of fresh.commands) each.action(() => void values.push(each.opts()));
+      for (const subcommand of fresh.commands) subcommand.action(() => void values.push(subcommand.opts()));
       await fresh.parseAsync(`${call} ${option}`.split(' '), { from: 'user' });
     }
     expect(values[0]).toEqual(values[1]);
     expect(Object.values(values[0] as object).map(String)).toContain(current.split(' ')[1] ?? 'true');
     const help = renderHelp(visible.find((cmd) => cmd.name() === call.split(' ')[0]) as Command, 100);
     expect(help).toMatch(new RegExp(`^ {2}${current.split(' ')[0]} `, 'm'));
-    expect(help).not.toMatch(new RegExp(`^ {2}.*${former.split(' ')[0]}[, ].*  `, 'm'));
+    expect(help).not.toMatch(new RegExp(`^ {2}.*${deprecated.split(' ')[0]}[, ].*  `, 'm'));
   });
 });
 

@@ -7,17 +7,17 @@ const folder = join(root, 'tools/trace/dist/bundle');
 
 /** The transitive static imports of a bundle file. */
 function staticImports(file: string): ReadonlySet<string> {
-  const found = new Set<string>();
+  const visited = new Set<string>();
   const visit = (name: string): void => {
-    if (found.has(name)) return;
-    found.add(name);
+    if (visited.has(name)) return;
+    visited.add(name);
     if (!name.startsWith('./')) return;
     const text = readFileSync(join(folder, name), 'utf8');
     for (const [, from = ''] of text.matchAll(/^(?:import|export|\})[^;]*? ?["']([^"']+)["'];$/gm))
       visit(from);
   };
   visit(`./${file}`);
-  return found;
+  return visited;
 }
 
 /** The bundle file that contains a compiled file. esbuild marks each with a comment. */

@@ -65,7 +65,7 @@ const transaction = writeTemp(
   '{"compare":[],"success":[{"type":"put","key":"pears","value":"2"}]}',
 );
 
-/** The same for the commands that need a store. They run in order and share its state. */
+/** Likewise for the commands that need a store. They run in order and share its state. */
 const storeCalls: readonly (readonly [call: string, exitCode: number, verdict: string])[] = [
   ['kv put pears 3', 0, 'done'],
   ['kv get pears', 0, 'done'],

@@ -29,8 +29,8 @@ export async function fuzzFiles(runs: number, seed: number): Promise<FuzzCounts>
     const input = mutate(rng.pick(corpus), rng.pick(corpus), rng);
     try {
       const lines = ndjson(await readGraph({ chunks: [input], file: 'x' }));
-      const again = ndjson(await readGraph({ chunks: [lines] }));
-      if (again !== lines) throw new Error('the round trip changed the graph');
+      const roundTripped = ndjson(await readGraph({ chunks: [lines] }));
+      if (roundTripped !== lines) throw new Error('the round trip changed the graph');
       counts.read++;
     } catch (error) {
       if (!(error instanceof InputError) || formatError(error).includes('\n')) {

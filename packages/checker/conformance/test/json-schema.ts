@@ -12,7 +12,8 @@ type Check = (
 
 const isObject = (json: unknown): json is Schema =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
-const isFieldOf = (name: string, of: Json | undefined): boolean => isObject(of) && Object.hasOwn(of, name);
+const isFieldOf = (name: string, parent: Json | undefined): boolean =>
+  isObject(parent) && Object.hasOwn(parent, name);
 const all = (json: unknown): readonly Json[] => json as readonly Json[];
 
 const types: { readonly [type: string]: (json: unknown) => boolean } = {
@@ -81,9 +82,9 @@ export function validator(root: Schema): (json: unknown, schema?: Json) => boole
     });
   };
   const definition = (ref: string): Json => {
-    const found = (root['$defs'] as Schema)[ref.replace('#/$defs/', '')];
-    if (found === undefined) throw new Error(`unresolved reference ${ref}`);
-    return found;
+    const definition = (root['$defs'] as Schema)[ref.replace('#/$defs/', '')];
+    if (definition === undefined) throw new Error(`unresolved reference ${ref}`);
+    return definition;
   };
   return (json, schema = root) => fits(json, schema);
 }

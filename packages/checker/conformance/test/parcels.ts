@@ -25,7 +25,7 @@ interface State {
 
 const formal = (name: string) => ({ name, constant: 'Name', domain: names });
 const has = (values: TlaSet, value: TlaValue): boolean => values.elements.includes(value);
-const add = (values: TlaSet, ...more: readonly TlaValue[]): TlaSet => set([...values.elements, ...more]);
+const add = (values: TlaSet, ...added: readonly TlaValue[]): TlaSet => set([...values.elements, ...added]);
 
 function perform(state: State, action: string, [p, q = '']: readonly TlaValue[]): readonly State[] {
   const { packed, stamped, sent } = state;

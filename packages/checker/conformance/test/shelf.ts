@@ -23,10 +23,10 @@ export interface EmptyObjectCase {
   readonly warning?: string;
 }
 
-const fill = (elements: readonly number[], more?: object): object => ({
+const fill = (elements: readonly number[], overrides?: object): object => ({
   action: 'Fill',
   params: [{ '#set': elements }],
-  ...more,
+  ...overrides,
 });
 const order = { action: 'Order' };
 const at = (process: string): object => ({ process, seq: 0, clock: { [process]: 1 } });

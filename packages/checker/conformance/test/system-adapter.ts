@@ -20,9 +20,9 @@ export function systemAdapter<S>(system: TransitionSystem<S>, change: Change<S> 
   const currentValues = (): Params => valuesOf(system, state);
   return {
     reset: (target) => {
-      const found = initial.get(JSON.stringify(target));
-      if (found === undefined) throw new Error('no such initial state');
-      state = found;
+      const initialState = initial.get(JSON.stringify(target));
+      if (initialState === undefined) throw new Error('no such initial state');
+      state = initialState;
     },
     step: (action, params, expected) => {
       const next = [...system.perform(state, action, parametersOf(system, action, params))];
@@ -57,9 +57,9 @@ function parametersOf<S>(
   const action = actions.find((candidate) => candidate.name === name);
   return (action?.formals ?? []).map((formal) => {
     const text = JSON.stringify(params[formal.name]);
-    const found = formal.domain.find((value) => JSON.stringify(toJson(value)) === text);
-    if (found === undefined)
+    const match = formal.domain.find((value) => JSON.stringify(toJson(value)) === text);
+    if (match === undefined)
       throw new Error(`${name} has no ${formal.name} = ${text}: ${formal.domain.map(key).join()}`);
-    return found;
+    return match;
   });
 }

@@ -17,12 +17,13 @@ const blocks = Array.from(page.matchAll(/^```(.*)\n([^]*?)^```$/gm), ([, kind = 
   kind,
   text,
 }));
-const of = (...kinds: readonly string[]): typeof blocks => blocks.filter(({ kind }) => kinds.includes(kind));
+const blocksOf = (...kinds: readonly string[]): typeof blocks =>
+  blocks.filter(({ kind }) => kinds.includes(kind));
 
 const read = (text: string): Promise<Trace> => readExecution({ chunks: [text], file: 'run.ndjson' });
 
 describe('the trace format reference', () => {
-  it.each(of('ndjson').map(({ text }) => [text]))('shows a valid trace (%#)', async (text) => {
+  it.each(blocksOf('ndjson').map(({ text }) => [text]))('shows a valid trace (%#)', async (text) => {
     const { header, events, warnings } = await read(text);
     expect([header.format, events.length, warnings]).toEqual([
       'synod',
@@ -32,7 +33,9 @@ describe('the trace format reference', () => {
   });
 
   it('shows a trace of each order', async () => {
-    const orders = await Promise.all(of('ndjson').map(async ({ text }) => (await read(text)).header.order));
+    const orders = await Promise.all(
+      blocksOf('ndjson').map(async ({ text }) => (await read(text)).header.order),
+    );
     expect(new Set(orders)).toEqual(new Set(['total', 'clock', 'interval']));
   });
 
@@ -46,15 +49,15 @@ describe('the trace format reference', () => {
 
   it('shows more than ten invalid traces, and no untested kind of block', () => {
     expect(wrong.length).toBeGreaterThan(10);
-    expect(of('text')).toHaveLength(wrong.length);
+    expect(blocksOf('text')).toHaveLength(wrong.length);
     const known = new Set(['sh', 'ndjson', 'ndjson wrong', 'text', 'python', 'json']);
     expect(blocks.filter(({ kind }) => !known.has(kind))).toEqual([]);
     expect(page.match(/^```/gm)).toHaveLength(2 * blocks.length);
   });
 
   it('shows valid ITF and TLC traces', async () => {
-    const [itf, tlc, ...more] = await Promise.all(of('json').map(({ text }) => read(text)));
-    expect(more).toEqual([]);
+    const [itf, tlc, ...rest] = await Promise.all(blocksOf('json').map(({ text }) => read(text)));
+    expect(rest).toEqual([]);
     expect(itf?.header).toMatchObject({ format: 'itf', spec: 'Paxos' });
     expect(tlc?.header).toMatchObject({ format: 'tlc', spec: undefined });
     expect(tlc?.events).toMatchObject([{ action: 'Phase1a', parameters: { by: 'name' } }]);
@@ -77,8 +80,8 @@ describe('the trace format reference', () => {
 const hasPython = spawnSync('python3', ['--version']).status === 0;
 
 it.skipIf(!hasPython)('the Python logger on the page writes two traces of one execution', async () => {
-  const [logger, ...more] = of('python');
-  expect(more).toEqual([]);
+  const [logger, ...rest] = blocksOf('python');
+  expect(rest).toEqual([]);
   const dir = mkdtempSync(join(tmpdir(), 'synod-logger-'));
   try {
     execFileSync('python3', ['-c', logger?.text ?? ''], { cwd: dir });

@@ -52,7 +52,7 @@ function mutatedTrace(rng: Random): Uint8Array {
   const lines = [...rng.pick(corpus)];
   const strategy = rng.below(4);
   if (strategy === 0) {
-    const text = (of: readonly string[]): Uint8Array => encoder.encode(`${of.join('\n')}\n`);
+    const text = (fileLines: readonly string[]): Uint8Array => encoder.encode(`${fileLines.join('\n')}\n`);
     return mutate(text(lines), text(rng.pick(corpus)), rng);
   }
   const index = rng.below(lines.length);
@@ -96,10 +96,10 @@ export async function fuzzExecutions(runs: number, seed: number): Promise<FuzzCo
     try {
       const end = await readOrMessage([input], readExecution);
       const cut = rng.below(input.length + 1);
-      const again = await readOrMessage([input.subarray(0, cut), input.subarray(cut)], readExecution);
-      if (JSON.stringify(plain(end)) !== JSON.stringify(plain(again)))
+      const rechunked = await readOrMessage([input.subarray(0, cut), input.subarray(cut)], readExecution);
+      if (JSON.stringify(plain(end)) !== JSON.stringify(plain(rechunked)))
         throw new Error(
-          `read otherwise in two pieces: ${JSON.stringify(plain(end)).slice(0, 300)} ### ${JSON.stringify(plain(again)).slice(0, 300)}`,
+          `read otherwise in two pieces: ${JSON.stringify(plain(end)).slice(0, 300)} ### ${JSON.stringify(plain(rechunked)).slice(0, 300)}`,
         );
       if (typeof end === 'string') counts.refused += 1;
       else {

@@ -24,9 +24,9 @@ const isHeader = (json: unknown): boolean => fits(json, { $ref: '#/$defs/header'
 const isEvent = (json: unknown): boolean => fits(json, { $ref: '#/$defs/event' });
 
 /** Whether the reader accepts its input. */
-function isRead(reading: () => unknown): boolean {
+function isAccepted(read: () => unknown): boolean {
   try {
-    reading();
+    read();
     return true;
   } catch (error) {
     if (error instanceof InputError) return false;
@@ -79,7 +79,7 @@ describe('the zod schema, the published schema and the reader agree', () => {
       // Round-trip through JSON, as if read from a file.
       const json = JSON.parse(JSON.stringify(line)) as unknown;
       fc.pre(!repeats(json));
-      const accepted = isRead(() => read(json, createPatternReader(), {}));
+      const accepted = isAccepted(() => read(json, createPatternReader(), {}));
       expect([schema.safeParse(json).success, isPublished(json)]).toEqual([accepted, accepted]);
       if (accepted) counts.read += 1;
       else counts.refused += 1;

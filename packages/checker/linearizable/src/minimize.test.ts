@@ -22,7 +22,7 @@ const history = Array.from({ length: 26 }, (_, index): HistoryEvent[] => {
 interface Summary {
   readonly length: number;
   readonly isShortest: boolean | undefined;
-  readonly took: number;
+  readonly elapsedSeconds: number;
 }
 
 /** Runs the check with a clock that advances only with the steps of the model. */
@@ -39,15 +39,15 @@ function checkWithSlowModel(secondsPerStep: number, seconds: number): Summary {
   };
   const verdict = checkLinearizability(history, slow, { seconds });
   const { part = [], isShortest } = verdict.type === 'not-linearizable' ? verdict : {};
-  return { length: part.length, isShortest, took: now / 1000 };
+  return { length: part.length, isShortest, elapsedSeconds: now / 1000 };
 }
 
 it('minimizes the counterexample only until the deadline, and reports that it may not be minimal', () => {
-  expect(checkWithSlowModel(0, 60)).toEqual({ length: 7, isShortest: true, took: 0 });
+  expect(checkWithSlowModel(0, 60)).toEqual({ length: 7, isShortest: true, elapsedSeconds: 0 });
   // A full minimization takes 280 seconds.
   const slow = checkWithSlowModel(1, 60);
   expect(slow).toMatchObject({ length: 13, isShortest: false });
-  expect(slow.took).toBeLessThan(100);
+  expect(slow.elapsedSeconds).toBeLessThan(100);
 });
 
 it('has some time for minimization even if the search has used it all', () => {

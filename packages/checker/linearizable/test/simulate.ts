@@ -18,7 +18,7 @@ export interface SimulationOptions {
 interface Call {
   readonly event: HistoryEvent;
   readonly keys: readonly number[];
-  readonly fate: 'answered' | 'done' | 'lost';
+  readonly outcome: 'answered' | 'done' | 'lost';
   answer?: unknown;
 }
 
@@ -31,15 +31,15 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
   const values = new Map<number, number>();
   const names = Array.from({ length: clients }, (_, index) => index);
   let revision = 0;
-  let called = 0;
+  let nextValue = 0;
   const call = (process: number): void => {
     const f = (['get', 'put', revisions ? 'txn' : 'put'] as const)[below(3)] ?? 'get';
-    const [one, other, value] = [below(keys), below(keys), called++];
+    const [one, other, value] = [below(keys), below(keys), nextValue++];
     const actions = [
       ['get', one],
       ['put', other, value],
     ];
-    const fate = f === 'get' || below(lost) > 0 ? 'answered' : below(2) === 0 ? 'done' : 'lost';
+    const outcome = f === 'get' || below(lost) > 0 ? 'answered' : below(2) === 0 ? 'done' : 'lost';
     const event: HistoryEvent = {
       process,
       type: 'invoke',
@@ -47,7 +47,7 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
       value: f === 'put' ? value : f === 'txn' ? actions : null,
     };
     events.push(f === 'txn' ? event : { ...event, key: one });
-    open.set(process, { event, keys: [one, other], fate });
+    open.set(process, { event, keys: [one, other], outcome });
   };
   const act = ({ event: { f, value }, keys: [one = 0, other = 0] }: Call): unknown => {
     const read = values.get(one) ?? null;
@@ -58,7 +58,7 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
         f === 'put' ? (value as number) : ((value as number[][])[1]?.[2] ?? 0),
       );
     }
-    const reportedValue = wrong > 0 && below(wrong) === 0 ? below(called) : read;
+    const reportedValue = wrong > 0 && below(wrong) === 0 ? below(nextValue) : read;
     const reportedRevision = wrong > 0 && below(wrong) === 0 ? below(revision + 1) : revision;
     if (!revisions) return f === 'get' ? reportedValue : null;
     if (f === 'txn') return { revision: reportedRevision, responses: [reportedValue, null] };
@@ -67,15 +67,15 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
       : { revision: reportedRevision };
   };
   for (;;) {
-    if (called === operations && open.size === 0) return events;
+    if (nextValue === operations && open.size === 0) return events;
     const client = below(clients);
     const process = names[client] ?? 0;
     const pending = open.get(process);
     if (pending === undefined) {
-      if (called < operations) call(process);
-    } else if (pending.answer === undefined && pending.fate !== 'lost') pending.answer = act(pending);
+      if (nextValue < operations) call(process);
+    } else if (pending.answer === undefined && pending.outcome !== 'lost') pending.answer = act(pending);
     else {
-      const type = pending.fate === 'answered' ? 'ok' : 'info';
+      const type = pending.outcome === 'answered' ? 'ok' : 'info';
       events.push({ ...pending.event, type, value: type === 'ok' ? pending.answer : null });
       open.delete(process);
       if (type === 'info') names[client] = process + clients;
@@ -93,8 +93,8 @@ export function withIncreasingRevisions(model: Model): Model<readonly [revision:
       const next = model.step(state, f, args, answer);
       const revision = model.revision?.(f, args, answer);
       if (next === undefined || revision === undefined) return undefined;
-      const isRight = revision.isNew === true ? revision.number > before : revision.number >= before;
-      return isRight ? [revision.number, next] : undefined;
+      const isMonotonic = revision.isNew === true ? revision.number > before : revision.number >= before;
+      return isMonotonic ? [revision.number, next] : undefined;
     },
     outcomes([revision, state], f, args) {
       const all = model.outcomes?.(state, f, args) ?? [];

@@ -25,7 +25,7 @@ import { modelOf } from './finite-state.js';
 import { axiomatized, generate, generateState, integers } from './generate.js';
 import { createPicker, runs } from './support.js';
 
-/** States that the symbols of the state have exactly the cells of a model. */
+/** Asserts that the state symbols have exactly the cells of a model. */
 function describeModel({ cells }: Model, terms: readonly Term[]): readonly Term[] {
   const relations = new Set<SmtSymbol>();
   walk(terms, (term) => {

@@ -114,11 +114,11 @@ export const axiomatized: Grammar = {
 export function generate(grammar: Grammar, type: string, depth: number, pick: Pick): string {
   let count = 0;
   type Bound = readonly (readonly [type: string, name: string])[];
-  const expand = (wanted: string, level: number, outer: Bound): string => {
-    const productions = grammar[wanted];
+  const expand = (requiredType: string, level: number, outer: Bound): string => {
+    const productions = grammar[requiredType];
     if (level === 0 || productions === undefined || (level < depth && pick([0, 1, 2, 3, 4]) === 0)) {
-      const names = outer.filter(([other]) => other === wanted).map(([, name]) => name);
-      return `(${pick(names.length > 0 && pick([true, true, false]) ? names : (leaves[wanted] ?? [])).replaceAll(/\bz\b/g, `z${count}`)})`;
+      const names = outer.filter(([other]) => other === requiredType).map(([, name]) => name);
+      return `(${pick(names.length > 0 && pick([true, true, false]) ? names : (leaves[requiredType] ?? [])).replaceAll(/\bz\b/g, `z${count}`)})`;
     }
     const production = pick(productions);
     const bound: Bound = [...production.matchAll(/@(\w+)/g)].map(([, other = '']) => [other, `v${++count}`]);
@@ -138,7 +138,7 @@ export function generate(grammar: Grammar, type: string, depth: number, pick: Pi
 export function generateState(pick: Pick): readonly TlaValue[] {
   const nodes = ['n1', 'n2', 'n3'].slice(0, pick([1, 2, 3])).map((name) => modelValue(name));
   const number = (): number => pick([0, 1, 2, 3]);
-  const some = (items: readonly TlaValue[]): TlaValue => set(items.filter(() => pick([true, false])));
+  const randomSubset = (items: readonly TlaValue[]): TlaValue => set(items.filter(() => pick([true, false])));
   const messages = nodes.flatMap((from): TlaValue[] => [
     { type: 'ask', from },
     { type: 'tell', from, val: number() },
@@ -148,11 +148,11 @@ export function generateState(pick: Pick): readonly TlaValue[] {
     number(),
     pick([true, false]),
     pick(nodes),
-    some([0, 1, 2, 3]),
-    some(nodes),
+    randomSubset([0, 1, 2, 3]),
+    randomSubset(nodes),
     mapping(nodes.map((node) => [node, number()] as const)),
     Array.from({ length: pick([0, 1, 2]) }, number),
-    some(messages),
+    randomSubset(messages),
     set(nodes),
   ];
 }

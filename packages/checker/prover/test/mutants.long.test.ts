@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { type Mutant, mutantsOf } from './mutate.js';
 import { bundled, createPicker, type Files, proveFiles, sourceOf, theoremOf } from './support.js';
 
-const wanted = process.env['SYNOD_PROOF_MUTANTS'];
-const sampleSize = wanted === 'all' ? Number.POSITIVE_INFINITY : Number(wanted ?? 1);
+const mutantsSetting = process.env['SYNOD_PROOF_MUTANTS'];
+const sampleSize = mutantsSetting === 'all' ? Number.POSITIVE_INFINITY : Number(mutantsSetting ?? 1);
 
 const acceptors = (quorums: string): string =>
   `Value = {v1, v2} Acceptor = {a1, a2, a3} Quorum = ${quorums} Ballot = {0, 1}`;
@@ -64,14 +64,14 @@ async function refutedTheorems(module: string, { text }: Mutant): Promise<readon
     );
     const { ending } = await exploreEngine(compileModel({ modules, root, config }).engine, { limit: 20_000 });
     // The prover takes long to give up on a variable that a step leaves unassigned, so the default sample has none.
-    if (ending.type === 'error' && wanted !== undefined)
+    if (ending.type === 'error' && mutantsSetting !== undefined)
       return [...Object.keys(invariants).slice(0, 1), ...(refines ? ['Implementation'] : [])];
     if (ending.type !== 'assumption' && 'name' in ending) return [ending.name.replace('Check', '')];
   }
   return [];
 }
 
-/** The model checker refuses some mutants, such as those with `\A` around an assignment. */
+/** The model checker rejects some mutants, such as those with `\A` around an assignment. */
 function noneIfUnsupported(error: unknown): readonly string[] {
   if (error instanceof InputError && error.code === 'tla-unsupported') return [];
   throw error;
@@ -94,7 +94,7 @@ async function outcomeOf(module: string, { text }: Mutant, theorems: readonly st
 
 test.for(Object.keys(subjects))(
   'no refuted mutant of %s is proved',
-  { timeout: wanted === undefined ? 300_000 : 0 },
+  { timeout: mutantsSetting === undefined ? 300_000 : 0 },
   async (module) => {
     expect(await refutedTheorems(module, { name: 'the original', text: bundled(module) })).toEqual([]);
     const pick = createPicker();
@@ -106,7 +106,7 @@ test.for(Object.keys(subjects))(
       remaining.delete(mutant);
       const theorems = await refutedTheorems(module, mutant).catch(noneIfUnsupported);
       if (theorems.length > 0) outcomes.set(mutant.name, await outcomeOf(module, mutant, theorems));
-      if (wanted !== undefined)
+      if (mutantsSetting !== undefined)
         console.log(
           `${total - remaining.size}/${total} ${mutant.name}: ${outcomes.get(mutant.name) ?? 'not refuted'}`,
         );
@@ -117,13 +117,13 @@ test.for(Object.keys(subjects))(
 );
 
 describe('a confirmed counterexample', () => {
-  const without = (module: string, conjunct: string): Files => {
+  const withoutConjunct = (module: string, conjunct: string): Files => {
     expect(bundled(module)).toContain(conjunct);
     return filesWith(module, bundled(module).replace(conjunct, 'TRUE'));
   };
 
   test('has disjoint quorums if the quorum assumption is removed', async () => {
-    const files = without('Voting', '\\A Q1, Q2 \\in Quorum : Q1 \\cap Q2 # {}');
+    const files = withoutConjunct('Voting', '\\A Q1, Q2 \\in Quorum : Q1 \\cap Q2 # {}');
     const { theorems, verdict } = await proveFiles(files, { theorems: ['VotesSafeImpliesConsistency'] });
     expect(verdict).toBe('failed');
     const { theory } = await sourceOf(files);
@@ -135,7 +135,9 @@ describe('a confirmed counterexample', () => {
   });
 
   test('ends in a Phase2b step if its guard is removed', async () => {
-    const result = await proveFiles(without('Paxos', 'm.bal >= maxBal[a]'), { theorems: ['Induction'] });
+    const result = await proveFiles(withoutConjunct('Paxos', 'm.bal >= maxBal[a]'), {
+      theorems: ['Induction'],
+    });
     expect(result.verdict).toBe('failed');
     expect(theoremOf(result, 'Induction').counterexample?.states.at(-1)?.action).toBe('Phase2b');
   });

@@ -1,7 +1,7 @@
 import { type Expression, parseModule, type Span, subexpressions } from '@synod/compiler';
 
 export interface Mutant {
-  /** The place and the change. */
+  /** The location and the replacement. */
   readonly name: string;
   readonly text: string;
 }
@@ -55,16 +55,10 @@ export async function mutantsOf(module: string, text: string): Promise<readonly 
       replace(span, 'swap the quantifier', from, 2, expression.type === 'all' ? '\\E' : '\\A');
     } else if (left && right && !third) {
       const from = startOf(left.span) + left.span.text.length;
-      const between = text.slice(from, startOf(right.span));
-      const operator = between.replaceAll(/[\s()]/g, '');
+      const gap = text.slice(from, startOf(right.span));
+      const operator = gap.replaceAll(/[\s()]/g, '');
       for (const other of replacements[operator] ?? [])
-        replace(
-          span,
-          `${operator} to ${other.trim()}`,
-          from + between.indexOf(operator),
-          operator.length,
-          other,
-        );
+        replace(span, `${operator} to ${other.trim()}`, from + gap.indexOf(operator), operator.length, other);
     }
     parts.forEach(visit);
   };

@@ -151,7 +151,7 @@ describe('infer', () => {
     expect((await proveFiles(strengthened, { invariants: ['Strong'] })).verdict).toBe('proved');
   });
 
-  // This takes half a minute, so it runs only when SYNOD_RUNS is raised, as in the trials.
+  // This takes half a minute, so it runs only when SYNOD_RUNS is raised, as in `npm run trials`.
   test.runIf(runs(1) > 1)('proves the two-phase commit example', async () => {
     const example = (name: string): URL =>
       new URL(`../../../../examples/two-phase-commit/${name}`, import.meta.url);

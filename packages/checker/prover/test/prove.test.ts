@@ -1,4 +1,4 @@
-// The results that need no answer from the solver.
+// The results that do not depend on the solver's answer.
 import { describe, expect, test } from 'vitest';
 import { type ProveOptions, prove } from '../dist/index.js';
 import { parseSolverResult } from '../src/smt/solver.js';

@@ -32,12 +32,12 @@ const instances = [
 ];
 
 function explicitSuccessors(engine: Engine, state: Values | undefined): readonly Values[] {
-  const found: Values[] = [];
-  const emit = (): void => void found.push(engine.decode(engine.successor.slice(), 0));
+  const states: Values[] = [];
+  const emit = (): void => void states.push(engine.decode(engine.successor.slice(), 0));
   if (state === undefined) engine.init(emit);
   else if (engine.encode(state)) engine.next(engine.successor.slice(), 0, emit);
   else throw new Error(`the engine cannot represent ${key(state)}`);
-  return found;
+  return states;
 }
 
 function encodedSuccessors(paths: readonly Path[], end: 'now' | 'next', model: Model): readonly Values[] {
@@ -77,7 +77,7 @@ test.for(instances)(
     );
     const config = parseConfig(`CONSTANTS ${constants} SPECIFICATION Spec`);
     const { engine } = compileModel({ modules, root, config });
-    const given = theory.constants.map(({ name }) => config.constants[name] as TlaValue);
+    const constantValues = theory.constants.map(({ name }) => config.constants[name] as TlaValue);
     const claim = classify(theory, await theory.parse(`Spec => []${invariant}`));
     if (claim.kind !== 'safety') throw new Error('expected a safety claim');
     const conjuncts = distinctConjuncts(claim.safety.always, invariant);
@@ -92,11 +92,15 @@ test.for(instances)(
       };
     });
     const modelFor = (state: Values): Model =>
-      modelOf([...background.constants, ...system.now], [...given, ...state], [-1, 0, 1, 2]);
+      modelOf([...background.constants, ...system.now], [...constantValues, ...state], [-1, 0, 1, 2]);
     const truths = new Set<TlaValue>();
     expect(
       keysOf(
-        encodedSuccessors(system.init.paths, 'now', modelOf(background.constants, given, [-1, 0, 1, 2])),
+        encodedSuccessors(
+          system.init.paths,
+          'now',
+          modelOf(background.constants, constantValues, [-1, 0, 1, 2]),
+        ),
       ),
     ).toEqual(keysOf(explicitSuccessors(engine, undefined)));
     for (const state of sampleStates(engine, runs(8), createPicker())) {
@@ -105,7 +109,7 @@ test.for(instances)(
         keysOf(explicitSuccessors(engine, state)),
       );
       for (const { name, formula, term } of facts) {
-        const truth = theory.evaluate(formula, [...state, ...given], [...state, ...given]);
+        const truth = theory.evaluate(formula, [...state, ...constantValues], [...state, ...constantValues]);
         expect(interpret(term, model), `${name} in ${key(state)}`).toBe(truth);
         truths.add(truth);
       }

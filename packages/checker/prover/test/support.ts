@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import type { Source } from '../dist/diagnose.js';
 import { type ProofResult, type ProveOptions, prove, type TheoremResult } from '../dist/index.js';
 
-/** Texts by file name. The first one is the root module. */
+/** File contents by name. The first one is the root module. */
 export type Files = Readonly<Record<string, string>>;
 
 export const bundled = (name: string): string =>
@@ -36,9 +36,9 @@ export const proveFiles = (files: Files, options: ProveOptions = {}): Promise<Pr
   withFiles(files, (root) => prove(root, { rounds: 1, ...options }));
 
 export function theoremOf({ theorems }: ProofResult, name: string): TheoremResult {
-  const found = theorems.find((theorem) => theorem.name === name);
-  if (found === undefined) throw new Error(`no result for ${name}`);
-  return found;
+  const match = theorems.find((theorem) => theorem.name === name);
+  if (match === undefined) throw new Error(`no result for ${name}`);
+  return match;
 }
 
 export async function sourceOf(files: Files): Promise<Source> {

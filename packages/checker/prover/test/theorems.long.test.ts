@@ -33,10 +33,10 @@ function table(subject: string, declarations: string, text: string): void {
     });
     for (const { name, expected, description } of rows) {
       test(`${description}: ${expected}`, () => {
-        const found = theoremOf(result, name);
-        const isRejected = expected === 'rejected' && ['failed', 'unknown'].includes(found.outcome);
-        expect(isRejected ? 'rejected' : summarize(found), found.reason).toBe(expected);
-        expect(found.assuming).toEqual([]);
+        const theorem = theoremOf(result, name);
+        const isRejected = expected === 'rejected' && ['failed', 'unknown'].includes(theorem.outcome);
+        expect(isRejected ? 'rejected' : summarize(theorem), theorem.reason).toBe(expected);
+        expect(theorem.assuming).toEqual([]);
       });
     }
   });

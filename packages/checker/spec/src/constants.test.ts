@@ -42,9 +42,9 @@ describe('shapes', () => {
     ['a scalar', scalar, [modelValue('a'), 'a', 1], [set([1]), true, [1]]],
     ['an integer', integer, [-1, 0, 7], ['7', 10n ** 20n, 0.5, modelValue('a')]],
     ['a set', setOf(integer), [set([]), set([1, 2])], [1, [1], set(['1']), set([1, 'x'])]],
-  ] as const)('the shape of %s accepts only matching values', (_, shape, matching, others) => {
+  ] as const)('the shape of %s accepts only matching values', (_, shape, matching, nonMatching) => {
     expect(matching.map((value) => shape.fits(value))).toEqual(matching.map(() => true));
-    expect(others.map((value) => shape.fits(value as TlaValue))).toEqual(others.map(() => false));
+    expect(nonMatching.map((value) => shape.fits(value as TlaValue))).toEqual(nonMatching.map(() => false));
   });
 });
 

@@ -5,13 +5,13 @@ import { GraphBuilder, type StateGraph } from './state-graph.js';
 
 /** Formats each transition as "from label to". */
 function stepsOf(graph: StateGraph): readonly string[] {
-  const found: string[] = [];
+  const transitions: string[] = [];
   for (let from = 0; from < graph.size; from++) {
     for (let i = graph.offsets.at(from) ?? 0; i < (graph.offsets.at(from + 1) ?? 0); i++) {
-      found.push(`${from} ${graph.labels.at(graph.stepLabels.at(i) ?? 0)?.key} ${graph.targets.at(i)}`);
+      transitions.push(`${from} ${graph.labels.at(graph.stepLabels.at(i) ?? 0)?.key} ${graph.targets.at(i)}`);
     }
   }
-  return found;
+  return transitions;
 }
 
 describe('labelKey', () => {

@@ -44,8 +44,8 @@ test.each([
   ['.', 'it is a directory'],
   ['index.ts/none.tla', 'no such file'],
   ['index.ts', 'it can be read'],
-])('%s: %s', (name, why) => {
-  expect(readFailure(join(import.meta.dirname, name))).toBe(why);
+])('%s: %s', (name, reason) => {
+  expect(readFailure(join(import.meta.dirname, name))).toBe(reason);
 });
 
 test('whyUnreadable passes unknown errors through', () => {

@@ -12,8 +12,8 @@ test('the README contains the tested example', () => {
 
 test('the example behaves as the README says', async () => {
   expect(same).toBe(true);
-  const found = await steps(fileURLToPath(new URL('../fixtures/ConL-tlchead.dot', import.meta.url)));
-  expect(found).toHaveLength(13);
-  expect(found[0]).toBe('Inc: o = {}, x = 0 -> o = {}, x = 1');
-  expect(found[1]).toBe('Add(p1): o = {}, x = 0 -> o = {p1}, x = 0');
+  const actual = await steps(fileURLToPath(new URL('../fixtures/ConL-tlchead.dot', import.meta.url)));
+  expect(actual).toHaveLength(13);
+  expect(actual[0]).toBe('Inc: o = {}, x = 0 -> o = {}, x = 1');
+  expect(actual[1]).toBe('Add(p1): o = {}, x = 0 -> o = {p1}, x = 0');
 });

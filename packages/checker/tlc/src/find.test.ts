@@ -88,10 +88,10 @@ describe('TLA2TOOLS_JAR', () => {
     expect(other).toMatchObject({ code: 'wrong-hash' });
     expect(other.message).toContain(sha256('another'));
 
-    const found = await findTlc({
+    const tlc = await findTlc({
       environment: { ...named, SYNOD_TLC_SHA256: sha256('a jar').toUpperCase() },
     });
-    expect(found).toMatchObject({ jar, sha256: sha256('a jar'), origin: 'TLA2TOOLS_JAR' });
+    expect(tlc).toMatchObject({ jar, sha256: sha256('a jar'), origin: 'TLA2TOOLS_JAR' });
 
     expect(await findError({ environment: { ...named, SYNOD_TLC_SHA256: 'abc' } })).toMatchObject({
       code: 'wrong-environment',
@@ -128,12 +128,12 @@ describe('fetching', () => {
     const { dir, cache, environment } = machine();
     const messages: string[] = [];
     const log = (text: string): number => messages.push(text);
-    const without = await findError({ environment, log });
-    expect(without.code).toBe('no-tlc');
-    expect(without.message).toContain('TLA2TOOLS_JAR is not set');
-    expect(without.message).toContain('download from Maven failed (mvn is not on PATH)');
-    expect(without.message).toContain('download from GitHub failed (fetch failed)');
-    expect(without.message).toContain('set TLA2TOOLS_JAR to its path');
+    const error = await findError({ environment, log });
+    expect(error.code).toBe('no-tlc');
+    expect(error.message).toContain('TLA2TOOLS_JAR is not set');
+    expect(error.message).toContain('download from Maven failed (mvn is not on PATH)');
+    expect(error.message).toContain('download from GitHub failed (fetch failed)');
+    expect(error.message).toContain('set TLA2TOOLS_JAR to its path');
     expect(messages[0]).toContain('Downloading TLC (de.hhu.stups:tlatools:1.1.0) from Maven');
 
     fakeProgram(join(dir, 'bin', 'mvn'), 'echo "[ERROR] no such artifact"; exit 1');

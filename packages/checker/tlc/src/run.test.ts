@@ -95,7 +95,7 @@ describe('runTlc', () => {
 describe('passThrough', () => {
   it('returns the exit code, and does not add -workers', async () => {
     const dir = temporaryDir();
-    const argumentsFile = join(dir, 'said');
+    const argumentsFile = join(dir, 'arguments');
     const java = fakeProgram(join(dir, 'java'), `echo "$@" > ${argumentsFile}; exit 13`);
     expect(await passThrough({ jar: 'x', java }, ['-simulate', 'Spec'], dir)).toBe(13);
     expect(readFileSync(argumentsFile, 'utf8')).toMatch(/tlc2\.TLC -metadir \S+ -simulate Spec\n$/);

@@ -6,12 +6,12 @@ import { expect, it } from 'vitest';
 import { findTlc } from '../src/find.js';
 import { temporaryDir } from './temporary-dir.js';
 
-const found = await findTlc({ offline: true }).then(
+const tlc = await findTlc({ offline: true }).then(
   () => true,
   () => false,
 );
 
-it.skipIf(!found)('the README example prints what the README says', { timeout: 60_000 }, () => {
+it.skipIf(!tlc)('the README example prints what the README says', { timeout: 60_000 }, () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
   const code = /```js\n([^`]*)```/.exec(readme)?.[1] ?? '';
   expect(code).toContain("'traces/tlc/MCConsensus'");

@@ -183,9 +183,9 @@ test('a member that was down during two changes finds its peers and catches up',
   while ((await a1?.propose('y').catch(() => undefined)) === undefined);
   // The operator has updated the options in the meantime.
   const { a3: _, a4: __, ...members } = cluster.members;
-  const back = await cluster.start('a5', { members });
+  const restarted = await cluster.start('a5', { members });
   await cluster.has('a5', 'xy');
-  expect(Object.keys(back.status().members ?? {})).toEqual(['a1', 'a2', 'a5']);
+  expect(Object.keys(restarted.status().members ?? {})).toEqual(['a1', 'a2', 'a5']);
 });
 
 test('a member that has just joined accepts messages above 1 MiB', async () => {

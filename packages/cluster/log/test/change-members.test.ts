@@ -3,8 +3,8 @@ import { caughtUp, type TestMember, testMembers } from './members.js';
 
 async function leaderOf(members: readonly TestMember[]): Promise<TestMember> {
   for (;;) {
-    const found = members.find(({ log }) => log.status().role === 'leading');
-    if (found !== undefined) return found;
+    const leader = members.find(({ log }) => log.status().role === 'leading');
+    if (leader !== undefined) return leader;
     await new Promise((resolve) => setTimeout(resolve, 5));
   }
 }

@@ -100,8 +100,8 @@ describe('a follower', () => {
     a1.receive('a2', { type: '1a', bal, from: 1 });
     expect(a1.sent('rejected')).toMatchObject([{ to: 'a2', bal, maxBal: -1 }]);
     const far = createMember({}, { records: [{ type: 'promise', bal }] });
-    const own = elect(far);
-    far.receive('a3', { type: 'rejected', bal: own, maxBal: -1 });
+    const ownBallot = elect(far);
+    far.receive('a3', { type: 'rejected', bal: ownBallot, maxBal: -1 });
     const between = far.sent('1a')[0]?.bal ?? 0;
     a1.receive('a2', { type: '1a', bal: between, from: 1 });
     expect(a1.sent('1b')).toMatchObject([{ bal: between }]);

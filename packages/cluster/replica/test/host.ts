@@ -53,13 +53,13 @@ export class Host {
     this.environment = environment;
   }
 
-  start(life: number): void {
+  start(incarnation: number): void {
     const { id, wal: records, snapshot, summary } = this;
     const { options } = this.environment;
     for (const step of swallowedActions(summary, records, id, options.cluster)) this.trace(step);
     this.commands = [];
     const recovered = { snapshot, records, traced: summary.executed, tracedBase: summary.base };
-    const { replica, start } = openReplica({ ...options, id, life }, recovered);
+    const { replica, start } = openReplica({ ...options, id, life: incarnation }, recovered);
     this.replica = replica;
     this.apply(start);
   }

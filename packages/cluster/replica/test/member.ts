@@ -11,7 +11,7 @@ import {
 } from '@synod/replica';
 import { clusterOf } from '@synod/roles';
 
-type Sent<T extends LogMessage['type']> = LogMessage & { readonly type: T };
+type MessageOfType<T extends LogMessage['type']> = LogMessage & { readonly type: T };
 
 /** Member `a1` of three. The test plays the other two members and the disk. */
 export interface TestedMember {
@@ -26,7 +26,7 @@ export interface TestedMember {
   /** Runs up to `ticks` ticks, and stops once a message of type `until` is sent. Returns the number of ticks run. */
   tick(ticks: number, until?: LogMessage['type']): number;
   /** Returns the sent messages of one type, and clears all effects. */
-  sent<T extends LogMessage['type']>(type: T): readonly (Sent<T> & { readonly to: string })[];
+  sent<T extends LogMessage['type']>(type: T): readonly (MessageOfType<T> & { readonly to: string })[];
   /** The outcomes among the current effects, by request ID. */
   outcomes(): Readonly<Record<number, string>>;
 }
@@ -72,7 +72,7 @@ export function createMember(options: Partial<ReplicaOptions> = {}, recovered?: 
     sent(type) {
       const matches = tested.effects.flatMap((effect) =>
         effect.type === 'send' && effect.message.type === type
-          ? [{ ...(effect.message as Sent<typeof type>), to: effect.to }]
+          ? [{ ...(effect.message as MessageOfType<typeof type>), to: effect.to }]
           : [],
       );
       tested.effects = [];
@@ -89,7 +89,7 @@ export function createMember(options: Partial<ReplicaOptions> = {}, recovered?: 
 }
 
 /** Makes the member leader of its next ballot: `a2` grants the pre-vote and reports these votes. Returns the ballot. */
-export function elect(tested: TestedMember, votes: Sent<'1b'>['votes'] = [], base = 0): number {
+export function elect(tested: TestedMember, votes: MessageOfType<'1b'>['votes'] = [], base = 0): number {
   tested.tick(20, 'ask');
   const { slot: executed } = tested.replica.status;
   tested.receive('a2', { type: 'consent', yes: true, maxBal: -1, executed });

@@ -30,9 +30,9 @@ describe('a leader', () => {
     }
     expect(takeSent(a1)).toEqual(['2a a3', '2a a3']);
     a1.tick(1);
-    const [chosen, ...more] = a1.sent('chosen');
+    const [chosen, ...rest] = a1.sent('chosen');
     expect(chosen).toMatchObject({ to: 'a2', from: 2, batches: [{ slot: 2 }, { slot: 3 }] });
-    expect(more).toEqual([]);
+    expect(rest).toEqual([]);
     a1.tick(1);
     expect(takeSent(a1)).toEqual(['heartbeat a2', 'heartbeat a3']);
   });

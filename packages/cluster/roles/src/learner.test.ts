@@ -157,11 +157,11 @@ describe('a learner whose node proposes a value', () => {
   it.each([
     ['asks no other proposer', l, false],
     ['asks another proposer, if ballots are bounded,', learner('l', { ...cluster, lastBallot: 3 }), true],
-  ])('%s to propose again', (_, role, helped) => {
+  ])('%s to propose again', (_, role, expected) => {
     const queryInputs = [1, 2, 3].map((timer) => timeout('learner', timer));
     expect(
       formatEffects(runInputs(role, propose('M'), ...queryInputs).effects).includes('to p1: finish'),
-    ).toBe(helped);
+    ).toBe(expected);
   });
 });
 

@@ -90,21 +90,21 @@ const valid = anything.filter((quorums) => validateQuorums(quorums, names).lengt
 describe('in every valid quorum system', () => {
   it('any two quorums intersect', () => {
     fc.assert(
-      fc.property(valid, subset, subset, (quorums, some, others) => {
+      fc.property(valid, subset, subset, (quorums, members, otherSubset) => {
         const system = quorumSystem(quorums, names);
-        fc.pre(system.isQuorum(new Set(some)) && system.isQuorum(new Set(others)));
-        expect(some.some((acceptor) => others.includes(acceptor))).toBe(true);
+        fc.pre(system.isQuorum(new Set(members)) && system.isQuorum(new Set(otherSubset)));
+        expect(members.some((acceptor) => otherSubset.includes(acceptor))).toBe(true);
       }),
     );
   });
 
   it('the quorums are exactly the supersets of the minimal ones', () => {
     fc.assert(
-      fc.property(valid, subset, (quorums, some) => {
+      fc.property(valid, subset, (quorums, members) => {
         const system = quorumSystem(quorums, names);
         const all = system.smallest();
-        expect(all.some((quorum) => quorum.every((acceptor) => some.includes(acceptor)))).toBe(
-          system.isQuorum(new Set(some)),
+        expect(all.some((quorum) => quorum.every((acceptor) => members.includes(acceptor)))).toBe(
+          system.isQuorum(new Set(members)),
         );
         for (const quorum of all) {
           expect(system.isQuorum(new Set(quorum))).toBe(true);
@@ -117,12 +117,12 @@ describe('in every valid quorum system', () => {
 
   it('quorumAmong finds a minimal quorum if there is one', () => {
     fc.assert(
-      fc.property(valid, subset, (quorums, some) => {
+      fc.property(valid, subset, (quorums, members) => {
         const system = quorumSystem(quorums, names);
-        const minimal = quorumAmong(system, some);
-        expect(minimal !== undefined).toBe(system.isQuorum(new Set(some)));
+        const minimal = quorumAmong(system, members);
+        expect(minimal !== undefined).toBe(system.isQuorum(new Set(members)));
         if (minimal === undefined) return;
-        expect([...minimal].every((acceptor) => some.includes(acceptor))).toBe(true);
+        expect([...minimal].every((acceptor) => members.includes(acceptor))).toBe(true);
         const sorted = (set: Iterable<string>): string => [...set].toSorted().join(' ');
         expect(system.smallest().map(sorted)).toContain(sorted(minimal));
       }),

@@ -54,12 +54,12 @@ it('a learned value is an event without an action', () => {
 
 describe('the refinement mapping', () => {
   it('maps a missing value to None, and lists each message once', () => {
-    const again: Ghost = sent(sent(noMessages, Phase1b), { ...Phase1b, sent: { ...promise } });
+    const sentTwice: Ghost = sent(sent(noMessages, Phase1b), { ...Phase1b, sent: { ...promise } });
     const acceptors = new Map([
       ['a1', { ...newAcceptor, maxBal: 4 }],
       ['a2', { maxBal: 3, maxVBal: 2, maxVal: 'A' }],
     ]);
-    expect(paxosState(acceptors, again)).toEqual({
+    expect(paxosState(acceptors, sentTwice)).toEqual({
       maxBal: { a1: 4, a2: 3 },
       maxVBal: { a1: -1, a2: 2 },
       maxVal: { a1: 'None', a2: 'A' },

@@ -25,7 +25,7 @@ export function authority(folder: string): Authority {
   const [issue = ''] = /^issue\(\) \{.*?^\}$/ms.exec(commands) ?? [];
   return {
     folder,
-    run: (more) => shell(`${issue}\n${more}`),
+    run: (commands) => shell(`${issue}\n${commands}`),
     files: (name) => ({
       ca: join(folder, 'ca.pem'),
       cert: join(folder, `${name}.pem`),

@@ -42,7 +42,9 @@ test.each([
   ['memoryNetwork', 'delays', () => memoryNetwork(['a1'], untyped({ delays: 5 }))],
   ['memoryDisk', 'file', () => memoryDisk(untyped({ file: [] }))],
   ['crashed', 'keep', () => memoryDisk().crashed(untyped({ keep: 5 }))],
-])('%s rejects the unknown option "%s"', async (of, name, call) => {
-  const message = expect.stringMatching(new RegExp(`${of}.* has no option "${name}"; valid options: `));
+])('%s rejects the unknown option "%s"', async (functionName, name, call) => {
+  const message = expect.stringMatching(
+    new RegExp(`${functionName}.* has no option "${name}"; valid options: `),
+  );
   await expect(async () => call()).rejects.toMatchObject({ code: 'unknown-option', message });
 });

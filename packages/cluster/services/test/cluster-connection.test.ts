@@ -115,15 +115,15 @@ describe('the connection of a client', () => {
 
   it('stays with a member that responds again before another one is found', async () => {
     const fake = fakeCluster('a1');
-    const until: { speaks?: () => void; called?: () => void } = {};
+    const triggers: { respond?: () => void; finishDial?: () => void } = {};
     fake.reading = new Promise((resolve) => {
-      until.speaks = resolve;
+      triggers.respond = resolve;
     });
-    const called = new Promise<void>((resolve) => {
-      until.called = resolve;
+    const dialGate = new Promise<void>((resolve) => {
+      triggers.finishDial = resolve;
     });
     const client = connectToCluster(['h1'], async (address) => {
-      if (address !== 'h1') await called;
+      if (address !== 'h1') await dialGate;
       return fake.dial(address);
     });
     const before = await runTimers(Promise.resolve(client.connection()));
@@ -132,9 +132,9 @@ describe('the connection of a client', () => {
     await client.connection();
     await advance(800);
     fake.paused.clear();
-    until.speaks?.();
+    triggers.respond?.();
     expect(await slowRead).toBeDefined();
-    until.called?.();
+    triggers.finishDial?.();
     await advance(400);
     expect(connectedTo(fake)).toEqual(['a1']);
   });

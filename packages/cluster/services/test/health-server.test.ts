@@ -75,7 +75,7 @@ it('serves health, readiness and metrics', async () => {
     503,
     'a1 is not ready: its state has diverged from that of other members.\n',
   ]);
-  // The member still believes in a leader that has lost its quorum.
+  // The member still follows a leader that has lost its quorum.
   status = healthy;
   readBarrier = () => Promise.reject(new Error('no quorum'));
   expect(await get('/ready')).toEqual([503, 'a1 is not ready: a majority of the members is unreachable.\n']);

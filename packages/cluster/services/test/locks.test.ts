@@ -31,9 +31,9 @@ describe('a lock', () => {
       const app = store();
       return {
         ...app,
-        query(question) {
-          queries.push(question.type);
-          return app.query(question);
+        query(request) {
+          queries.push(request.type);
+          return app.query(request);
         },
       } satisfies ReturnType<typeof store>;
     });
@@ -104,9 +104,9 @@ describe('a lock', () => {
     const queries: string[] = [];
     const service = memoryService(() => {
       const app = store();
-      const query: typeof app.query = (question) => {
-        queries.push(question.type);
-        return app.query(question);
+      const query: typeof app.query = (request) => {
+        queries.push(request.type);
+        return app.query(request);
       };
       return { ...app, query };
     });

@@ -44,14 +44,14 @@ function cluster(): Cluster {
             const body = resultOf(type === 'read' ? 'ReadIndex' : fake.statuses[member]);
             channel.onAnswer(encodeServiceResponse({ type: 'result', id, body }));
           } else if (type === 'glance') {
-            const glanced = {
+            const response = {
               type: 'glanced',
               id,
               configuration: 2,
               ballot: 7,
               body: resultOf('confirmed'),
             } as const;
-            channel.onAnswer(encodeServiceResponse(glanced));
+            channel.onAnswer(encodeServiceResponse(response));
           } else if (confirms === 'unavailable')
             channel.onAnswer(encodeServiceResponse({ type: 'unavailable', id }));
           else if (confirms !== 'paused') {
@@ -79,17 +79,17 @@ async function readRepeatedly(
   times = 10,
   pauseMs = 1,
 ): Promise<unknown[]> {
-  const found = new Set();
+  const results = new Set();
   for (let i = 0; i < times; i += 1) {
     vi.advanceTimersByTime(pauseMs);
     const response = await runTimers(reader.read(leader, encodeData('question')));
-    found.add(
+    results.add(
       response?.type === 'result'
         ? (decodeData(response.body) as { readonly answer: unknown }).answer
         : response,
     );
   }
-  return [...found];
+  return [...results];
 }
 
 beforeEach(() => {

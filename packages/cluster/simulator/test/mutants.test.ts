@@ -42,10 +42,15 @@ function voteBelow(id: string, role: Role<NodeState>, state: NodeState, input: I
   return { state: { ...state, acceptor: voted }, effects };
 }
 
-const mutants: readonly { name: string; finds: Violation['type']; moves: number; protocol: Protocol }[] = [
+const mutants: readonly {
+  name: string;
+  expectedViolation: Violation['type'];
+  moves: number;
+  protocol: Protocol;
+}[] = [
   {
     name: 'a promise that is forgotten on restart',
-    finds: 'durability',
+    expectedViolation: 'durability',
     moves: 6,
     protocol: withBug((role) => ({
       restore: (state, record) => (record.type === 'promise' ? state : role.restore(state, record)),
@@ -53,13 +58,13 @@ const mutants: readonly { name: string; finds: Violation['type']; moves: number;
   },
   {
     name: 'a vote below a promise',
-    finds: 'refinement',
+    expectedViolation: 'refinement',
     moves: 17,
     protocol: withBug((role, id) => ({ step: (state, input) => voteBelow(id, role, state, input) })),
   },
   {
     name: 'a response that is sent before its record is durable',
-    finds: 'durability',
+    expectedViolation: 'durability',
     moves: 5,
     protocol: {
       ...deployed,
@@ -71,7 +76,7 @@ const mutants: readonly { name: string; finds: Violation['type']; moves: number;
   },
   {
     name: 'a learner that treats one vote as a quorum',
-    finds: 'refinement',
+    expectedViolation: 'refinement',
     moves: 11,
     protocol: withBug((role) => ({
       step(state, input) {
@@ -83,8 +88,8 @@ const mutants: readonly { name: string; finds: Violation['type']; moves: number;
   },
 ];
 
-describe.each(mutants)('$name', ({ protocol, finds, moves }) => {
-  const fails = ({ violations }: Run): boolean => violations.some(({ type }) => type === finds);
+describe.each(mutants)('$name', ({ protocol, expectedViolation, moves }) => {
+  const fails = ({ violations }: Run): boolean => violations.some(({ type }) => type === expectedViolation);
   const failing = (): Run => {
     for (let seed = 0; seed < 500; seed += 1) {
       const candidate = run(seed, { protocol });

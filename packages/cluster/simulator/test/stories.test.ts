@@ -21,11 +21,11 @@ function withClaims(
   story: Story,
   change: (part: Part & { type: 'claim' }) => Part & { type: 'claim' },
 ): Story {
-  const each = (part: Part): Part => {
-    if (part.type === 'branch') return { ...part, parts: part.parts.map(each) as typeof part.parts };
+  const transformPart = (part: Part): Part => {
+    if (part.type === 'branch') return { ...part, parts: part.parts.map(transformPart) as typeof part.parts };
     return part.type === 'claim' ? change(part) : part;
   };
-  return { ...story, parts: story.parts.map(each) };
+  return { ...story, parts: story.parts.map(transformPart) };
 }
 
 const claimsOf = (parts: readonly Part[]): readonly (Part & { type: 'claim' })[] =>

@@ -31,7 +31,7 @@ function verdict(run: readonly LoggedEvent[]): string {
 
 describe('a run of several processes', () => {
   it('has the same verdict in every order that its clocks allow', () => {
-    const differ: string[] = [];
+    const mismatches: string[] = [];
     let disabled = 0;
     for (let seed = 0; seed < 80; seed += 1) {
       const pick = seededRandom(seed);
@@ -42,10 +42,10 @@ describe('a run of several processes', () => {
       for (let order = 0; order < 2; order += 1) {
         // The lightest enabled event is taken first, so random weights give a random order.
         const actual = verdict(run.map((event) => ({ ...event, weight: pick(1000) })));
-        if (actual !== expected) differ.push(`seed ${seed}: expected ${expected}, got ${actual}`);
+        if (actual !== expected) mismatches.push(`seed ${seed}: expected ${expected}, got ${actual}`);
       }
     }
-    expect(differ.slice(0, 3)).toEqual([]);
+    expect(mismatches.slice(0, 3)).toEqual([]);
     expect(disabled).toBeGreaterThan(35);
     expect(disabled).toBeLessThan(70);
   });

@@ -156,7 +156,7 @@ test('--follow reads new files, and stops at a divergence', async () => {
 });
 
 describe('a read', () => {
-  /** Returns the fields of the answer. */
+  /** Returns the fields of the Answer event. */
   const ask = (script: Script, member = 'a1', b = 0): object => ({
     b,
     asked: script.event(member, 'Ask', {}).count(member),

@@ -22,8 +22,8 @@ async function validateChanged(
   const written: string[] = [];
   for (const process of ['a1', 'a2', 'a3']) {
     const events = [...generatedRun({ slots: 12, leadership: 6, snapshots: 5 })];
-    const own = events.filter((event) => event.process === process).map(lineOf);
-    const content = change([JSON.stringify(header), ...own], process);
+    const ownLines = events.filter((event) => event.process === process).map(lineOf);
+    const content = change([JSON.stringify(header), ...ownLines], process);
     if (content === undefined) continue;
     const file = join(folder, `${process}.ndjson`);
     const isRaw = typeof content === 'string' || content instanceof Uint8Array;
@@ -35,8 +35,8 @@ async function validateChanged(
 }
 
 /** Changes the lines of one process. */
-function of(whose: string, change: (lines: string[]) => ReturnType<Change>): Change {
-  return (lines, process) => (process === whose ? change(lines) : lines);
+function forProcess(target: string, change: (lines: string[]) => ReturnType<Change>): Change {
+  return (lines, process) => (process === target ? change(lines) : lines);
 }
 
 /** Removes the temporary directory from a message. */
@@ -63,22 +63,22 @@ describe('a run of the replicated log', () => {
   it.each<[string, Change, string]>([
     [
       'a missing line',
-      of('a2', (lines) => lines.toSpliced(6, 1)),
+      forProcess('a2', (lines) => lines.toSpliced(6, 1)),
       'a2.ndjson:7: seq: process a2 jumps from 4 (line 6) to 6; expected 5',
     ],
     [
       'a missing file',
-      of('a3', () => undefined),
+      forProcess('a3', () => undefined),
       'a1.ndjson:8: clock: this event depends on event 1 of a3, but that process has no events',
     ],
     [
       'a truncated line',
-      of('a1', (lines) => lines.with(4, '{"process":"a1","se')),
+      forProcess('a1', (lines) => lines.with(4, '{"process":"a1","se')),
       'a1.ndjson:5: this line is not JSON',
     ],
     [
       'another configuration',
-      of('a3', ([first = '', ...lines]) => [
+      forProcess('a3', ([first = '', ...lines]) => [
         first.replace('"configuration":1', '"configuration":2'),
         ...lines,
       ]),
@@ -86,24 +86,24 @@ describe('a run of the replicated log', () => {
     ],
     [
       'an unknown member',
-      of('a3', (lines) => lines.map((line) => line.replace('"a":"a3"', '"a":"a4"'))),
+      forProcess('a3', (lines) => lines.map((line) => line.replace('"a":"a3"', '"a":"a4"'))),
       'a3.ndjson:2: params.a: not a member listed in constants.Acceptor',
     ],
     [
       'a state observation',
-      of('a1', (lines) =>
+      forProcess('a1', (lines) =>
         lines.with(3, (lines[3] ?? '').replace('"params"', '"state":{"maxBal":{"a1":0}},"params"')),
       ),
       'a1.ndjson:4: --engine window does not support events that record state: use another engine',
     ],
     [
       'an unknown action',
-      of('a1', (lines) => lines.map((line) => line.replace('Snapshot', 'Snapshop'))),
+      forProcess('a1', (lines) => lines.map((line) => line.replace('Snapshot', 'Snapshop'))),
       'a1.ndjson:20: action: ReplicatedLog has no action Snapshop (did you mean Snapshot?); expected one of Phase1a, Phase1b, Phase2a, Phase2b, Execute, Snapshot, Install.',
     ],
     [
       'a missing parameter',
-      of('a1', (lines) => lines.map((line) => line.replace('"a":"a1",', ''))),
+      forProcess('a1', (lines) => lines.map((line) => line.replace('"a":"a1",', ''))),
       'a1.ndjson:3: params: Phase1b requires the parameters a, b (',
     ],
     [
@@ -128,7 +128,7 @@ describe('a run of the replicated log', () => {
     ],
     [
       "a member's steps logged by another process",
-      of('a2', (lines) => lines.map((line) => line.replace('"a":"a2"', '"a":"a1"'))),
+      forProcess('a2', (lines) => lines.map((line) => line.replace('"a":"a2"', '"a":"a1"'))),
       'a1.ndjson:3: params.a: a2 also records steps of a1',
     ],
   ])('is inconclusive with %s', async (_, change, expected) => {
@@ -137,7 +137,7 @@ describe('a run of the replicated log', () => {
   });
 
   it('may end in a truncated line, which is reported', async () => {
-    const cut = of('a3', (lines) => lines.join('\n').slice(0, -20));
+    const cut = forProcess('a3', (lines) => lines.join('\n').slice(0, -20));
     const { verdict, matched, events, leftOut } = await validateChanged(cut);
     expect([verdict, events - matched, leftOut?.[0]?.reason]).toEqual([
       'conforms',
@@ -153,7 +153,7 @@ describe('a run of the replicated log', () => {
 
   it('diverges at the first event that is disabled, and reports the false guard', async () => {
     const report = await validateChanged(
-      of('a2', (lines) =>
+      forProcess('a2', (lines) =>
         lines.map((line) => line.replace('"b":0,"s":4,"v":"0.4"', '"b":0,"s":4,"v":"0.3"')),
       ),
     );
@@ -178,7 +178,9 @@ describe('a run of the replicated log', () => {
   });
 
   it('is not read to the end if it diverges early', async () => {
-    const wrong = of('a2', (lines) => lines.map((line) => line.replace('"b":0,"s":4', '"b":0,"s":5')));
+    const wrong = forProcess('a2', (lines) =>
+      lines.map((line) => line.replace('"b":0,"s":4', '"b":0,"s":5')),
+    );
     const { verdict, warnings } = await validateChanged(wrong, {}, { maxPending: 10 });
     expect([verdict, warnings.map(plain)]).toEqual([
       'diverges',

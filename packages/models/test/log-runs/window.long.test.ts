@@ -108,10 +108,14 @@ it('allows the same events in all states of MCReplicatedLog', () => {
   const two = { acceptors: ['a1', 'a2'], quorums: [['a1', 'a2']] };
   const sets = { constants: two, ballots: [0, 1], slots: [1, 2], commands: ['v1', 'noop'] };
   const graph = graphOf(sets);
-  const [whole, least] = [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
-  expect([whole.states, whole.mismatches.slice(0, 3), whole.inconclusive]).toEqual([6099, [], 0]);
+  const [withSpare, withoutSpare] = [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
+  expect([withSpare.states, withSpare.mismatches.slice(0, 3), withSpare.inconclusive]).toEqual([6099, [], 0]);
   // The leader of an old ballot proposes again for a slot that all members have compacted.
-  expect([least.states, least.mismatches.slice(0, 3), least.inconclusive]).toEqual([6099, [], 250]);
+  expect([withoutSpare.states, withoutSpare.mismatches.slice(0, 3), withoutSpare.inconclusive]).toEqual([
+    6099,
+    [],
+    250,
+  ]);
 });
 
 it('validates a run of 100,000 slots with a window of a few thousand', async () => {

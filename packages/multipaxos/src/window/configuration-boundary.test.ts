@@ -33,6 +33,6 @@ it.each<[string, readonly LogEnd[], readonly LogStart[], string]>([
     'from index 8',
   ],
   ['SameStart', [end, { ...end, index: 9 }], [start], 'commands: 7, 9'],
-])('%s fails: %#', (property, ends, starts, because) => {
-  expect(seamProblem(ends, starts)).toEqual({ property, because: expect.stringContaining(because) });
+])('%s fails: %#', (property, ends, starts, expectedReason) => {
+  expect(seamProblem(ends, starts)).toEqual({ property, because: expect.stringContaining(expectedReason) });
 });

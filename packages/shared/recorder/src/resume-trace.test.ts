@@ -3,8 +3,8 @@ import { memorySink, recorder, resumeTrace, traceResumer } from './index.js';
 
 const header = { trace: 1, spec: 'P' } as const;
 const headerLine = '{"trace":1,"spec":"P","order":"clock"}\n';
-const event = (seq: number, own: number = seq + 1, process = 'a'): string =>
-  `${JSON.stringify({ process, seq, clock: { b: 2, [process]: own }, action: 'Ä' })}\n`;
+const event = (seq: number, ownClock: number = seq + 1, process = 'a'): string =>
+  `${JSON.stringify({ process, seq, clock: { b: 2, [process]: ownClock }, action: 'Ä' })}\n`;
 const resume = (text: string): ReturnType<typeof resumeTrace> =>
   resumeTrace(Buffer.from(text), { file: 't.ndjson' });
 const advice = ' The trace is corrupt: keep it for diagnosis, and start a new trace file.';
@@ -12,8 +12,8 @@ const advice = ' The trace is corrupt: keep it for diagnosis, and start a new tr
 describe('resuming a trace', () => {
   it('returns its header, its events, and the next sequence number', () => {
     const text = headerLine + event(0) + event(1, 5);
-    const { events, ...found } = resume(text);
-    expect(found).toEqual({
+    const { events, ...resumed } = resume(text);
+    expect(resumed).toEqual({
       header: { trace: 1, spec: 'P', order: 'clock' },
       process: 'a',
       seq: 2,
@@ -33,15 +33,15 @@ describe('resuming a trace', () => {
     const whole = Buffer.from(headerLine + event(0) + event(1) + event(2));
     const ends = [...whole.entries()].filter(([, byte]) => byte === 10).map(([offset]) => offset + 1);
     for (let size = 0; size <= whole.length; size += 1) {
-      const found = resumeTrace(whole.subarray(0, size));
+      const resumed = resumeTrace(whole.subarray(0, size));
       const kept = ends.findLast((end) => end <= size) ?? 0;
-      expect(found).toMatchObject({ kept, cut: size - kept });
-      expect(found.events).toHaveLength(Math.max(0, ends.filter((end) => end <= size).length - 1));
+      expect(resumed).toMatchObject({ kept, cut: size - kept });
+      expect(resumed.events).toHaveLength(Math.max(0, ends.filter((end) => end <= size).length - 1));
       // The resumed trace must be identical to one that was never cut.
       const sink = memorySink();
-      const a = recorder({ process: 'a', header, sink, resume: found });
+      const a = recorder({ process: 'a', header, sink, resume: resumed });
       a.receive({ b: 2 });
-      for (let seq = found.seq; seq < 3; seq += 1) a.record({ action: 'Ä' });
+      for (let seq = resumed.seq; seq < 3; seq += 1) a.record({ action: 'Ä' });
       a.close();
       expect(whole.subarray(0, kept).toString() + sink.text).toBe(whole.toString());
     }

@@ -38,7 +38,7 @@ interface Process {
 }
 
 function startProcess(name: string, text: string, before: Process['before']): Process {
-  const { header: found, kept, seq, clock } = resumeTrace(Buffer.from(text));
+  const { header: resumedHeader, kept, seq, clock } = resumeTrace(Buffer.from(text));
   const process = { text: Buffer.from(text).subarray(0, kept).toString(), crashAfterBytes: Infinity, before };
   const sink: Sink = {
     write(lines) {
@@ -53,7 +53,7 @@ function startProcess(name: string, text: string, before: Process['before']): Pr
   if (seq > 0) known.add(last);
   return Object.assign(process, {
     known,
-    recorder: recorder({ process: name, header, sink, resume: { header: found, seq, clock } }),
+    recorder: recorder({ process: name, header, sink, resume: { header: resumedHeader, seq, clock } }),
   });
 }
 

@@ -71,19 +71,19 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
     const old = 'PUT\nfig\n1\nPUT\nfig\n1\nfig\n4\nDELETE\nfig\n4\nfig';
     await before.expectOutput(old);
     const range = ctl.start('watch fig1 fig3 --rev=9');
-    const several = ctl.start('watch -i', 'watch --rev=14 fig\nwatch --rev=14 --prefix pe\n');
+    const multiWatch = ctl.start('watch -i', 'watch --rev=14 fig\nwatch --rev=14 --prefix pe\n');
     const running = ctl.start('watch fig --rev=14 -- printenv ETCD_WATCH_REVISION');
     expect(await other('put fig 6')).toBe('OK');
     await before.expectOutput(`${old}\n\nPUT\nfig\n6`);
     await running.expectOutput('PUT\nfig\n6\n14');
-    await several.expectOutput('PUT\nfig\n6');
+    await multiWatch.expectOutput('PUT\nfig\n6');
     await other('put pear 7');
-    await several.expectOutput('PUT\nfig\n6\nPUT\npear\n7');
+    await multiWatch.expectOutput('PUT\nfig\n6\nPUT\npear\n7');
     await range.expectOutput('DELETE\nfig2');
     // A progress request gets no response while a watch is catching up.
     await vi.waitFor(() => {
-      several.child.stdin?.write('progress\n');
-      return several.expectOutput(/\nprogress notify: 15$/, 500);
+      multiWatch.child.stdin?.write('progress\n');
+      return multiWatch.expectOutput(/\nprogress notify: 15$/, 500);
     }, waitOptions);
   });
 

@@ -99,15 +99,15 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
 
   it('adds, promotes, moves and removes members', async () => {
     const members = await startCluster(1);
-    const [first, second, third, elsewhere] = [...members.initial, ...members.spares] as [
+    const [first, second, third, spare] = [...members.initial, ...members.spares] as [
       MemberInfo,
       MemberInfo,
       MemberInfo,
       MemberInfo,
     ];
     const ctl = etcdctlAt([first]);
-    const done = (what: string): RegExp =>
-      new RegExp(`^Member +[0-9a-f]+ ${what} cluster +[0-9a-f]+(?:\n|$)`);
+    const confirmation = (verb: string): RegExp =>
+      new RegExp(`^Member +[0-9a-f]+ ${verb} cluster +[0-9a-f]+(?:\n|$)`);
     await expectPrinted(
       ctl,
       ['put fig 1', 'OK'],
@@ -115,28 +115,31 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
         `member add again --peer-urls=http://${first.address}`,
         'Error: etcdserver: Peer URLs already exists\n[1]',
       ],
-      [`member add ${second.id} --peer-urls=http://${second.address}`, done('added to')],
+      [`member add ${second.id} --peer-urls=http://${second.address}`, confirmation('added to')],
       ['member list', new RegExp(`, unstarted, , http://${second.address}, , false`)],
     );
     await members.start(second);
     await awaitMemberList(ctl, [first, second]);
 
     const added = await ctl(`member add ${third.id} --learner --peer-urls=http://${third.address}`);
-    expect(added).toMatch(done('added as learner to'));
+    expect(added).toMatch(confirmation('added as learner to'));
     const promote = `member promote ${added.split(/ +/)[1]}`;
     await expectPrinted(ctl, [
       promote,
       /^Error: etcdserver: can only promote a learner member which is in sync/,
     ]);
     await members.start(third);
-    await vi.waitFor(async () => expect(await ctl(promote)).toMatch(done('promoted in')), waitOptions);
+    await vi.waitFor(
+      async () => expect(await ctl(promote)).toMatch(confirmation('promoted in')),
+      waitOptions,
+    );
     const etcdId = await awaitMemberList(ctl, [first, second, third]);
 
-    const moved = { ...third, address: elsewhere.address };
+    const moved = { ...third, address: spare.address };
     await expectPrinted(
       ctl,
       [promote, 'Error: etcdserver: can only promote a learner member\n[1]'],
-      [`member update ${etcdId(third)} --peer-urls=http://${moved.address}`, done('updated in')],
+      [`member update ${etcdId(third)} --peer-urls=http://${moved.address}`, confirmation('updated in')],
     );
     await members.kill(third);
     await members.start(moved);
@@ -145,7 +148,7 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
     await expectPrinted(
       movedClient,
       ['member remove 1234', 'Error: etcdserver: member not found\n[1]'],
-      [`member remove ${etcdId(first)}`, done('removed from')],
+      [`member remove ${etcdId(first)}`, confirmation('removed from')],
     );
     await awaitMemberList(movedClient, [second, moved]);
     await expectPrinted(etcdctlAt([second]), ['put fig 3 --prev-kv', 'OK\nfig\n2']);

@@ -4,7 +4,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { buildGoProgram } from '../src/cluster/go-program.js';
 import { type MemberInfo, waitOptions } from './cluster.js';
 
-export interface Running {
+export interface RunningCommand {
   readonly child: ChildProcess;
   /** Waits until the whole output matches. */
   expectOutput(expected: string | RegExp, timeout?: number): Promise<string>;
@@ -16,7 +16,7 @@ export interface Etcdctl {
   /** Runs a command to completion. Arguments are separated by spaces. */
   (line: string, input?: string): Promise<string>;
   /** Starts a long-running command, which is killed when the test ends. */
-  start(line: string, input?: string): Running;
+  start(line: string, input?: string): RunningCommand;
 }
 
 let program: string | undefined;
@@ -33,7 +33,7 @@ export function etcdctlAt(
     '--command-timeout=60s',
     '--keepalive-timeout=60s',
   ];
-  const start = (line: string, input = ''): Running => {
+  const start = (line: string, input = ''): RunningCommand => {
     // Clear the environment, because etcdctl also reads options from it.
     const child = spawn(file, [...defaults, ...options, ...line.split(' ')], {
       env: { PATH: process.env['PATH'] },
@@ -47,8 +47,8 @@ export function etcdctlAt(
     return {
       child,
       async expectOutput(expected, timeout = waitOptions.timeout) {
-        const like = typeof expected === 'string' ? expected : expect.stringMatching(expected);
-        await vi.waitFor(() => expect(printed.trim(), `${line}\n${errors}`).toEqual(like), { timeout });
+        const matcher = typeof expected === 'string' ? expected : expect.stringMatching(expected);
+        await vi.waitFor(() => expect(printed.trim(), `${line}\n${errors}`).toEqual(matcher), { timeout });
         return printed.trim();
       },
       ended: once(child, 'close').then(([status]) =>

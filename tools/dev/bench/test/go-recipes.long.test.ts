@@ -66,7 +66,9 @@ const responses = (name: string): readonly RecordedEvent[] =>
 
 /** Waits for a fixed number of successful calls rather than a fixed time, so that a slow machine only takes longer. */
 async function awaitCalls(counts: Readonly<Record<string, number>>): Promise<void> {
-  const goals = Object.entries(counts).map(([name, more]) => [name, responses(name).length + more] as const);
+  const goals = Object.entries(counts).map(
+    ([name, additional]) => [name, responses(name).length + additional] as const,
+  );
   const incompleteHistories = (): readonly string[] =>
     goals.filter(([name, goal]) => responses(name).length < goal).map(([name]) => name);
   await vi.waitFor(
@@ -190,10 +192,10 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}
     for (const { revision, kvs } of reads.filter(
       (read) => read.revision <= (changes.at(-1)?.modRevision ?? 0),
     )) {
-      const then = new Map(
+      const expected = new Map(
         changes.filter(({ modRevision }) => modRevision <= revision).map((kv) => [kv.key, kv]),
       );
-      expect(new Map(kvs.map((kv) => [kv.key, kv]))).toEqual(then);
+      expect(new Map(kvs.map((kv) => [kv.key, kv]))).toEqual(expected);
     }
   });
 });

@@ -78,7 +78,7 @@ const {
 
 /** The imports of workspace code in a file. */
 function importsOf(file: string): Import[] {
-  const found: Import[] = [];
+  const imports: Import[] = [];
   const add = (node: ts.Node | undefined, kind: Import['kind']): void => {
     if (node === undefined || !ts.isStringLiteralLike(node)) return;
     const specifier = node.text;
@@ -86,7 +86,7 @@ function importsOf(file: string): Import[] {
     const target = name
       ? `${folders.find((folder) => basename(folder) === name)}/`
       : join(dirname(file), specifier.replace(/\.js$/, '.ts'));
-    if (name || specifier.startsWith('.')) found.push({ file, specifier, target, kind });
+    if (name || specifier.startsWith('.')) imports.push({ file, specifier, target, kind });
   };
   const visit = (node: ts.Node): void => {
     if (isImportDeclaration(node))
@@ -99,14 +99,14 @@ function importsOf(file: string): Import[] {
     forEachChild(node, visit);
   };
   visit(ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest));
-  return found;
+  return imports;
 }
 
 const imports = new Map(repositoryFiles(/^(?:packages|tools)\/.*\.tsx?$/).map((f) => [f, importsOf(f)]));
 
 const sourcesIn = (folder: string) => repositoryFiles(new RegExp(`^${folder}/.*(?<!\\.test)\\.tsx?$`));
 const importsIn = (files: readonly string[]) => files.flatMap((file) => imports.get(file) ?? []);
-const listed = (found: readonly Import[]) => found.map(({ file, specifier }) => `${file}: ${specifier}`);
+const listed = (imports: readonly Import[]) => imports.map(({ file, specifier }) => `${file}: ${specifier}`);
 
 describe('packages', () => {
   it('are all in the table of allowed dependencies, or are known tools', () => {
@@ -138,14 +138,14 @@ describe('packages', () => {
         const entryPoint = specifier.replace(/^@synod\/[^/]+/, '.');
         return dependencies.includes(owner) && entryPoint in manifests.get(owner).exports;
       };
-      const found = importsIn(sourcesIn(`${folder}/src`));
-      expect(listed(found.filter((one) => !isAllowed(one)))).toEqual([]);
+      const imports = importsIn(sourcesIn(`${folder}/src`));
+      expect(listed(imports.filter((one) => !isAllowed(one)))).toEqual([]);
     },
   );
 
   it('do not import tools, not even in tests', () => {
-    const found = importsIn(repositoryFiles(/^packages\/.*\.tsx?$/));
-    expect(listed(found.filter(({ target }) => target.startsWith('tools/')))).toEqual([]);
+    const imports = importsIn(repositoryFiles(/^packages\/.*\.tsx?$/));
+    expect(listed(imports.filter(({ target }) => target.startsWith('tools/')))).toEqual([]);
   });
 
   it('are private if and only if they are under tools/dev', () => {
@@ -196,17 +196,17 @@ describe.each<[string, Record<string, string>]>([
   const layerOf = (file: string) => new RegExp(`^${folder}/src/([^/]+)/`).exec(file)?.[1];
 
   it('are all listed', () => {
-    const found = new Set(sourcesIn(`${folder}/src`).flatMap((file) => layerOf(file) ?? []));
-    expect([...found].toSorted()).toEqual(Object.keys(layers).toSorted());
+    const usedLayers = new Set(sourcesIn(`${folder}/src`).flatMap((file) => layerOf(file) ?? []));
+    expect([...usedLayers].toSorted()).toEqual(Object.keys(layers).toSorted());
   });
 
   it.each(Object.entries(layers))('%s imports only: %s', (layer, allowed) => {
-    const found = importsIn(sourcesIn(`${folder}/src/${layer}`)).filter(({ target }) => {
+    const violations = importsIn(sourcesIn(`${folder}/src/${layer}`)).filter(({ target }) => {
       if (!target.startsWith(`${folder}/src/`)) return false;
       const imported = layerOf(target) ?? basename(target);
       return imported !== layer && !allowed.split(' ').includes(imported);
     });
-    expect(listed(found)).toEqual([]);
+    expect(listed(violations)).toEqual([]);
   });
 });
 
@@ -222,7 +222,7 @@ it('the CLI loads the self-check packages only on demand', () => {
     }
   };
   visit((target) => target.startsWith('tools/selfcheck/'));
-  // A command.ts is loaded for the help, so it may not be among them either.
+  // A command.ts is loaded for the help, so it must not be among them either.
   const isSelfCheckHandler = (file: string) =>
     /^tools\/trace\/src\/selfcheck\/.*(?<!\/command\.ts)$/.test(file);
   expect([...eager].filter((file) => !isSelfCheckHandler(file))).toEqual([

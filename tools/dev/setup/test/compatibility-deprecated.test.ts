@@ -18,8 +18,8 @@ it('deprecated members of the compiler keep their types', () => {
 });
 
 it('a TCP transport always counts TLS refusals', () => {
-  type Refused = TcpTransport['statistics']['refused'];
-  expectTypeOf<Refused['tls' | 'certificate']>().toEqualTypeOf<number>();
+  type RefusalCounts = TcpTransport['statistics']['refused'];
+  expectTypeOf<RefusalCounts['tls' | 'certificate']>().toEqualTypeOf<number>();
 });
 
 it('witnesses have their call, state and test', () => {

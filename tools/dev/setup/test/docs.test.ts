@@ -95,7 +95,7 @@ const sourceRows: Readonly<Record<string, string>> = {
 };
 
 /** The numbers in a passage, without the ranges and percentiles in parentheses. */
-const figuresIn = (text: string): readonly string[] =>
+const numbersIn = (text: string): readonly string[] =>
   text.replaceAll(/\(.*?\)/g, '').match(/\d+(?:[,.]\d+)*/g) ?? [];
 
 it("every figure in the README's performance table is in its row of docs/performance.md", () => {
@@ -107,11 +107,11 @@ it("every figure in the README's performance table is in its row of docs/perform
     const start = `| ${sourceRows[task]} |`;
     const sources = lines.filter((line) => line.startsWith(start));
     expect(sources, task).toHaveLength(1);
-    const claimed = figuresIn(cells);
+    const claimed = numbersIn(cells);
     expect(claimed, task).not.toEqual([]);
     // Comparing in order also detects swapped columns.
-    const measured = figuresIn(sources.join().slice(start.length)).filter((figure) =>
-      claimed.includes(figure),
+    const measured = numbersIn(sources.join().slice(start.length)).filter((number) =>
+      claimed.includes(number),
     );
     expect([...new Set(measured)], task).toEqual([...new Set(claimed)]);
   }

@@ -177,9 +177,9 @@ describe('from the tarball, with npm,', () => {
     ],
     ['mutants --only Log!Init', 0, /^ +MCLog: initial Init/m],
     ['mutants --protocol --only store/two-revisions', 0, /a transaction created 2 revisions/],
-  ])('synod %s', slow, async (command, exitCode, wanted) => {
+  ])('synod %s', slow, async (command, exitCode, expectedText) => {
     const { status, output } = await synod(...command.split(' '));
-    expect(output).toMatch(wanted);
+    expect(output).toMatch(expectedText);
     expect(status, output).toBe(exitCode);
   });
 
@@ -204,8 +204,8 @@ describe('from the tarball, with npm,', () => {
     const output = await help();
     const commands = Array.from(output.matchAll(/^ {2}([a-z]+)(?: |$)/gm), ([, name = '']) => name);
     expect(commands).toContain('check');
-    const helps = await Promise.all(commands.map((name) => help(name)));
-    const text = [output, ...helps].join('\n');
+    const helpTexts = await Promise.all(commands.map((name) => help(name)));
+    const text = [output, ...helpTexts].join('\n');
     const named = Array.from(
       text.matchAll(/\b(?:docs|specs|traces|examples|packages|tools)\/[\w./-]*\w/g),
       String,

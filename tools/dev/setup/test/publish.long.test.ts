@@ -66,10 +66,10 @@ describe('the published packages', () => {
   });
 
   // The other packages have one entry point each, all declared in the same way.
-  const several = new Set(
+  const multiEntryPackages = new Set(
     published.flatMap(({ manifest: { name, exports } }) => (Object.keys(exports).length > 2 ? [name] : [])),
   );
-  const typed = packed.filter(({ name }) => all || several.has(name));
+  const typed = packed.filter(({ name }) => all || multiEntryPackages.has(name));
   it.each(typed)('$name has types under every module resolution', slow, async ({ file }) => {
     const analysis = await checkPackage(createPackageFromTarballData(readFileSync(file)));
     if (!analysis.types) throw new Error(`${file} has no types`);
@@ -173,9 +173,9 @@ async function install(project: string): Promise<void> {
     if (status !== 0) throw new Error(output);
   }
   const needed = new Map(tools.map((name) => [name, join(root, 'node_modules', name)]));
-  for (const { folder: own, manifest } of publishedPackages(root)) {
+  for (const { folder: packageFolder, manifest } of publishedPackages(root)) {
     for (const name of Object.keys(manifest.dependencies ?? {})) {
-      if (!name.startsWith('@synod/')) needed.set(name, join(root, own, 'node_modules', name));
+      if (!name.startsWith('@synod/')) needed.set(name, join(root, packageFolder, 'node_modules', name));
     }
   }
   for (const [name, place] of needed) {
@@ -185,12 +185,12 @@ async function install(project: string): Promise<void> {
 }
 
 async function installWithNpm(project: string): Promise<void> {
-  const own = Object.fromEntries(packed.map(({ name, file }) => [name, `file:${file}`]));
+  const tarballSpecs = Object.fromEntries(packed.map(({ name, file }) => [name, `file:${file}`]));
   const versions = Object.assign({}, ...['setup', 'trace'].map(devDependenciesOf));
   const manifest = {
     private: true,
     type: 'module',
-    dependencies: own,
+    dependencies: tarballSpecs,
     devDependencies: Object.fromEntries(tools.map((name) => [name, versions[name]])),
     // Dependencies between the packages must come from the tarballs too.
     overrides: Object.fromEntries(packed.map(({ name }) => [name, `$${name}`])),

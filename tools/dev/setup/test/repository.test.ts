@@ -7,10 +7,10 @@ import { root } from './run.js';
 it('no file names a registry host or a local path', () => {
   const forbidden =
     /\/wor[k]\/|\/roo[t]\/|https?:\/\/[a-z0-9.-]*(?:npm|maven|pypi|debian)[a-z0-9-]*\.(?:org|com|net)/;
-  const found = repositoryFiles(/(?<!\.gz)$/).filter((file) =>
+  const offenders = repositoryFiles(/(?<!\.gz)$/).filter((file) =>
     forbidden.test(readFileSync(join(root, file), 'utf8')),
   );
-  expect(found).toEqual([]);
+  expect(offenders).toEqual([]);
 });
 
 it('the only binary files are TLC exports and pictures for the docs', () => {

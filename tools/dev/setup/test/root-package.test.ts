@@ -21,7 +21,7 @@ describe('the root package', () => {
   });
 
   it('contains only dependencies of the command line, because installation from a git URL builds no others', () => {
-    const packages = new Map(publishedPackages(root).map((each) => [each.manifest.name, each.manifest]));
+    const packages = new Map(publishedPackages(root).map((pkg) => [pkg.manifest.name, pkg.manifest]));
     const built = new Set(['@synod/trace']);
     // Iterating a set also visits the elements added meanwhile.
     for (const name of built) {

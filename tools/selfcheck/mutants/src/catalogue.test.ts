@@ -19,8 +19,8 @@ describe('the mutant catalogue', () => {
 
   // In a package with several modules, each module has its own entry point.
   const modules = transcriptions.map(({ specification: { name }, url }) => {
-    const own = new URL(`${name}/index.js`, url);
-    return [name, existsSync(own) ? own.href : url] as const;
+    const entryPoint = new URL(`${name}/index.js`, url);
+    return [name, existsSync(entryPoint) ? entryPoint.href : url] as const;
   });
 
   it.each(modules)('mutates every definition that %s exports', async (module, url) => {
@@ -63,8 +63,8 @@ describe('the mutant catalogue', () => {
       const text = readFileSync(`${packageFolder(mutant.transcription)}/dist/${mutant.file}`, 'utf8');
       const mutated = applyMutation(text, mutant);
       parse(mutated, { ecmaVersion: 2023, sourceType: 'module' });
-      const lines = (each: string): number =>
-        each.split('\n//# sourceMappingURL')[0]?.split('\n').length ?? 0;
+      const lines = (source: string): number =>
+        source.split('\n//# sourceMappingURL')[0]?.split('\n').length ?? 0;
       const imports = mutated.split('import {').length - text.split('import {').length;
       return mutated === text || lines(mutated) !== lines(text) + imports;
     });

@@ -25,8 +25,8 @@ describe('the reach of a mutation', () => {
     ['Paxos!isMessage', 'operators'],
     ['Paxos!Inv', 'operators'],
     ['Consensus!TypeOK', 'operators'],
-  ])('%s: %s', (definition, what) => {
-    expect(reach(definition).what).toBe(what);
+  ])('%s: %s', (definition, expected) => {
+    expect(reach(definition).what).toBe(expected);
   });
 
   it('includes all transitive users of the definition, across packages', () => {

@@ -11,7 +11,7 @@ import { applyMutation, createMutatedTree } from './tree.js';
 const mutants = await catalogue();
 
 function mutant(id: string): Mutant {
-  const match = mutants.find((each) => each.id === id);
+  const match = mutants.find((mutant) => mutant.id === id);
   if (match === undefined) throw new Error(`unknown mutant ${id}`);
   return match;
 }

@@ -65,7 +65,7 @@ describe('firstDifference', () => {
   it('ignores whitespace and line breaks', () => {
     fc.assert(
       fc.property(words, fc.array(fc.constantFrom(' ', '   ', '\n', '\n  ')), (text, blanks) => {
-        const spaced = text.map((each, index) => `${blanks[index] ?? ' '}${each}`).join('');
+        const spaced = text.map((token, index) => `${blanks[index] ?? ' '}${token}`).join('');
         expect(firstDifference(tokens(text.join(' ')), tokens(...spaced.split('\n')))).toBeUndefined();
       }),
     );

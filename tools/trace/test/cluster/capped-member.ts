@@ -111,7 +111,7 @@ export async function nonReadingClient(port: number): Promise<Socket> {
   return socket.once('close', () => clearInterval(timer));
 }
 
-/** Resolves when the operating system has taken the bytes, or the connection is closed. */
+/** Resolves when the operating system has accepted the bytes, or the connection is closed. */
 export function write(socket: Socket, bytes: Uint8Array): Promise<void> {
   return new Promise((resolve) => void socket.write(bytes, () => resolve()));
 }

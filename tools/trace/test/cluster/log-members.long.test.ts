@@ -29,7 +29,7 @@ async function waitUntil(condition: () => boolean | Promise<boolean>): Promise<v
 describe('a replicated log of real processes', () => {
   let members: Members;
   let leader = '';
-  let others: readonly [string, string] = ['', ''];
+  let followers: readonly [string, string] = ['', ''];
 
   const leaderOf = async (id: string): Promise<string | undefined> => (await members.status(id))?.leader;
 
@@ -44,7 +44,7 @@ describe('a replicated log of real processes', () => {
     await Promise.all(members.ids.map((id) => members.start(id)));
     await propose(members, 'a1', 'first');
     leader = (await leaderOf('a1')) ?? '';
-    others = members.ids.filter((id) => id !== leader) as [string, string];
+    followers = members.ids.filter((id) => id !== leader) as [string, string];
     return async () => {
       await members.stop();
       rmSync(folder, { recursive: true });
@@ -54,7 +54,7 @@ describe('a replicated log of real processes', () => {
   it('stays available while the leader is paused, and the leader resumes as a follower', async () => {
     members.signal(leader, 'SIGSTOP');
     onTestFinished(() => members.signal(leader, 'SIGCONT'));
-    const index = await propose(members, others[0], 'without it');
+    const index = await propose(members, followers[0], 'without it');
     members.signal(leader, 'SIGCONT');
     // The old leader's state is stale. A command proposed to it must be ordered after the others.
     expect(await propose(members, leader, 'with it')).toBeGreaterThan(index);
@@ -62,7 +62,7 @@ describe('a replicated log of real processes', () => {
   });
 
   it('stays available when a member restarts with an empty disk, and can replace it under the same id', async () => {
-    const [lost, survivor] = others;
+    const [lost, survivor] = followers;
     await members.end(lost);
     rmSync(join(folder, lost), { recursive: true });
     void members.start(lost).catch(() => {});
@@ -77,7 +77,7 @@ describe('a replicated log of real processes', () => {
   });
 
   it('stops a member whose disk is full, with an error message', async () => {
-    const [, full] = others;
+    const [, full] = followers;
     const limited = spawnSync('prlimit', ['--pid', String(members.pid(full)), '--fsize=1024']);
     // prlimit exists only on Linux.
     if (limited.status !== 0) return;

@@ -24,10 +24,10 @@ afterAll(async () => {
   await nodes.stop();
 });
 
-const propose = (value: string, ...more: readonly string[]): Promise<Run> =>
-  synod(['propose', value, '--config', nodes.config, ...more]);
-const query = (...more: readonly string[]): Promise<Run> =>
-  synod(['query', '--config', nodes.config, ...more]);
+const propose = (value: string, ...extraArgs: readonly string[]): Promise<Run> =>
+  synod(['propose', value, '--config', nodes.config, ...extraArgs]);
+const query = (...extraArgs: readonly string[]): Promise<Run> =>
+  synod(['query', '--config', nodes.config, ...extraArgs]);
 
 describe('nodes in separate processes', () => {
   it('report that they are ready', async () => {

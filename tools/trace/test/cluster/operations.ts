@@ -181,8 +181,8 @@ async function findMemberPorts(count: number): Promise<readonly number[]> {
   const ports: number[] = [];
   while (ports.length < count) {
     const [port = 0] = await freePorts(1);
-    const isTaken = ports.some((other) => [port - 100, port, port + 100].includes(other));
-    if (!isTaken && port < 65_436 && (await isFree(port + 100))) ports.push(port);
+    const isInUse = ports.some((other) => [port - 100, port, port + 100].includes(other));
+    if (!isInUse && port < 65_436 && (await isFree(port + 100))) ports.push(port);
   }
   return ports;
 }

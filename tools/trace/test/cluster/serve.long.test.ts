@@ -145,8 +145,8 @@ it('--dev runs three members, and prints how to restart one that was killed', as
   const reader = createInterface(dev.stdout).on('line', (line) => lines.push(line));
   const waitForLine = async (pattern: RegExp): Promise<string> => {
     for (;;) {
-      const found = lines.map((line) => pattern.exec(line)?.[1]).find((text) => text !== undefined);
-      if (found !== undefined) return found;
+      const match = lines.map((line) => pattern.exec(line)?.[1]).find((text) => text !== undefined);
+      if (match !== undefined) return match;
       await once(reader, 'line');
     }
   };

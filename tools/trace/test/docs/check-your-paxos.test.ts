@@ -31,13 +31,13 @@ describe('the guide to checking a Paxos implementation', () => {
   });
 
   it('shows how to order one log per node', async () => {
-    const of = (node: string): string =>
+    const outputOf = (node: string): string =>
       log
         .split(/^/m)
         .filter((text) => text.includes(`INFO ${node}`))
         .join('');
     const fields = JSON.parse(`{${block('jsonc').replace(/,\s*$/, '')}}`) as object;
-    const result = await validate({ 'b.log': of('node-2'), 'a.log': of('node-1') }, fields);
+    const result = await validate({ 'b.log': outputOf('node-2'), 'a.log': outputOf('node-1') }, fields);
     expect(result).toMatch(/^exit 0/);
     expect(result).not.toContain('no line matches');
   });

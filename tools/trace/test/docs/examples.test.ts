@@ -24,8 +24,8 @@ describe('two-phase commit in one process', () => {
   });
   afterAll(() => rmSync(out, { recursive: true }));
 
-  const runTrace = (seed: number, unable: readonly string[], activeRules = rules): string => {
-    runInOneProcess({ participants, unable, rules: activeRules, seed, out });
+  const runTrace = (seed: number, noVoters: readonly string[], activeRules = rules): string => {
+    runInOneProcess({ participants, unable: noVoters, rules: activeRules, seed, out });
     return readFileSync(join(out, 'all.ndjson'), 'utf8');
   };
 
@@ -44,7 +44,7 @@ describe('two-phase commit in one process', () => {
     ['hasty-coordinator', [], 'false: d = "commit" => yes = Participant '],
     ['deaf-coordinator', ['p2'], 'false: [type |-> "yes", from |-> p] \\in mail '],
     ['impatient-participant', [], 'false: [type |-> "decision", is |-> d] \\in mail '],
-  ])('detects the bug %s', (bug, unable, conjunct) => {
-    expect(() => expect(runTrace(1, unable, broken[bug])).toConformTo(model)).toThrow(conjunct);
+  ])('detects the bug %s', (bug, noVoters, conjunct) => {
+    expect(() => expect(runTrace(1, noVoters, broken[bug])).toConformTo(model)).toThrow(conjunct);
   });
 });

@@ -100,7 +100,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
       'actions/upload-artifact',
     ]);
     injectBug();
-    const failing = runWorkflow(workflow, { ...job, without: 'Install synod' });
+    const failing = runWorkflow(workflow, { ...job, skippedStep: 'Install synod' });
     repair();
     expect([failing.step, failing.status]).toEqual(['Validate the trace against the specification', 1]);
     expect(failing.output).toMatch(/^::error file=synod\/trace\.ndjson,line=5[,:].*Pay\(alice, A1\)/m);
@@ -110,12 +110,12 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
 
   it('the GitHub Action validates one trace, or several traces of one run', () => {
     const env = { RUNNER_TEMP: join(scratch, 'runner') };
-    const runSynodAction = (inputs: Readonly<Record<string, string>>, without?: string) =>
+    const runSynodAction = (inputs: Readonly<Record<string, string>>, skippedStep?: string) =>
       runAction(join(root, 'action.yml'), {
         folder: project,
         env,
         inputs: { package: wrapperTarball, ...inputs },
-        ...(without === undefined ? {} : { without }),
+        ...(skippedStep === undefined ? {} : { skippedStep }),
       });
     run('node synod/run.mjs');
     const single = runSynodAction({ traces: 'synod/trace.ndjson', spec: 'synod/Tickets.tla' });
@@ -129,9 +129,11 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
       spec: 'TwoPhase.tla',
       cfg: 'MCTwoPhase.cfg',
     };
-    const several = runSynodAction({ ...traceInputs, together: 'true' }, 'Install synod');
-    expect(several.status, several.output).toBe(1);
-    expect(several.output).toMatch(/^::error file=traces\/coordinator\.ndjson,line=5[,:].*Decide\(commit\)/m);
+    const multiTrace = runSynodAction({ ...traceInputs, together: 'true' }, 'Install synod');
+    expect(multiTrace.status, multiTrace.output).toBe(1);
+    expect(multiTrace.output).toMatch(
+      /^::error file=traces\/coordinator\.ndjson,line=5[,:].*Decide\(commit\)/m,
+    );
     expect(readFileSync(join(project, 'synod-report/report.html'), 'utf8')).toContain('<html');
 
     const mistyped = runSynodAction({ ...traceInputs, together: 'yes' }, 'Install synod');

@@ -184,9 +184,9 @@ export function testPages(pages: readonly Page[]): void {
       // The next test file may run in the same process.
       modules = undefined;
     });
-    for (const [page, from, needs, before] of pages) {
-      const skipped = needs !== undefined && !has[needs];
-      const skipNote = skipped ? ` (skipped: ${needs} is not available)` : '';
+    for (const [page, from, requiredTool, before] of pages) {
+      const skipped = requiredTool !== undefined && !has[requiredTool];
+      const skipNote = skipped ? ` (skipped: ${requiredTool} is not available)` : '';
       it.skipIf(skipped)(`${page}${skipNote}`, { timeout: 600_000 }, async () => {
         const sandbox = createSandbox(from === undefined ? undefined : join(root, from));
         try {

@@ -19,7 +19,7 @@ export interface Job {
   /** The inputs of an action, by name. */
   readonly inputs?: Readonly<Record<string, string>>;
   /** The name of an installation step to skip because it has already run in this directory. */
-  readonly without?: string;
+  readonly skippedStep?: string;
 }
 
 /** The result of a job: the exit code and output of the last step that ran, and the steps that cannot run locally. */
@@ -53,11 +53,11 @@ export function runAction(file: string, job: Job): Outcome {
   return runSteps(runs.steps, { ...job, inputs: { ...Object.fromEntries(defaults), ...job.inputs } });
 }
 
-function runSteps(steps: readonly Step[], { folder, env = {}, inputs = {}, without }: Job): Outcome {
+function runSteps(steps: readonly Step[], { folder, env = {}, inputs = {}, skippedStep }: Job): Outcome {
   const skipped = steps.flatMap(({ uses }) => uses ?? []);
   let last = { step: '', status: 0 as number | null, output: '' };
   for (const { name = '', run, shell, env: stepEnv = {} } of steps) {
-    if (run === undefined || name === without) continue;
+    if (run === undefined || name === skippedStep) continue;
     const values = Object.entries(stepEnv).map(([key, value]) => [key, substituteInputs(value, inputs)]);
     // GitHub's shell options. Without `shell: bash`, a failure inside a pipeline is ignored.
     const options = shell === 'bash' ? ['--noprofile', '--norc', '-eo', 'pipefail'] : ['-e'];

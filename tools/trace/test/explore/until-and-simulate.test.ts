@@ -78,8 +78,8 @@ describe('synod explore --simulate', () => {
 
   it('never reports the model as checked', async () => {
     const live = 'SPECIFICATION Spec INVARIANT Low PROPERTY Live CHECK_DEADLOCK FALSE';
-    const holding = units.replace('Live == <>(x = 9)', 'Live == <>(x = 0)');
-    const { status, stdout } = await explore(holding, live, { simulate: true, depth: 4, json: true });
+    const satisfied = units.replace('Live == <>(x = 9)', 'Live == <>(x = 0)');
+    const { status, stdout } = await explore(satisfied, live, { simulate: true, depth: 4, json: true });
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: 'done',

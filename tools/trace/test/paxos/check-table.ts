@@ -23,10 +23,10 @@ export const checkedTable: readonly string[] = [
 const large: ReadonlySet<string> = new Set(['MCVoting', 'MCVotingAll', 'MCReplicatedLog']);
 
 /** Runs `synod check` on the large models or on all others, and asserts that it prints the expected rows. */
-export async function expectChecked(which: 'large' | 'others'): Promise<void> {
+export async function expectChecked(group: 'large' | 'others'): Promise<void> {
   const nameOf = (row: string): string => row.slice(0, row.indexOf(' '));
   const [head, ...all] = checkedTable;
-  const rows = all.filter((row) => large.has(nameOf(row)) === (which === 'large'));
+  const rows = all.filter((row) => large.has(nameOf(row)) === (group === 'large'));
   const { status, stdout } = await synod(['check', ...rows.map(nameOf)]);
   expect(status, stdout).toBe(0);
   expect(rowsOf(stdout)).toEqual([head, ...rows]);

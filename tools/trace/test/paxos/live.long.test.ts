@@ -99,8 +99,8 @@ Counterexample without Next (Success is never reached):
   it('confirms the conditions under which MultiPaxos chooses a command in each slot', slow, async () => {
     const { status, stdout } = await synod(['live', 'MCMultiPaxosLive', '--json']);
     expect(status).toBe(0);
-    const found = parseModels(stdout).at(0);
-    expect(found?.rows.map((row) => [row.dropped, row.explorer.holds, row.explorer.states])).toEqual([
+    const model = parseModels(stdout).at(0);
+    expect(model?.rows.map((row) => [row.dropped, row.explorer.holds, row.explorer.states])).toEqual([
       [null, true, 841],
       ['Phase1a', false, 841],
       ['Phase1b', false, 841],
@@ -108,7 +108,7 @@ Counterexample without Next (Success is never reached):
       ['Phase2b', false, 841],
       ['NoHigherBallot', false, 24_389],
     ]);
-    expectSameConjuncts('MultiPaxos', found?.rows.slice(1));
+    expectSameConjuncts('MultiPaxos', model?.rows.slice(1));
   });
 
   it('drops exactly the conjuncts of LiveSpec in Consensus', () => {

@@ -73,12 +73,12 @@ async function findFirstViolations(
   const modules = await readModules(module);
   const violations: Record<string, number> = {};
   for (const name of names) {
-    const only = {
+    const singleCheck = {
       ...config,
       invariants: config.invariants.filter((invariant) => invariant === name),
       properties: config.properties.filter((property) => property === name),
     };
-    const options = { modules, root: module, config: only, constantsSymmetry: true } as const;
+    const options = { modules, root: module, config: singleCheck, constantsSymmetry: true } as const;
     const { ending } = await exploreEngine(compileModel(options).engine);
     if (ending.type === 'property' || ending.type === 'invariant')
       violations[ending.name] = ending.path.length;

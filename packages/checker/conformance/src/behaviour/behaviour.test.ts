@@ -20,25 +20,25 @@ function labels({ steps }: SpaceBehaviour): readonly string[] {
 }
 
 /** Whether the behaviour starts in an initial state and follows transitions of the space. */
-function isBehaviour(of: StateSpace, { start, steps }: SpaceBehaviour): boolean {
+function isBehaviour(stateSpace: StateSpace, { start, steps }: SpaceBehaviour): boolean {
   let state = start;
   for (const { label, to } of steps) {
-    if (!stepsOf(of)(state, label).some((step) => step.to === to)) return false;
+    if (!stepsOf(stateSpace)(state, label).some((step) => step.to === to)) return false;
     state = to;
   }
-  return of.initial.includes(start);
+  return stateSpace.initial.includes(start);
 }
 
 /** Shrinks greedily: continues from the first failing candidate until no candidate fails. */
 function shrunk(
-  of: StateSpace,
-  found: SpaceBehaviour,
+  stateSpace: StateSpace,
+  behaviour: SpaceBehaviour,
   fails: (b: SpaceBehaviour) => boolean,
 ): SpaceBehaviour {
-  for (const candidate of shrinkCandidates(of, found)) {
-    if (fails(candidate)) return shrunk(of, candidate, fails);
+  for (const candidate of shrinkCandidates(stateSpace, behaviour)) {
+    if (fails(candidate)) return shrunk(stateSpace, candidate, fails);
   }
-  return found;
+  return behaviour;
 }
 
 describe('shrinkCandidates', () => {
@@ -132,16 +132,16 @@ describe('shrinkCandidates', () => {
       };
       if (!fails(behaviour)) continue;
       failingCount += 1;
-      const found = shrunk(space, behaviour, fails);
-      const sent = labels(found).filter((label) => label.startsWith('Send'));
-      expect(labels(found).filter((label) => !label.startsWith('Send'))).toEqual([
+      const result = shrunk(space, behaviour, fails);
+      const sent = labels(result).filter((label) => label.startsWith('Send'));
+      expect(labels(result).filter((label) => !label.startsWith('Send'))).toEqual([
         'Take("a")',
         'Take("b")',
         'Clear',
       ]);
       expect(sent.length).toBeLessThanOrEqual(2);
       // The result is minimal: removing any step and its dependants makes it pass.
-      for (const candidate of shrinkCandidates(space, found)) expect(fails(candidate)).toBe(false);
+      for (const candidate of shrinkCandidates(space, result)) expect(fails(candidate)).toBe(false);
     }
     expect(failingCount).toBeGreaterThan(20);
   });
@@ -150,9 +150,9 @@ describe('shrinkCandidates', () => {
     let queryCount = 0;
     const counting: StateSpace = {
       ...space,
-      steps: (state, question) => {
+      steps: (state, filter) => {
         queryCount += 1;
-        return space.steps(state, question);
+        return space.steps(state, filter);
       },
     };
     const behaviour = randomBehaviour(space, 1000, seededRandom(3));
@@ -175,12 +175,12 @@ describe('randomBehaviour', () => {
   });
 
   it('picks actions uniformly, however many transitions each has', () => {
-    const many = graphModel(mailbox(8, ['a'])).space;
+    const largeSpace = graphModel(mailbox(8, ['a'])).space;
     const clear = { action: 'Clear', parameters: [], key: 'Clear' };
-    const behaviour = randomBehaviour(many, 3000, seededRandom(7));
+    const behaviour = randomBehaviour(largeSpace, 3000, seededRandom(7));
     let [possible, taken, state] = [0, 0, behaviour.start];
     for (const { label, to } of behaviour.steps) {
-      if (stepsOf(many)(state, clear).length > 0) possible += 1;
+      if (stepsOf(largeSpace)(state, clear).length > 0) possible += 1;
       if (label.action === 'Clear') taken += 1;
       state = to;
     }
@@ -198,9 +198,9 @@ describe('randomBehaviour', () => {
 describe('behaviourOf', () => {
   it('finds a behaviour when a label leads to several states', () => {
     const expected = ['Send(1)', 'Send(3)', 'Take("a")', 'Take("a")', 'Clear'];
-    const found = behaviourOf(space, expected);
-    expect(found && labels(found)).toEqual(expected);
-    expect(found && isBehaviour(space, found)).toBe(true);
+    const behaviour = behaviourOf(space, expected);
+    expect(behaviour && labels(behaviour)).toEqual(expected);
+    expect(behaviour && isBehaviour(space, behaviour)).toBe(true);
   });
 
   it('returns undefined if no behaviour has the labels', () => {

@@ -122,11 +122,16 @@ describe('check', () => {
 
   it('rejects an operator that only one side defines', () => {
     const { Even: _, ...operators } = counter().operators;
-    const without = { ...counter(), operators };
-    expect(() => check(instantiate(without, constants), exported())).toThrow(InputError);
-    const found = exported();
-    const { signatures } = found.operators;
-    const fewer = { ...found, operators: { ...found.operators, signatures: signatures.slice(0, 1) } };
-    expect(() => check(instantiate(counter(), constants), fewer)).toThrow(/which TLC did not evaluate/);
+    const withoutOperators = { ...counter(), operators };
+    expect(() => check(instantiate(withoutOperators, constants), exported())).toThrow(InputError);
+    const correctExport = exported();
+    const { signatures } = correctExport.operators;
+    const withOneOperator = {
+      ...correctExport,
+      operators: { ...correctExport.operators, signatures: signatures.slice(0, 1) },
+    };
+    expect(() => check(instantiate(counter(), constants), withOneOperator)).toThrow(
+      /which TLC did not evaluate/,
+    );
   });
 });

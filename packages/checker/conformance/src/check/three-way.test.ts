@@ -66,8 +66,8 @@ it('transitions of one action that the same sides lack are reported once, with a
 });
 
 it('a transition that only the compiled specification has is reported with the targets on all sides', () => {
-  const further: Change = { add: (n, by, max) => (n + by <= max ? [n + by] : n === max ? [0] : []) };
-  const [first] = compared({ text: further });
+  const wrapsAround: Change = { add: (n, by, max) => (n + by <= max ? [n + by] : n === max ? [0] : []) };
+  const [first] = compared({ text: wrapsAround });
   expect(first).toMatchObject({
     onlyIn: 'compiled',
     sides: { has: ['compiled'], lacks: ['expected', 'actual'] },
@@ -86,9 +86,9 @@ it('an initial state divergence lists the sides that have the state', () => {
 });
 
 it('a state that the export lacks is matched across the other two sides', () => {
-  const more: Change = { start: [0, 7] };
-  const found = compared({ text: more, code: more });
-  expect(found.filter(({ type }) => type === 'initial')).toMatchObject([
+  const extraInitial: Change = { start: [0, 7] };
+  const comparison = compared({ text: extraInitial, code: extraInitial });
+  expect(comparison.filter(({ type }) => type === 'initial')).toMatchObject([
     { type: 'initial', sides: { has: ['compiled', 'actual'], lacks: ['expected'] }, state: { n: 7 } },
   ]);
 });
@@ -114,8 +114,8 @@ it('an operator divergence reports all three values', () => {
 
 it('an operator that differs in two ways in different states is reported twice', () => {
   const oddUpTo = (last: number): Change => ({ even: (n) => (n % 2 === 0) !== n <= last });
-  const found = compared({ code: oddUpTo(1), text: oddUpTo(3) });
-  expect(found.filter(({ type }) => type === 'operator')).toMatchObject([
+  const comparison = compared({ code: oddUpTo(1), text: oddUpTo(3) });
+  expect(comparison.filter(({ type }) => type === 'operator')).toMatchObject([
     { expected: 'TRUE', compiled: 'FALSE', actual: 'FALSE', count: 2 },
     { expected: 'TRUE', compiled: 'FALSE', actual: 'TRUE', count: 2 },
   ]);

@@ -15,8 +15,8 @@ const space = graphSpace(graph, { parameters: true, formals });
 
 type Events = readonly object[];
 
-function suiteOf(of = graph): CoverageSuite {
-  return coverageSuite({ graph: of, spec: 'Ticks', against: 'ticks.dot' });
+function suiteOf(stateGraph = graph): CoverageSuite {
+  return coverageSuite({ graph: stateGraph, spec: 'Ticks', against: 'ticks.dot' });
 }
 
 async function suiteWith(runs: Readonly<Record<string, Events>>): Promise<CoverageSuite> {
@@ -27,10 +27,10 @@ async function suiteWith(runs: Readonly<Record<string, Events>>): Promise<Covera
   return suite;
 }
 
-const there: Events = [tick('a', 1), tick('b', 1)];
-const perhaps: Events = [...there, { state: { hands: { b: 1 } } }];
+const twoTicks: Events = [tick('a', 1), tick('b', 1)];
+const ambiguous: Events = [...twoTicks, { state: { hands: { b: 1 } } }];
 const strike: Events = [{ action: 'Strike', params: { p: 'a' } }, tick('b', 1)];
-const still: Events = [{ state: { hands: { b: 0 } } }];
+const observationOnly: Events = [{ state: { hands: { b: 0 } } }];
 const bad: Events = [tick('a', 2)];
 
 /** Removes everything that depends on the order in which traces were added. */
@@ -40,7 +40,7 @@ function unordered({ traces, ...report }: CoverageReport) {
 
 describe('a coverage report', () => {
   it('counts covered and possibly covered parts separately', async () => {
-    const report = (await suiteWith({ there, perhaps, strike, bad })).report();
+    const report = (await suiteWith({ there: twoTicks, perhaps: ambiguous, strike, bad })).report();
     expect(report).toMatchObject({
       coverage: 1,
       spec: 'Ticks',
@@ -64,8 +64,8 @@ describe('a coverage report', () => {
 
   it('counts a part once if one trace covers it and another possibly covers it', async () => {
     for (const runs of [
-      { there, still },
-      { still, there },
+      { there: twoTicks, still: observationOnly },
+      { still: observationOnly, there: twoTicks },
     ]) {
       const report = (await suiteWith(runs)).report();
       expect(report.steps).toEqual({ total: 30, taken: 2, perhaps: 4 });
@@ -75,11 +75,11 @@ describe('a coverage report', () => {
   });
 
   it('reports the verdict of each trace', async () => {
-    const suite = await suiteWith({ there, bad });
+    const suite = await suiteWith({ there: twoTicks, bad });
     suite.add(['b.ndjson', 'c.ndjson'], {
       type: 'judged',
       reason: 'line 2',
-      validation: validateTrace(await ticksTrace([...there, ...strike.slice(1)]), space),
+      validation: validateTrace(await ticksTrace([...twoTicks, ...strike.slice(1)]), space),
     });
     suite.add(['d'], { type: 'could not tell', events: 0, reason: 'it is empty' });
     const none = { steps: 0, fresh: 0, exact: true };
@@ -92,7 +92,7 @@ describe('a coverage report', () => {
   });
 
   it('counts the newly covered transitions of each trace', async () => {
-    const { traces } = (await suiteWith({ there, again: there, strike })).report();
+    const { traces } = (await suiteWith({ there: twoTicks, again: twoTicks, strike })).report();
     expect(traces.map(({ steps, fresh }) => [steps, fresh])).toEqual([
       [2, 2],
       [2, 0],
@@ -101,7 +101,7 @@ describe('a coverage report', () => {
   });
 
   it('counts transitions at the depth of their source state', async () => {
-    const { byDepth } = (await suiteWith({ there })).report();
+    const { byDepth } = (await suiteWith({ there: twoTicks })).report();
     expect(
       byDepth.map(({ depth, states, steps }) => [depth, states.total, states.taken, steps.taken]),
     ).toEqual([
@@ -127,7 +127,7 @@ describe('a coverage report', () => {
       ['Meet', ['Tick("a")', 'Tick("b")', 'Meet("a")']],
     ]);
     // An observation of b at 0 may follow a tick, but not a tick of b.
-    const { missing } = (await suiteWith({ still })).report();
+    const { missing } = (await suiteWith({ still: observationOnly })).report();
     expect(
       missing.map(({ behaviour, perhaps: isPossiblyCovered }) => [behaviour, isPossiblyCovered]),
     ).toEqual([
@@ -159,7 +159,7 @@ describe('a coverage report', () => {
   it('warns about uncompared parameters and exceeded limits', async () => {
     const suite = coverageSuite({ graph, spec: 'Ticks', against: 'x', limits: { pairs: 1 } });
     const unnamed = graphSpace(graph, { parameters: false });
-    suite.add(['there'], { type: 'judged', validation: validateTrace(await ticksTrace(there), unnamed) });
+    suite.add(['there'], { type: 'judged', validation: validateTrace(await ticksTrace(twoTicks), unnamed) });
     const { warnings, traces } = suite.report();
     expect(warnings).toHaveLength(2);
     expect(warnings[1]).toMatch(/^there: too many matching behaviours to explore; only/);
@@ -169,9 +169,11 @@ describe('a coverage report', () => {
 
 describe('merged reports', () => {
   it('equal a single report of all traces, in any order', async () => {
-    const combined = (await suiteWith({ there, perhaps, strike, still, bad })).report();
-    const first = (await suiteWith({ perhaps, still, bad })).report();
-    const other = (await suiteWith({ there, strike })).report();
+    const combined = (
+      await suiteWith({ there: twoTicks, perhaps: ambiguous, strike, still: observationOnly, bad })
+    ).report();
+    const first = (await suiteWith({ perhaps: ambiguous, still: observationOnly, bad })).report();
+    const other = (await suiteWith({ there: twoTicks, strike })).report();
     for (const parts of [
       [first, other],
       [other, first],
@@ -181,13 +183,13 @@ describe('merged reports', () => {
       for (const part of parts) suite.merge(JSON.parse(JSON.stringify(part)));
       expect(unordered(suite.report())).toEqual(unordered(combined));
     }
-    const suite = await suiteWith({ there, strike });
+    const suite = await suiteWith({ there: twoTicks, strike });
     suite.merge(first);
     expect(unordered(suite.report())).toEqual(unordered(combined));
   });
 
   it('add no coverage when merged twice, but list the traces twice', async () => {
-    const first = (await suiteWith({ there, perhaps })).report();
+    const first = (await suiteWith({ there: twoTicks, perhaps: ambiguous })).report();
     const suite = suiteOf();
     suite.merge(first);
     suite.merge(first);
@@ -261,7 +263,7 @@ describe('merging rejects a report that', () => {
   ];
 
   it.each(cases)('%s', async (_, change, message) => {
-    const report = (await suiteWith({ there })).report();
+    const report = (await suiteWith({ there: twoTicks })).report();
     const suite = suiteOf();
     const before = suite.report();
     expect(await rejectionOf(() => suite.merge(change(report), { file: 'part.json' }))).toBe(

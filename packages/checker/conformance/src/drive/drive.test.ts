@@ -26,8 +26,8 @@ describe('a conforming implementation', () => {
     const graph: StateGraph = model.graph();
     const possible = (state: number): number =>
       new Set(graph.stepLabels.slice(graph.offsets[state], graph.offsets[state + 1])).size;
-    const notPossible = [...reached].map((state) => graph.labels.length - possible(state));
-    expect(report.refusals).toBe(notPossible.reduce((sum, count) => sum + count, 0));
+    const disabledCounts = [...reached].map((state) => graph.labels.length - possible(state));
+    expect(report.refusals).toBe(disabledCounts.reduce((sum, count) => sum + count, 0));
     expect((await drive({}, { refusals: false })).refusals).toBe(0);
   });
 
@@ -68,8 +68,10 @@ describe('a conforming implementation', () => {
       verdict: 'conforms',
       warnings: ['not compared, because observe() never returned a value for: last.'],
     });
-    const nothing = await drive({ observe: () => ({}) });
-    expect(nothing.warnings).toEqual(['no state was compared: observe() never returned a variable.']);
+    const emptyObservation = await drive({ observe: () => ({}) });
+    expect(emptyObservation.warnings).toEqual([
+      'no state was compared: observe() never returned a variable.',
+    ]);
   });
 
   it('may list a set in a different order after rejecting a step', async () => {

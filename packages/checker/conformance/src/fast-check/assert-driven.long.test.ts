@@ -45,7 +45,7 @@ function shop(
 }
 
 /** Sends only one of two parcels if a third has been stamped. */
-const losing = (): Adapter<Parcels> =>
+const lossyAdapter = (): Adapter<Parcels> =>
   shop(({ stamped, sent }, action, { p, q }) => {
     if (action !== 'Send' || stamped.size < 3 || !stamped.has(p) || !stamped.has(q ?? '')) return undefined;
     if (sent.has(p) || sent.has(q ?? '') || p >= (q ?? '')) return false;
@@ -67,8 +67,8 @@ const stepsIn = (message: string): readonly string[] =>
 
 /** Extracts the replay parameters from a failure message. */
 function replay(message: string): { seed: number; path: string; endOnFailure: boolean } {
-  const found = /\{ seed: (?<seed>-?\d+), path: "(?<path>[\d:]+)", endOnFailure: true \}/u.exec(message);
-  const { seed = '', path = '' } = found?.groups ?? {};
+  const match = /\{ seed: (?<seed>-?\d+), path: "(?<path>[\d:]+)", endOnFailure: true \}/u.exec(message);
+  const { seed = '', path = '' } = match?.groups ?? {};
   return { seed: Number(seed), path, endOnFailure: true };
 }
 
@@ -79,7 +79,7 @@ it('a conforming implementation passes, with fc.assert too', async () => {
 
 describe('a diverging implementation', () => {
   it('is reported with a minimal behaviour', async () => {
-    const message = await failure(assertDriven(model, losing()));
+    const message = await failure(assertDriven(model, lossyAdapter()));
     const steps = stepsIn(message);
     const packed = steps.filter((step) => step.startsWith('Pack'));
     const stamped = steps.filter((step) => step.startsWith('Stamp'));
@@ -90,27 +90,27 @@ describe('a diverging implementation', () => {
   });
 
   it('is replayed in isolation from the seed and path in the message', async () => {
-    const message = await failure(assertDriven(model, losing(), { seed: 4 }));
-    const adapter = losing();
+    const message = await failure(assertDriven(model, lossyAdapter(), { seed: 4 }));
+    const adapter = lossyAdapter();
     const [reset, step] = [vi.spyOn(adapter, 'reset'), vi.spyOn(adapter, 'step')];
-    const again = await failure(
+    const replayed = await failure(
       assertDriven(parcelsModel(), adapter, { ...replay(message), refusals: false }),
     );
-    expect(stepsIn(again)).toEqual(stepsIn(message));
-    expect(replay(again)).toEqual(replay(message));
+    expect(stepsIn(replayed)).toEqual(stepsIn(message));
+    expect(replay(replayed)).toEqual(replay(message));
     // Once to observe the failure, and once to check that it reproduces.
     expect(reset).toHaveBeenCalledTimes(2);
     expect(step).toHaveBeenCalledTimes(2 * stepsIn(message).length);
   });
 
   it('replays to the same result without endOnFailure', async () => {
-    const message = await failure(assertDriven(model, losing(), { seed: 5 }));
+    const message = await failure(assertDriven(model, lossyAdapter(), { seed: 5 }));
     const { seed, path } = replay(message);
-    const again = await failure(assertDriven(model, losing(), { seed, path, numRuns: 1 }));
-    expect(again.split('\n\n').filter((part) => !part.startsWith('behaviour'))).toEqual(
+    const replayed = await failure(assertDriven(model, lossyAdapter(), { seed, path, numRuns: 1 }));
+    expect(replayed.split('\n\n').filter((part) => !part.startsWith('behaviour'))).toEqual(
       message.split('\n\n').filter((part) => !part.startsWith('behaviour')),
     );
-    expect(stepsIn(again)).toEqual(stepsIn(message));
+    expect(stepsIn(replayed)).toEqual(stepsIn(message));
   });
 
   it('is reported with the disabled step that it takes', async () => {
@@ -142,7 +142,7 @@ describe('a diverging implementation', () => {
   });
 
   it('also fails fc.assert', async () => {
-    const message = await failure(fc.assert(driven(model, losing()), { seed: 1 }));
+    const message = await failure(fc.assert(driven(model, lossyAdapter()), { seed: 1 }));
     expect(message).toMatch(/Counterexample: \[Pack/);
   });
 });
@@ -160,7 +160,7 @@ describe('examples', () => {
 
   it('may be lists of labels, which are shrunk', async () => {
     const examples = [[[...steps, 'Send("a", "b")', 'Look("c")']]] as const;
-    const message = await failure(assertDriven(model, losing(), { examples, numRuns: 1, seed: 1 }));
+    const message = await failure(assertDriven(model, lossyAdapter(), { examples, numRuns: 1, seed: 1 }));
     expect(stepsIn(message)).toEqual([...steps.filter((step) => !step.startsWith('Look')), 'Send("a", "b")']);
   });
 
@@ -174,7 +174,7 @@ describe('examples', () => {
 it('a custom reporter receives the run details instead of an error', async () => {
   const asyncReporter = vi.fn<(details: fc.RunDetails<[ModelBehaviour<Parcels>]>) => Promise<void>>();
   // oxlint-disable-next-line typescript/no-deprecated -- needed for versions of fast-check without plugins
-  await assertDriven(model, losing(), { seed: 1, asyncReporter });
+  await assertDriven(model, lossyAdapter(), { seed: 1, asyncReporter });
   expect(asyncReporter.mock.calls[0]?.[0].failed).toBe(true);
 });
 

@@ -69,10 +69,10 @@ describe.each(models)('behaviours of %s', (_, model) => {
   });
 
   it('depend only on the random source', () => {
-    const again = [...sample.keys()].map((i) =>
+    const resampled = [...sample.keys()].map((i) =>
       fc.sample(behaviours(model), { seed: 7, path: `${i}`, numRuns: 1 }).map(labels),
     );
-    expect(again).toEqual(sample.map((behaviour) => [labels(behaviour)]));
+    expect(resampled).toEqual(sample.map((behaviour) => [labels(behaviour)]));
   });
 });
 
@@ -90,9 +90,9 @@ describe('the length of a behaviour', () => {
     fc.sample(behaviours(paxos, constraints), { seed: 1, numRuns: 200 }).map(({ steps }) => steps.length);
 
   it('is at most maxLength, and often short', () => {
-    const found = lengths({ maxLength: 12 });
-    expect(Math.max(...found)).toBe(12);
-    expect(found.filter((length) => length <= 3).length).toBeGreaterThan(30);
+    const sampledLengths = lengths({ maxLength: 12 });
+    expect(Math.max(...sampledLengths)).toBe(12);
+    expect(sampledLengths.filter((length) => length <= 3).length).toBeGreaterThan(30);
   });
 
   it('is at least minLength, and exactly minLength if maxLength equals it', () => {
@@ -105,8 +105,11 @@ describe('the length of a behaviour', () => {
   });
 
   it('reaches minLength even if most behaviours end earlier', () => {
-    const found = fc.sample(behaviours(deadEnds(), { minLength: 6, maxLength: 6 }), { seed: 1, numRuns: 50 });
-    expect(found.map(({ steps }) => steps.length)).toEqual(found.map(() => 6));
+    const samples = fc.sample(behaviours(deadEnds(), { minLength: 6, maxLength: 6 }), {
+      seed: 1,
+      numRuns: 50,
+    });
+    expect(samples.map(({ steps }) => steps.length)).toEqual(samples.map(() => 6));
   });
 
   it('is rejected if it is invalid or no behaviour is that long', () => {

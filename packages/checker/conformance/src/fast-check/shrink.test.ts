@@ -19,7 +19,7 @@ function endsIn(taken: readonly string[], required: readonly string[]): boolean 
 }
 
 /** Removes one label and those that it enabled. This is an oracle that shares no code with the shrinker. */
-function without(space: StateSpace, taken: readonly string[], index: number): readonly string[] {
+function withoutLabel(space: StateSpace, taken: readonly string[], index: number): readonly string[] {
   const remaining: string[] = [];
   let states: readonly number[] = space.initial;
   for (const label of taken.toSpliced(index, 1)) {
@@ -76,10 +76,12 @@ describe.each(cases)(
         numRuns: 1,
       });
       expect(numShrinks).toBeGreaterThan(0);
-      const found = (counterexample ?? []).flatMap(labels);
-      expect(found.toSorted()).toEqual(expected);
-      for (const index of found.keys()) {
-        expect(fails(without(model.space, found, index)), `without ${found[index]}`).toBe(false);
+      const shrunkLabels = (counterexample ?? []).flatMap(labels);
+      expect(shrunkLabels.toSorted()).toEqual(expected);
+      for (const index of shrunkLabels.keys()) {
+        expect(fails(withoutLabel(model.space, shrunkLabels, index)), `without ${shrunkLabels[index]}`).toBe(
+          false,
+        );
       }
     });
   },

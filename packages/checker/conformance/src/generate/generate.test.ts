@@ -27,18 +27,18 @@ function* graphs(count: number, maxStates: number, maxEdges: number): Iterable<S
 
 /** Checks that the behaviours belong to the graph, and returns everything that they cover. */
 function coveredGoals(graph: StateGraph, { behaviours }: Generated, cover: Cover): ReadonlySet<string> {
-  const found = new Set<string>();
+  const covered = new Set<string>();
   for (const { start, steps } of behaviours) {
     expect(graph.initial).toContain(start);
-    if (cover === 'states') found.add(`${start}`);
+    if (cover === 'states') covered.add(`${start}`);
     let from = start;
     for (const { label, to } of steps) {
       const index = indexOf(graph, from, label.key, to);
-      found.add({ actions: label.action, states: `${to}`, steps: `${index}` }[cover]);
+      covered.add({ actions: label.action, states: `${to}`, steps: `${index}` }[cover]);
       from = to;
     }
   }
-  return found;
+  return covered;
 }
 
 function indexOf(graph: StateGraph, from: number, key: string, to: number): number {
@@ -154,13 +154,16 @@ describe('generated behaviours', () => {
       if (paths.distances.includes(-1)) continue;
       const network = networkOf(prepareGraph(graph, paths, Infinity));
       const flow = minCostFlow(network);
-      const carried = flow.amounts.reduce((sum, amount, arc) => sum + amount * (network.costs[arc] ?? 0), 0);
+      const totalCost = flow.amounts.reduce(
+        (sum, amount, arc) => sum + amount * (network.costs[arc] ?? 0),
+        0,
+      );
       const entryUnits = flow.entryFlow.reduce((sum, amount) => sum + amount, 0);
-      expect(dualBound(network, flow)).toBe(carried + entryUnits);
+      expect(dualBound(network, flow)).toBe(totalCost + entryUnits);
       // Without the cost of starting a behaviour, the same potentials prove the bound on events.
       const eventsOnly = { ...network, entries: [], costs: network.costs.map((cost) => cost / 2) };
       const halves = { ...flow, potentials: flow.potentials.map((potential) => Math.floor(potential / 2)) };
-      expect(dualBound(eventsOnly, halves)).toBe(carried / 2);
+      expect(dualBound(eventsOnly, halves)).toBe(totalCost / 2);
     }
   });
 

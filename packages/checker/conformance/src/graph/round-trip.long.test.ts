@@ -43,10 +43,10 @@ function metadata({ known, formals, behaviours }: ExportedGraph): unknown {
 async function expectRoundTrip(exported: ExportedGraph): Promise<void> {
   const lines = ndjson(exported);
   for (const text of [lines, json(exported)]) {
-    const again = await read(text);
-    expect(contents(again.graph)).toEqual(contents(exported.graph));
-    expect(metadata(again)).toEqual(metadata(exported));
-    expect(ndjson(again)).toBe(lines);
+    const reread = await read(text);
+    expect(contents(reread.graph)).toEqual(contents(exported.graph));
+    expect(metadata(reread)).toEqual(metadata(exported));
+    expect(ndjson(reread)).toBe(lines);
   }
 }
 

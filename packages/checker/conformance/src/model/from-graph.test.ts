@@ -51,12 +51,12 @@ describe('openModel', () => {
   });
 
   it('opens an export without its module, and accepts paths and URL strings', async () => {
-    const alone = await openModel({ graph: fileURLToPath(graph) });
-    expect(alone.guards).toBeUndefined();
-    expect(alone.space.operators).toBeUndefined();
+    const graphOnly = await openModel({ graph: fileURLToPath(graph) });
+    expect(graphOnly.guards).toBeUndefined();
+    expect(graphOnly.space.operators).toBeUndefined();
     const texts = await openModel({ graph: graph.href, spec: spec.href });
     expect(texts.space.actions.get('Finish')?.formals).toEqual(['p', 'd']);
-    expect(alone.graph().size).toBe(texts.graph().size);
+    expect(graphOnly.graph().size).toBe(texts.graph().size);
   });
 
   it('has a vocabulary', async () => {

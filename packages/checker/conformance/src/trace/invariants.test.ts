@@ -12,8 +12,8 @@ describe.each([
   ['spec', model],
   ['graph', { ...model, searched: undefined }],
 ])('invariants with the engine %s', (_, target) => {
-  it.each(invariantCases)('$title', ({ header: more, events, verdict, says: message = '' }) => {
-    const trace = traceOfLines({ ...header, ...more }, events);
+  it.each(invariantCases)('$title', ({ header: headerFields, events, verdict, says: message = '' }) => {
+    const trace = traceOfLines({ ...header, ...headerFields }, events);
     const enforced = reportTrace(trace, target, ['run'], { invariants: true });
     expect([enforced.verdict, enforced.reason ?? '']).toEqual([verdict, expect.stringContaining(message)]);
     expect(reportTrace(trace, target, ['run'], { strict: true })).toMatchObject({

@@ -83,7 +83,7 @@ describe('the order of events', () => {
       ['q', 1, 100, 100],
       ['r', 0, 51, 101],
     ] as const;
-    const needs = (text: (time: number) => string): unknown => {
+    const dependenciesOf = (text: (time: number) => string): unknown => {
       const lines = times.map(
         ([process, seq, start, end]) =>
           `{"action":"Tick","process":"${process}","seq":${seq},"start":${text(start)},"end":${text(end)}}`,
@@ -94,11 +94,11 @@ describe('the order of events', () => {
       );
       const order = orderEvents(trace);
       // A shrunk trace is written out again, and must keep all digits.
-      const again = readExecutionSync(traceLines(trace).join('\n'), 'log');
-      expect(again.events.map(({ exact }) => exact)).toEqual(trace.events.map(({ exact }) => exact));
+      const reread = readExecutionSync(traceLines(trace).join('\n'), 'log');
+      expect(reread.events.map(({ exact }) => exact)).toEqual(trace.events.map(({ exact }) => exact));
       return order.logs.map((log, process) => log.map((__, index) => order.needs(process, index)));
     };
-    expect(needs(write)).toEqual(needs(String));
+    expect(dependenciesOf(write)).toEqual(dependenciesOf(String));
   });
 
   it('is rejected if clocks contradict each other', async () => {

@@ -157,8 +157,8 @@ describe('toCover', () => {
   });
 
   it('names actions that were never taken', async () => {
-    const never = { model: counter({ start: [4] }), constants: { ...constants, Max: 4 } };
-    const stuck = await openSpecification(never);
+    const withoutTransitions = { model: counter({ start: [4] }), constants: { ...constants, Max: 4 } };
+    const stuck = await openSpecification(withoutTransitions);
     expect(failure(() => expect([[{ state: { n: 4 } }]]).toCover(stuck, { actions: 100 }))).toMatch(
       /actions: the graph has none/,
     );

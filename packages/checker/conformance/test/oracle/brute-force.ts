@@ -42,14 +42,14 @@ export function bruteForce(files: readonly TraceLines[], space: OracleSpace): An
     const following = new Map<Cut, Set<number>>();
     for (const [cut, states] of level) {
       reached.set(cut, states);
-      const now = withHidden(states);
+      const current = withHidden(states);
       for (const next of nextEvents(cut, before)) {
-        const then = after(now, next);
-        if (then.size === 0) continue;
+        const successors = after(current, next);
+        if (successors.size === 0) continue;
         const larger = cut.slice(0, next) + 'x' + cut.slice(next + 1);
         const known = following.get(larger) ?? new Set<number>();
         following.set(larger, known);
-        for (const state of then) known.add(state);
+        for (const state of successors) known.add(state);
       }
     }
     level = following;

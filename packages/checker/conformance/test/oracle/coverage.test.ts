@@ -57,7 +57,7 @@ describe.each<Draft['order']>(['total', 'clock', 'interval'])(
     it('separates what all matching behaviours cover from what only some do', async () => {
       const count = runs(60);
       let compared = 0;
-      const seen = { taken: 0, perhaps: 0, hidden: 0, silent: 0, taught: 0 };
+      const seen = { taken: 0, perhaps: 0, hidden: 0, withoutAction: 0, inferredAction: 0 };
       for (let run = 0; run < count; run++) {
         const chance = random(21, run);
         const fixture = randomGraph(chance);
@@ -77,8 +77,8 @@ describe.each<Draft['order']>(['total', 'clock', 'interval'])(
         if (coverage.steps.taken.length > 0) seen.taken++;
         if (coverage.steps.perhaps.length > 0) seen.perhaps++;
         if (lines.header.hidden?.length) seen.hidden++;
-        if (named.has(undefined)) seen.silent++;
-        if (coverage.actions.taken.some((action) => !named.has(action))) seen.taught++;
+        if (named.has(undefined)) seen.withoutAction++;
+        if (coverage.actions.taken.some((action) => !named.has(action))) seen.inferredAction++;
 
         // A limited search must not claim more than the full one.
         const limited = traceCoverage(validateTrace(trace, space), fixture.graph, { pairs: 0 });

@@ -34,15 +34,15 @@ export function everyBehaviour(
   const { graph } = space;
   const before = predecessors([lines], events);
   const hidden = new Set(header.hidden);
-  const found = new Map<string, PartialBehaviour>();
+  const nodes = new Map<string, PartialBehaviour>();
   const reach = (cut: string, state: number, marks: readonly string[]): void => {
     const sorted = [...new Set([...marks, `state ${state}`])].toSorted();
-    found.set(`${cut}|${state}|${sorted.join()}`, { cut, state, marks: new Set(sorted) });
+    nodes.set(`${cut}|${state}|${sorted.join()}`, { cut, state, marks: new Set(sorted) });
   };
   for (const state of initialStates([lines], space)) reach('.'.repeat(events.length), state, []);
   // Entries added during the iteration are visited too.
-  for (const { cut, state, marks } of found.values()) {
-    if (found.size > maxNodes) return undefined;
+  for (const { cut, state, marks } of nodes.values()) {
+    if (nodes.size > maxNodes) return undefined;
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
       const { action, parameters } = labelOf(graph, step);
       const to = graph.targets[step] as number;
@@ -61,7 +61,7 @@ export function everyBehaviour(
       }
     }
   }
-  const ends = [...found.values()].filter(({ cut }) => !cut.includes('.'));
+  const ends = [...nodes.values()].filter(({ cut }) => !cut.includes('.'));
   const possible = new Set(ends.flatMap(({ marks }) => [...marks]));
   if (ends.length === 0) return undefined;
   const taken = [...possible].filter((mark) => ends.every(({ marks }) => marks.has(mark)));

@@ -29,7 +29,7 @@ export interface DraftEvent {
   readonly payload: Payload;
   readonly process: string;
   /** The earlier events that it depends on. */
-  readonly knows: readonly number[];
+  readonly dependsOn: readonly number[];
   /** The increment of its own clock entry. */
   readonly tick: number;
   /** Twice the extent of its interval before and after its true time. */
@@ -62,7 +62,7 @@ export function linesOfDraft(draft: Draft): TraceLines {
 }
 
 function clockOf(
-  { id, process, knows, tick }: DraftEvent,
+  { id, process, dependsOn, tick }: DraftEvent,
   { events, merged }: Draft,
   clocks: ReadonlyMap<number, ReadonlyMap<string, number>>,
   latest: ReadonlyMap<string, ReadonlyMap<string, number>>,
@@ -75,7 +75,7 @@ function clockOf(
   for (const [name, entry] of previous ?? []) if (merged || name === process) learn(name, entry);
   for (const other of events) {
     if (other.id === id) break;
-    if (!knows.includes(other.id)) continue;
+    if (!dependsOn.includes(other.id)) continue;
     for (const [name, entry] of clocks.get(other.id) ?? []) {
       if (merged || name === other.process) learn(name, entry);
     }

@@ -24,7 +24,8 @@ export function matchesJson(json: Json, value: TlaValue): boolean {
 /** Whether a function matches an observation at one argument. */
 function matchesAt(value: TlaValue, argument: Json, inner: Json): boolean {
   return (
-    pairs(value)?.some(([arg, found]) => equalsJson(argument, arg) && matchesJson(inner, found)) === true
+    pairs(value)?.some(([arg, entryValue]) => equalsJson(argument, arg) && matchesJson(inner, entryValue)) ===
+    true
   );
 }
 
@@ -60,12 +61,12 @@ function isSequence(elements: readonly Json[], value: TlaValue): boolean {
 }
 
 function isFunction(written: readonly (readonly [Json, Json])[], value: TlaValue): boolean {
-  const found = pairs(value);
+  const entries = pairs(value);
   return (
-    found !== undefined &&
-    found.length === written.length &&
+    entries !== undefined &&
+    entries.length === written.length &&
     written.every(([argument, inner]) =>
-      found.some(([arg, item]) => equalsJson(argument, arg) && equalsJson(inner, item)),
+      entries.some(([arg, item]) => equalsJson(argument, arg) && equalsJson(inner, item)),
     )
   );
 }

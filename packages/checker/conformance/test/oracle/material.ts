@@ -3,7 +3,7 @@ import { isTuple, type Json, nameOf, TlaFunction, TlaSet, type TlaValue } from '
 import type { Random } from '../../../tla/fuzz/random.js';
 import type { JsonObject, Payload } from './lines.js';
 import { observe } from './observe.js';
-import { chance, shuffled, some } from './random.js';
+import { chance, randomSubset, shuffled } from './random.js';
 import type { OracleSpace } from './steps.js';
 
 /** The input for generating random traces: a specification and sample values. */
@@ -34,12 +34,12 @@ export function material(source: MaterialSource): Material {
 
 /** Samples about 100 evenly spaced states. */
 function leavesOf(graph: StateGraph): ReadonlyMap<string, readonly Json[]> {
-  const found = graph.variables.map(() => new Set<Json>());
+  const scalars = graph.variables.map(() => new Set<Json>());
   const stride = Math.max(1, Math.floor(graph.size / 100));
   for (let state = 0; state < graph.size; state += stride) {
-    graph.values(state).forEach((value, index) => collect(value, found[index] as Set<Json>));
+    graph.values(state).forEach((value, index) => collect(value, scalars[index] as Set<Json>));
   }
-  return new Map(graph.variables.map((name, index) => [name, [...(found[index] as Set<Json>)]]));
+  return new Map(graph.variables.map((name, index) => [name, [...(scalars[index] as Set<Json>)]]));
 }
 
 function collect(value: TlaValue, into: Set<Json>): void {
@@ -82,7 +82,7 @@ export function labelled(
   const names = formals.get(action);
   if (chance(random, 15)) return { action };
   if (names === undefined || chance(random, 20)) return { action, params: values };
-  const seen = some(random, shuffled(random, [...names.entries()]), 80);
+  const seen = randomSubset(random, shuffled(random, [...names.entries()]), 80);
   return {
     action,
     params: Object.fromEntries(seen.map(([position, name]) => [name, values[position] ?? 0])),
@@ -92,7 +92,7 @@ export function labelled(
 /** Observes some variables, at least one. */
 export function observation({ graph }: Material, state: number, random: Random): JsonObject {
   const values = [...graph.values(state).entries()];
-  const picked = chance(random, 10) ? values : some(random, values, 30);
+  const picked = chance(random, 10) ? values : randomSubset(random, values, 30);
   const seen = picked.length > 0 ? picked : [random.pick(values)];
   return Object.fromEntries(
     shuffled(random, seen).map(([index, value]) => [

@@ -53,15 +53,15 @@ export function mutateOrder(
       const known = events.slice(0, index).map(({ id }) => id);
       const changed: Partial<DraftEvent> =
         type === 'known before'
-          ? { knows: [...event.knows, random.pick(known)], slack: [0, event.slack[1]] }
-          : { knows: [], slack: [event.slack[0] + 30, event.slack[1] + 30] };
+          ? { dependsOn: [...event.dependsOn, random.pick(known)], slack: [0, event.slack[1]] }
+          : { dependsOn: [], slack: [event.slack[0] + 30, event.slack[1] + 30] };
       return { ...draft, events: events.with(index, { ...event, ...changed }) };
     }
     case 'after another': {
       const to = index + 1 + random.below(events.length - index);
       const other = events[to];
       if (order === 'total' || other === undefined) return undefined;
-      const later = { ...event, knows: [other.id], slack: [0, event.slack[1]] as const };
+      const later = { ...event, dependsOn: [other.id], slack: [0, event.slack[1]] as const };
       const earlier = { ...other, slack: [other.slack[0], 0] as const };
       return {
         ...draft,

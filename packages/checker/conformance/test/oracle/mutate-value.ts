@@ -21,12 +21,12 @@ export function mutateValue(random: Random, json: Json, leaves: readonly Json[])
   if (paths.length === 0) return undefined;
   const leafPath = random.pick(paths);
   const old = valueAt(json, leafPath);
-  const alike = leaves.filter((leaf) => leaf !== old && typeof leaf === typeof old);
-  const fitting = alike.length > 0 ? alike : leaves.filter((leaf) => leaf !== old);
+  const sameType = leaves.filter((leaf) => leaf !== old && typeof leaf === typeof old);
+  const candidates = sameType.length > 0 ? sameType : leaves.filter((leaf) => leaf !== old);
   return replaced(
     json,
     leafPath,
-    fitting.length > 0 && chance(random, 80) ? random.pick(fitting) : random.pick(foreignValues),
+    candidates.length > 0 && chance(random, 80) ? random.pick(candidates) : random.pick(foreignValues),
   );
 }
 

@@ -23,7 +23,7 @@ export type Mutation = (typeof mutations)[number];
 export function mutateTrace(draft: Draft, material: Material, random: Random): Draft {
   let left = random.pick([1, 1, 1, 2, 2, 3]);
   let mutated = draft;
-  for (let tries = 0; left > 0 && tries < 100; tries++) {
+  for (let attempts = 0; left > 0 && attempts < 100; attempts++) {
     // Mixing two executions produces traces with several maximal cuts.
     const type = chance(random, 12) ? 'another execution' : random.pick(mutations);
     const done = applyMutation(type, mutated, material, random);
@@ -44,8 +44,8 @@ export function applyMutation(
   if (type === 'another init') return mutateInit(draft, material, random);
   if (type === 'hidden no more') return mutateHidden(draft, random);
   if (type === 'another execution') return mixed(draft, material, random);
-  const isOfOrder = (orderMutations as readonly Mutation[]).includes(type);
-  if (isOfOrder) return mutateOrder(type as (typeof orderMutations)[number], draft, random);
+  const isOrderMutation = (orderMutations as readonly Mutation[]).includes(type);
+  if (isOrderMutation) return mutateOrder(type as (typeof orderMutations)[number], draft, random);
   const index = random.below(draft.events.length);
   const event = draft.events[index] as DraftEvent;
   const payload = mutatePayload(type as (typeof payloadMutations)[number], event.payload, material, random);
@@ -64,8 +64,8 @@ function mutateInit(draft: Draft, material: Material, random: Random): Draft | u
 function mutateHidden(draft: Draft, random: Random): Draft | undefined {
   const { hidden = [] } = draft.header;
   if (hidden.length === 0) return undefined;
-  const without = random.pick(hidden);
-  return { ...draft, header: { ...draft.header, hidden: hidden.filter((name) => name !== without) } };
+  const removed = random.pick(hidden);
+  return { ...draft, header: { ...draft.header, hidden: hidden.filter((name) => name !== removed) } };
 }
 
 /** Interleaves the events of another behaviour, attributed to one process. */
@@ -78,7 +78,7 @@ function mixed(draft: Draft, material: Material, random: Random): Draft {
   for (const event of other) {
     index = Math.min(events.length, index + random.below(4));
     const slack = [event.slack[0] + 40, event.slack[1] + 40] as const;
-    events.splice(index++, 0, { ...event, id: ++id, process, knows: [], slack });
+    events.splice(index++, 0, { ...event, id: ++id, process, dependsOn: [], slack });
   }
   return { ...draft, events };
 }

@@ -1,18 +1,18 @@
 import { isTuple, type Json, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { Random } from '../../../tla/fuzz/random.js';
-import { chance, shuffled, some } from './random.js';
+import { chance, randomSubset, shuffled } from './random.js';
 
 /** Encodes all or part of a value, in a random one of the ways that the trace format allows. */
 export function observe(random: Random, value: TlaValue): Json {
   if (value instanceof TlaSet) {
     if (chance(random, 40)) return encodeFull(random, value);
-    const seen = some(random, shuffled(random, value.elements), 50);
+    const seen = randomSubset(random, shuffled(random, value.elements), 50);
     return { '#contains': seen.map((element) => observe(random, element)) };
   }
   const pairs = pairsOf(value);
   if (pairs === undefined) return encodeFull(random, value);
   if (isSequence(pairs) && chance(random, 60)) return encodeFull(random, value);
-  const seen = some(random, pairs, chance(random, 30) ? 100 : 50);
+  const seen = randomSubset(random, pairs, chance(random, 30) ? 100 : 50);
   return encodeFunction(
     random,
     seen.map(([argument, inner]) => [argument, observe(random, inner)]),
@@ -25,7 +25,7 @@ function encodeFull(random: Random, value: TlaValue): Json {
   if (typeof value === 'bigint') return { '#bigint': String(value) };
   if (typeof value !== 'object') return value;
   if (value instanceof TlaSet) {
-    const twice = some(random, value.elements, 10);
+    const twice = randomSubset(random, value.elements, 10);
     return {
       '#set': shuffled(random, [...value.elements, ...twice]).map((element) => encodeFull(random, element)),
     };

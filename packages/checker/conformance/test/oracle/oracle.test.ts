@@ -78,9 +78,9 @@ describe('in a total order', () => {
   });
 
   it('the states after a cut are those before any hidden step', () => {
-    const found = runOracle(line, { hidden: ['H'] }, { action: 'A', params: [2] }, { action: 'A' });
-    expect(found).toMatchObject({ conforms: false, matched: 1 });
-    expect(statesOf(found, line)).toEqual([[2]]);
+    const result = runOracle(line, { hidden: ['H'] }, { action: 'A', params: [2] }, { action: 'A' });
+    expect(result).toMatchObject({ conforms: false, matched: 1 });
+    expect(statesOf(result, line)).toEqual([[2]]);
   });
 
   it('hidden steps may precede the first event, but `init` describes the state before them', () => {
@@ -155,17 +155,17 @@ describe('in a partial order', () => {
 
   it('two concurrent events that disable each other give two maximal cuts, and the larger determines `first`', () => {
     // The lines are not in process order. `p` sorts before `q`, and its event cannot follow B, C.
-    const found = runOracle(fork, clock, event('q', 0, 'B'), event('p', 0, 'A'), event('q', 1, 'C'));
-    expect(found).toMatchObject({
+    const result = runOracle(fork, clock, event('q', 0, 'B'), event('p', 0, 'A'), event('q', 1, 'C'));
+    expect(result).toMatchObject({
       matched: 2,
       maximal: [{ events: [0, 2] }, { events: [1] }],
       first: 1,
     });
-    expect(statesOf(found, fork)).toEqual([[3], [1]]);
+    expect(statesOf(result, fork)).toEqual([[3], [1]]);
   });
 
   it('for two maximal cuts of equal size, `first` is the least of all their next events', () => {
-    const found = runOracle(
+    const result = runOracle(
       fork,
       clock,
       event('q', 0, 'A'),
@@ -173,7 +173,7 @@ describe('in a partial order', () => {
       event('p', 0, 'C', { r: 1 }),
     );
     // After {A}, the next event is r's B. After {B, C}, it is q's A.
-    expect(found).toMatchObject({ matched: 2, maximal: [{ events: [1, 2] }, { events: [0] }], first: 0 });
+    expect(result).toMatchObject({ matched: 2, maximal: [{ events: [1, 2] }, { events: [0] }], first: 0 });
     const even = runOracle(fork, clock, event('q', 0, 'A'), event('r', 0, 'B'));
     // After {A}, the next event is r's. After {B} it is q's, which sorts first.
     expect(even).toMatchObject({ matched: 1, maximal: [{ events: [0] }, { events: [1] }], first: 0 });

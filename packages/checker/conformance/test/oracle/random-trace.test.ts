@@ -29,8 +29,11 @@ function wellFormed({ header, events }: TraceLines): string | undefined {
     const log = events.filter((event) => event.process === name);
     const sorted = log.toSorted((a, b) => (a.seq ?? 0) - (b.seq ?? 0));
     if (name !== undefined && sorted.some(({ seq }, index) => seq !== index)) return 'a gap in seq';
-    const own = sorted.map(({ clock }) => clock?.[name ?? ''] ?? 0);
-    if (header.order === 'clock' && own.some((entry, index) => entry <= (own[index - 1] ?? 0))) {
+    const ownEntries = sorted.map(({ clock }) => clock?.[name ?? ''] ?? 0);
+    if (
+      header.order === 'clock' &&
+      ownEntries.some((entry, index) => entry <= (ownEntries[index - 1] ?? 0))
+    ) {
       return 'a non-increasing own clock entry';
     }
   }
@@ -118,18 +121,18 @@ describe('a mutated trace', () => {
       const files = split(joined);
       // Event indices follow line order, which splitting changes.
       const events = files.flatMap((file) => file.events);
-      const apart = bruteForce(files, material);
-      const together = bruteForce([joined], material);
+      const splitResult = bruteForce(files, material);
+      const joinedResult = bruteForce([joined], material);
       expect({
-        ...apart,
-        first: apart.first === undefined ? undefined : events[apart.first],
+        ...splitResult,
+        first: splitResult.first === undefined ? undefined : events[splitResult.first],
         maximal: 0,
       }).toEqual({
-        ...together,
-        first: together.first === undefined ? undefined : joined.events[together.first],
+        ...joinedResult,
+        first: joinedResult.first === undefined ? undefined : joined.events[joinedResult.first],
         maximal: 0,
       });
-      expect(apart.maximal.length).toBe(together.maximal.length);
+      expect(splitResult.maximal.length).toBe(joinedResult.maximal.length);
     }
   });
 });

@@ -67,13 +67,13 @@ function walk(graph: StateGraph, initial: number, length: number, random: Random
   let state = initial;
   while (taken.length < length) {
     const steps = stepsOf(graph, state);
-    const changing = steps.filter(({ to }) => to !== state);
+    const nonStuttering = steps.filter(({ to }) => to !== state);
     if (steps.length === 0 || chance(random, 8)) {
       taken.push({ label: undefined, to: state });
       if (steps.length === 0) break;
       continue;
     }
-    const step = random.pick(changing.length > 0 && chance(random, 85) ? changing : steps);
+    const step = random.pick(nonStuttering.length > 0 && chance(random, 85) ? nonStuttering : steps);
     taken.push(step);
     state = step.to;
   }
@@ -123,7 +123,7 @@ function assignProcesses(
     id,
     payload,
     process: random.pick(processes),
-    knows:
+    dependsOn:
       order === 'clock' && id > 0
         ? Array.from({ length: random.below(density + 1) }, () => random.below(id))
         : [],

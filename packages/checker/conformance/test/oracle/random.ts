@@ -12,6 +12,6 @@ export function shuffled<T>(random: Random, elements: readonly T[]): T[] {
 }
 
 /** Keeps each element with the given probability, in percent. */
-export function some<T>(random: Random, elements: readonly T[], percent: number): T[] {
+export function randomSubset<T>(random: Random, elements: readonly T[], percent: number): T[] {
   return elements.filter(() => chance(random, percent));
 }

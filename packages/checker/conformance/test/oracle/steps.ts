@@ -61,33 +61,33 @@ export function stepper(
   });
   return {
     withHidden(states) {
-      const found = new Set(states);
+      const closure = new Set(states);
       // Elements added during the iteration are visited too.
-      for (const state of found) {
+      for (const state of closure) {
         for (const { label, to } of stepsFrom(graph, state)) {
-          if (hidden.has((graph.labels[label] as StateGraph['labels'][number]).action)) found.add(to);
+          if (hidden.has((graph.labels[label] as StateGraph['labels'][number]).action)) closure.add(to);
         }
       }
-      return found;
+      return closure;
     },
     after(states, event) {
-      const found = new Set<number>();
+      const successors = new Set<number>();
       for (const state of states) {
         for (const { label, to } of stepsFrom(graph, state)) {
-          if (labelled(event, label) && observed(event, to)) found.add(to);
+          if (labelled(event, label) && observed(event, to)) successors.add(to);
         }
         // An event without an action may match by stuttering.
-        if (events[event]?.action === undefined && observed(event, state)) found.add(state);
+        if (events[event]?.action === undefined && observed(event, state)) successors.add(state);
       }
-      return found;
+      return successors;
     },
   };
 }
 
 function operator(operators: OracleSpace['operators'], name: string): (state: number) => TlaValue {
-  const found = operators.get(name);
-  if (found === undefined) throw new Error(`the oracle knows no operator ${name}`);
-  return found;
+  const evaluate = operators.get(name);
+  if (evaluate === undefined) throw new Error(`the oracle knows no operator ${name}`);
+  return evaluate;
 }
 
 function formal(formals: OracleSpace['formals'], action: string, name: string): number {

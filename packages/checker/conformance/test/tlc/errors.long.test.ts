@@ -52,7 +52,7 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
       const traces = [await traceOf({}, { action: 'Next' })];
       const refusal = (
         texts: { readonly [file: string]: string },
-        more: Partial<TlcModel> = {},
+        overrides: Partial<TlcModel> = {},
       ): Promise<unknown> =>
         validateWithTlc({
           ...modelOf('M', {
@@ -60,7 +60,7 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
             'M.cfg': 'NEXT Next',
             ...texts,
           }),
-          ...more,
+          ...overrides,
           traces,
           tlc,
         }).then(

@@ -197,7 +197,7 @@ Next == UNCHANGED <<n, x>>
 const cfg = 'CONSTANTS m1 = m1 m2 = m2 T_1 = T_1\nINIT Init\nNEXT Next\n';
 
 /** The first event of each trace observes x with a pattern. Returns the indices of the values that TLC matches with it. */
-async function found(traces: readonly Trace[]): Promise<readonly (readonly number[])[]> {
+async function matchingIndices(traces: readonly Trace[]): Promise<readonly (readonly number[])[]> {
   const model = modelOf('Values', { 'Values.tla': spec, 'Values.cfg': cfg });
   const outcomes = await validateWithTlc({ ...model, traces, tlc: tlc as TlcRunner });
   return outcomes.map(({ maximal }) =>
@@ -211,13 +211,15 @@ function expected(pattern: Pattern): readonly number[] {
   return values.flatMap((value, i) => (matches(pattern, parseValue(value)) ? [i] : []));
 }
 
-// This event never matches. So the trace diverges after the pattern, if it gets that far.
-const never = { state: { n: -1 } };
+// This event never matches, so the trace diverges after the pattern, if it gets that far.
+const neverMatches = { state: { n: -1 } };
 
 describe.skipIf(tlc === undefined)('TLC matches an observation with the values', { timeout: 60_000 }, () => {
   it('that the other engines match, for every type', async () => {
-    const traces = await Promise.all(patterns.map((json) => traceOf({}, { state: { x: json } }, never)));
-    const actual = await found(traces);
+    const traces = await Promise.all(
+      patterns.map((json) => traceOf({}, { state: { x: json } }, neverMatches)),
+    );
+    const actual = await matchingIndices(traces);
     let count = 0;
     for (const [i, json] of patterns.entries()) {
       const pattern = traces[i]?.events[0]?.state.get('x') as Pattern;
@@ -228,7 +230,7 @@ describe.skipIf(tlc === undefined)('TLC matches an observation with the values',
   });
 
   it('that it prints that way in an error trace', async () => {
-    const plain = await traceOf({}, { state: { x: 0 } }, never);
+    const plain = await traceOf({}, { state: { x: 0 } }, neverMatches);
     const traces = resembling.map((json): Trace => {
       const [first, ...rest] = plain.events as [Trace['events'][number]];
       return {
@@ -236,7 +238,7 @@ describe.skipIf(tlc === undefined)('TLC matches an observation with the values',
         events: [{ ...first, state: new Map([['x', { type: 'resembles', json }]]) }, ...rest],
       };
     });
-    const actual = await found(traces);
+    const actual = await matchingIndices(traces);
     for (const [i, json] of resembling.entries()) {
       expect(actual[i], JSON.stringify(json)).toEqual(expected({ type: 'resembles', json }));
     }

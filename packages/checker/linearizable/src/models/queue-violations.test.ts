@@ -58,13 +58,13 @@ it.each([
   for (let seed = 1; seed <= 150; seed++) {
     const history = randomQueueHistory(seed, 2, unknownOneIn);
     const operations = operationsOf(history);
-    const isRight = isLinearizableByBruteForce(operations, queue());
-    counts[isRight ? 'right' : 'wrong']++;
+    const isLinearizable = isLinearizableByBruteForce(operations, queue());
+    counts[isLinearizable ? 'right' : 'wrong']++;
     const violation = findQueueViolation(operations);
     if (violation === undefined) continue;
     counts.proved++;
     // The counterexample must be non-linearizable by itself.
-    if (isRight || isLinearizableByBruteForce(violation.part, queue()))
+    if (isLinearizable || isLinearizableByBruteForce(violation.part, queue()))
       falseAlarms.push(`seed ${seed}: ${canonical(history)}`);
   }
   expect(falseAlarms).toEqual([]);

@@ -181,10 +181,10 @@ describe('parseConfig', () => {
   ])('given %s and %s, the %s takes effect, with a warning', (first, second, winner) => {
     const { constants, substitutions, warnings } = parseConfig(`CONSTANT ${first}\n${second}`);
     const used = winner === 'first' ? first : second;
-    const alone = parseConfig(`CONSTANT ${used}`);
-    expect(constants).toEqual(alone.constants);
+    const singleAssignment = parseConfig(`CONSTANT ${used}`);
+    expect(constants).toEqual(singleAssignment.constants);
     expect(substitutions.map((entry) => entry.operator)).toEqual(
-      alone.substitutions.map((entry) => entry.operator),
+      singleAssignment.substitutions.map((entry) => entry.operator),
     );
     expect(warnings).toEqual([
       expect.stringContaining(`\`${used}\` on line ${winner === 'first' ? 1 : 2} overrides`),

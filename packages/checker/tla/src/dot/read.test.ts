@@ -34,7 +34,7 @@ async function graph(chunks: Chunks, options: DotOptions = {}): Promise<Graph> {
     },
     options,
   );
-  const of = (kind: string): string[] =>
+  const entriesOfKind = (kind: string): string[] =>
     edges
       .filter((edge) => edge[3] === kind)
       .map(([from, to, label]) => `${states.get(from)} -${label}-> ${states.get(to)}`)
@@ -44,9 +44,9 @@ async function graph(chunks: Chunks, options: DotOptions = {}): Promise<Graph> {
     variables: read.variables(),
     states: [...states.values()].filter((state) => !outside.has(state)).toSorted(),
     initial,
-    steps: of('step'),
-    excluded: of('excluded'),
-    stuttering: of('stuttering'),
+    steps: entriesOfKind('step'),
+    excluded: entriesOfKind('excluded'),
+    stuttering: entriesOfKind('stuttering'),
   };
 }
 
@@ -124,7 +124,7 @@ describe('graphs written by TLC', () => {
 });
 
 const head = 'strict digraph DiskGraph {\nnodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n';
-const foot = '{rank = same; 1;}\n}\n}';
+const footer = '{rank = same; 1;}\n}\n}';
 const one = '1 [label="x = 1",style = filled]\n';
 const two = '2 [label="x = 2"];\n';
 const step = (from: number, to: number, label = 'A'): string =>
@@ -135,7 +135,7 @@ const count = (text: string, options?: DotOptions): Promise<DotSummary> =>
 
 describe('readDot accepts', () => {
   test('an edge before its target node', async () => {
-    expect(await count(head + one + step(1, 2) + step(2, 1) + two + foot)).toMatchObject({
+    expect(await count(head + one + step(1, 2) + step(2, 1) + two + footer)).toMatchObject({
       nodes: 2,
       edges: 2,
       terminal: 0,
@@ -143,7 +143,7 @@ describe('readDot accepts', () => {
   });
 
   test('an identical duplicate node, which is reported once', async () => {
-    expect(await count(head + one + step(1, 2) + two + two + foot)).toMatchObject({ nodes: 2 });
+    expect(await count(head + one + step(1, 2) + two + two + footer)).toMatchObject({ nodes: 2 });
   });
 
   test('parallel edges, and empty or missing labels', async () => {
@@ -152,12 +152,15 @@ describe('readDot accepts', () => {
       node: () => undefined,
       edge: (_f: string, _t: string, label?: string) => labels.push(label),
     };
-    await readDot([`${head + one + step(1, 1) + step(1, 1, 'B') + step(1, 1, '')}1 -> 1;\n${foot}`], handler);
+    await readDot(
+      [`${head + one + step(1, 1) + step(1, 1, 'B') + step(1, 1, '')}1 -> 1;\n${footer}`],
+      handler,
+    );
     expect(labels).toEqual(['A', 'B', undefined, undefined]);
   });
 
   test('an aliased label with the state in the tooltip, if the alias option is set', async () => {
-    const aliased = `${head + one + step(1, 2)}2 [label="odd = TRUE",tooltip="x = 2"];\n${foot}`;
+    const aliased = `${head + one + step(1, 2)}2 [label="odd = TRUE",tooltip="x = 2"];\n${footer}`;
     expect(await failure(() => count(aliased))).toMatchObject({ code: 'dot-alias' });
     const seen: unknown[] = [];
     const handler = {
@@ -176,7 +179,7 @@ describe('readDot accepts', () => {
     const texts: string[] = [];
     const handler = { node: (_: string, text: string) => texts.push(text), edge: () => undefined };
     await readDot(
-      [`${head}1 [label="/\\\\ x = \\"a\\\\n\\"\\n/\\\\ y = \\"\\\\\\\\\\"",style = filled]\n${foot}`],
+      [`${head}1 [label="/\\\\ x = \\"a\\\\n\\"\\n/\\\\ y = \\"\\\\\\\\\\"",style = filled]\n${footer}`],
       handler,
     );
     expect(texts).toEqual(['/\\ x = "a\\n"\n/\\ y = "\\\\"']);
@@ -197,16 +200,16 @@ describe('readDot rejects', () => {
     ['a file truncated after a label', `${head}${one}1 -> 2 [label="A",col`, 'dot-syntax', 6],
     ['a file truncated before a node id', `${head}${one}1 -> `, 'dot-syntax', 6],
     ['a file truncated between lines', head + one + step(1, 2) + two, 'dot-incomplete', 7],
-    ['a file without the last brace', (head + one + foot).slice(0, -1), 'dot-incomplete', 7],
-    ['an edge to an undeclared node', head + one + step(1, 2) + foot, 'dot-missing-node', 6],
-    ['an edge from an undeclared node', head + one + step(3, 1) + foot, 'dot-missing-node', 6],
-    ['a state with two values', `${head + one + two}2 [label="x = 3"];\n${foot}`, 'dot-conflict', 7],
-    ['no state', head + foot, 'dot-empty', undefined],
-    ['text after the end', `${head + one + foot}\n}`, 'dot-syntax', 9],
-    ['an unknown escape', `${head}1 [label="x = \\t",style = filled]\n${foot}`, 'dot-syntax', 5],
+    ['a file without the last brace', (head + one + footer).slice(0, -1), 'dot-incomplete', 7],
+    ['an edge to an undeclared node', head + one + step(1, 2) + footer, 'dot-missing-node', 6],
+    ['an edge from an undeclared node', head + one + step(3, 1) + footer, 'dot-missing-node', 6],
+    ['a state with two values', `${head + one + two}2 [label="x = 3"];\n${footer}`, 'dot-conflict', 7],
+    ['no state', head + footer, 'dot-empty', undefined],
+    ['text after the end', `${head + one + footer}\n}`, 'dot-syntax', 9],
+    ['an unknown escape', `${head}1 [label="x = \\t",style = filled]\n${footer}`, 'dot-syntax', 5],
     [
       'a dropped edge (strict)',
-      newerHead + one + step(1, 1) + step(1, 2) + two + foot,
+      newerHead + one + step(1, 1) + step(1, 2) + two + footer,
       'dot-strict',
       undefined,
     ],
@@ -221,7 +224,7 @@ describe('readDot rejects', () => {
   });
 
   test('an edge to an undeclared node, and names that node', async () => {
-    const error = await failure(() => count(head + one + step(1, -77) + foot));
+    const error = await failure(() => count(head + one + step(1, -77) + footer));
     expect((error as InputError).message).toMatch(
       /^A transition refers to state -77, which is not in the graph/u,
     );

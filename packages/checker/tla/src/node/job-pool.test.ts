@@ -33,9 +33,9 @@ it('runs each job once on up to the maximum number of threads, and delivers prog
 it("passes the thread's previous job to the pick callback", async () => {
   const previousJobs: (string | undefined)[] = [];
   const { run, each } = open({
-    pick(waiting, before, elsewhere) {
+    pick(waiting, before, runningElsewhere) {
       previousJobs.push(before?.name);
-      expect(elsewhere).toEqual([]);
+      expect(runningElsewhere).toEqual([]);
       return waiting.at(-1) as Job;
     },
   });

@@ -11,15 +11,15 @@ const dir = mkdtempSync(join(tmpdir(), 'synod-text-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
 const text = '{"city": "Zürich"}\r\n{"sign": "∀ 𝔸"}\n';
-const little = Buffer.from(text, 'utf16le');
-const big = Buffer.from(little).swap16();
+const littleEndian = Buffer.from(text, 'utf16le');
+const big = Buffer.from(littleEndian).swap16();
 
 const written: Record<string, Buffer> = {
   'UTF-8': Buffer.from(text),
   'UTF-8 with a BOM': Buffer.from(`\ufeff${text}`),
-  'UTF-16LE with a BOM': Buffer.concat([Buffer.from([0xff, 0xfe]), little]),
+  'UTF-16LE with a BOM': Buffer.concat([Buffer.from([0xff, 0xfe]), littleEndian]),
   'UTF-16BE with a BOM': Buffer.concat([Buffer.from([0xfe, 0xff]), big]),
-  'UTF-16LE': little,
+  'UTF-16LE': littleEndian,
   'UTF-16BE': big,
 };
 
@@ -83,7 +83,7 @@ describe('invalid text', () => {
 
   test('UTF-32 and truncated UTF-16 are rejected with an error that names the encoding', async () => {
     const utf32 = Uint8Array.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]);
-    const truncated = little.subarray(0, -1);
+    const truncated = littleEndian.subarray(0, -1);
     for (const [bytes, name] of [
       [utf32, 'UTF-32'],
       [truncated, 'UTF-16'],

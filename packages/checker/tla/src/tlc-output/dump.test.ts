@@ -62,11 +62,11 @@ describe('readDump', () => {
   });
 
   test('tolerates trailing whitespace and a missing final blank line', async () => {
-    const found: string[] = [];
+    const actual: string[] = [];
     await readDump(['\ufeffState 1: \r\nx = 1\t\r\n \r\nState 2:\nx = 2\n'], {
-      state: (text) => found.push(text),
+      state: (text) => actual.push(text),
     });
-    expect(found).toEqual(['x = 1', 'x = 2']);
+    expect(actual).toEqual(['x = 1', 'x = 2']);
   });
 
   test.each([

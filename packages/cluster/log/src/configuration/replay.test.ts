@@ -22,7 +22,7 @@ test('replaying the previous log starts at its snapshot, if it has one', async (
   const stream = new ApplyStream(1000);
   const read = await replayEndedLog(memoryMemberDisk(first), 2, { id: 'a1', cluster, applyStream: stream });
   expect(read.map(({ number }) => number)).toEqual([2]);
-  // The next log continues after all of it.
+  // The next configuration's log continues after all of these entries.
   stream.begin({ open: async () => undefined, onSlotApplied: async () => false }, 8);
   const entries = stream.entries();
   expect((await entries.next()).value).toMatchObject({ type: 'snapshot', index: 7 });

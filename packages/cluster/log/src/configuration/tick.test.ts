@@ -83,12 +83,12 @@ it('stopping a node can wait for the removal of old logs, and makes that removal
     replayed: [],
     disk: { removeLogsBefore },
   });
-  const checking = reconfigurationTick(state, removedAt(0));
+  const pendingCheck = reconfigurationTick(state, removedAt(0));
   const later = new Promise((resolve) => void setImmediate(() => resolve('later')));
   expect(await Promise.race([state.pendingPurge, later])).toBe('later');
   expect(isUrgent?.()).toBe(false);
   state.isStopped = true;
   expect(isUrgent?.()).toBe(true);
   finish();
-  await Promise.all([state.pendingPurge, checking]);
+  await Promise.all([state.pendingPurge, pendingCheck]);
 });

@@ -3,7 +3,7 @@ import { createDiskSpaceMonitor } from './disk-space.js';
 
 it('a full member is paused while the others form a quorum with free space, and otherwise uses its reserve', async () => {
   let free = 1000;
-  const others = new Map([
+  const peers = new Map([
     ['a2', false],
     ['a3', false],
   ]);
@@ -12,7 +12,7 @@ it('a full member is paused while the others form a quorum with free space, and 
     id: 'a1',
     free: async () => free,
     reserve: () => 100,
-    peerDisks: () => others,
+    peerDisks: () => peers,
     isQuorum: ({ size }) => size >= 2,
     log: ({ event }) => events.push(event),
   });
@@ -23,7 +23,7 @@ it('a full member is paused while the others form a quorum with free space, and 
   expect(await check()).toEqual([false, false, false]);
   free = 99;
   expect(await check()).toEqual([true, true, false]);
-  others.set('a2', true);
+  peers.set('a2', true);
   expect(await check()).toEqual([true, false, true]);
   // Slightly more than the reserve is not enough, or the state would flap.
   free = 110;
@@ -32,6 +32,6 @@ it('a full member is paused while the others form a quorum with free space, and 
   expect(await check()).toEqual([false, false, false]);
   expect(events).toEqual(['disk-full', 'disk-free']);
   // Too few members are reachable, but not for lack of space.
-  others.clear();
+  peers.clear();
   expect(await check()).toEqual([false, false, false]);
 });

@@ -11,10 +11,10 @@ const step = (parts: Partial<LogStep>): LogStep => ({ atOnce: [], records: [], a
 /** A host whose replica returns these steps in turn, and whose syncs finish only when the test calls `write`. */
 function setup(steps: readonly LogStep[]): {
   readonly host: Host;
-  readonly happened: string[];
+  readonly events: string[];
   readonly write: () => Promise<void>;
 } {
-  const happened: string[] = [];
+  const events: string[] = [];
   const writes: (() => void)[] = [];
   const remaining = [...steps];
   const sink = memorySink();
@@ -26,24 +26,24 @@ function setup(steps: readonly LogStep[]): {
       status: undefined as never,
     },
     store: {
-      append: (records) => happened.push(`append ${records.length}`),
-      checkpoint: (records) => happened.push(`checkpoint ${records.length}`),
+      append: (records) => events.push(`append ${records.length}`),
+      checkpoint: (records) => events.push(`checkpoint ${records.length}`),
       async sync() {
-        happened.push('sync');
+        events.push('sync');
         await new Promise<void>((resolve) => writes.push(resolve));
       },
     },
     recorder: toMemberTrace(recorder({ process: 'a1', header: { trace: 1, spec: 'ReplicatedLog' }, sink })),
     perform: (effect) =>
-      happened.push(effect.type === 'send' ? `send ${(effect.message as { bal: number }).bal}` : ''),
+      events.push(effect.type === 'send' ? `send ${(effect.message as { bal: number }).bal}` : ''),
     beforeSync: () => {},
-    fail: (error) => happened.push(String(error)),
+    fail: (error) => events.push(String(error)),
   });
   const write = async (): Promise<void> => {
     for (const done of writes.splice(0)) done();
     await settled();
   };
-  return { host, happened, write };
+  return { host, events, write };
 }
 
 /** Resolves two turns of the event loop later. */
@@ -53,7 +53,7 @@ const input: LogInput = { type: 'tick', chance: 0 };
 const vote = { type: 'promise', bal: 1 } as const;
 
 test('the leader sends proposals while its disk writes, and holds back what depends on the write', async () => {
-  const { host, happened, write } = setup([
+  const { host, events, write } = setup([
     step({ atOnce: [send(1)], records: [vote], afterSync: [send(2)] }),
     step({ atOnce: [send(3)], records: [vote], afterSync: [send(4)] }),
     step({ records: [vote], afterSync: [send(5)] }),
@@ -64,32 +64,32 @@ test('the leader sends proposals while its disk writes, and holds back what depe
   await settled();
   host.step(input);
   await settled();
-  expect(happened).toEqual(['append 1', 'send 1', 'sync', 'append 1', 'send 3', 'append 1']);
+  expect(events).toEqual(['append 1', 'send 1', 'sync', 'append 1', 'send 3', 'append 1']);
   await write();
   // The second sync covers both steps that arrived during the first.
-  expect(happened.slice(6)).toEqual(['send 2', 'sync']);
+  expect(events.slice(6)).toEqual(['send 2', 'sync']);
   await write();
-  expect(happened.slice(8)).toEqual(['send 4', 'send 5']);
+  expect(events.slice(8)).toEqual(['send 4', 'send 5']);
 });
 
 test('a compaction is traced after the votes that it discards, and before later effects', async () => {
-  const { host, happened, write } = setup([
+  const { host, events, write } = setup([
     step({ records: [vote], afterSync: [send(1)] }),
     step({ atOnce: [send(2)] }),
     step({ atOnce: [send(3)] }),
   ]);
   host.step(input);
-  host.stepInOrder({ type: 'snapshot', slot: 1, index: 1 }, () => happened.push('then'));
+  host.stepInOrder({ type: 'snapshot', slot: 1, index: 1 }, () => events.push('then'));
   host.checkpoint();
   host.step(input);
   await settled();
-  expect(happened).toEqual(['append 1', 'checkpoint 1', 'sync']);
+  expect(events).toEqual(['append 1', 'checkpoint 1', 'sync']);
   await write();
-  expect(happened.slice(3)).toEqual(['send 1', 'send 2', 'then', 'send 3']);
+  expect(events.slice(3)).toEqual(['send 1', 'send 2', 'then', 'send 3']);
 });
 
 test('effects keep their order around a snapshot, even if more records arrive in between', async () => {
-  const { host, happened, write } = setup([
+  const { host, events, write } = setup([
     step({ records: [vote], afterSync: [send(1)] }),
     step({}),
     step({ atOnce: [send(3)], records: [vote], afterSync: [send(5)] }),
@@ -97,23 +97,23 @@ test('effects keep their order around a snapshot, even if more records arrive in
   ]);
   host.step(input);
   await settled();
-  host.stepInOrder({ type: 'snapshot', slot: 1, index: 1 }, () => happened.push('then'));
+  host.stepInOrder({ type: 'snapshot', slot: 1, index: 1 }, () => events.push('then'));
   host.step(input);
   await settled();
   await write();
   host.step(input);
   await settled();
   await write();
-  const sent = happened.filter((event) => /send|then/.test(event));
+  const sent = events.filter((event) => /send|then/.test(event));
   expect(sent).toEqual(['send 1', 'then', 'send 3', 'send 4', 'send 5']);
 });
 
 test('no effect runs after the host has stopped', async () => {
-  const { host, happened } = setup([step({ atOnce: [act(1), send(1)] }), step({ atOnce: [send(2)] })]);
+  const { host, events } = setup([step({ atOnce: [act(1), send(1)] }), step({ atOnce: [send(2)] })]);
   host.step(input);
   host.stop();
   await settled();
   host.step(input);
   await settled();
-  expect(happened).toEqual([]);
+  expect(events).toEqual([]);
 });

@@ -20,9 +20,9 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
   const manager = new SnapshotManager({
     store,
     host: {
-      stepInOrder(input, then) {
+      stepInOrder(input, callback) {
         if (input.type === 'snapshot') reported.push(input.slot);
-        then();
+        callback();
       },
       step: () => {},
       checkpoint: () => {},
@@ -42,24 +42,24 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
   return { manager, store, reported, failures };
 }
 
-/** Chunks that are held back until `go` is called. */
-function gatedChunks(...parts: readonly string[]): { readonly chunks: Chunks; readonly go: () => void } {
-  let go = (): void => {};
+/** Chunks that are held back until `release` is called. */
+function gatedChunks(...parts: readonly string[]): { readonly chunks: Chunks; readonly release: () => void } {
+  let release = (): void => {};
   const gate = new Promise<void>((resolve) => {
-    go = resolve;
+    release = resolve;
   });
   async function* chunks(): AsyncGenerator<string> {
     yield 'first ';
     await gate;
     yield* parts;
   }
-  return { chunks: chunks(), go };
+  return { chunks: chunks(), release };
 }
 
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
 test('the application continues during a snapshot, and no second snapshot starts', async () => {
-  const { chunks, go } = gatedChunks('last');
+  const { chunks, release } = gatedChunks('last');
   let calls = 0;
   const { manager, store, reported } = setup(() => {
     calls += 1;
@@ -69,7 +69,7 @@ test('the application continues during a snapshot, and no second snapshot starts
   expect(await manager.maybeSnapshot({ slot: 1, index: 1 }, 10)).toBe(true);
   expect(await manager.maybeSnapshot({ slot: 2, index: 2 }, 10)).toBe(false);
   expect([calls, reported]).toEqual([1, []]);
-  go();
+  release();
   while (reported.length === 0) await turn();
   expect(reported).toEqual([1]);
   const stored = await store.readSnapshot();
@@ -135,7 +135,7 @@ test('a failing snapshot stops the member', async () => {
 });
 
 test('stopping waits until the snapshot in progress is discarded', async () => {
-  const { chunks, go } = gatedChunks('last');
+  const { chunks, release } = gatedChunks('last');
   const { manager, reported, failures, store } = setup(() => chunks);
   await manager.maybeSnapshot({ slot: 1, index: 1 }, 10);
   for (let count = 0; count < 5; count += 1) await turn();
@@ -147,7 +147,7 @@ test('stopping waits until the snapshot in progress is discarded', async () => {
   const ending = end();
   for (let count = 0; count < 5; count += 1) await turn();
   expect(hasEnded).toBe(false);
-  go();
+  release();
   await ending;
   expect([reported, failures, await store.readSnapshot()]).toEqual([[], [], undefined]);
   expect(await manager.maybeSnapshot({ slot: 2, index: 2 }, 99)).toBe(false);

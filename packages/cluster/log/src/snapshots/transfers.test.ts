@@ -16,8 +16,8 @@ async function store(slot: number, bytes: Uint8Array, target = memoryLogDisk().o
   return target;
 }
 
-/** Member a1 with a snapshot, and a lagging member a2. `loses` selects the messages to drop. */
-async function pair(loses: (message: Transfer, count: number) => boolean): Promise<{
+/** Member a1 with a snapshot, and a lagging member a2. `shouldDrop` selects the messages to drop. */
+async function pair(shouldDrop: (message: Transfer, count: number) => boolean): Promise<{
   readonly a1: Transfers;
   readonly a2: Transfers;
   readonly from: LogStore;
@@ -33,7 +33,7 @@ async function pair(loses: (message: Transfer, count: number) => boolean): Promi
   const wire = (sender: string, receiver: () => Transfers) => (_: string, message: PeerMessage) => {
     count += 1;
     if (message.type !== 'offer' && message.type !== 'pull' && message.type !== 'piece') return;
-    if (loses(message, count)) return;
+    if (shouldDrop(message, count)) return;
     if (message.type === 'piece') maxChunkBytes = Math.max(maxChunkBytes, message.bytes.length);
     setImmediate(() => receiver().receive(sender, message));
   };

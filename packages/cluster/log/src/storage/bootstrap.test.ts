@@ -31,8 +31,8 @@ async function forced(...records: readonly LogRecord[]): Promise<Survivor> {
 }
 
 it('a survivor forms a single-member cluster, and ignores a stop command that may not have been chosen', async () => {
-  const alone = { configuration: { number: 2, members: { a1: {} } }, known: 1, voted: 1 };
-  expect(await forced(vote(1, 0), vote(2, 1), vote(3, 1, stop))).toMatchObject(alone);
+  const singleMember = { configuration: { number: 2, members: { a1: {} } }, known: 1, voted: 1 };
+  expect(await forced(vote(1, 0), vote(2, 1), vote(3, 1, stop))).toMatchObject(singleMember);
   const learned = { ...vote(3, 2, stop), type: 'learned' } as LogRecord;
   await expect(forced(vote(1, 0), vote(2, 1), vote(3, 1, stop), learned)).rejects.toMatchObject({
     code: 'changing',

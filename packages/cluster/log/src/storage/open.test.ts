@@ -10,8 +10,8 @@ import { type LogStorage, type LogStorageOptions, openLogStorage } from './open.
 
 const cluster = clusterOf(['a1', 'a2', 'a3']);
 
-function openOn(disk: MemoryDisk, more: Partial<LogStorageOptions> = {}): Promise<LogStorage> {
-  return openLogStorage({ disk, folder: 'data', node: 'a1', cluster, ...more });
+function openOn(disk: MemoryDisk, overrides: Partial<LogStorageOptions> = {}): Promise<LogStorage> {
+  return openLogStorage({ disk, folder: 'data', node: 'a1', cluster, ...overrides });
 }
 
 /** A vote for each of `count` slots starting at `from`, with a command that ends in zeros. */
@@ -59,9 +59,9 @@ describe('log storage', () => {
       expect(storage.recovered).toEqual({ snapshot: undefined, records: written });
       expect(storage.origin.position).toBe(written.length);
       for (let sync = 0; sync < 3; sync += 1) {
-        const more = votes(written.length + 1, sync);
-        storage.append(more);
-        written.push(...more);
+        const laterVotes = votes(written.length + 1, sync);
+        storage.append(laterVotes);
+        written.push(...laterVotes);
         await storage.sync();
       }
       await storage.close();
@@ -119,19 +119,19 @@ describe('log storage', () => {
     const first = storage.sync();
     await Promise.resolve();
     for (const vote of votes(3, 50)) storage.append([vote]);
-    const others = Array.from({ length: 50 }, () => storage.sync());
+    const laterSyncs = Array.from({ length: 50 }, () => storage.sync());
     await first;
     expect(storage.origin.position).toBe(2);
-    await Promise.all(others);
+    await Promise.all(laterSyncs);
     expect([syncs, storage.origin.position]).toEqual([2, 52]);
   });
 
   it('keeps the snapshot with the higher slot, whichever finishes last', async () => {
     const disk = memoryDisk();
     const storage = await openOn(disk);
-    const own = await storage.writeSnapshot({ slot: 5, index: 5 });
+    const localSnapshot = await storage.writeSnapshot({ slot: 5, index: 5 });
     await takeSnapshot(storage, 9, Uint8Array.of(9));
-    await own.commit();
+    await localSnapshot.commit();
     expect((await storage.readSnapshot())?.slot).toBe(9);
     await storage.close();
     expect((await openOn(disk)).recovered.snapshot?.slot).toBe(9);
@@ -281,8 +281,8 @@ describe('recovery', () => {
     await expect(openOn(cut)).rejects.toThrow(
       /segment\.1 is corrupt at byte \d+: it ends after 2 records, but data\/segment\.2 starts after record 4/,
     );
-    const alone = memoryDisk({ files: [[`data/${last}`, bytesOf(disk, last)]] });
-    await expect(openOn(alone)).rejects.toThrow(
+    const lastSegmentOnly = memoryDisk({ files: [[`data/${last}`, bytesOf(disk, last)]] });
+    await expect(openOn(lastSegmentOnly)).rejects.toThrow(
       'segment.2 is corrupt at byte 0: the preceding segment is missing',
     );
   });
@@ -336,8 +336,8 @@ it('on real files, the log is locked but can be inspected, and a replaced snapsh
     await old?.close();
     await storage.close();
     expect(readdirSync(folder).toSorted()).toEqual(['segment.1', 'snapshot.5']);
-    const found = await readLogIn(folder);
-    expect(found).toMatchObject({
+    const log = await readLogIn(folder);
+    expect(log).toMatchObject({
       node: 'a1',
       snapshot: { slot: 2, size: 1 },
       records: votes(1, 3),

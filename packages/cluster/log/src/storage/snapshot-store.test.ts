@@ -173,7 +173,7 @@ describe('a large snapshot that is removed while its file is in use', () => {
         return atimeMs > mtimeMs;
       };
       // File timestamps may have a granularity of several milliseconds.
-      for (let tries = 0; !(await isSeen()) && tries < 50; tries++) await sleep(10);
+      for (let attempts = 0; !(await isSeen()) && attempts < 50; attempts++) await sleep(10);
       skip(!(await isSeen()), 'this file system does not record access times');
       const { size } = await file.stat();
       await replace();

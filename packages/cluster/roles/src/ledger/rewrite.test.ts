@@ -16,16 +16,16 @@ const entry: fc.Arbitrary<StoredEntry> = fc.record({
 
 test('a compacted ledger restores the same state', () => {
   const role = node('a', clusterOf(['a', 'b', 'c']));
-  const state = (entries: readonly StoredEntry[], of: string): unknown =>
+  const state = (entries: readonly StoredEntry[], instanceName: string): unknown =>
     entries
-      .filter(({ instance }) => instance === of)
+      .filter(({ instance }) => instance === instanceName)
       .reduce((before, { record }) => role.restore(before, record), role.initial);
   fc.assert(
     fc.property(fc.array(entry, { maxLength: 60 }).map(monotonic), (entries) => {
       const compacted = compactEntries(entries);
       for (const instance of ['one', 'two']) {
         expect(state(compacted, instance)).toEqual(state(entries, instance));
-        expect(compacted.filter((kept) => kept.instance === instance).length).toBeLessThanOrEqual(3);
+        expect(compacted.filter((entry) => entry.instance === instance).length).toBeLessThanOrEqual(3);
       }
       expect(compactEntries(compacted)).toEqual(compacted);
     }),
@@ -36,10 +36,10 @@ test('a compacted ledger restores the same state', () => {
 function monotonic(entries: readonly StoredEntry[]): readonly StoredEntry[] {
   const highest = new Map<string, number>();
   return entries.filter(({ instance, record: { type, bal } }) => {
-    const of = `${instance} ${type === 'ballot' ? type : 'acceptor'}`;
-    const before = highest.get(of) ?? -1;
+    const key = `${instance} ${type === 'ballot' ? type : 'acceptor'}`;
+    const before = highest.get(key) ?? -1;
     if (bal <= before && !(type === 'vote' && bal === before)) return false;
-    highest.set(of, bal);
+    highest.set(key, bal);
     return true;
   });
 }

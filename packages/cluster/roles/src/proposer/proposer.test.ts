@@ -69,8 +69,8 @@ describe('a proposer that receives promises', () => {
     ['promises for another ballot', [promise('a3', 4)]],
     ['promises of an unknown acceptor', [promise('a9', 1)]],
     ['a promise that reports a vote in a higher ballot', [promise('a3', 1, 2 ** 53 - 1, 'K')]],
-  ])('does not count %s', (_, more) => {
-    const { state, effects } = runInputs(a2, ...inputs, ...more);
+  ])('does not count %s', (_, extraInputs) => {
+    const { state, effects } = runInputs(a2, ...inputs, ...extraInputs);
     expect(state.phase.type).toBe('preparing');
     expect(formatEffects(effects).filter((effect) => effect.startsWith('Phase2a'))).toEqual([]);
   });

@@ -59,7 +59,7 @@ describe('every step of the roles is a step of Paxos.tla or a stuttering step', 
     const seenEvents = new Set<string>();
     fc.assert(
       fc.property(choices, (all) => {
-        for (const what of run(cluster, all)) seenEvents.add(what);
+        for (const event of run(cluster, all)) seenEvents.add(event);
       }),
       { seed: 6, numRuns: runs(25), endOnFailure: true },
     );
@@ -84,7 +84,7 @@ function mutant(
 const isMessage = (input: Input, type: string): boolean =>
   input.type === 'message' && input.message.type === type;
 
-const forgets = (type: 'promise' | 'ballot'): NodeFactory =>
+const dropsOnRestore = (type: 'promise' | 'ballot'): NodeFactory =>
   mutant((role) => ({
     restore: (state, record) => (record.type === type ? state : role.restore(state, record)),
   }));
@@ -131,7 +131,7 @@ const learnsFromProposals = mutant((role) => ({
       : role.step(state, input),
 }));
 
-const givesUpTooSoon = mutant((role) => ({
+const dropsVotes = mutant((role) => ({
   step: (state, input) =>
     isMessage(input, '2b') && input.type === 'message'
       ? role.step(state, { ...input, message: { type: 'nothing', bal: 99 } })
@@ -142,10 +142,10 @@ describe('the refinement check detects', () => {
   it.each<[string, NodeFactory, RegExp]>([
     [
       'a forgotten promise',
-      forgets('promise'),
+      dropsOnRestore('promise'),
       /has state that is not in its WAL|is not a step of Paxos.tla/,
     ],
-    ['a reused ballot', forgets('ballot'), /is not one step|is not a step of Paxos.tla/],
+    ['a reused ballot', dropsOnRestore('ballot'), /is not one step|is not a step of Paxos.tla/],
     [
       'a reply sent before its record is durable',
       repliesBeforePersisting,
@@ -159,7 +159,7 @@ describe('the refinement check detects', () => {
     ['a value that is not safe', ignoresVotes, /"action":"Phase2a".* is not a step of Paxos.tla/],
     ['a learner that accepts a single vote', learnsFromOneVote, /believes that \w is chosen/],
     ['a learner that treats a proposal as chosen', learnsFromProposals, /believes that \w is chosen/],
-    ['a learner that gives up too soon', givesUpTooSoon, /believes that nothing is chosen below 99/],
+    ['a learner that gives up too soon', dropsVotes, /believes that nothing is chosen below 99/],
   ])('%s', (_, make, message) => {
     const property = fc.property(choices, (all) => void run(clusterOf(three, { lastBallot }), all, make));
     const { failed, errorInstance } = fc.check(property, { seed: 6, numRuns: 500, endOnFailure: true });

@@ -88,8 +88,14 @@ describe('readConfiguration', () => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-config-'));
     const file = join(folder, 'cluster.json');
     const text = JSON.stringify({ cluster: 'sénat', nodes }, undefined, 2).replaceAll('\n', '\r\n');
-    const little = Buffer.from(`\uFEFF${text}`, 'utf16le');
-    const written = [text, `\uFEFF${text}`, little, Buffer.from(little).swap16(), little.subarray(2)];
+    const littleEndian = Buffer.from(`\uFEFF${text}`, 'utf16le');
+    const written = [
+      text,
+      `\uFEFF${text}`,
+      littleEndian,
+      Buffer.from(littleEndian).swap16(),
+      littleEndian.subarray(2),
+    ];
     for (const bytes of written) {
       writeFileSync(file, bytes);
       expect(readConfiguration(file)).toEqual(parseConfiguration(text, file));

@@ -69,10 +69,10 @@ test('it participates once all peers have confirmed it, or after a timeout for t
   confirmed.receive('a3', { identity: 'three', heard: 2 });
   confirmed.receive('a1', { identity: 'one', heard: 2 });
   expect(confirmed.handshake.withholds({} as Instance, prepare)).toBe(false);
-  const alone = restart();
-  expect(alone.handshake.withholds({} as Instance, prepare)).toBe(true);
-  alone.fireTimers();
-  expect(alone.handshake.withholds({} as Instance, prepare)).toBe(false);
+  const isolated = restart();
+  expect(isolated.handshake.withholds({} as Instance, prepare)).toBe(true);
+  isolated.fireTimers();
+  expect(isolated.handshake.withholds({} as Instance, prepare)).toBe(false);
 });
 
 test('it reports the latest ledger position of each peer, and persists it with the next sync', () => {

@@ -14,13 +14,13 @@ import { RuntimeError } from '../error.js';
 import type { NodeOptions } from './options.js';
 import { type RunningNode, startNode } from './start.js';
 
-interface Started {
+interface StartedNode {
   readonly running: RunningNode;
   readonly transport: FakeTransport;
   readonly events: string[];
 }
 
-async function start(storage: FakeDisk, id = 'a2', options: Partial<NodeOptions> = {}): Promise<Started> {
+async function start(storage: FakeDisk, id = 'a2', options: Partial<NodeOptions> = {}): Promise<StartedNode> {
   const events: string[] = [];
   const record = (event: string): void => void events.push(event);
   const transport = fakeTransport(record);

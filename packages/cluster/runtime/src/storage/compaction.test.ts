@@ -18,23 +18,23 @@ async function write(ledger: DiskLedger, entries: readonly LedgerEntry[]): Promi
   await ledger.sync();
 }
 
-const many = Array.from({ length: 40 }, (_, bal) => entry(bal % 3 === 0 ? 'law' : 'bill', bal));
+const manyEntries = Array.from({ length: 40 }, (_, bal) => entry(bal % 3 === 0 ? 'law' : 'bill', bal));
 
 test('a large ledger is compacted, and restores the same state', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
-  await write(ledger, many.slice(0, 5));
+  await write(ledger, manyEntries.slice(0, 5));
   const small = ledger.size;
   await ledger.compactIfLarge();
   expect(ledger.size).toBe(small);
-  await write(ledger, many.slice(5));
+  await write(ledger, manyEntries.slice(5));
   expect(ledger.size).toBeGreaterThan(1000);
   await ledger.compactIfLarge();
   expect(ledger.size).toBeLessThan(400);
   expect(ledger.size).toBe(disk.bytes('data/ledger')?.length);
   await write(ledger, [entry('law', 99)]);
   const { entries } = await open(disk.crashed());
-  expect(entries).toEqual([...compactEntries(many), entry('law', 99)]);
+  expect(entries).toEqual([...compactEntries(manyEntries), entry('law', 99)]);
   expect(entries.length).toBeLessThanOrEqual(5);
   const { head } = readLedger(disk.bytes('data/ledger') as Uint8Array);
   const { identity } = ledger.origin;
@@ -45,16 +45,16 @@ test('a large ledger is compacted, and restores the same state', async () => {
     node: 'a1',
     configuration: 'c1',
     identity,
-    base: many.length - compactEntries(many).length,
+    base: manyEntries.length - compactEntries(manyEntries).length,
   });
-  expect((await open(disk.crashed())).origin).toMatchObject({ identity, position: many.length + 1 });
+  expect((await open(disk.crashed())).origin).toMatchObject({ identity, position: manyEntries.length + 1 });
 });
 
 test('a ledger that stays large is not compacted repeatedly', async () => {
   const operations: string[] = [];
   const disk = memoryDisk({ fault: ({ type }) => void operations.push(type) as undefined });
   const ledger = await open(disk, 10);
-  await write(ledger, many);
+  await write(ledger, manyEntries);
   for (let times = 0; times < 5; times += 1) await ledger.compactIfLarge();
   expect(operations.filter((type) => type === 'rename')).toHaveLength(2);
 });
@@ -62,17 +62,17 @@ test('a ledger that stays large is not compacted repeatedly', async () => {
 test('entries synced after the compaction was requested are kept, because their actions may not be traced yet', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
-  await write(ledger, many.slice(0, 10));
+  await write(ledger, manyEntries.slice(0, 10));
   // Another write is requested while one is in flight, which is allowed.
-  ledger.append(many[10] as LedgerEntry);
+  ledger.append(manyEntries[10] as LedgerEntry);
   const inFlight = ledger.sync();
   const done = ledger.compact();
-  ledger.append(many[11] as LedgerEntry);
+  ledger.append(manyEntries[11] as LedgerEntry);
   const after = ledger.sync();
   await Promise.all([inFlight, done, after]);
   expect((await open(disk.crashed())).entries).toEqual([
-    ...compactEntries(many.slice(0, 10)),
-    ...many.slice(10, 12),
+    ...compactEntries(manyEntries.slice(0, 10)),
+    ...manyEntries.slice(10, 12),
   ]);
 });
 
@@ -89,7 +89,7 @@ describe('a crash at any step of a compaction', () => {
       };
       const disk = memoryDisk({ fault });
       const ledger = await open(disk);
-      await write(ledger, many);
+      await write(ledger, manyEntries);
       counting = true;
       const done = await ledger.compact().then(
         () => true,
@@ -98,8 +98,8 @@ describe('a crash at any step of a compaction', () => {
       if (!done) steps = crash + 1;
       for (const left of crashStates(disk)) {
         const { entries } = await open(left);
-        expect(compactEntries(entries)).toEqual(compactEntries(many));
-        expect([many.length, compactEntries(many).length]).toContain(entries.length);
+        expect(compactEntries(entries)).toEqual(compactEntries(manyEntries));
+        expect([manyEntries.length, compactEntries(manyEntries).length]).toContain(entries.length);
       }
     }
     // The steps are read, create, write, sync, rename, and sync the directory.
@@ -123,17 +123,17 @@ test('a failed compaction is a disk failure: nothing is acknowledged afterwards'
   let full = false;
   const disk = memoryDisk({ fault });
   const ledger = await open(disk);
-  await write(ledger, many);
+  await write(ledger, manyEntries);
   full = true;
   await expect(ledger.compact()).rejects.toMatchObject({ code: 'disk-full' });
   await expect(ledger.sync()).rejects.toMatchObject({ code: 'disk-full' });
-  expect((await open(disk.crashed({ renamed: true }))).entries).toEqual(many);
+  expect((await open(disk.crashed({ renamed: true }))).entries).toEqual(manyEntries);
 });
 
 test('a file that another process has written to is not compacted', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
-  await write(ledger, many);
+  await write(ledger, manyEntries);
   const other = await disk.open('data/ledger');
   await other.write(Uint8Array.of(1), ledger.size);
   await expect(ledger.compact()).rejects.toMatchObject({ code: 'damaged-ledger' });

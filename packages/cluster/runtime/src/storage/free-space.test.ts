@@ -11,8 +11,8 @@ const shared = async () => ({ bavail: 1000, blocks: 5000, bsize: 1_048_576 });
 it("counts in the file system's fragment size, which may differ from its optimal block size", async () => {
   expect(await diskSpaceOf('data', shared, async () => 4096)).toEqual({ free: 4_096_000, total: 20_480_000 });
   const newer = async () => ({ ...(await shared()), frsize: 512 });
-  const never = () => Promise.reject(new Error('unexpected lookup'));
-  expect(await diskSpaceOf('data', newer, never)).toEqual({ free: 512_000, total: 2_560_000 });
+  const failLookup = () => Promise.reject(new Error('unexpected lookup'));
+  expect(await diskSpaceOf('data', newer, failLookup)).toEqual({ free: 512_000, total: 2_560_000 });
   expect(await diskSpaceOf('data', shared, async () => undefined)).toMatchObject({ free: 1000 * 1_048_576 });
 });
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
-/** Takes all descriptors before each operation, and releases them when the operation has had time to fail. */
+/** Exhausts the file descriptors before each operation, and releases them when the operation has had time to fail. */
 const script = `
 import { closeSync, openSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

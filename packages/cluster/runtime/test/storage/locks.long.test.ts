@@ -163,9 +163,9 @@ describe('a plain-file lock, from an older release or a file system without sock
 
 test('at most one of many concurrent callers gets the lock', async () => {
   const locks = await Promise.allSettled(Array.from({ length: 20 }, () => lockFolder(folder)));
-  const got = locks.filter((lock) => lock.status === 'fulfilled');
-  expect(got.length).toBeLessThanOrEqual(1);
-  for (const { value: release } of got) await release();
+  const acquired = locks.filter((lock) => lock.status === 'fulfilled');
+  expect(acquired.length).toBeLessThanOrEqual(1);
+  for (const { value: release } of acquired) await release();
   await (await lockFolder(folder))();
   expect(readdirSync(folder)).toEqual([]);
 });

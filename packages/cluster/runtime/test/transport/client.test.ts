@@ -200,7 +200,7 @@ describe('a client cannot connect', () => {
       connectChannel({ host: '127.0.0.1', port }, { connectTimeout: 60_000 }, stop.signal).catch(
         (thrown: unknown) => thrown,
       );
-    const calling = call();
+    const pendingCall = call();
     const [socket] = (await once(server, 'connection')) as [Socket];
     const ended = once(socket.on('error', () => undefined).resume(), 'close');
     stop.abort();
@@ -208,7 +208,7 @@ describe('a client cannot connect', () => {
       code: 'cannot-connect',
       message: `The connection attempt to 127.0.0.1:${port} was aborted.`,
     };
-    expect(await calling).toMatchObject(aborted);
+    expect(await pendingCall).toMatchObject(aborted);
     await ended;
     expect(await call()).toMatchObject(aborted);
   });

@@ -16,7 +16,7 @@ import {
   unboundAddresses,
 } from './nodes.js';
 
-interface Greeted {
+interface GreetingNode {
   readonly from: NodeId;
   readonly greeting: Greeting | undefined;
 }
@@ -24,7 +24,7 @@ interface Greeted {
 /** A node whose greeting reports its ledger position. */
 function greeting(id: NodeId, addresses: Record<NodeId, Address>) {
   const node = makeNode(id, addresses);
-  const greetings: Inbox<Greeted> = createInbox();
+  const greetings: Inbox<GreetingNode> = createInbox();
   const result = { ...node, greetings, position: 0 };
   node.transport.greeting = () => ({ identity: `${id}/1`, met: true, position: result.position });
   node.transport.onGreeting = (from, received) => greetings.push({ from, greeting: received });

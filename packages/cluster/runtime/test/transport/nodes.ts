@@ -151,8 +151,15 @@ export async function rawSocket(address: Address): Promise<RawSocket> {
   };
 }
 
-export function helloOf(node: NodeId, of: Cluster = cluster): NodeHello {
-  return { type: 'hello', as: 'node', version: 1, cluster: of.name, configuration: clusterDigest(of), node };
+export function helloOf(node: NodeId, nodeCluster: Cluster = cluster): NodeHello {
+  return {
+    type: 'hello',
+    as: 'node',
+    version: 1,
+    cluster: nodeCluster.name,
+    configuration: clusterDigest(nodeCluster),
+    node,
+  };
 }
 
 /** A message that is identified by its ballot number. */

@@ -140,8 +140,8 @@ describe('nodes over TCP', () => {
       () => ({ host: 'nowhere.invalid', port: 0 }),
       /^n1 cannot listen on nowhere\.invalid:0: cannot resolve host "nowhere\.invalid"\./,
     ],
-  ])('report a failure to listen: %s', async (code, where, message) => {
-    const listen = await where();
+  ])('report a failure to listen: %s', async (code, address, message) => {
+    const listen = await address();
     const error = await startNode('n1', unboundAddresses(), { listen }).catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(RuntimeError);
     expect(error).toMatchObject({ code, message: expect.stringMatching(message) });

@@ -63,11 +63,11 @@ function openStream(progressIntervalMs = 2 ** 30, responses?: ResponseShare) {
   };
 }
 
-const everything = { key: Buffer.of(0), range_end: Buffer.of(0) };
+const allKeys = { key: Buffer.of(0), range_end: Buffer.of(0) };
 const put = (key: string) => ({ type: 'put', key: Buffer.from(key), value: Buffer.from('v') });
 
 /** A revision so large that the store delivers it asynchronously if there are ten or more watchers. */
-const many = { type: 'txn', success: Array.from({ length: 120 }, (_, i) => put(`k${i}`)) };
+const largeTxn = { type: 'txn', success: Array.from({ length: 120 }, (_, i) => put(`k${i}`)) };
 
 const step = fc.constantFrom(
   'put',
@@ -95,12 +95,12 @@ it('never reports progress ahead of the events, and sends each event once', asyn
       const starts: number[] = [];
       const watch = (start: number) => {
         starts.push(start || changes.length);
-        fixture.watch({ ...everything, start_revision: start, progress_notify: true });
+        fixture.watch({ ...allKeys, start_revision: start, progress_notify: true });
       };
       for (let count = 0; count < 10; count += 1) watch(0);
       for (const one of [...steps, 'quick']) {
         if (one === 'put' || one === 'many') {
-          fixture.execute(one === 'put' ? put('a') : many);
+          fixture.execute(one === 'put' ? put('a') : largeTxn);
           changes.push(one === 'put' ? 1 : 120);
         } else if (one.startsWith('watch')) watch(one === 'watch' ? 0 : 1);
         else if (one === 'progress') fixture.send({ progress_request: {} });
@@ -121,8 +121,8 @@ it('never reports progress ahead of the events, and sends each event once', asyn
         if (created === true) continue;
         if (events === undefined) progressCount += 1;
         // Clients resume after the revision of the last header, whether or not it came with events.
-        for (const each of id === -1 ? counts.keys() : [id])
-          expect(counts.get(each)).toBe(due(each, header?.revision ?? 0));
+        for (const watchId of id === -1 ? counts.keys() : [id])
+          expect(counts.get(watchId)).toBe(due(watchId, header?.revision ?? 0));
       }
       expect([...counts.values()]).toEqual(starts.map((_, id) => due(id, Infinity)));
     }),
@@ -133,7 +133,7 @@ it('never reports progress ahead of the events, and sends each event once', asyn
 
 it('buffers nothing for a slow client, which gets "compacted" if the events are gone by then', async () => {
   const { watch, slow, execute, received, settled, machine } = openStream();
-  watch(everything);
+  watch(allKeys);
   slow(true);
   for (const command of [put('a'), put('b'), put('c'), { type: 'compact', revision: 4 }]) execute(command);
   expect(received).toHaveLength(1);
@@ -145,7 +145,7 @@ it('buffers nothing for a slow client, which gets "compacted" if the events are 
 
 it('buffers little for many watches of a client that reads nothing', async () => {
   const { watch, slow, execute, received, call } = openStream();
-  for (let count = 0; count < 200; count += 1) watch(everything);
+  for (let count = 0; count < 200; count += 1) watch(allKeys);
   const send = call.send.bind(call);
   call.send = (message) => {
     send(message);
@@ -160,7 +160,7 @@ it('reports "compacted" for revisions before a restore, including those that the
   const { watch, execute, received, machine } = openStream();
   execute(put('a'));
   machine.skip(1_000_000_000);
-  for (const start of [2, 3, 500]) watch({ ...everything, start_revision: start });
+  for (const start of [2, 3, 500]) watch({ ...allKeys, start_revision: start });
   expect(received.filter(({ canceled }) => canceled).map(({ compact_revision: oldest }) => oldest)).toEqual(
     Array(3).fill(1_000_000_002),
   );
@@ -170,7 +170,7 @@ it('sends old events in batches of a thousand revisions, or more if they are sma
   const { watch, execute, received, settled } = openStream();
   for (let count = 0; count < 3500; count += 1)
     execute({ ...put('a'), value: Buffer.alloc(count < 2000 ? 2000 : 1) });
-  watch({ ...everything, start_revision: 1 });
+  watch({ ...allKeys, start_revision: 1 });
   await settled();
   expect(received.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 1500]);
 });
@@ -186,7 +186,7 @@ it("delays a revision above the connection's limit while other watches hold too 
   const receivedKeys = () =>
     received.flatMap(({ events = [] }) => [...events]).map(({ kv }) => String(kv?.key));
   other.hold(1_000_000);
-  watch(everything);
+  watch(allKeys);
   execute(put('small'));
   execute({ ...put('large'), value: Buffer.alloc(20_000) });
   await turn();
@@ -230,7 +230,7 @@ describe('previous values at the compaction revision', () => {
       const send = (reply: unknown) => native.push(...(reply as WatchReply).events) >= 0;
       machine.subscribe({ ...deleteAll, type: 'watch', revision, prevKv: true }, send, () => {});
     };
-    const watch = () => fixture.watch({ ...everything, start_revision: revision, prev_kv: true });
+    const watch = () => fixture.watch({ ...allKeys, start_revision: revision, prev_kv: true });
     const isNativeOpen = watcher === 'open' || watcher === 'slow';
     if (watcher !== 'started later') watch();
     if (isNativeOpen) followNative();

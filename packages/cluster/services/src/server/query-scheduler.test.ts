@@ -4,15 +4,15 @@ import { createQueryScheduler, type Query } from './query-scheduler.js';
 
 function scheduler() {
   let now = 0;
-  const ran: string[] = [];
+  const executed: string[] = [];
   return {
-    ran,
+    ran: executed,
     queueFor: createQueryScheduler(() => now),
     query:
       (name: string, ms: number): Query =>
       () => {
         now += ms;
-        ran.push(name);
+        executed.push(name);
         return 0;
       },
   };
@@ -21,38 +21,38 @@ function scheduler() {
 const free = { canSend: () => true };
 
 it('expensive queries yield to the event loop, and connections take turns', async () => {
-  const { ran, queueFor, query } = scheduler();
+  const { ran: executed, queueFor, query } = scheduler();
   const [greedy, other] = [queueFor(free), queueFor(free)];
   for (const name of ['a', 'b', 'c', 'd']) greedy.add(query(name, 50));
   other.add(query('other', 0));
-  expect(ran).toEqual(['a']);
+  expect(executed).toEqual(['a']);
   await turn();
-  expect(ran).toEqual(['a', 'b']);
-  await vi.waitFor(() => expect(ran).toEqual(['a', 'b', 'other', 'c', 'd']));
+  expect(executed).toEqual(['a', 'b']);
+  await vi.waitFor(() => expect(executed).toEqual(['a', 'b', 'other', 'c', 'd']));
 });
 
 it('a response that does not fit is computed again only when it does, and delays no other connection', async () => {
-  const { ran, queueFor, query } = scheduler();
+  const { ran: executed, queueFor, query } = scheduler();
   const flow = {
     space: 10,
     canSend: vi.fn<(bytes: number) => boolean>((bytes): boolean => bytes <= flow.space),
   };
   const slow = queueFor(flow);
   slow.add(() => {
-    ran.push('large');
+    executed.push('large');
     return flow.space < 100 ? 100 : 0;
   });
   slow.add(query('next', 0));
   queueFor(free).add(query('other', 0));
   while (flow.canSend.mock.calls.length < 3) await turn();
-  expect(ran).toEqual(['large', 'other']);
+  expect(executed).toEqual(['large', 'other']);
   flow.space = 100;
-  while (ran.length < 4) await turn();
-  expect(ran).toEqual(['large', 'other', 'large', 'next']);
+  while (executed.length < 4) await turn();
+  expect(executed).toEqual(['large', 'other', 'large', 'next']);
 });
 
 it('a query whose response closes the connection is not among those that are cleared', async () => {
-  const { ran, queueFor, query } = scheduler();
+  const { ran: executed, queueFor, query } = scheduler();
   const queue = queueFor(free);
   const last = query('last', 0);
   let cleared: readonly Query[] | undefined;
@@ -63,5 +63,5 @@ it('a query whose response closes the connection is not among those that are cle
   });
   queue.add(last);
   await turn();
-  expect([cleared, ran]).toEqual([[last], ['slow']]);
+  expect([cleared, executed]).toEqual([[last], ['slow']]);
 });

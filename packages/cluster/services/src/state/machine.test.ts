@@ -8,9 +8,9 @@ const open = encodeEntry({ type: 'open', ttl: 1000 });
 
 function withOpenSession(
   changes: Parameters<typeof list>[0] = {},
-  threw?: (index: number) => void,
+  onThrow?: (index: number) => void,
 ): SessionStateMachine {
-  const state = createStateMachine(list(changes) as never, threw && { onError: threw });
+  const state = createStateMachine(list(changes) as never, onThrow && { onError: onThrow });
   state.apply(1, open);
   return state;
 }
@@ -22,7 +22,7 @@ function applyAndGetResult(state: SessionStateMachine, index: number, entry: Uin
 }
 
 test('rejects a promise or an unserializable result, and reports exceptions to the observer', () => {
-  const threw: number[] = [];
+  const failedIndexes: number[] = [];
   const results = [
     async () => Promise.reject(new Error('late')),
     () => new Map(),
@@ -30,7 +30,9 @@ test('rejects a promise or an unserializable result, and reports exceptions to t
       throw new TypeError('a bug');
     },
   ];
-  const state = withOpenSession({ apply: (text) => results[Number(text)]?.() }, (index) => threw.push(index));
+  const state = withOpenSession({ apply: (text) => results[Number(text)]?.() }, (index) =>
+    failedIndexes.push(index),
+  );
   expect(applyAndGetResult(state, 2, run(1, 1, '0'))).toMatchObject({ refused: { code: 'bad-answer' } });
   expect(applyAndGetResult(state, 3, run(1, 2, '1'))).toMatchObject({
     refused: { message: expect.stringContaining('the command ran, but') },
@@ -38,7 +40,7 @@ test('rejects a promise or an unserializable result, and reports exceptions to t
   expect(applyAndGetResult(state, 4, run(1, 3, '2'))).toEqual({
     refused: { code: 'refused', message: 'a bug' },
   });
-  expect(threw).toEqual([3, 4]);
+  expect(failedIndexes).toEqual([3, 4]);
 });
 
 test('an application that mutates the bytes of a command does not change the log', () => {

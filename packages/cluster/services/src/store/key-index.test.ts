@@ -77,8 +77,10 @@ it.each<[string, (i: number) => number]>([
     expect(keysIn(keyIndex, from, to, true)).toEqual(inRange.toReversed());
   }
   // A snapshot keeps the items that it was taken with.
-  for (const [copy, arrays, expectedThen] of copies)
-    expect(copy.flatMap((places) => Array.from(places, (ref) => textOf(ref, arrays)))).toEqual(expectedThen);
+  for (const [copy, arrays, expectedAtSnapshot] of copies)
+    expect(copy.flatMap((places) => Array.from(places, (ref) => textOf(ref, arrays)))).toEqual(
+      expectedAtSnapshot,
+    );
   for (const key of all) deleteItem(keyIndex, key);
   expect([keyIndex.size, keyIndex.blocks.length]).toEqual([0, 0]);
 });

@@ -35,7 +35,7 @@ function filled() {
         isUnchanged: () => read().every((round, i) => round === before[i]),
         /** The memory of the store and of this reader together, as a multiple of the data. */
         memory: () =>
-          [...new Set([...arrays, ...slabs.arrays])].reduce((sum, each) => sum + each.length, 0) /
+          [...new Set([...arrays, ...slabs.arrays])].reduce((sum, array) => sum + array.length, 0) /
           (count * length),
       };
     },

@@ -88,13 +88,16 @@ describe('the store', () => {
     ['the first', { limit: 3 }, 'abc'],
     ['the last', { limit: 3, descending: true }, 'edc'],
     ['the newest', { limit: 1, sort: 'mod', descending: true }, 'e'],
-  ] as const)('finds %s keys of an older revision, although some were deleted since', (_, options, found) => {
-    const kvStore = store();
-    for (const key of 'abcde') apply(kvStore, put(key));
-    for (const key of 'ace') apply(kvStore, { type: 'delete', key: bytes(key) });
-    const { kvs, count, more } = kvStore.query({ ...all, ...options, revision: 6 }) as RangeReply;
-    expect([kvs.map(({ key }) => String(key)).join(''), count, more]).toEqual([found, 5, true]);
-  });
+  ] as const)(
+    'finds %s keys of an older revision, although some were deleted since',
+    (_, options, expected) => {
+      const kvStore = store();
+      for (const key of 'abcde') apply(kvStore, put(key));
+      for (const key of 'ace') apply(kvStore, { type: 'delete', key: bytes(key) });
+      const { kvs, count, more } = kvStore.query({ ...all, ...options, revision: 6 }) as RangeReply;
+      expect([kvs.map(({ key }) => String(key)).join(''), count, more]).toEqual([expected, 5, true]);
+    },
+  );
 
   it('still accepts reads, deletions and smaller values when it is full', () => {
     const kvStore = store();
@@ -152,7 +155,7 @@ describe('the store', () => {
       expect(compacted).toBeGreaterThan(1500);
       expect(rejectionOf(() => member.query({ ...all, revision: compacted - 1 }))).toMatch(/^compacted: /);
       const past = member.query({ ...all, revision: compacted }) as RangeReply;
-      const expected = Array.from({ length: 7 }, (_, back) => compacted - back).sort(
+      const expected = Array.from({ length: 7 }, (_, offset) => compacted - offset).sort(
         (a, b) => (a % 7) - (b % 7),
       );
       expect(past.kvs.map(({ modRevision, value }) => [modRevision, String(value)])).toEqual(

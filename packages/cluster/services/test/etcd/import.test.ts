@@ -8,13 +8,14 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { EtcdClient } from '../../src/etcd/import/client.js';
 import { copyStore } from '../../src/etcd/import/copy-store.js';
 import type { Source } from '../../src/etcd/import/read-source.js';
-import { eventually, freeAddress, type Served, servedMembers } from './served-members.js';
+import { eventually, freeAddress, type ServedMember, servedMembers } from './served-members.js';
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 const all = { key: bytes('\0'), range_end: bytes('\0') };
-const put = (member: Served, key: string, value = '', lease = '0') =>
+const put = (member: ServedMember, key: string, value = '', lease = '0') =>
   member.call('Put', { key: bytes(key), value: bytes(value), lease });
-const range = async (member: Served, more = {}) => (await member.call('Range', { ...all, ...more }))[0];
+const range = async (member: ServedMember, overrides = {}) =>
+  (await member.call('Range', { ...all, ...overrides }))[0];
 
 /** Synod's own etcd port is the source. `npm run trials -- etcd` imports from the real etcd. */
 async function startSource() {
@@ -41,8 +42,8 @@ function interferingClient(url: string, interfere: () => Promise<unknown>): Sour
   };
 }
 
-function openClient(url: string, more = {}): EtcdClient {
-  const client = new EtcdClient(url, { timeoutMs: 60_000, ...more });
+function openClient(url: string, overrides = {}): EtcdClient {
+  const client = new EtcdClient(url, { timeoutMs: 60_000, ...overrides });
   onTestFinished(() => client.close());
   return client;
 }
@@ -105,7 +106,7 @@ describe('an imported store', () => {
 
   it('expires the keys of a lease that the source no longer lists', async () => {
     const { source, url, target, start } = await startSource();
-    // The etcd port shows the keys of a native lease, but not the lease: this is how one that has just ended looks.
+    // The etcd port shows the keys of a native lease, but not the lease: a lease that has just expired looks the same.
     const client = await connectStore(Object.values(source.status().addresses));
     onTestFinished(() => client.close());
     await client.put('leased', 'x', { lease: (await client.lease(600_000)).id });

@@ -10,16 +10,16 @@ export type EdgeCase =
 
 export const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-export const key = (text: string, more?: Json): Json => ({ key: base64(text), ...more });
+export const key = (text: string, overrides?: Json): Json => ({ key: base64(text), ...overrides });
 
-export const pair = (text: string, value: string, more?: Json): Json =>
-  key(text, { value: base64(value), ...more });
+export const pair = (text: string, value: string, overrides?: Json): Json =>
+  key(text, { value: base64(value), ...overrides });
 
-export const span = (from: string, to: string, more?: Json): Json =>
-  key(from, { range_end: base64(to), ...more });
+export const span = (from: string, to: string, overrides?: Json): Json =>
+  key(from, { range_end: base64(to), ...overrides });
 
-export const put = (text: string, value = '1', more?: Json): Json => ({
-  request_put: pair(text, value, more),
+export const put = (text: string, value = '1', overrides?: Json): Json => ({
+  request_put: pair(text, value, overrides),
 });
 
 const get = (keys: Json): Json => ({ request_range: keys });
@@ -28,7 +28,7 @@ export const drop = (keys: Json): Json => ({ request_delete_range: keys });
 
 export const inner = (txn: Json): Json => ({ request_txn: txn });
 
-const letters = (more?: Json): Json => span('a', 'z', more);
+const letters = (overrides?: Json): Json => span('a', 'z', overrides);
 
 const exists = (keys: Json): Json => ({ ...keys, target: 'VERSION', result: 'GREATER', version: 0 });
 
@@ -36,7 +36,7 @@ const compareCase = (name: string, condition: Json): EdgeCase => [name, 'kv/txn'
 
 const txnCase = (name: string, ...success: readonly Json[]): EdgeCase => [name, 'kv/txn', { success }];
 
-const gets = (count: number): readonly Json[] =>
+const getRequests = (count: number): readonly Json[] =>
   Array.from({ length: count }, () => get(key('none', { count_only: true })));
 
 const deep = (depth: number): Json => (depth === 0 ? put('deep') : inner({ success: [deep(depth - 1)] }));
@@ -124,8 +124,8 @@ export const transactionCases: readonly EdgeCase[] = [
   txnCase('keep the value, in a transaction', put('a', '', { ignore_value: true, prev_kv: true })),
   txnCase('put, and keep the value of no key', put('f'), put('none', '', { ignore_value: true })),
   ['keep the value of no key, not taken', 'kv/txn', { failure: [put('none', '', { ignore_value: true })] }],
-  ['128 operations', 'kv/txn', { failure: gets(128) }],
-  ['129 operations', 'kv/txn', { failure: gets(129) }],
+  ['128 operations', 'kv/txn', { failure: getRequests(128) }],
+  ['129 operations', 'kv/txn', { failure: getRequests(129) }],
   ['129 conditions', 'kv/txn', { compare: Array.from({ length: 129 }, () => exists(key('a'))) }],
   txnCase('nested, empty', inner({})),
   txnCase(
@@ -154,8 +154,8 @@ export const transactionCases: readonly EdgeCase[] = [
   txnCase('nested put or deletion', inner({ success: [put('j', '3')], failure: [drop(key('j'))] })),
   txnCase('nested put without a key', inner({ failure: [put('')] })),
   txnCase('nested future revision', put('k'), inner({ success: [get(key('a', { revision: 1000 }))] })),
-  txnCase('nested, 127 operations', inner({ failure: gets(127) })),
-  txnCase('nested, 128 operations', inner({ failure: gets(128) })),
+  txnCase('nested, 127 operations', inner({ failure: getRequests(127) })),
+  txnCase('nested, 128 operations', inner({ failure: getRequests(128) })),
   txnCase('nested five times', deep(5)),
   ['after the transactions', 'kv/range', letters()],
 ];

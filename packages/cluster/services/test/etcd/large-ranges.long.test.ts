@@ -39,8 +39,8 @@ async function smallHeapMember(settings: object) {
     rmSync(data, { recursive: true });
   });
   const nextMessage = async (): Promise<unknown> => {
-    const died = exited.then(() => Promise.reject(new Error('the member has exited')));
-    return (await Promise.race([once(child, 'message'), died]))[0];
+    const rejectOnExit = exited.then(() => Promise.reject(new Error('the member has exited')));
+    return (await Promise.race([once(child, 'message'), rejectOnExit]))[0];
   };
   const url = String(await nextMessage());
   const call = grpcClient(url);

@@ -16,10 +16,10 @@ const grant = (id: number | string): EdgeCase => [`grant ${id}`, 'lease/grant', 
 
 const revoke = (id: number | string): EdgeCase => [`revoke ${id}`, 'lease/revoke', { ID: id }];
 
-const leaseIs = (result: string, lease: number | string, of: string): EdgeCase => [
-  `lease of ${of} ${result} ${lease}`,
+const leaseIs = (result: string, lease: number | string, keyName: string): EdgeCase => [
+  `lease of ${keyName} ${result} ${lease}`,
   'kv/txn',
-  { compare: [key(of, { target: 'LEASE', result, lease })] },
+  { compare: [key(keyName, { target: 'LEASE', result, lease })] },
 ];
 
 export const leaseCases: readonly EdgeCase[] = [
@@ -74,7 +74,7 @@ export const leaseCases: readonly EdgeCase[] = [
 
 const watch = (name: string, keys: Json): EdgeCase => [name, 'watch', { create_request: keys }];
 
-const watched = (more?: Json): Json => span('w/', 'w0', more);
+const watched = (overrides?: Json): Json => span('w/', 'w0', overrides);
 
 /**
  * These receive the changes below. The last change matches all of them, so any unexpected event would arrive before it.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { eventually, freeAddress, type Served, servedMembers } from './served-members.js';
+import { eventually, freeAddress, type ServedMember, servedMembers } from './served-members.js';
 
 const key = Buffer.from('key');
 
@@ -21,7 +21,7 @@ const handled = (method: string, code: string): string =>
 
 it('each named check has its own path, and a CORRUPT alarm fails only data_corruption', async () => {
   const [{ etcd, call }] = (await servedMembers('a1')).first;
-  const others = '[+]serializable_read ok\n[+]linearizable_read ok\n[+]non_learner ok\n';
+  const otherChecks = '[+]serializable_read ok\n[+]linearizable_read ok\n[+]non_learner ok\n';
   await eventually(async () => expect(await get(etcd, '/readyz')).toBe('200 ok\n'));
   expect(await get(etcd, '/readyz?verbose')).toContain('[+]data_corruption ok\n');
   expect(await get(etcd, '/livez?verbose')).toBe('200 [+]serializable_read ok\nok\n');
@@ -35,7 +35,7 @@ it('each named check has its own path, and a CORRUPT alarm fails only data_corru
   await call('Alarm', { action: 'ACTIVATE', alarm: 'CORRUPT', memberID: '1' });
   const failure = '503 [-]data_corruption failed: alarm activated: CORRUPT\n';
   expect(await get(etcd, '/readyz/data_corruption?exclude=data_corruption')).toBe(failure);
-  await eventually(async () => expect(await get(etcd, '/readyz')).toBe(`${failure}${others}`));
+  await eventually(async () => expect(await get(etcd, '/readyz')).toBe(`${failure}${otherChecks}`));
   for (const path of [
     '/livez/serializable_read',
     '/readyz?exclude=data_corruption',
@@ -62,7 +62,7 @@ it('a node that waits to be added is live but not ready, and reports no size', a
 
 it('the metrics follow calls, the size of the store, and the loss of the leader', async () => {
   const { first, start } = await servedMembers('a1', 'a2');
-  const [a1, a2] = first as [Served, Served];
+  const [a1, a2] = first as [ServedMember, ServedMember];
   for (const length of [5000, 1000]) await a1.call('Put', { key, value: Buffer.alloc(length) });
   await expect(a1.call('Put', {})).rejects.toThrow('key is not provided');
   const metrics = await scrape(a1.etcd);

@@ -25,8 +25,8 @@ import {
 } from './raw-clients.js';
 import { eventually } from './served-members.js';
 
-const never = 2 ** 30;
-const noTimeouts = { receiveTimeoutMs: never, stallTimeoutMs: never, exhaustedStallTimeoutMs: never };
+const neverMs = 2 ** 30;
+const noTimeouts = { receiveTimeoutMs: neverMs, stallTimeoutMs: neverMs, exhaustedStallTimeoutMs: neverMs };
 
 /**
  * A real port in front of simple handlers: a range returns `limit` bytes, other unary calls return immediately, and

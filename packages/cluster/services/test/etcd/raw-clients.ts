@@ -40,8 +40,8 @@ export function startCall(
     .on('error', () => {});
   const headers: Record<string, string | number | undefined> = {};
   const status = new Promise<string>((resolve) => {
-    const received = (more: object): void => {
-      const { 'grpc-status': code, 'grpc-message': message = '' } = Object.assign(headers, more);
+    const received = (fields: object): void => {
+      const { 'grpc-status': code, 'grpc-message': message = '' } = Object.assign(headers, fields);
       if (code !== undefined) resolve(`${String(code)} ${String(message)}`.trim());
     };
     stream.on('response', received).on('trailers', received);

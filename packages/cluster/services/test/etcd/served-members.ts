@@ -34,7 +34,7 @@ export async function freeAddress(): Promise<string> {
   }
 }
 
-export type Served = ServedStore & { readonly call: ReturnType<typeof grpcClient> };
+export type ServedMember = ServedStore & { readonly call: ReturnType<typeof grpcClient> };
 
 /** Members of a store in this process, with real disks and sockets. `start` restarts one or starts a new one. */
 export async function servedMembers(...ids: readonly string[]) {
@@ -46,7 +46,7 @@ export async function servedMembers(...ids: readonly string[]) {
     await Promise.allSettled(running.map((member) => member.stop()));
     rmSync(folder, { recursive: true, force: true });
   });
-  const start = async (id: string, more: object = {}, log: NodeLog = () => {}) => {
+  const start = async (id: string, overrides: object = {}, log: NodeLog = () => {}) => {
     const options = {
       id,
       cluster: 'test',
@@ -54,13 +54,13 @@ export async function servedMembers(...ids: readonly string[]) {
       data: join(folder, id),
       etcd: '127.0.0.1:0',
     };
-    const member = await serveStore({ ...options, http: await freeAddress(), ...more }, log);
+    const member = await serveStore({ ...options, http: await freeAddress(), ...overrides }, log);
     running.push(member);
     return Object.assign(member, { call: grpcClient(member.etcd ?? '') });
   };
   const first = await Promise.all(ids.map((id) => start(id)));
   await eventually(() => Promise.all(first.map(({ call }) => call('MemberList', { linearizable: true }))));
-  return { folder, members, start, first: first as [Served, ...Served[]] };
+  return { folder, members, start, first: first as [ServedMember, ...ServedMember[]] };
 }
 
 /** Retries until the work succeeds, so that the result does not depend on the machine's speed. */
@@ -97,7 +97,8 @@ export function grpcClient(url: string) {
       // The stream may fail during a write. Reading it reports the reason.
       stream.on('error', () => {});
       const status: Record<string, unknown> = {};
-      for (const event of ['response', 'trailers']) stream.on(event, (more) => Object.assign(status, more));
+      for (const event of ['response', 'trailers'])
+        stream.on(event, (fields) => Object.assign(status, fields));
       const chunks = Array.isArray(request) ? request : [framed(method?.request ?? 'Empty', request)];
       for (const chunk of chunks) await new Promise((resolve) => stream.write(chunk, resolve));
       let rest = Buffer.concat(await stream.end().toArray());

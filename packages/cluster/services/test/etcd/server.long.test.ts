@@ -3,7 +3,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore, restoreBackup, store } from '@synod/services';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, framed, freeAddress, grpcClient, type Served, servedMembers } from './served-members.js';
+import {
+  eventually,
+  framed,
+  freeAddress,
+  grpcClient,
+  type ServedMember,
+  servedMembers,
+} from './served-members.js';
 
 const b = (text: string) => Buffer.from(text);
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
@@ -29,7 +36,7 @@ it('keeps a lease alive through any member and across a full restart, and expire
       { grantedTTL: 3000, keys: [b('a')] },
     ]);
   }
-  const { call } = restarted[0] as Served;
+  const { call } = restarted[0] as ServedMember;
   await call('LeaseGrant', { ID: '5', TTL: 1 });
   await eventually(async () => expect(await call('LeaseLeases')).toMatchObject([{ leases: [{ ID }] }]));
 });
@@ -100,15 +107,15 @@ it('passes a lock to the next client that is still waiting', async () => {
     return (await call('Lock', { name: b('door'), lease: ID }, options))[0].key;
   };
   const key = await lock('1');
-  const leaving = new AbortController();
-  const second = lock('2', { signal: leaving.signal }).catch(() => 'left');
+  const abortController = new AbortController();
+  const second = lock('2', { signal: abortController.signal }).catch(() => 'left');
   await waiting(2);
   const third = lock('3').catch(String);
   await waiting(3);
   let holder = 'unchanged';
-  const fourth = lock('255').then((own) => (holder = String(own)));
+  const fourth = lock('255').then((key) => (holder = String(key)));
   await waiting(4);
-  leaving.abort();
+  abortController.abort();
   await waiting(3);
   await call('LeaseRevoke', { ID: '3' });
   await waiting(2);
@@ -169,12 +176,12 @@ it('rejects a membership change that would lose the quorum, even just after a me
 it('adds a learner before it starts, and keeps its id when it is promoted', async () => {
   const { call, members, start } = await singleMember();
   await call('Put', { key: b('a') });
-  const [own, etcd] = [await freeAddress(), await freeAddress()];
-  const [{ member }] = await call('MemberAdd', { peerURLs: [`http://${own}`], isLearner: true });
+  const [native, etcd] = [await freeAddress(), await freeAddress()];
+  const [{ member }] = await call('MemberAdd', { peerURLs: [`http://${native}`], isLearner: true });
   const { ID } = member;
   await expect(call('MemberPromote', { ID })).rejects.toThrow('in sync with leader');
-  members['a2'] = own;
-  const starting = start('a2', { etcd });
+  members['a2'] = native;
+  const pendingStart = start('a2', { etcd });
   const listed = async () =>
     (await call('MemberList'))[0].members.find((one: { ID: number }) => one.ID === ID);
   await eventually(async () => expect(await listed()).toMatchObject({ name: 'a2', isLearner: true }));
@@ -184,7 +191,7 @@ it('adds a learner before it starts, and keeps its id when it is promoted', asyn
     '9: etcdserver: rpc not supported for learner',
   );
   await eventually(() => call('MemberPromote', { ID }));
-  await starting;
+  await pendingStart;
   expect(await eventually(() => learner('Range', all))).toMatchObject([
     { header: { member_id: ID }, count: 1 },
   ]);

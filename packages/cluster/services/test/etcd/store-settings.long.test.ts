@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { backUp, connectStore, restoreBackup, type StoreSettings, store } from '@synod/services';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, freeAddress, type Served, servedMembers } from './served-members.js';
+import { eventually, freeAddress, type ServedMember, servedMembers } from './served-members.js';
 
 const b = (text: string): Buffer => Buffer.from(text);
 
@@ -16,7 +16,7 @@ async function configured(ids: readonly string[], settings: StoreSettings) {
     ttl: 120_000,
   });
   onTestFinished(() => client.close());
-  return { ...cluster, served: served as [Served, ...Served[]], client };
+  return { ...cluster, served: served as [ServedMember, ...ServedMember[]], client };
 }
 
 it('keeps more than 64 MiB of history by default', async () => {
@@ -29,7 +29,8 @@ it('keeps more than 64 MiB of history by default', async () => {
 
 it('raises NOSPACE for live data only, unless compaction is left to clients', async () => {
   const { served, start } = await configured(['a1'], { quotaBytes: 10_000 });
-  const put = ({ call }: Served, key: string) => call('Put', { key: b(key), value: Buffer.alloc(3000) });
+  const put = ({ call }: ServedMember, key: string) =>
+    call('Put', { key: b(key), value: Buffer.alloc(3000) });
   const [member] = served;
   for (const key of 'abcabcabc') await put(member, key);
   await expect(put(member, 'd')).rejects.toThrow('database space exceeded');
@@ -46,7 +47,7 @@ it('accepts requests up to the raised limits on every port, and keeps the limits
   const limits = { maxRequestBytes: 10_485_760, maxTxnOps: 1024 };
   const { served, client, folder, members, start } = await configured(['a1', 'a2', 'a3'], limits);
   await eventually(async () => expect((await client.quota()).settings).toEqual(limits));
-  const follower = served.find((member) => member.status().role !== 'leading') as Served;
+  const follower = served.find((member) => member.status().role !== 'leading') as ServedMember;
   const value = Buffer.alloc(10_000_000, 'x');
   // The etcd port times out a request after seven seconds, which an overloaded machine can exceed.
   await eventually(() => follower.call('Put', { key: b('big'), value }));

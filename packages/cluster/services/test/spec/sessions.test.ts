@@ -53,9 +53,9 @@ it('the state machine takes every step of Sessions.tla, and no other', async () 
 /** The variables of Sessions.tla, except for `index`. */
 function observe(state: SessionStateMachine): object {
   const { sessions: open, ended } = state;
-  const ran = String(state.query('')).split(' ').filter(Boolean);
+  const executed = String(state.query('')).split(' ').filter(Boolean);
   return {
-    ran: ran.map((name) => name.split('.').map(Number)),
+    ran: executed.map((name) => name.split('.').map(Number)),
     state: sessions.map((id) => (open.has(id) ? 'open' : ended.has(id) ? 'ended' : 'unknown')),
     alive: sessions.map((id) => open.get(id)?.activity ?? 0),
     last: sessions.map((id) => open.get(id)?.lastSequence ?? ended.get(id) ?? 0),

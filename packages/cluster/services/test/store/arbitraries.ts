@@ -46,7 +46,7 @@ const query = fc.oneof(
   plainQuery,
   fc
     .tuple(plainQuery, bounds)
-    .map(([plain, more]) => ({ ...plain, ...more, type: 'filtered-range' as const })),
+    .map(([plain, filters]) => ({ ...plain, ...filters, type: 'filtered-range' as const })),
 );
 const comparison = fc
   .tuple(range, fc.constantFrom('=' as const, '!=' as const, '<' as const, '>' as const))

@@ -103,13 +103,13 @@ describe('a client of the store', () => {
         code: 'bad-request',
         message: expect.stringContaining(message),
       });
-    const each = async (call: string, options: object): Promise<void> => {
+    const consume = async (call: string, options: object): Promise<void> => {
       for await (const _ of (client[call] as StoreClient['list'])('a', options));
     };
-    await expect(each('list', { limit: 'all' })).rejects.toThrow(
+    await expect(consume('list', { limit: 'all' })).rejects.toThrow(
       '"limit" for list must be a non-negative number',
     );
-    await expect(each('watch', { revison: 5 })).rejects.toThrow('watch has no option "revison"');
+    await expect(consume('watch', { revison: 5 })).rejects.toThrow('watch has no option "revison"');
     expect(service.entries).toEqual([]);
   });
 

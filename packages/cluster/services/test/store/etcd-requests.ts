@@ -16,24 +16,24 @@ export function requests(count: number): readonly Request[] {
     return Math.floor(seed / 65_536) % bound;
   };
   const pick = <T>(all: readonly T[]): T => all[randomBelow(all.length)] as T;
-  const some = <T>(bound: number, make: () => T): readonly T[] =>
+  const arrayOf = <T>(bound: number, make: () => T): readonly T[] =>
     Array.from({ length: randomBelow(bound) }, make);
-  const sometimes = (field: Json): Json => (randomBelow(3) === 0 ? field : {});
+  const optional = (field: Json): Json => (randomBelow(3) === 0 ? field : {});
   const span = (ends: readonly string[], oneIn = 2): Json => ({
     key: pick(keys),
     ...(randomBelow(oneIn) === 0 && { range_end: pick(ends) }),
   });
-  const put = (): Json => ({ key: pick(keys), value: pick(values), ...sometimes({ prev_kv: true }) });
+  const put = (): Json => ({ key: pick(keys), value: pick(values), ...optional({ prev_kv: true }) });
   const range = (revision: number): Json => ({
     ...span([...keys, base64('\0')]),
-    ...sometimes({ revision: Math.max(0, revision + 1 - randomBelow(12)) }),
-    ...sometimes({ limit: randomBelow(4) }),
-    ...sometimes({ keys_only: true }),
+    ...optional({ revision: Math.max(0, revision + 1 - randomBelow(12)) }),
+    ...optional({ limit: randomBelow(4) }),
+    ...optional({ keys_only: true }),
     ...(randomBelow(9) === 0 && { count_only: true }),
     // etcd does not define the order of ties when sorting by anything but the key.
-    ...sometimes({ sort_target: 'KEY', sort_order: pick(['ASCEND', 'DESCEND']) }),
+    ...optional({ sort_target: 'KEY', sort_order: pick(['ASCEND', 'DESCEND']) }),
   });
-  const deletion = (ends = keys): Json => ({ ...span(ends, 7), ...sometimes({ prev_kv: true }) });
+  const deletion = (ends = keys): Json => ({ ...span(ends, 7), ...optional({ prev_kv: true }) });
   const operation = (revision: number): Json => {
     const kind = randomBelow(3);
     if (kind === 0) return { request_put: put() };
@@ -58,8 +58,8 @@ export function requests(count: number): readonly Request[] {
     if (kind < 14) return ['put', put()];
     if (kind < 18) return ['deleterange', deletion([...keys, base64('\0')])];
     if (kind < 27) return ['range', range(revision)];
-    const parts = (): readonly Json[] => some(4, () => operation(revision));
-    const compare = some(3, () => comparison(revision));
+    const parts = (): readonly Json[] => arrayOf(4, () => operation(revision));
+    const compare = arrayOf(3, () => comparison(revision));
     return ['txn', { compare, success: parts(), failure: parts() }];
   };
   return Array.from({ length: count }, () => request);

@@ -10,13 +10,13 @@ type Store = ReturnType<typeof store>;
 
 it('behaves like the reference model, also on members that were restored from a snapshot', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), expectLikeModel),
+    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), expectMatchesModel),
     // Each run has about thirty commands, and shrinking a failure would take minutes.
     { numRuns: Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 4), endOnFailure: true },
   );
 });
 
-async function expectLikeModel(steps: readonly Step[]): Promise<void> {
+async function expectMatchesModel(steps: readonly Step[]): Promise<void> {
   const model = new ReferenceStore(new Set([7, 8]));
   const first = store();
   const watchers: Watcher[] = [];
@@ -31,8 +31,8 @@ async function expectLikeModel(steps: readonly Step[]): Promise<void> {
         { type: 'status' },
         { type: 'lease', lease: 7 },
         { type: 'grants' },
-        everything,
-        { ...everything, revision: model.compacted },
+        allKeys,
+        { ...allKeys, revision: model.compacted },
       ] as const)
         expectSame(other.query(query), first.query(query));
       copy = { chunks: first.snapshot(), since: [] };
@@ -59,7 +59,7 @@ async function expectLikeModel(steps: readonly Step[]): Promise<void> {
   for (const watcher of watchers) watcher.finish();
 }
 
-const everything = { type: 'range', key: Buffer.of(0), rangeEnd: Buffer.of(0) } as const;
+const allKeys = { type: 'range', key: Buffer.of(0), rangeEnd: Buffer.of(0) } as const;
 
 type StoreStatus = Extract<StoreReply, { readonly quota: number }>;
 type LeaseEnd = { readonly type: 'end'; readonly lease: number };

@@ -17,7 +17,7 @@ interface Change {
   readonly leaseId?: string;
 }
 
-type Plain = Exclude<OperationV2, TransactionV2>;
+type PlainOperation = Exclude<OperationV2, TransactionV2>;
 
 /**
  * A reference model that keeps a list of all changes and scans it for every query. It is slow, but obviously correct.
@@ -37,21 +37,21 @@ export class ReferenceStore {
 
   /** A key as of a revision. */
   at(key: Uint8Array, revision: number): KeyValue | undefined {
-    let found: KeyValue | undefined;
+    let latest: KeyValue | undefined;
     for (const change of this.changes) {
       if (change.revision > revision || !equal(change.key, key)) continue;
       const { value, revision: modRevision, ...rest } = change;
-      const createRevision = found?.createRevision ?? modRevision;
-      const version = (found?.version ?? 0) + 1;
-      found = value === undefined ? undefined : { ...rest, value, createRevision, modRevision, version };
+      const createRevision = latest?.createRevision ?? modRevision;
+      const version = (latest?.version ?? 0) + 1;
+      latest = value === undefined ? undefined : { ...rest, value, createRevision, modRevision, version };
     }
-    return found;
+    return latest;
   }
 
   all(range: KeyRange, revision: number): KeyValue[] {
     const keys: Uint8Array[] = [];
     for (const { key } of this.changes)
-      if (isIn(key, range) && !keys.some((other) => equal(other, key))) keys.push(key);
+      if (isInRange(key, range) && !keys.some((other) => equal(other, key))) keys.push(key);
     return keys
       .sort((one, other) => Buffer.compare(one, other))
       .flatMap((key) => this.at(key, revision) ?? []);
@@ -59,9 +59,9 @@ export class ReferenceStore {
 
   range(query: AnyRange & RevisionBounds, now: number): StoreAnswer {
     const { revision = 0, limit = 0, sort = 'key', descending = false, keysOnly, countOnly } = query;
-    const within = this.all(query, revision === 0 ? now : revision);
-    const count = within.length;
-    const found = within.filter(
+    const inRange = this.all(query, revision === 0 ? now : revision);
+    const count = inRange.length;
+    const filtered = inRange.filter(
       ({ modRevision: mod, createRevision: create }) =>
         mod >= (query.minModRevision ?? 0) &&
         mod <= (query.maxModRevision || Infinity) &&
@@ -76,14 +76,14 @@ export class ReferenceStore {
       mod: 'modRevision',
     } as const;
     const order = (a: KeyValue, b: KeyValue): number => compare(a[member[sort]], b[member[sort]]);
-    found.sort((a, b) => (descending ? order(b, a) : order(a, b)));
+    filtered.sort((a, b) => (descending ? order(b, a) : order(a, b)));
     const maxItems = limit === 0 ? count : limit;
-    const kvs = countOnly === true ? [] : found.slice(0, maxItems);
+    const kvs = countOnly === true ? [] : filtered.slice(0, maxItems);
     return {
       type: 'range',
       revision: now,
       kvs: keysOnly === true ? kvs.map((kv) => ({ ...kv, value: Buffer.alloc(0) })) : kvs,
-      more: countOnly !== true && found.length > maxItems,
+      more: countOnly !== true && filtered.length > maxItems,
       count,
     };
   }
@@ -97,8 +97,8 @@ export class ReferenceStore {
   }
 
   holds({ target, result, value, ...range }: ComparisonV2, revision: number): boolean {
-    const found = this.all(range, revision);
-    if (found.length === 0 && target === 'value') return false;
+    const matches = this.all(range, revision);
+    if (matches.length === 0 && target === 'value') return false;
     const member = {
       value: 'value',
       version: 'version',
@@ -107,9 +107,9 @@ export class ReferenceStore {
       lease: 'lease',
     } as const;
     const actual =
-      found.length === 0
+      matches.length === 0
         ? [0]
-        : found.map((kv) =>
+        : matches.map((kv) =>
             typeof value === 'string' ? Number(kv.leaseId ?? kv.lease) : kv[member[target]],
           );
     return actual.every((one) => {
@@ -152,7 +152,8 @@ export class ReferenceStore {
     const succeeds = ({ compare: all }: TransactionV2): boolean =>
       all.every((one) => this.holds(one, before));
     const branchOf = (txn: TransactionV2) => (succeeds(txn) ? txn.success : (txn.failure ?? []));
-    const plain = (one: OperationV2): Plain[] => (one.type === 'txn' ? branchOf(one).flatMap(plain) : [one]);
+    const plain = (one: OperationV2): PlainOperation[] =>
+      one.type === 'txn' ? branchOf(one).flatMap(plain) : [one];
     const execute = (operation: OperationV2): StoreAnswer => {
       if (operation.type === 'txn') {
         const responses = branchOf(operation).map(execute);
@@ -178,7 +179,7 @@ export class ReferenceStore {
     key,
     value,
     lease = 0,
-  }: Plain & { type: 'put' }): Pick<KeyValue, 'key' | 'value' | 'lease' | 'leaseId'> {
+  }: PlainOperation & { type: 'put' }): Pick<KeyValue, 'key' | 'value' | 'lease' | 'leaseId'> {
     const old = this.at(key, this.revision) as KeyValue;
     const session =
       typeof lease === 'number' ? lease : lease === 'keep' ? old.lease : (this.grants.get(lease) ?? -1);
@@ -186,7 +187,7 @@ export class ReferenceStore {
     return { key, value: value === 'keep' ? old.value : value, lease: session, ...(leaseId && { leaseId }) };
   }
 
-  private rejection(operations: readonly Plain[]): string | undefined {
+  private rejection(operations: readonly PlainOperation[]): string | undefined {
     const size = (kv: Pick<KeyValue, 'key' | 'value'> | undefined): number =>
       kv === undefined ? 0 : kv.key.length + kv.value.length + 200;
     let growth = 0;
@@ -204,8 +205,8 @@ export class ReferenceStore {
       if (put.lease !== 0 && put.leaseId === undefined && !this.open.has(put.lease)) return 'lease-not-found';
       growth += size(put) - size(old);
     }
-    const everything = this.all(all, this.revision).reduce((sum, kv) => sum + size(kv), 0);
-    return growth > 0 && everything + growth > this.quota ? 'no-space' : undefined;
+    const totalBytes = this.all(all, this.revision).reduce((sum, kv) => sum + size(kv), 0);
+    return growth > 0 && totalBytes + growth > this.quota ? 'no-space' : undefined;
   }
 
   end(lease: number): void {
@@ -217,7 +218,9 @@ export class ReferenceStore {
 
   /** The events of one revision. */
   events(range: KeyRange, revision: number): StoreEvent[] {
-    const changes = this.changes.filter((change) => change.revision === revision && isIn(change.key, range));
+    const changes = this.changes.filter(
+      (change) => change.revision === revision && isInRange(change.key, range),
+    );
     return changes.map(({ key, value }) => {
       const tombstone = {
         key,
@@ -240,27 +243,27 @@ export class ReferenceStore {
 const all: KeyRange = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 
 /** All sequences of plain operations that could run, for any outcome of the comparisons. */
-function runsOf(operation: OperationV2): Plain[][] {
+function runsOf(operation: OperationV2): PlainOperation[][] {
   if (operation.type !== 'txn') return [[operation]];
   return [operation.success, operation.failure ?? []].flatMap((part) =>
-    part.reduce<Plain[][]>(
+    part.reduce<PlainOperation[][]>(
       (runs, one) => runs.flatMap((run) => runsOf(one).map((rest) => run.concat(rest))),
       [[]],
     ),
   );
 }
 
-function writesTwice(operations: readonly Plain[]): boolean {
+function writesTwice(operations: readonly PlainOperation[]): boolean {
   const puts = operations.flatMap((operation) => (operation.type === 'put' ? [operation.key] : []));
   const deletions = operations.filter((operation) => operation.type === 'delete');
   return puts.some(
     (key, i) =>
       puts.some((other, j) => j < i && equal(key, other)) ||
-      deletions.some((deletion) => isIn(key, deletion)),
+      deletions.some((deletion) => isInRange(key, deletion)),
   );
 }
 
-function isIn(key: Uint8Array, { key: first, rangeEnd = new Uint8Array() }: KeyRange): boolean {
+function isInRange(key: Uint8Array, { key: first, rangeEnd = new Uint8Array() }: KeyRange): boolean {
   if (rangeEnd.length === 0) return equal(key, first);
   const isLast = rangeEnd.length === 1 && rangeEnd[0] === 0;
   return Buffer.compare(key, first) >= 0 && (isLast || Buffer.compare(key, rangeEnd) < 0);

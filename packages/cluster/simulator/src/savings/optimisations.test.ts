@@ -5,14 +5,14 @@ import { costOfValue, messageDelayMs } from './cost.js';
 import { savings } from './optimisations.js';
 
 /** The number of messages in one broadcast, and in an all-to-all exchange among five nodes. */
-const [others, allToAll] = [4, 5 * 4];
+const [broadcast, allToAll] = [4, 5 * 4];
 
 describe("the measured savings match the protocol's analysis", () => {
   const [proposer, rejections, phase1, learners, quorums] = savings({ runs: 5 });
 
   it('a distinguished proposer: ballots do not preempt each other', () => {
-    expect(proposer?.with).toEqual({ messages: 3 * others + allToAll, delays: 4 });
-    expect(proposer?.without.messages).toBeGreaterThan(3 * others + allToAll);
+    expect(proposer?.with).toEqual({ messages: 3 * broadcast + allToAll, delays: 4 });
+    expect(proposer?.without.messages).toBeGreaterThan(3 * broadcast + allToAll);
     expect(proposer?.without.delays).toBeGreaterThan(4);
   });
 
@@ -22,28 +22,28 @@ describe("the measured savings match the protocol's analysis", () => {
     expect(rejections?.with.delays).toBe(2 + rest);
     expect(rejections?.without.delays).toBe((tries * retry) / messageDelayMs + rest);
     // One node is down: it receives messages but sends none.
-    const ballot = others + 3 + others + 4 * others;
-    expect(rejections?.with.messages).toBe(others + 3 + ballot);
+    const ballot = broadcast + 3 + broadcast + 4 * broadcast;
+    expect(rejections?.with.messages).toBe(broadcast + 3 + ballot);
     // The proposer's requests for promises and its learner's requests for votes go unanswered.
-    expect(rejections?.without.messages).toBe(2 * tries * others + ballot);
+    expect(rejections?.without.messages).toBe(2 * tries * broadcast + ballot);
   });
 
   it('a single phase 1 is amortized over ten commands', () => {
-    expect(phase1?.without).toEqual({ messages: 4 * others, delays: 4 });
+    expect(phase1?.without).toEqual({ messages: 4 * broadcast, delays: 4 });
     expect(phase1?.with).toEqual({
-      messages: (2 * others + 10 * 2 * others) / 10,
+      messages: (2 * broadcast + 10 * 2 * broadcast) / 10,
       delays: (2 + 10 * 2) / 10,
     });
   });
 
   it('sending votes to all learners saves one delay and costs more messages', () => {
-    expect(learners?.without).toEqual({ messages: 5 * others, delays: 5 });
-    expect(learners?.with).toEqual({ messages: 3 * others + allToAll, delays: 4 });
+    expect(learners?.without).toEqual({ messages: 5 * broadcast, delays: 5 });
+    expect(learners?.with).toEqual({ messages: 3 * broadcast + allToAll, delays: 4 });
   });
 
   it('smaller quorums: the leader needs only the vote of the nearby node', () => {
     // Phase 1 and the first command go to all nodes. The three distant nodes are three delays away.
-    const first = 4 * others;
+    const first = 4 * broadcast;
     expect(quorums?.without).toEqual({ messages: (first + 9 * 2 * 2) / 10, delays: (6 + 10 * 6) / 10 });
     expect(quorums?.with).toEqual({ messages: (first + 9 * 2) / 10, delays: (6 + 10 * 2) / 10 });
   });

@@ -37,7 +37,7 @@ async function openModel(
   const { constants = {}, text } = spec;
   const inOrder = (name: string): readonly string[] => {
     const all = constants[name] as TlaSet;
-    const first = (of: TlaSet): TlaValue => text?.evaluate('First', undefined, [of]) as TlaValue;
+    const first = (values: TlaSet): TlaValue => text?.evaluate('First', undefined, [values]) as TlaValue;
     const sorted: string[] = [];
     for (let left = all; left.size > 0; ) {
       const next = first(left);
@@ -51,7 +51,7 @@ async function openModel(
   return { graph: stepGraphOf(engine).graph, system: { program, cluster, faults: 1 } };
 }
 
-const textOf = ({ type, to, of }: StudyMove): string => `${type} ${to} ${of ?? ''}`;
+const textOf = ({ type, to, of: values }: StudyMove): string => `${type} ${to} ${values ?? ''}`;
 
 /** The non-stuttering transitions from a state, as a map from move to target state. */
 function stepsOf(graph: StateGraph, state: number): ReadonlyMap<string, number> {

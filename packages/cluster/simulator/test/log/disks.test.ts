@@ -62,8 +62,8 @@ it('a node whose disk is full or failing does not disrupt elections', () => {
   expect(['n2', 'n3']).toContain(scenario.leader());
   // n1 could not persist its ballot, so it never sent it. The other nodes have each promised exactly once.
   const promises = scenario.world.journal.events.filter(({ action }) => action === 'Phase1b');
-  const others = promises.filter(({ process }) => process !== 'n1').map(({ process }) => process);
-  expect(others.toSorted()).toEqual(['n2', 'n3']);
+  const otherNodes = promises.filter(({ process }) => process !== 'n1').map(({ process }) => process);
+  expect(otherNodes.toSorted()).toEqual(['n2', 'n3']);
   scenario.propose('n2', 'a');
   scenario.run(3);
   expectLog(scenario, ['n2', 'n3'], ['a']);

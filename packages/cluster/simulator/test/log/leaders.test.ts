@@ -7,7 +7,7 @@ import { createScenario, expectLog, nodes, type Scenario } from './scenario.js';
 function withLeader(scenario: Scenario = createScenario()): {
   scenario: Scenario;
   old: string;
-  others: readonly [string, string];
+  followers: readonly [string, string];
 } {
   scenario.run(20);
   const old = scenario.leader();
@@ -15,15 +15,15 @@ function withLeader(scenario: Scenario = createScenario()): {
   scenario.propose(old, 'first');
   scenario.run(2);
   expectLog(scenario, nodes, ['first']);
-  return { scenario, old, others: [one, other] };
+  return { scenario, old, followers: [one, other] };
 }
 
 it('a deposed leader that resumes after a pause serves neither reads nor writes', () => {
-  const { scenario, old, others } = withLeader();
+  const { scenario, old, followers } = withLeader();
   scenario.paused.add(old);
   scenario.run(40);
   const next = scenario.leader();
-  expect(others).toContain(next);
+  expect(followers).toContain(next);
   scenario.propose(next, 'second');
   scenario.run(2);
   const ballots = scenario.ballots();
@@ -42,8 +42,8 @@ it('a deposed leader that resumes after a pause serves neither reads nor writes'
 });
 
 it('a node that returns from a partition does not depose a healthy leader', () => {
-  const { scenario, old, others } = withLeader();
-  const [lost, other] = others;
+  const { scenario, old, followers } = withLeader();
+  const [lost, other] = followers;
   const ballots = scenario.ballots();
   for (const node of [old, other]) scenario.blocked.add(`${lost}>${node}`).add(`${node}>${lost}`);
   scenario.run(100);
@@ -60,33 +60,33 @@ it('a node that returns from a partition does not depose a healthy leader', () =
 });
 
 it('a partial partition does not make two nodes depose each other repeatedly', () => {
-  const { scenario, old, others } = withLeader();
-  const [far, between] = others;
+  const { scenario, old, followers } = withLeader();
+  const [partitioned, bridge] = followers;
   const ballots = scenario.ballots();
   // Both nodes can reach only the third one.
-  scenario.blocked.add(`${old}>${far}`).add(`${far}>${old}`);
+  scenario.blocked.add(`${old}>${partitioned}`).add(`${partitioned}>${old}`);
   const commands = Array.from({ length: 20 }, (_, i) => `c${i}`);
   for (const command of commands) {
-    scenario.propose(between, command);
+    scenario.propose(bridge, command);
     scenario.run(15);
     expect(scenario.outcome(command)).toBe('executed');
   }
   expect(scenario.ballots()).toBe(ballots);
-  expectLog(scenario, [old, between], ['first', ...commands]);
+  expectLog(scenario, [old, bridge], ['first', ...commands]);
 });
 
 it('clock jumps neither depose the leader nor allow a stale read', () => {
-  const { scenario, old, others } = withLeader();
-  const [fast, other] = others;
+  const { scenario, old, followers } = withLeader();
+  const [fast, other] = followers;
   const ballots = scenario.ballots();
   scenario.jump(fast, 1000);
   scenario.run(20);
   expect([scenario.leader(), scenario.ballots()]).toEqual([old, ballots]);
   // Now the leader is partitioned and its clock stops, while time passes for the others.
-  for (const node of others) scenario.blocked.add(`${old}>${node}`).add(`${node}>${old}`);
+  for (const node of followers) scenario.blocked.add(`${old}>${node}`).add(`${node}>${old}`);
   scenario.paused.add(old);
   scenario.run(60);
-  expect(others).toContain(scenario.leader());
+  expect(followers).toContain(scenario.leader());
   scenario.propose(other, 'second');
   scenario.run(3);
   scenario.paused.delete(old);

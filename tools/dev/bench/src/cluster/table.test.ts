@@ -10,8 +10,8 @@ const runs = (
   servers: number,
   outages = [0.5],
 ): TargetResults => {
-  const run = (more: number): LoadStats => ({
-    commandsASecond: commandsASecond + more,
+  const run = (offset: number): LoadStats => ({
+    commandsASecond: commandsASecond + offset,
     median: 1,
     late: 2,
     servers,

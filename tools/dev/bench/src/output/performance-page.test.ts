@@ -8,7 +8,7 @@ import { failoverRows } from '../services/failover.js';
 import { snapshotTable } from '../services/snapshot.js';
 import { markdownTable, resultMarkdown, resultTable } from './tables.js';
 
-/** Masks the figures, which change with every run of the benchmarks. */
+/** Masks the measurements, which change with every run of the benchmarks. */
 const layoutOf = (text: string): readonly string[] => text.replaceAll(/\d+(?:[,.]\d+)*/g, '#').split('\n');
 
 const page = layoutOf(readFileSync(new URL('../../../../../docs/performance.md', import.meta.url), 'utf8'));

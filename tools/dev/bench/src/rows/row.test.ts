@@ -8,7 +8,7 @@ const variant = (name: string): Variant => ({
   command: { command: name, arguments: [], cwd: '.', expectedOutput: /./ },
 });
 const runs = (...seconds: readonly number[]): Measurement[] =>
-  seconds.map((each) => ({ seconds: each, peakBytes: each * 1000, output: '' }));
+  seconds.map((duration) => ({ seconds: duration, peakBytes: duration * 1000, output: '' }));
 const row = (goal?: Goal): Row => ({
   id: 'row',
   group: 'explore',
@@ -22,9 +22,9 @@ const met = (goal: Goal): boolean | undefined => summarizeRow(row(goal), runs(2,
 
 describe('summarizeRow', () => {
   it('compares medians and keeps the highest peak', () => {
-    const { ratio, subject: own, baseline, met: nothing } = summarizeRow(row(), runs(2, 1, 3), runs(20, 10));
-    expect([ratio, own.seconds.median, baseline?.seconds.median]).toEqual([7.5, 2, 15]);
-    expect([own.peakBytes, nothing]).toEqual([3000, undefined]);
+    const { ratio, subject, baseline, met } = summarizeRow(row(), runs(2, 1, 3), runs(20, 10));
+    expect([ratio, subject.seconds.median, baseline?.seconds.median]).toEqual([7.5, 2, 15]);
+    expect([subject.peakBytes, met]).toEqual([3000, undefined]);
   });
 
   it('checks each kind of goal', () => {

@@ -10,10 +10,14 @@ test('has separate goals for puts, gets and latency during a snapshot', () => {
     { commandsASecond, median: 1, late: 2, servers: 9, clients: 5 },
   ];
   const isMet = (operation: 'put' | 'get', clients: number, throughput: number): unknown => {
-    const of = (name: 'synod' | 'etcd', count: number) =>
+    const resultsOf = (name: 'synod' | 'etcd', count: number) =>
       ({ name, outages: [], loads: new Map([['x', runs(count)]]) }) as const;
-    return loadRow({ name: 'x', clients, operation }, serviceGoals, of('synod', throughput), of('etcd', 100))
-      .met;
+    return loadRow(
+      { name: 'x', clients, operation },
+      serviceGoals,
+      resultsOf('synod', throughput),
+      resultsOf('etcd', 100),
+    ).met;
   };
   expect([isMet('put', 1, 80), isMet('put', 1, 79)]).toEqual([true, false]);
   expect([isMet('put', 16, 150), isMet('put', 16, 149)]).toEqual([true, false]);
@@ -26,12 +30,12 @@ test('has separate goals for puts, gets and latency during a snapshot', () => {
 });
 
 test('requires etcd-level throughput through the etcd API from 16 clients, at any CPU cost', () => {
-  const of = (commandsASecond: number, servers: number) => {
+  const resultsOf = (commandsASecond: number, servers: number) => {
     const loads = new Map([['x', [{ commandsASecond, median: 1, late: 2, servers, clients: 5 }]]]);
     return { name: 'etcd', outages: [], loads } as const;
   };
   const row = (clients: number, throughput: number) =>
-    etcdApiRow({ name: 'x', clients }, of(throughput, 20), of(100, 10));
+    etcdApiRow({ name: 'x', clients }, resultsOf(throughput, 20), resultsOf(100, 10));
   expect([row(16, 100).met, row(16, 99).met, row(1, 50).met]).toEqual([true, false, undefined]);
   expect(row(16, 100).cells.slice(0, 4)).toEqual(['x, etcd v3 API', '100', '100', '1.00']);
   expect(row(16, 100).goal).toBe('ratio ≥ 1');

@@ -118,7 +118,7 @@ describe('a mutation operator', () => {
     ["switch (x) { case 'a': return false; }", ["case 'a' return false→TRUE"]],
   ])('a formula that is constant, in a definition: %s', (code, expected) => {
     const wrapped = code.startsWith('switch') ? `function f(x) { ${code} }` : code;
-    const ids = mutate('a formula that is constant', wrapped).map((each) => each.replace(/: .*/, ''));
+    const ids = mutate('a formula that is constant', wrapped).map((id) => id.replace(/: .*/, ''));
     expect(ids).toEqual(expected);
   });
 
@@ -126,7 +126,7 @@ describe('a mutation operator', () => {
     ['function* f(s) { yield { x: g(1), y: s.y }; }', ['x: g(1)→s.x']],
     ['function* f(k) { yield { x: g(1) }; }', []],
   ])('a variable left as it was: %s', (code, expected) => {
-    const ids = mutate('a variable left as it was', code).map((each) => each.replace(/: function.*/, ''));
+    const ids = mutate('a variable left as it was', code).map((id) => id.replace(/: function.*/, ''));
     expect(ids).toEqual(expected);
   });
 

@@ -3,7 +3,7 @@ import { definitions, sourceFiles } from '../compiled-source.js';
 import { specificMutationsFor } from './specific.js';
 
 const files = await sourceFiles('paxos');
-const file = files.find((each) => each.file === 'Phase2a.js');
+const file = files.find((candidate) => candidate.file === 'Phase2a.js');
 const specific = { definition: 'Paxos!Phase2a', damage: 'damage', by: 'x', to: 'x' };
 
 describe('a definition-specific mutation', () => {

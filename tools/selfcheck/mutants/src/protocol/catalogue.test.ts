@@ -14,11 +14,11 @@ const all = [...mistakes, ...hiddenMistakes];
 
 describe('the catalogue of seeded bugs', () => {
   it('has at least 30 detectable bugs in the roles, 20 in the log and 15 in the services', () => {
-    const of = (name: string): number =>
+    const countFor = (name: string): number =>
       mistakes.filter(({ scenario }) => packageUnderTest(scenario) === name).length;
-    expect(of('roles')).toBeGreaterThanOrEqual(30);
-    expect(of('replica')).toBeGreaterThanOrEqual(20);
-    expect(of('services')).toBeGreaterThanOrEqual(15);
+    expect(countFor('roles')).toBeGreaterThanOrEqual(30);
+    expect(countFor('replica')).toBeGreaterThanOrEqual(20);
+    expect(countFor('services')).toBeGreaterThanOrEqual(15);
   });
 
   it('has unique ids and unique patches', () => {

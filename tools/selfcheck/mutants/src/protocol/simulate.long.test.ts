@@ -17,7 +17,7 @@ function findBug(id: string): Mistake {
   return match;
 }
 
-async function trial(bug: Mistake, seeds: number = bounds.seeds): Promise<Trial> {
+async function evaluate(bug: Mistake, seeds: number = bounds.seeds): Promise<Trial> {
   return (await evaluateBug({ bug, bounds: { ...bounds, seeds } })).trial;
 }
 
@@ -29,7 +29,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
     ['quorum/one-less', /^(?:action|parameters)$/, /Phase2a/],
     ['learner/one-vote-is-enough', /^observation$/, /have learned [ABC] .*but chosen is \{\}$/],
   ])('trace validation kills %s', async (id, kind, sentence) => {
-    const { validation, runs } = await trial(findBug(id));
+    const { validation, runs } = await evaluate(findBug(id));
     expect(validation).toMatchObject({
       kind: expect.stringMatching(kind),
       seed: runs,
@@ -39,24 +39,24 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
 
   it('the agreement check alone kills a minority quorum', async () => {
     const bug = findBug('quorum/one-less');
-    const { trial: tried } = await evaluateBug({ bug, bounds: { seeds: 200, agreementRuns: 200 } });
-    expect(tried.violations.agreement?.sentence).toMatch(
+    const { trial } = await evaluateBug({ bug, bounds: { seeds: 200, agreementRuns: 200 } });
+    expect(trial.violations.agreement?.sentence).toMatch(
       /^n\d learned that [ABC] is chosen, but n\d had learned [ABC]\.$/,
     );
   });
 
   it('are tested deterministically', async () => {
     const bug = findBug('acceptor/promise-lower');
-    expect(await trial(bug)).toEqual(await trial(bug));
+    expect(await evaluate(bug)).toEqual(await evaluate(bug));
   });
 
   it('a patch that changes nothing survives', async () => {
     const [patch] = findBug('acceptor/vote-below-promise').patches;
     if (patch === undefined) throw new Error('the bug has no patch');
     const noOp = { ...findBug('acceptor/vote-below-promise'), patches: [{ ...patch, replace: patch.find }] };
-    const tried = await trial(noOp, 40);
-    expect(tried).toEqual({ runs: 40, violations: {} });
-    expect(isKilled(tried)).toBe(false);
+    const result = await evaluate(noOp, 40);
+    expect(result).toEqual({ runs: 40, violations: {} });
+    expect(isKilled(result)).toBe(false);
   });
 
   it('a patch that no longer applies is an error that names the bug', async () => {
@@ -64,7 +64,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
       ...findBug('acceptor/vote-below-promise'),
       patches: [{ file: 'ballot.js', find: 'no such text', replace: '' }],
     };
-    await expect(trial(stalePatch)).rejects.toMatchObject({
+    await expect(evaluate(stalePatch)).rejects.toMatchObject({
       code: 'file-changed',
       message: expect.stringMatching(
         /the source has changed: "no such text" does not occur; .* acceptor\/vote-below-promise/,
@@ -72,7 +72,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
       place: { file: 'roles/dist/ballot.js' },
     });
     const missing = { ...stalePatch, patches: [{ file: 'none.js', find: 'a', replace: 'b' }] };
-    await expect(trial(missing)).rejects.toMatchObject({
+    await expect(evaluate(missing)).rejects.toMatchObject({
       code: 'file-changed',
       place: { file: 'roles/dist/none.js' },
     });
@@ -142,11 +142,11 @@ describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => 
 
 describe('the unmodified protocol', { timeout: 120_000 }, () => {
   it.each(scenarios)('is accepted: $name', async (scenario) => {
-    const { trial: tried } = await evaluateBug({
+    const { trial } = await evaluateBug({
       bug: { id: 'none', patches: [], scenario },
       bounds: { seeds: 15, agreementRuns: 0 },
     });
-    expect(tried).toEqual({ runs: scenario.check === undefined ? 15 : 1, violations: {} });
+    expect(trial).toEqual({ runs: scenario.check === undefined ? 15 : 1, violations: {} });
   });
 
   it('fails the test if a role throws', () => {
@@ -162,7 +162,7 @@ describe('the unmodified protocol', { timeout: 120_000 }, () => {
 
 describe('undetectable bugs', { timeout: 120_000 }, () => {
   it.each(hiddenMistakes)('$id is accepted', async (bug) => {
-    expect(isKilled(await trial(bug, 10))).toBe(false);
+    expect(isKilled(await evaluate(bug, 10))).toBe(false);
   });
 
   it.each([...equivalenceChecks])(

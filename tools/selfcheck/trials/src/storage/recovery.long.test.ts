@@ -4,8 +4,8 @@ import { logStorage } from './log.js';
 import { storageText, testCorruption, testCrashes, testIoErrors } from './recovery.js';
 
 test('log storage loses nothing after a crash at any byte, any I/O error or any corrupt byte', async () => {
-  for (const trial of [testCrashes, testIoErrors, testCorruption]) {
-    const result = await trial(logStorage, { records: 6 });
+  for (const runFaultTest of [testCrashes, testIoErrors, testCorruption]) {
+    const result = await runFaultTest(logStorage, { records: 6 });
     expect(result).toMatchObject({ wrong: 0, examples: [] });
     expect(result.tried).toBeGreaterThan(50);
   }
@@ -29,8 +29,8 @@ test('detects a storage that acknowledges writes before they are durable', async
       await ledger.write(disk, records, written, rest);
     },
   };
-  for (const trial of [testCrashes, testIoErrors]) {
-    const { wrong, examples } = await trial(acknowledgesEarly, { records: 3 });
+  for (const runFaultTest of [testCrashes, testIoErrors]) {
+    const { wrong, examples } = await runFaultTest(acknowledgesEarly, { records: 3 });
     expect(wrong).toBeGreaterThan(0);
     expect(examples[0]).toMatch(
       /^(?:before|after an I\/O error at) step 1\b.*, 3 acknowledged records were lost$/,
@@ -39,10 +39,10 @@ test('detects a storage that acknowledges writes before they are durable', async
 });
 
 test('a corrupt ledger byte is either reported or harmless', async () => {
-  const trial = await testCorruption(ledger, { records: 3, everyValue: true });
+  const result = await testCorruption(ledger, { records: 3, everyValue: true });
   // A final line feed that became a zero is indistinguishable from a torn write.
-  expect(trial).toMatchObject({ kept: 1, wrong: 0, examples: [] });
-  expect(trial.tried).toBe(trial.bytes * 255);
+  expect(result).toMatchObject({ kept: 1, wrong: 0, examples: [] });
+  expect(result.tried).toBe(result.bytes * 255);
 }, 120_000);
 
 test('reports a record that differs from the one written', () => {
@@ -55,9 +55,9 @@ test('reports a record that differs from the one written', () => {
 
 test('formats the counts and the examples of failures', () => {
   const counts = { records: 1000, bytes: 71_234, tried: 3, kept: 1, refused: 1, wrong: 1, seconds: 2 };
-  const trial = { name: 'a crash', ...counts, examples: ['after 5 bytes, …'] };
+  const result = { name: 'a crash', ...counts, examples: ['after 5 bytes, …'] };
   const table = (...parts: unknown[]): string => JSON.stringify(parts[1]);
-  expect(storageText([trial], table, (text) => `${text}!`)).toBe(
+  expect(storageText([result], table, (text) => `${text}!`)).toBe(
     '[["a crash","1,000","71,234","3","1","1","1!","2.0 s"]]\n\na crash: after 5 bytes, …',
   );
 });

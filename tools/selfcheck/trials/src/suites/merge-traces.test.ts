@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { mergeTraces } from './merge-traces.js';
 
 const header = traceHeader(clusterOf(['a1', 'a2', 'a3']));
-const line = (process: string, clock: object, more: object): string =>
-  JSON.stringify({ process, seq: 0, clock, ...more });
+const line = (process: string, clock: object, fields: object): string =>
+  JSON.stringify({ process, seq: 0, clock, ...fields });
 
 describe('mergeTraces', () => {
   it('orders events causally, drops a torn line and declares the values', () => {

@@ -44,8 +44,8 @@ const stale = `1\t:invoke\t:write\t<b>
 
 it('reports and draws the offending response in a UTF-16 file with CRLF line endings', async () => {
   const utf16 = file('stale.txt', Buffer.from(`\uFEFF${stale.replaceAll('\n', '\r\n')}`, 'utf16le'));
-  const picture = join(folder, 'wrong.svg');
-  expect(await run([utf16], { picture })).toBe(
+  const svgFile = join(folder, 'wrong.svg');
+  expect(await run([utf16], { picture: svgFile })).toBe(
     `stale.txt:5: not linearizable: process 1: read → "<b>" cannot be linearized
   valid results: 7
   these 2 operations cannot be linearized, regardless of the others:
@@ -53,7 +53,7 @@ it('reports and draws the offending response in a UTF-16 file with CRLF line end
   process 1              ╞ read → "<b>" ╡
 exit code 1`,
   );
-  expect(readFileSync(picture, 'utf8')).toContain('>read → "&lt;b&gt;"</text>');
+  expect(readFileSync(svgFile, 'utf8')).toContain('>read → "&lt;b&gt;"</text>');
 });
 
 it('notes that the counterexample may not be minimal if minimization times out', async () => {

@@ -45,8 +45,8 @@ describe('a command run under a lock', () => {
   });
 
   it('is terminated if the lock was lost before it started', async () => {
-    const forever = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
-    expect(await runUnder({ token: 7, lost: AbortSignal.abort() }, 'job', forever)).toBe(2);
+    const endlessCommand = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
+    expect(await runUnder({ token: 7, lost: AbortSignal.abort() }, 'job', endlessCommand)).toBe(2);
     expect(stderr).toEqual([expect.stringContaining('lost lock job')]);
   });
 

@@ -4,7 +4,7 @@ import { fromPs } from './processes.js';
 
 it.runIf(process.platform !== 'win32')('finds the parent of a process with ps', () => {
   const child = spawn('cat', { stdio: ['pipe', 'ignore', 'ignore'] });
-  const found = fromPs(new Set()).find(({ pid }) => pid === child.pid);
+  const entry = fromPs(new Set()).find(({ pid }) => pid === child.pid);
   child.stdin.end();
-  expect(found).toEqual({ pid: child.pid, parent: process.pid, isInOtherGroup: false, isMarked: false });
+  expect(entry).toEqual({ pid: child.pid, parent: process.pid, isInOtherGroup: false, isMarked: false });
 });

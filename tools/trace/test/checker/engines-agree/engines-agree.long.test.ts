@@ -166,13 +166,13 @@ function table(model: string, oracleCases: readonly OracleCase[]): string {
   const rows = ['total', 'clock', 'interval'].map((order) => {
     const withOrder = oracleCases.filter(({ trace }) => trace.header.order === order);
     const bad = withOrder.filter(({ expected }) => !expected.conforms);
-    const several = bad.filter(({ expected }) => expected.maximal.length > 1);
+    const withSeveralCuts = bad.filter(({ expected }) => expected.maximal.length > 1);
     const tenths = Array.from({ length: 10 }, (_, tenth) =>
       bad.filter(
         ({ trace, expected }) => Math.floor((10 * expected.matched) / trace.events.length) === tenth,
       ),
     );
-    return `${order}: ${withOrder.length} traces, ${bad.length} diverge, ${several.length} at several cuts; by the part that is matched: ${tenths.map(({ length }) => length).join(' ')}`;
+    return `${order}: ${withOrder.length} traces, ${bad.length} diverge, ${withSeveralCuts.length} at several cuts; by the part that is matched: ${tenths.map(({ length }) => length).join(' ')}`;
   });
   return [model, ...rows].join('\n  ');
 }

@@ -9,7 +9,8 @@ const { write, validate } = createFixture();
 const total = '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}';
 const clocks = '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny","order":"clock"}';
 const intervals = '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny","order":"interval"}';
-const header = (more: string): string => `{"trace":1,"spec":"Paxos","model":"MCPaxosTiny",${more}}`;
+const header = (extraFields: string): string =>
+  `{"trace":1,"spec":"Paxos","model":"MCPaxosTiny",${extraFields}}`;
 const recordedPath = (name: string): string => join(root, recorded(name));
 const step = '{"action":"Phase1a","params":{"b":0}}';
 const eventWith = (fields: string): string => `${fields.slice(0, -1)},"action":"Phase1a"}`;

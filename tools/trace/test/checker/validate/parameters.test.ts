@@ -19,7 +19,7 @@ interface Case {
   readonly header?: object;
 }
 
-async function validateCase({ next, events, with: more = '', header = {} }: Case): Promise<Run> {
+async function validateCase({ next, events, with: definitions = '', header = {} }: Case): Promise<Run> {
   const text = `---- MODULE Many ----
 EXTENDS Integers, Sequences
 CONSTANT Keys
@@ -27,7 +27,7 @@ VARIABLES at, sum, store, sent
 Init == at = <<0, 0>> /\\ sum = 5 /\\ store = [k \\in Keys |-> 0] /\\ sent = {}
 ${Object.values(actions).join('\n')}
 Message == [type : {"ask"}, n : Nat] \\union [type : {"tell"}, n : Nat, to : Keys]
-${more}
+${definitions}
 Next == ${next}
 ====
 `;

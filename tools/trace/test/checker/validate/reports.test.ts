@@ -82,13 +82,13 @@ describe('machine-readable output of one run', () => {
     ]);
     const { status, stdout } = await validate([write('shrunk.ndjson', shrunk.lines), '--json']);
     expect(status).toBe(1);
-    const again = JSON.parse(stdout).executions[0];
-    expect(again).toMatchObject({
+    const revalidated = JSON.parse(stdout).executions[0];
+    expect(revalidated).toMatchObject({
       events: 3,
       matched: 2,
       divergence: { first: { line: 4, text: first.text } },
     });
-    expect(again.divergence.prefixes[0].next[0]).toMatchObject({
+    expect(revalidated.divergence.prefixes[0].next[0]).toMatchObject({
       kind: prefixes[0].next[0].kind,
       conjuncts: [{ text: prefixes[0].next[0].conjuncts[0].text, line: 83 }],
     });

@@ -37,8 +37,8 @@ test('a run with restarts and snapshots conforms, whichever of its oldest files 
 
   for (let choice = 1; choice < 27; choice += 1) {
     const kept = ids.flatMap((id, i) => {
-      const own = filesOf(files, id);
-      return own.slice(Math.min(Math.floor(choice / 3 ** i) % 3, own.length - 1));
+      const memberFiles = filesOf(files, id);
+      return memberFiles.slice(Math.min(Math.floor(choice / 3 ** i) % 3, memberFiles.length - 1));
     });
     const { verdict, covered, reason, divergence } = await validate(kept);
     expect({ choice, verdict, reason, divergence }).toEqual({ choice, verdict: 'conforms' });

@@ -49,7 +49,7 @@ async function run(
 }
 
 const validateArgs =
-  (...more: readonly string[]) =>
+  (...extraArgs: readonly string[]) =>
   (file: (name: string) => string): readonly string[] => [
     'validate',
     file('trace.ndjson'),
@@ -57,7 +57,7 @@ const validateArgs =
     'spec',
     '--spec',
     file('Queue.tla'),
-    ...more,
+    ...extraArgs,
   ];
 
 describe('synod validate --engine spec', slow, () => {
@@ -145,8 +145,8 @@ describe('synod validate --engine spec', slow, () => {
       /TwoPhase\.cfg: no such file\. TwoPhase\.tla needs a cfg file .* assigns each constant a value/,
     ],
     ['an additional --graph', {}, ['--graph', 'x.dot'], /--engine spec compiles the module/],
-  ])('rejects %s with a one-line error', async (_, files, more, pattern) => {
-    const { status, stderr } = await run(validateArgs(...more), files);
+  ])('rejects %s with a one-line error', async (_, files, extraArgs, pattern) => {
+    const { status, stderr } = await run(validateArgs(...extraArgs), files);
     expect(stderr).toMatch(pattern);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
     expect(status).toBe(2);
@@ -170,7 +170,7 @@ describe('without a graph, the module is compiled', slow, () => {
   it.each<[string, readonly string[], RegExp]>([
     ['generate', ['--cover', 'actions'], /Join/],
     ['coverage', [], /1 trace/],
-  ])('by synod %s', async (command, more, pattern) => {
+  ])('by synod %s', async (command, extraArgs, pattern) => {
     const { status, stdout, stderr } = await run(
       (file) => [
         command,
@@ -179,7 +179,7 @@ describe('without a graph, the module is compiled', slow, () => {
         file('Queue.tla'),
         '--config',
         file('Queue.cfg'),
-        ...more,
+        ...extraArgs,
       ],
       { text: bounded },
     );

@@ -16,9 +16,9 @@ const project = fileURLToPath(new URL('../../../../..', import.meta.url));
 
 const command = (...args: string[]): Promise<Run> => synod(['mutants', '--protocol', ...args]);
 
-const mistake = mistakes.find(({ id }) => id === 'acceptor/promise-lower');
+const bug = mistakes.find(({ id }) => id === 'acceptor/promise-lower');
 const [hidden] = hiddenMistakes;
-if (mistake === undefined || hidden === undefined) throw new Error('the catalogue has changed');
+if (bug === undefined || hidden === undefined) throw new Error('the catalogue has changed');
 
 describe('a run of protocol mutants', { timeout: 120_000 }, () => {
   const options = { host, project, seeds: 30, hidden: [] };
@@ -33,9 +33,9 @@ describe('a run of protocol mutants', { timeout: 120_000 }, () => {
   });
 
   it('exits with 1 for a survivor, for an "undetectable" mutant that is killed, and for a witness that differs', async () => {
-    const [patch] = mistake.patches;
-    const noOp = { ...mistake, patches: [{ ...mistake.patches[0], replace: patch?.find } as never] };
-    const wronglyProved = { ...mistake, proof: 'It cannot.' };
+    const [patch] = bug.patches;
+    const noOp = { ...bug, patches: [{ ...bug.patches[0], replace: patch?.find } as never] };
+    const wronglyProved = { ...bug, proof: 'It cannot.' };
     const refuted = {
       ...hidden,
       id: 'acceptor/votes-twice',
@@ -55,7 +55,7 @@ describe('a run of protocol mutants', { timeout: 120_000 }, () => {
   });
 
   it('rejects a patch that does not apply', async () => {
-    const outdated = { ...mistake, patches: [{ file: 'ballot.js', find: 'gone', replace: '' }] };
+    const outdated = { ...bug, patches: [{ file: 'ballot.js', find: 'gone', replace: '' }] };
     await expect(runProtocolMutants({ ...options, mistakes: [outdated] })).rejects.toMatchObject({
       code: 'file-changed',
     });

@@ -15,9 +15,9 @@ const project = new URL('../../../../..', import.meta.url).pathname;
 const all = await catalogue();
 
 function mutant(id: string): Mutant {
-  const found = all.find((item) => item.id === id);
-  if (found === undefined) throw new Error(`unknown mutant ${id}`);
-  return found;
+  const match = all.find((item) => item.id === id);
+  if (match === undefined) throw new Error(`unknown mutant ${id}`);
+  return match;
 }
 
 /** Creates a mutant outside the catalogue, at the location of an existing one but with different text. */

@@ -6,15 +6,15 @@ type Step = readonly [from: number, label: number, to: number];
 
 /** Returns the transitions emitted for these lines, and the states that were closed too early. */
 function deduplicate(lines: readonly Step[], window: number, scattered: ReadonlySet<number> = new Set()) {
-  const found: string[] = [];
+  const emitted: string[] = [];
   const steps = new TransitionDeduplicator({
     window,
     scattered,
-    step: (...step) => void found.push(step.join(' ')),
+    step: (...step) => void emitted.push(step.join(' ')),
   });
   for (const [from, label, to] of lines) steps.add(from, label, to);
   steps.finish();
-  return { found: found.toSorted(), reopened: steps.reopened };
+  return { found: emitted.toSorted(), reopened: steps.reopened };
 }
 
 const distinct = (lines: readonly Step[]): readonly string[] =>
@@ -29,8 +29,9 @@ describe('transition deduplication', () => {
     fc.assert(
       fc.property(anyLines, anyWindow, (lines, window) => {
         const { found, reopened } = deduplicate(lines, window);
-        const others = (list: readonly string[]) => list.filter((step) => !reopened.has(Number(step[0])));
-        expect(others(found)).toEqual(others(distinct(lines)));
+        const withoutReopened = (list: readonly string[]) =>
+          list.filter((step) => !reopened.has(Number(step[0])));
+        expect(withoutReopened(found)).toEqual(withoutReopened(distinct(lines)));
       }),
     );
   });
@@ -53,14 +54,15 @@ describe('transition deduplication', () => {
   });
 
   it('closes a state after a window of lines for other states', () => {
-    const others = (count: number): readonly Step[] => Array.from({ length: count }, (_, i) => [1 + i, 0, 0]);
-    expect(deduplicate([[0, 0, 0], ...others(7), [0, 0, 0]], 4).reopened).toEqual(new Set([0]));
-    expect(deduplicate([[0, 0, 0], ...others(4), [0, 0, 0]], 4).reopened).toEqual(new Set());
+    const otherSteps = (count: number): readonly Step[] =>
+      Array.from({ length: count }, (_, i) => [1 + i, 0, 0]);
+    expect(deduplicate([[0, 0, 0], ...otherSteps(7), [0, 0, 0]], 4).reopened).toEqual(new Set([0]));
+    expect(deduplicate([[0, 0, 0], ...otherSteps(4), [0, 0, 0]], 4).reopened).toEqual(new Set());
   });
 
   it('keeps a state open while its transitions continue beyond the window', () => {
-    const many: readonly Step[] = Array.from({ length: 1000 }, (_, i) => [0, 0, i]);
-    const { found, reopened } = deduplicate([...many, ...many], 10);
+    const steps: readonly Step[] = Array.from({ length: 1000 }, (_, i) => [0, 0, i]);
+    const { found, reopened } = deduplicate([...steps, ...steps], 10);
     expect(reopened.size).toBe(0);
     expect(found).toHaveLength(1000);
   });

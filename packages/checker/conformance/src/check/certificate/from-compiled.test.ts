@@ -19,8 +19,8 @@ describe('the certificate of a compiled specification', () => {
   it('stops at the state limit', async () => {
     const { engine } = await openEngine({ spec: spec('MCPaxosOne.tla') });
     const total = certifyEngine(engine).states.count;
-    const found = certifyEngine(engine, { limit: 5 }).states.count;
-    expect(found).toBeGreaterThan(5);
-    expect(found).toBeLessThan(total);
+    const stateCount = certifyEngine(engine, { limit: 5 }).states.count;
+    expect(stateCount).toBeGreaterThan(5);
+    expect(stateCount).toBeLessThan(total);
   });
 });

@@ -85,10 +85,10 @@ it('a bug that affects one state is found in that state, however deeply the oper
       : safeAt(c, s, b);
   });
   const all = operator((c: typeof k, s: State) => forAll(c.Ballot, (b) => buggy(c, s, b)));
-  const found = apply((s) => all(k, s)).values;
-  expect(found).toEqual(states.map((s) => all(k, s)));
+  const actual = apply((s) => all(k, s)).values;
+  expect(actual).toEqual(states.map((s) => all(k, s)));
   const correct = apply((s) => votesSafe(k, s)).values;
-  const differing = states.filter((_, i) => found[i] !== correct[i]);
+  const differing = states.filter((_, i) => actual[i] !== correct[i]);
   expect(differing).toContain(wrong);
   expect(differing.length).toBe(3);
 });

@@ -62,7 +62,7 @@ const system = {
 const forAllStates = memoizeByReads(system, states);
 
 /** A predicate that throws for 2. */
-function within(n: number): boolean {
+function throwsForTwo(n: number): boolean {
   if (n === 2) throw new EvaluationError('2 is beyond the limit');
   return n > 0;
 }
@@ -99,7 +99,7 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
   ],
   ['the elements and a variable', 3, ({ sent, turn }) => forAll(sent, (n) => n > 1 || n > turn)],
   ['pairs of its elements', 3, ({ sent }) => exists(sent, (n) => exists(sent, (m) => m > n))],
-  ['a set through a bounded predicate', 3, ({ sent }) => sent.has(2) || exists(sent, within)],
+  ['a set through a bounded predicate', 3, ({ sent }) => sent.has(2) || exists(sent, throwsForTwo)],
   ['an image', 4, ({ sent }) => key(map(sent, (n) => n * 2))],
   ['whether it is a subset', 4, ({ sent }) => isSubset(sent, set([1]))],
   ['whether it is a superset', 3, ({ sent }) => isSubset(set([1, 2]), sent)],
@@ -157,7 +157,7 @@ it('memoized values are exact even when an argument affects only a few states', 
 });
 
 it('an error in a predicate propagates if the element is in the set', () => {
-  expect(() => forAllStates(({ sent }) => exists(sent, within))).toThrow('2 is beyond the limit');
+  expect(() => forAllStates(({ sent }) => exists(sent, throwsForTwo))).toThrow('2 is beyond the limit');
 });
 
 it('a stateful predicate falls back to evaluating each state', () => {

@@ -13,7 +13,7 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
     const known = texts.indexOf(text);
     return known < 0 ? texts.push(text) - 1 : known;
   };
-  const found: string[][] = [];
+  const valueTexts: string[][] = [];
   const states = {
     variables: Array.from({ length: variables }, (_, i) => `v${i}`),
     size: 10,
@@ -21,7 +21,7 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
     componentOfKey: () => -1,
     find(components: ArrayLike<number>): number {
       const state = Array.from(components, (text) => texts[text] as string);
-      return state[0] === '"none"' ? -1 : found.push(state) - 1;
+      return state[0] === '"none"' ? -1 : valueTexts.push(state) - 1;
     },
   };
   const repeat = <T>(length: number, item: T): T[] => Array.from({ length }, () => item);
@@ -34,7 +34,7 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
     for (const line of block) {
       const end = start + encode(line).length;
       const state = lines.read(bytes, start, end, ++count);
-      read.push([...(found[state] ?? []), ...[...lines.operators].map((value) => texts[value])]);
+      read.push([...(valueTexts[state] ?? []), ...[...lines.operators].map((value) => texts[value])]);
       start = end + 1;
     }
   }

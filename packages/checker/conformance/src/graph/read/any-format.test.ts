@@ -88,9 +88,9 @@ describe('a DOT graph', () => {
 
   it('omits what a constraint excludes, with a warning', async () => {
     const exported = await readSpecimen('ConL-constrained.dot');
-    const without = await readSpecimen('ConL-tlchead.dot');
-    expect(steps(exported).toSorted()).toEqual(steps(without).toSorted());
-    expect(exported.graph.size).toBe(without.graph.size);
+    const reference = await readSpecimen('ConL-tlchead.dot');
+    expect(steps(exported).toSorted()).toEqual(steps(reference).toSorted());
+    expect(exported.graph.size).toBe(reference.graph.size);
     expect(exported.warnings).toEqual([expect.stringMatching(/^omitted 3 states .* 3 transitions/)]);
   });
 

@@ -75,9 +75,9 @@ const mutation = fc.record({
 
 describe('the fast path for graph lines', () => {
   it('agrees with the full parser', async () => {
-    const found = await outcome(file);
-    expect(found).toHaveLength(file.length);
-    expect(await outcome(parsed(file))).toEqual(found);
+    const result = await outcome(file);
+    expect(result).toHaveLength(file.length);
+    expect(await outcome(parsed(file))).toEqual(result);
   });
 
   it('gives the same result or error as the full parser on corrupted lines', async () => {

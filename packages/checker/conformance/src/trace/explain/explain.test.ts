@@ -126,18 +126,18 @@ describe('a partial order', () => {
     expect(shrunk.shortest).toBe(false);
     // Without any tick of b, Strike(b) would be enabled, which is a different reason.
     expect(shrunk.events.map(({ text }) => text)).toEqual(['Tick(b)', 'Tick(a)', 'Strike(a)']);
-    const again = validateTrace(
+    const revalidated = validateTrace(
       await readTrace({ chunks: shrunk.lines.map((line) => `${line}\n`), file: 'x' }),
       space,
     );
-    expect(again.outcome).toMatchObject({ conforms: false, matched: 2 });
+    expect(revalidated.outcome).toMatchObject({ conforms: false, matched: 2 });
   });
 });
 
 describe('an unrecorded step', () => {
   it('is suggested if it lets the trace continue, furthest first', async () => {
-    const found = suggestHidden(await validate([tick('a'), meet('a'), strike('b')]));
-    expect(found).toMatchObject([
+    const suggestion = suggestHidden(await validate([tick('a'), meet('a'), strike('b')]));
+    expect(suggestion).toMatchObject([
       { type: 'hidden', step: 'Tick', matched: 3, conforms: true },
       { type: 'once', step: 'Tick("b")', matched: 2, conforms: false },
     ]);

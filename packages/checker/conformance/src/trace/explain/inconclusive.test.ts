@@ -38,15 +38,15 @@ describe('a diverging trace', () => {
   });
 
   it('of several processes is checked on all events that do not follow an out-of-bounds one', async () => {
-    const beyond = logged('p', 0, {}, tick('z'));
+    const outOfBounds = logged('p', 0, {}, tick('z'));
     const follower = logged('q', 1, { p: 1 }, tick('a', 2));
     const order = { order: 'clock' };
-    const fine = logged('q', 0, {}, tick('a', 1));
-    expect(await outOfBoundsReason([beyond, fine, follower], order)).toContain(
+    const valid = logged('q', 0, {}, tick('a', 1));
+    expect(await outOfBoundsReason([outOfBounds, valid, follower], order)).toContain(
       'run.ndjson:2: Tick has p = z',
     );
     const wrong = logged('q', 0, {}, tick('a', 2));
-    expect(await outOfBoundsReason([beyond, wrong, follower], order)).toBeUndefined();
+    expect(await outOfBoundsReason([outOfBounds, wrong, follower], order)).toBeUndefined();
   });
 });
 
@@ -55,7 +55,7 @@ it('a numeric constant in the failing conjunct is suggested as the cause', async
     await ticksTrace([{ action: 'Strike', params: ['a'] }, tick('a'), { action: 'Strike', params: ['a'] }]),
     space,
   );
-  const because = (text: string) =>
+  const withReason = (text: string) =>
     nearBound(
       explainTrace(validation, () => ({
         holds: false,
@@ -64,6 +64,6 @@ it('a numeric constant in the failing conjunct is suggested as the cause', async
       })),
       constants,
     );
-  expect(because('hour < Hours')).toBe('Hours is 3 in the model; a different value may enable this step');
-  expect(because('hour < OtherHours')).toBeUndefined();
+  expect(withReason('hour < Hours')).toBe('Hours is 3 in the model; a different value may enable this step');
+  expect(withReason('hour < OtherHours')).toBeUndefined();
 });

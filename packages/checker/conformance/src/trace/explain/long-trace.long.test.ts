@@ -20,17 +20,19 @@ const length = 20_000;
 const ticking = Array.from({ length }, (_, i) => tick('a', (i + 1) % 3));
 
 /** Wraps a trace to count the events that are materialized. Materializing all of them throws. */
-async function counted(events: readonly object[]): Promise<{ trace: Trace; made: () => number }> {
+async function countingTrace(
+  events: readonly object[],
+): Promise<{ trace: Trace; materialized: () => number }> {
   const { header, log, warnings } = await ticksTrace(events);
   if (log === undefined) throw new Error('a trace in total order is kept as a log');
-  const made = new Set<number>();
+  const materialized = new Set<number>();
   const countingLog = {
     length: log.length,
     said: log.said,
     saidBy: (index: number) => log.saidBy(index),
     place: (index: number) => log.place(index),
     event(index: number) {
-      made.add(index);
+      materialized.add(index);
       return log.event(index);
     },
   };
@@ -42,16 +44,16 @@ async function counted(events: readonly object[]): Promise<{ trace: Trace; made:
       throw new Error('all events were read');
     },
   };
-  return { trace, made: () => made.size };
+  return { trace, materialized: () => materialized.size };
 }
 
 describe('a long trace that diverges at its end', () => {
   it('is explained without materializing events far from the end', async () => {
-    const { trace, made } = await counted([...ticking, tick('a', 1)]);
+    const { trace, materialized } = await countingTrace([...ticking, tick('a', 1)]);
     const validation = validateTrace(trace, space);
-    expect(made()).toBeLessThan(2);
+    expect(materialized()).toBeLessThan(2);
     const divergence = explainTrace(validation);
-    expect(made()).toBeLessThan(1100);
+    expect(materialized()).toBeLessThan(1100);
     const [lane] = divergence.lanes;
     const [prefix] = divergence.prefixes;
     expect(divergence.first).toMatchObject({ index: length, line: length + 2 });
@@ -76,7 +78,7 @@ describe('a long trace that diverges at its end', () => {
   });
 
   it('is shrunk and gets suggestions without materializing the other events', async () => {
-    const { trace, made } = await counted([...ticking, tick('a', 1)]);
+    const { trace, materialized } = await countingTrace([...ticking, tick('a', 1)]);
     const validation = validateTrace(trace, space);
     const shrunk = shrinkTrace(validation, undefined);
     expect(shrunk).toMatchObject({ shortest: true, events: [{ index: 0 }, { index: length }] });
@@ -86,7 +88,7 @@ describe('a long trace that diverges at its end', () => {
       matched: length + 1,
       conforms: true,
     });
-    expect(made()).toBeLessThan(10);
+    expect(materialized()).toBeLessThan(10);
   });
 
   it('is listed in full if it has at most 10,000 events', async () => {

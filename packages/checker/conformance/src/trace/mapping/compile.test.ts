@@ -196,7 +196,7 @@ describe('a mapping file', () => {
     const fields = {
       tables: { node: {} },
       let: { id: '$.id' },
-      lines: [rule, second].map((each) => ({ when: { '$.a': 1 }, ...each })),
+      lines: [rule, second].map((ruleFields) => ({ when: { '$.a': 1 }, ...ruleFields })),
     };
     expect(await rejectionOf(() => mapping(fields))).toContain(message);
   });

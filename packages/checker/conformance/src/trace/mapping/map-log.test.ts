@@ -3,10 +3,10 @@ import { log, mapped, mapping, rejectionOf, traced } from '../../../test/mapping
 import { mapLog } from './map-log.js';
 import { readMappedLog, streamMappedLog } from './read-log.js';
 
-const byName = (name: string, more: object = {}): object => ({
+const byName = (name: string, overrides: object = {}): object => ({
   when: { '$.name': name },
   action: name,
-  ...more,
+  ...overrides,
 });
 
 describe('a rule', () => {
@@ -46,7 +46,7 @@ describe('a rule', () => {
   });
 
   it('inherits the fields of "every" unless it overrides them', async () => {
-    const every = {
+    const commonFields = {
       process: '$.name',
       seq: '$.n',
       state: { x: 1 },
@@ -56,11 +56,11 @@ describe('a rule', () => {
       derived: { d: 1 },
     };
     const overrides = { process: 'p', state: { y: 2 } };
-    expect(await mapped({ every, lines: [byName('A')] }, line)).toEqual([
-      { action: 'A', ...every, process: 'A', seq: 1 },
+    expect(await mapped({ every: commonFields, lines: [byName('A')] }, line)).toEqual([
+      { action: 'A', ...commonFields, process: 'A', seq: 1 },
     ]);
-    expect(await mapped({ every, lines: [byName('A', overrides)] }, line)).toEqual([
-      { action: 'A', ...every, seq: 1, ...overrides },
+    expect(await mapped({ every: commonFields, lines: [byName('A', overrides)] }, line)).toEqual([
+      { action: 'A', ...commonFields, seq: 1, ...overrides },
     ]);
   });
 });
@@ -182,11 +182,11 @@ describe('a log', () => {
 });
 
 describe('a log of several processes', () => {
-  const every = { process: '$.p', seq: 'count' };
+  const commonFields = { process: '$.p', seq: 'count' };
 
   it('has its events numbered per process', async () => {
     const events = await mapped(
-      { every, lines: [byName('A')] },
+      { every: commonFields, lines: [byName('A')] },
       ...['p', 'q', 'p', 'p', 'q'].map((p) => ({ name: 'A', p })),
     );
     expect(events).toEqual([
@@ -200,7 +200,7 @@ describe('a log of several processes', () => {
 
   it('continues the numbering of a previous file', async () => {
     const counts = new Map<string, number>();
-    const countingMapping = mapping({ every, lines: [byName('A')] });
+    const countingMapping = mapping({ every: commonFields, lines: [byName('A')] });
     const seqs: unknown[] = [];
     for (const _ of [1, 2]) {
       for await (const batch of mapLog(countingMapping, { ...log({ name: 'A', p: 'p' }), counts }).batches)
@@ -213,7 +213,7 @@ describe('a log of several processes', () => {
     const time = (field: string): object => ({ '#from': field, as: 'microseconds' });
     const fields = {
       order: 'interval',
-      every: { ...every, start: time('$.t'), end: time('$.u') },
+      every: { ...commonFields, start: time('$.t'), end: time('$.u') },
       lines: [byName('A')],
     };
     const { events } = await traced(fields, {

@@ -4,8 +4,8 @@ import { readMapping } from './compile.js';
 import { readMappedLog } from './read-log.js';
 
 /** The value that a template gives for a line. */
-async function evaluate(template: unknown, line: unknown, more: object = {}): Promise<unknown> {
-  const [event] = await mapped({ lines: [{ state: { x: template }, ...more }] }, line);
+async function evaluate(template: unknown, line: unknown, overrides: object = {}): Promise<unknown> {
+  const [event] = await mapped({ lines: [{ state: { x: template }, ...overrides }] }, line);
   return (event as { readonly state: { readonly x: unknown } }).state.x;
 }
 

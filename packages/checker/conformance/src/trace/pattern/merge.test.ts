@@ -59,17 +59,17 @@ it('a value matches the merged pattern exactly if it matches both', () => {
     '[a |-> [b |-> 1, c |-> 1]]',
     '[a |-> [b |-> 1]]',
   ].map((text) => parseValue(text));
-  const like = { both: 0, all: 0 };
+  const counts = { both: 0, all: 0 };
   for (const a of patterns.map(pattern)) {
     for (const b of patterns.map(pattern)) {
       const merged = mergePatterns(a, b);
       for (const value of values) {
         const both = matches(a, value) && matches(b, value);
         expect(merged !== undefined && matches(merged, value)).toBe(both);
-        if (both) like.both += 1;
-        like.all += 1;
+        if (both) counts.both += 1;
+        counts.all += 1;
       }
     }
   }
-  expect(like.both).toBeGreaterThan(like.all / 40);
+  expect(counts.both).toBeGreaterThan(counts.all / 40);
 });

@@ -53,9 +53,9 @@ describe('a pattern matches the right values', () => {
     ['{"#set":[{"bal":1}]}', '{[bal |-> 1]}', ['{[bal |-> 1, v |-> 2]}']],
     ['[{"bal":1}]', '<<[bal |-> 1]>>', ['<<[bal |-> 1, v |-> 2]>>']],
     ['{"#tup":[{"bal":1}]}', '<<[bal |-> 1]>>', ['<<[bal |-> 1, v |-> 2]>>']],
-  ])('%s', (json, like, unlike) => {
-    expect(matches(pattern(json), parseValue(like))).toBe(true);
-    for (const other of unlike)
+  ])('%s', (json, matching, nonMatching) => {
+    expect(matches(pattern(json), parseValue(matching))).toBe(true);
+    for (const other of nonMatching)
       expect([other, matches(pattern(json), parseValue(other))]).toEqual([other, false]);
   });
 
@@ -154,10 +154,10 @@ describe('nesting', () => {
     ['objects, then arrays', (inner) => (inner.length < 600 ? `[${inner}]` : `{"a":${inner}}`), 1],
   ];
 
-  it.each(shapes)('of %s is allowed up to the common depth limit', (_, around, levels) => {
+  it.each(shapes)('of %s is allowed up to the common depth limit', (_, wrap, levels) => {
     const nested = (depth: number): string => {
       let json = '1';
-      for (let level = levels; level < depth; level += levels) json = around(json);
+      for (let level = levels; level < depth; level += levels) json = wrap(json);
       return json;
     };
     const maxDepth = Math.floor((maxTlaDepth - 1) / levels) * levels + levels;
@@ -165,8 +165,8 @@ describe('nesting', () => {
     expect(errorFor(nested(maxDepth + levels))).toMatch(/nested more than 500 levels deep/);
   });
 
-  it.each(shapes)('of %s without bound does not overflow the stack', (_, around) => {
-    const [before = '', after = ''] = around('\0').split('\0');
+  it.each(shapes)('of %s without bound does not overflow the stack', (_, wrap) => {
+    const [before = '', after = ''] = wrap('\0').split('\0');
     const times = 50_000;
     expect(errorFor(before.repeat(times) + 1 + after.repeat(times))).toMatch(
       /^state\.x.*nested more than 500/,

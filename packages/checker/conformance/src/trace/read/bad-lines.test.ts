@@ -106,7 +106,7 @@ describe('a file that is not a trace is rejected', () => {
 });
 
 describe('a line that is not an event is rejected', () => {
-  const nothing = 'log:3: the event is empty: it needs a non-empty "action", "state" or "derived".';
+  const emptyEventMessage = 'log:3: the event is empty: it needs a non-empty "action", "state" or "derived".';
   it.each<[string, string]>([
     ['{"action":"A"', 'log:3: this line is not JSON, or it is truncated; expected one JSON object per line.'],
     [
@@ -124,10 +124,10 @@ describe('a line that is not an event is rejected', () => {
     ['null', 'log:3: the event must be an object, but is null.'],
     ['[]', 'log:3: the event must be an object, but is an array.'],
     ['"A"', 'log:3: the event must be an object, but is "A".'],
-    ['{}', nothing],
-    ['{"process":"p","seq":0,"meta":"A"}', nothing],
-    ['{"state":{}}', nothing],
-    ['{"state":{},"derived":{}}', nothing],
+    ['{}', emptyEventMessage],
+    ['{"process":"p","seq":0,"meta":"A"}', emptyEventMessage],
+    ['{"state":{}}', emptyEventMessage],
+    ['{"state":{},"derived":{}}', emptyEventMessage],
     [
       '{"params":{"a":1},"state":{"x":1}}',
       'log:3: "params" requires "action". Name the action, or omit the parameters.',

@@ -4,11 +4,11 @@ import type { Trace } from '../trace.js';
 import { joinTraces } from './join.js';
 import { readTrace } from './parser.js';
 
-const event = (process: string, seq: number, own: number = seq + 1): object => ({
+const event = (process: string, seq: number, ownClock: number = seq + 1): object => ({
   action: 'A',
   process,
   seq,
-  clock: { [process]: own },
+  clock: { [process]: ownClock },
 });
 
 /** One file of an execution, with these header fields. */

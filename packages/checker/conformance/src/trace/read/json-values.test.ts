@@ -3,7 +3,7 @@ import { JsonValueScanner } from './json-values.js';
 import { splitLines } from './split-lines.js';
 
 /** Each value with its line number, and the lines without one: `!` corrupt, `…` truncated, `-` other. */
-function found(text: string, spread = true): readonly string[] {
+function parsedValues(text: string, spread = true): readonly string[] {
   const lines = splitLines('log');
   const values = new JsonValueScanner({ spread });
   const all = [...lines.push(text), ...lines.end()].flatMap((line) => values.line(line));
@@ -40,8 +40,8 @@ describe('JSON values in a log are found', () => {
     ],
     ['in concatenated files, with their byte order marks', '{"a":1}\n\ufeff{"b":"}"}\n', both],
   ])('%s', (_, text, expected) => {
-    expect(found(text)).toEqual(expected);
-    expect(found(text.replaceAll('\n', '\r\n'))).toEqual(expected);
+    expect(parsedValues(text)).toEqual(expected);
+    expect(parsedValues(text.replaceAll('\n', '\r\n'))).toEqual(expected);
   });
 
   it.each([
@@ -59,8 +59,8 @@ describe('JSON values in a log are found', () => {
     '{node1} ',
     'I0302 09:14:07.5 12 door.go:7] ',
   ])('after the prefix %j, which is never a value itself', (prefix) => {
-    expect(found(`{"a":1}\n${prefix}{"b":"}"}\n`)).toEqual(both);
-    expect(found(`${prefix}{\n${prefix}  "a": 1\n${prefix}}\n${prefix}{"b": 2}\n`)).toEqual([
+    expect(parsedValues(`{"a":1}\n${prefix}{"b":"}"}\n`)).toEqual(both);
+    expect(parsedValues(`${prefix}{\n${prefix}  "a": 1\n${prefix}}\n${prefix}{"b": 2}\n`)).toEqual([
       '1 {"a":1}',
       '4 {"b":2}',
     ]);
@@ -68,13 +68,22 @@ describe('JSON values in a log are found', () => {
 
   it('between arbitrary other lines', () => {
     const text = 'panic: no {\n\tat door.go:12 {}\n}\n{"a":1}\nfunc () {\n{"b":2}\n[\n{"c":3}\n]\ndone';
-    expect(found(text)).toEqual(['1 -', '2 -', '3 -', '4 {"a":1}', '5 -', '6 {"b":2}', '8 {"c":3}', '10 -']);
+    expect(parsedValues(text)).toEqual([
+      '1 -',
+      '2 -',
+      '3 -',
+      '4 {"a":1}',
+      '5 -',
+      '6 {"b":2}',
+      '8 {"c":3}',
+      '10 -',
+    ]);
   });
 });
 
 it('prose with quotes is not a corrupt value, but a Python dict or an escaped object is', () => {
   const prose = 'open "a.txt": no such file\n{node1} up\n';
-  expect(found(`${prose}{'a': 1}\nsaid "{\\"a\\":1}"\n{"a":1}\n`)).toEqual([
+  expect(parsedValues(`${prose}{'a': 1}\nsaid "{\\"a\\":1}"\n{"a":1}\n`)).toEqual([
     '1 -',
     '2 -',
     '3 !',
@@ -97,7 +106,7 @@ describe('a fragment of a value is never a value itself', () => {
     ],
     ['trailing text', '{"a":1} {"b":1} and so on\n{"c":3}\n', ['1 {"a":1}', '1 {"b":1}', '1 !', '2 {"c":3}']],
   ])('%s', (_, text, expected) => {
-    expect(found(text)).toEqual(expected);
+    expect(parsedValues(text)).toEqual(expected);
   });
 
   it('and a file that ends anywhere within a value is truncated', () => {
@@ -105,17 +114,20 @@ describe('a fragment of a value is never a value itself', () => {
     for (let length = complete.indexOf('{"b"') + 1; length < complete.length; length++) {
       // The newline is written last.
       if (complete[length - 1] === '\n') continue;
-      expect(found(complete.slice(0, length)), complete.slice(0, length)).toEqual(['2 {"a":1}', '3 …']);
+      expect(parsedValues(complete.slice(0, length)), complete.slice(0, length)).toEqual([
+        '2 {"a":1}',
+        '3 …',
+      ]);
     }
-    expect(found(complete)).toEqual(['2 {"a":1}', '3 {"b":{"c":"x"}}', '4 …']);
+    expect(parsedValues(complete)).toEqual(['2 {"a":1}', '3 {"b":{"c":"x"}}', '4 …']);
   });
 });
 
 it('lines that are arrays stay arrays if a mapping indexes into them', () => {
-  expect(found('[{"a":1}]\n["b",2]\n', false)).toEqual(['1 [{"a":1}]', '2 ["b",2]']);
+  expect(parsedValues('[{"a":1}]\n["b",2]\n', false)).toEqual(['1 [{"a":1}]', '2 ["b",2]']);
 });
 
 it('a log of brackets that never close is read in linear time', () => {
   const lines = 5000;
-  expect(found(`${'{"a":[\n'.repeat(lines)}x\n`).length).toBeGreaterThan(lines / 2);
+  expect(parsedValues(`${'{"a":[\n'.repeat(lines)}x\n`).length).toBeGreaterThan(lines / 2);
 });

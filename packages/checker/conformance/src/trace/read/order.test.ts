@@ -10,8 +10,16 @@ const read = (order: string, ...events: readonly object[]): ReturnType<typeof re
 const numbered = 'Events are numbered from 0, without gaps or duplicates.';
 
 /** An event of process p or q, with the given own clock entry. */
-const p = (seq: number, own: number = seq + 1): object => ({ process: 'p', seq, clock: { p: own } });
-const q = (seq: number, own: number = seq + 1): object => ({ process: 'q', seq, clock: { q: own, p: 99 } });
+const p = (seq: number, ownClock: number = seq + 1): object => ({
+  process: 'p',
+  seq,
+  clock: { p: ownClock },
+});
+const q = (seq: number, ownClock: number = seq + 1): object => ({
+  process: 'q',
+  seq,
+  clock: { q: ownClock, p: 99 },
+});
 
 describe('in a total order', () => {
   it.each<[string, object[]]>([
@@ -78,11 +86,11 @@ describe('in clock order', () => {
     expect((await read('clock', ...events)).events).toHaveLength(5);
   });
 
-  const needs = 'with "order": "clock", every event needs process, seq and clock.';
+  const expectedMessage = 'with "order": "clock", every event needs process, seq and clock.';
   it.each<[string, object[], string]>([
-    ['no process', [{ seq: 0, clock: {} }], `log:2: process: ${needs}`],
-    ['no seq', [{ process: 'p', clock: { p: 1 } }], `log:2: seq: ${needs}`],
-    ['no clock', [p(0), { process: 'p', seq: 1 }], `log:3: clock: ${needs}`],
+    ['no process', [{ seq: 0, clock: {} }], `log:2: process: ${expectedMessage}`],
+    ['no seq', [{ process: 'p', clock: { p: 1 } }], `log:2: seq: ${expectedMessage}`],
+    ['no clock', [p(0), { process: 'p', seq: 1 }], `log:3: clock: ${expectedMessage}`],
     [
       'no entry for its own process',
       [{ process: 'p', seq: 0, clock: { q: 1 } }],
@@ -137,16 +145,16 @@ describe('in interval order', () => {
   });
 
   it('clocks are not compared', async () => {
-    const events = [4, 3].map((own, seq) => ({ ...event(seq, seq, seq), clock: { p: own } }));
+    const events = [4, 3].map((ownClock, seq) => ({ ...event(seq, seq, seq), clock: { p: ownClock } }));
     expect((await read('interval', ...events)).events).toHaveLength(2);
   });
 
-  const needs = 'with "order": "interval", every event needs process, seq, start and end.';
+  const expectedMessage = 'with "order": "interval", every event needs process, seq, start and end.';
   it.each<[string, object[], string]>([
-    ['no process', [{ seq: 0, start: 0, end: 1 }], `log:2: process: ${needs}`],
-    ['no seq', [{ process: 'p', start: 0, end: 1 }], `log:2: seq: ${needs}`],
-    ['no start', [{ process: 'p', seq: 0, end: 1 }], `log:2: start: ${needs}`],
-    ['no end', [{ process: 'p', seq: 0, start: 0 }], `log:2: end: ${needs}`],
+    ['no process', [{ seq: 0, start: 0, end: 1 }], `log:2: process: ${expectedMessage}`],
+    ['no seq', [{ process: 'p', start: 0, end: 1 }], `log:2: seq: ${expectedMessage}`],
+    ['no start', [{ process: 'p', seq: 0, end: 1 }], `log:2: start: ${expectedMessage}`],
+    ['no end', [{ process: 'p', seq: 0, start: 0 }], `log:2: end: ${expectedMessage}`],
     ['an end before the start', [event(0, 2, 1)], 'log:2: start: 2 is after "end", which is 1.'],
     [
       'a gap',

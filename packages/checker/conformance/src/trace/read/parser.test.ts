@@ -83,8 +83,8 @@ const lines = fc.tuple(
   written,
 );
 
-const texts = lines.map(([distinct, again, write]) => {
-  const all = [...distinct, ...again.map((i) => distinct[i % distinct.length])];
+const texts = lines.map(([distinct, repeatedIndices, write]) => {
+  const all = [...distinct, ...repeatedIndices.map((i) => distinct[i % distinct.length])];
   return [header, ...all.map(write)];
 });
 

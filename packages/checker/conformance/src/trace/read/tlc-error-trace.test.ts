@@ -36,14 +36,14 @@ describe('a TLC error trace', () => {
   it('has patterns that each match one state of the specification', async () => {
     const { graph } = await readSpecimen('ConL-tlchead.dot');
     const { header, events } = await read(specimen('BadL.json'));
-    const like = (values: Trace['header']['init']): number =>
+    const countMatching = (values: Trace['header']['init']): number =>
       Array.from({ length: graph.size }, (_, state) => graph.values(state)).filter((state) =>
         graph.variables.every((name, i) => {
           const pattern = values.get(name);
           return pattern !== undefined && matches(pattern, state[i] ?? 0);
         }),
       ).length;
-    expect([header.init, ...events.map(({ state }) => state)].map(like)).toEqual([1, 1, 1, 1, 1]);
+    expect([header.init, ...events.map(({ state }) => state)].map(countMatching)).toEqual([1, 1, 1, 1, 1]);
   });
 
   const trace = (fields: object): string =>

@@ -95,7 +95,7 @@ describe('best-first search over hidden steps', () => {
   it('expands few states if each event needs few hidden steps', async () => {
     const space = modelSpace(ticks(names, 40));
     const expanded = new Set<number>();
-    const counted: StateSpace = {
+    const countingSpace: StateSpace = {
       ...space,
       steps(state, query) {
         expanded.add(state);
@@ -108,7 +108,7 @@ describe('best-first search over hidden steps', () => {
       return { action: 'Tick', params: { p }, state: { hands: { [p]: 2 * Math.floor(i / 3) + 2 } } };
     });
     const trace = await ticksTrace(events, { hidden: ['Tick'] });
-    expect(validateTrace(trace, counted, { patience: 1 }).outcome.conforms).toBe(true);
+    expect(validateTrace(trace, countingSpace, { patience: 1 }).outcome.conforms).toBe(true);
     expect(expanded.size).toBeLessThan(1000);
   });
 });

@@ -34,7 +34,7 @@ const events = names.flatMap((p) =>
 describe('a partial-order search', () => {
   it('checks the deadline frequently in every phase', async () => {
     let [sinceCheck, maxGap] = [0, 0];
-    const counted: StateSpace = {
+    const countingSpace: StateSpace = {
       ...space,
       steps: (state, query) => {
         maxGap = Math.max(maxGap, ++sinceCheck);
@@ -46,7 +46,7 @@ describe('a partial-order search', () => {
       return false;
     };
     const trace = await ticksTrace(events, { order: 'clock' });
-    expect(validateTrace(trace, counted, { patience: 0, expired }).outcome.conforms).toBe(false);
+    expect(validateTrace(trace, countingSpace, { patience: 0, expired }).outcome.conforms).toBe(false);
     expect(maxGap).toBeLessThan(10);
   });
 

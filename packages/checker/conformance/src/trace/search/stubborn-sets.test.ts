@@ -61,8 +61,8 @@ describe('stubborn sets', () => {
     const property = fc.asyncProperty(
       fc.array(event, { minLength: 3, maxLength: 14 }),
       fc.boolean(),
-      async (events, hides) => {
-        const header = { order: 'clock', ...(hides ? { hidden: ['Strike'] } : {}) };
+      async (events, hasHidden) => {
+        const header = { order: 'clock', ...(hasHidden ? { hidden: ['Strike'] } : {}) };
         const trace = await ticksTrace(withClocks(events), header);
         const plain = validateTrace(trace, space);
         const reduced = validateTrace(trace, space, { patience: 0 });

@@ -25,9 +25,9 @@ const cfg =
 async function modelOf(text: string, constants: TraceModel['constants'] = new Map()): Promise<TraceModel> {
   const modules = await loadModules('Counter', () => Promise.resolve(text));
   const config = parseConfig(cfg);
-  const taken = new Set(text.match(/\w+/g));
-  const formulas = stepFormulas(modules, 'Counter', config, taken);
-  return { root: 'Counter', spec: 'Counter', formulas, config, constants, taken };
+  const usedNames = new Set(text.match(/\w+/g));
+  const formulas = stepFormulas(modules, 'Counter', config, usedNames);
+  return { root: 'Counter', spec: 'Counter', formulas, config, constants, taken: usedNames };
 }
 
 async function ordered(header: object, ...events: readonly object[]): Promise<OrderedTrace> {
@@ -110,11 +110,11 @@ describe('traceModule', () => {
   });
 
   it('avoids names that the model uses', async () => {
-    const taken =
+    const usedNames =
       'trace cut ownStep Step1 Text2 TextOfSet OfTLC CounterTraces reached Logs Matches7 ModelValue1'.split(
         ' ',
       );
-    const text = counter.replace('Ten ==', `${taken.map((name) => `${name} == 1`).join('\n')}\nTen ==`);
+    const text = counter.replace('Ten ==', `${usedNames.map((name) => `${name} == 1`).join('\n')}\nTen ==`);
     const event = { action: 'Pass', state: { owner: { a: 'b' } } };
     const {
       name,
@@ -128,7 +128,7 @@ describe('traceModule', () => {
     const declared =
       module.match(/^(CONSTANTS|VARIABLES) .*$/gm)?.flatMap((line) => line.split(/\W+/).slice(1)) ?? [];
     expect(defined.length).toBeGreaterThan(20);
-    expect([...defined, ...declared].filter((one) => taken.includes(one))).toEqual([]);
+    expect([...defined, ...declared].filter((one) => usedNames.includes(one))).toEqual([]);
     expect(config).toContain('ModelValuex1 = a\n');
   });
 

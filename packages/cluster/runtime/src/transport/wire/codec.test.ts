@@ -15,8 +15,8 @@ function* withoutAField(value: unknown): Iterable<{ readonly field: string; read
   for (const [field, inner] of Object.entries(value)) {
     const { [field]: _, ...rest } = value as Record<string, unknown>;
     yield { field, value: rest };
-    for (const less of withoutAField(inner))
-      yield { field: less.field, value: { ...value, [field]: less.value } };
+    for (const reduced of withoutAField(inner))
+      yield { field: reduced.field, value: { ...value, [field]: reduced.value } };
   }
 }
 
@@ -25,7 +25,7 @@ function* withAnotherField(value: unknown): Iterable<unknown> {
   if (typeof value !== 'object' || value === null) return;
   yield { ...value, another: true };
   for (const [field, inner] of Object.entries(value)) {
-    for (const more of withAnotherField(inner)) yield { ...value, [field]: more };
+    for (const extended of withAnotherField(inner)) yield { ...value, [field]: extended };
   }
 }
 
@@ -62,32 +62,36 @@ describe('a frame', () => {
   });
 
   it('is rejected with a number out of range', () => {
-    const of = (each: object) => ({ type: 'envelope', instance: 'law', message: each });
+    const envelopeOf = (body: object) => ({ type: 'envelope', instance: 'law', message: body });
     const b1 = { type: '1b', acc: 'n1', bal: 1 };
     const invalid: readonly object[] = [
       ...[-1, 0.5, 2 ** 53, Number.NaN, Number.POSITIVE_INFINITY, '1', null, true, 2 ** 64].flatMap(
         (number) => [
-          of({ type: '1a', bal: number }),
-          of({ type: 'nothing', bal: number }),
-          of({ type: 'chosen', bal: number, val: 'K' }),
-          of({ type: '2a', bal: number, val: 'K' }),
-          of({ type: '2b', acc: 'n1', bal: number, val: 'K' }),
-          of({ type: 'rejected', bal: number, maxBal: 1 }),
-          of({ type: 'rejected', bal: 1, maxBal: number }),
-          of({ ...b1, bal: number, mbal: -1 }),
-          of({ ...b1, mbal: number, mval: 'K' }),
-          { ...of({ type: 'ask' }), clock: { n1: number } },
+          envelopeOf({ type: '1a', bal: number }),
+          envelopeOf({ type: 'nothing', bal: number }),
+          envelopeOf({ type: 'chosen', bal: number, val: 'K' }),
+          envelopeOf({ type: '2a', bal: number, val: 'K' }),
+          envelopeOf({ type: '2b', acc: 'n1', bal: number, val: 'K' }),
+          envelopeOf({ type: 'rejected', bal: number, maxBal: 1 }),
+          envelopeOf({ type: 'rejected', bal: 1, maxBal: number }),
+          envelopeOf({ ...b1, bal: number, mbal: -1 }),
+          envelopeOf({ ...b1, mbal: number, mval: 'K' }),
+          { ...envelopeOf({ type: 'ask' }), clock: { n1: number } },
           { type: 'request', id: number, request: { type: 'status' } },
         ],
       ),
-      of({ ...b1, mbal: -2 }),
-      of({ ...b1, mbal: 0 }),
-      of({ ...b1, mbal: -1, mval: 'K' }),
+      envelopeOf({ ...b1, mbal: -2 }),
+      envelopeOf({ ...b1, mbal: 0 }),
+      envelopeOf({ ...b1, mbal: -1, mval: 'K' }),
     ];
     for (const value of invalid)
       expect(decode(value), JSON.stringify(value)).toMatchObject({ type: 'malformed' });
-    expect(decode(of({ ...b1, mbal: -1 }))).toMatchObject({ message: { ...b1, mbal: -1, mval: undefined } });
-    expect(decode(of({ type: '1a', bal: 2 ** 53 - 1 }))).toMatchObject({ message: { bal: 2 ** 53 - 1 } });
+    expect(decode(envelopeOf({ ...b1, mbal: -1 }))).toMatchObject({
+      message: { ...b1, mbal: -1, mval: undefined },
+    });
+    expect(decode(envelopeOf({ type: '1a', bal: 2 ** 53 - 1 }))).toMatchObject({
+      message: { bal: 2 ** 53 - 1 },
+    });
     // The float negative zero.
     const float = Buffer.from('82a474797065a23161a362616ccb8000000000000000', 'hex');
     const bytes = Buffer.concat([

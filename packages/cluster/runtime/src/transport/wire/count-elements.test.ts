@@ -13,8 +13,8 @@ function elements(value: unknown): number {
 }
 
 it('counts every element, in every size class', () => {
-  const few = [0, 1, 15, 16];
-  const sizes = [...few, 31, 32, 255, 256, 65_535, 65_536];
+  const smallSizes = [0, 1, 15, 16];
+  const sizes = [...smallSizes, 31, 32, 255, 256, 65_535, 65_536];
   const numbers = [7, 8, 15, 16, 31, 32, 52].flatMap((bits) => [2 ** bits, -(2 ** bits), 2 ** bits + 0.5]);
   const all = [
     ...numbers,
@@ -25,8 +25,8 @@ it('counts every element, in every size class', () => {
     new Date(2 ** 43),
     ...sizes.map((size) => 'x'.repeat(size)),
     ...sizes.map((size) => new Uint8Array(size)),
-    ...few.map((size) => Array.from({ length: size }, () => [])),
-    ...few.map((size) => Object.fromEntries(Array.from({ length: size }, (_, i) => [`n${i}`, {}]))),
+    ...smallSizes.map((size) => Array.from({ length: size }, () => [])),
+    ...smallSizes.map((size) => Object.fromEntries(Array.from({ length: size }, (_, i) => [`n${i}`, {}]))),
   ];
   for (const value of all) expect(countElements(encoder.encode(value), 1e6)).toBe(elements(value));
   expect(countElements(encoder.encode(all), 1e6)).toBe(elements(all));

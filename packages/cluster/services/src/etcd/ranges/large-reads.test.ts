@@ -139,16 +139,22 @@ describe('results', () => {
 
   function commandOf(op: Incoming<'RequestOp'>): OperationV2 {
     const {
-      request_put: putting,
-      request_delete_range: deleting,
-      request_range: reading,
+      request_put: putRequest,
+      request_delete_range: deleteRequest,
+      request_range: rangeRequest,
       request_txn: txn,
     } = op;
-    if (putting) return { type: 'put', key: putting.key, value: putting.value, prevKv: putting.prev_kv };
-    if (deleting)
-      return { type: 'delete', key: deleting.key, rangeEnd: deleting.range_end, prevKv: deleting.prev_kv };
-    return reading
-      ? toRange(reading)
+    if (putRequest)
+      return { type: 'put', key: putRequest.key, value: putRequest.value, prevKv: putRequest.prev_kv };
+    if (deleteRequest)
+      return {
+        type: 'delete',
+        key: deleteRequest.key,
+        rangeEnd: deleteRequest.range_end,
+        prevKv: deleteRequest.prev_kv,
+      };
+    return rangeRequest
+      ? toRange(rangeRequest)
       : { type: 'txn', compare: [], success: txn?.success.map(commandOf) ?? [] };
   }
 

@@ -51,7 +51,7 @@ function messageOf(name: MessageName, depth = 0): fc.Arbitrary<object> {
   }
   return fc
     .tuple(fc.record(Object.fromEntries(plain), { requiredKeys: [] }), fc.oneof(fc.constant({}), ...choices))
-    .map(([some, choice]) => ({ ...some, ...choice }));
+    .map(([fields, choice]) => ({ ...fields, ...choice }));
 }
 
 const names = [...new Set([...grpcMethods.values()].flatMap(({ request, response }) => [request, response]))];

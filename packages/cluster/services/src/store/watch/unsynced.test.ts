@@ -63,9 +63,9 @@ test('later commands do not wait until a large revision is delivered', async () 
   kvStore.subscribe?.(watch({ key: bytes('a'), rangeEnd: bytes('z') }), all.send);
   kvStore.subscribe?.(watch(jobs, true), some.send);
   kvStore.subscribe?.(watch({ key: bytes('job/0007') }, true), one.send);
-  const again = { type: 'put', key: bytes('job/0007'), value: bytes('w') } as const;
+  const overwrite = { type: 'put', key: bytes('job/0007'), value: bytes('w') } as const;
   run({ type: 'txn', compare: [], success: [{ type: 'delete', ...jobs }] });
-  for (const command of [other('x'), again, other('y')]) run(command);
+  for (const command of [other('x'), overwrite, other('y')]) run(command);
   expect([all.received, some.received]).toEqual([[], []]);
   await eventually(() => expect(all.received).toHaveLength(4));
   expect(all.received).toEqual([

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { evaluateBug } from '../evaluate.js';
 import { serviceBugs } from './services.js';
 
-it.each(serviceBugs)('kills $id', { timeout: 60_000 }, async (mistake) => {
-  const { trial } = await evaluateBug({ bug: mistake, bounds: { seeds: 1, agreementRuns: 0 } });
+it.each(serviceBugs)('kills $id', { timeout: 60_000 }, async (bug) => {
+  const { trial } = await evaluateBug({ bug, bounds: { seeds: 1, agreementRuns: 0 } });
   // The message must describe an observed violation, not a failure of the check itself.
   expect(trial.violations.answer?.sentence).toMatch(/^[a-z].* /);
 });
