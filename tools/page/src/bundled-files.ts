@@ -1,6 +1,6 @@
 import { key } from '@synod/tla';
 import { groupFiles, rootModule } from './opened-files.js';
-import type { JudgedLog, ModelSource, OpenedFile } from './types.js';
+import type { ModelSource, OpenedFile, ValidatedTrace } from './types.js';
 import type { ActionTexts } from './views/code.js';
 
 /** A group of models in the specification menu. */
@@ -17,7 +17,7 @@ export interface BundledFiles {
   readonly actions: readonly ActionTexts[];
   /** The example trace. */
   readonly log: OpenedFile;
-  readonly judged: JudgedLog;
+  readonly judged: ValidatedTrace;
 }
 
 /** Provides access to the embedded models and the example trace. */
@@ -52,7 +52,7 @@ export class Bundled {
     return this.#files.log;
   }
 
-  get exampleResult(): JudgedLog {
+  get exampleResult(): ValidatedTrace {
     return this.#files.judged;
   }
 

@@ -9,7 +9,8 @@ import { visible } from '@synod/conformance/text';
 import type { BundledFiles } from './bundled-files.js';
 import type { PageContent } from './types.js';
 
-export type { JudgedLog, LogStep, ModelSource, PageContent, Violation } from './types.js';
+export * from './deprecated.js';
+export type { ModelSource, PageContent, TraceStep, ValidatedTrace, Violation } from './types.js';
 export { judgedLog, withLoggedLine } from './worker/validate-trace.js';
 
 /**

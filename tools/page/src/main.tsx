@@ -6,7 +6,7 @@ import { ErrorBoundary, ErrorMessage } from './components/common.js';
 import { OpenFiles, readFiles } from './components/files.js';
 import { handleKey } from './keyboard.js';
 import { groupFiles } from './opened-files.js';
-import type { OpenedFile, PageContent, SpecificationPlace } from './types.js';
+import type { OpenedFile, PageContent, SpecificationViewState } from './types.js';
 import { ClusterView, newCluster, type Scenario } from './views/cluster.js';
 import { CodeView } from './views/code.js';
 import { CounterexampleView } from './views/counterexample.js';
@@ -67,7 +67,7 @@ function parseRoute(hash: string): readonly [ViewName, readonly string[]] {
 }
 
 /** The specification that a command has embedded, or else the one that the URL names. */
-function initialSpecification(view: ViewName, route: readonly string[]): SpecificationPlace {
+function initialSpecification(view: ViewName, route: readonly string[]): SpecificationViewState {
   const [root = 'MCPaxosTiny', ...path] = view === 'specification' ? route : [];
   const { specification } = content;
   if (specification === undefined) return { source: bundled.source(root), path };
@@ -79,9 +79,9 @@ function initialSpecification(view: ViewName, route: readonly string[]): Specifi
  * kept.
  */
 function applyRoute(
-  current: SpecificationPlace,
+  current: SpecificationViewState,
   [root = '', ...path]: readonly string[],
-): SpecificationPlace {
+): SpecificationViewState {
   const source = root === current.source.root ? current.source : bundled.source(root);
   return source.cfg === '' ? current : { source, path };
 }
@@ -119,7 +119,7 @@ function updateUrl(view: ViewName, route: readonly string[]): void {
   history.replaceState(null, '', `#${[view, ...route].map(encodeURIComponent).join('/')}`);
 }
 
-function counterexampleSearch(root: string): SpecificationPlace {
+function counterexampleSearch(root: string): SpecificationViewState {
   return { source: bundled.source(root), path: [], find: true };
 }
 
@@ -136,7 +136,7 @@ function Page(): JSX.Element {
     scenarios.startScenario(next);
     location.hash = 'cluster';
   };
-  const openSpecification = (next: SpecificationPlace): void => {
+  const openSpecification = (next: SpecificationViewState): void => {
     setSpecification(next);
     location.hash = 'specification';
   };
@@ -178,7 +178,7 @@ function Page(): JSX.Element {
 
 interface FileTargets {
   readonly openScenario: (scenario: Scenario) => void;
-  readonly openSpecification: (place: SpecificationPlace) => void;
+  readonly openSpecification: (place: SpecificationViewState) => void;
   readonly setTraces: (selection: TraceSelection) => void;
 }
 
@@ -272,7 +272,7 @@ function NavigationBar({
 /** Returns a function that opens a behaviour of the model, or undefined if the model is not bundled. */
 function behaviourOpener(
   model: string,
-  openSpecification: (route: SpecificationPlace) => void,
+  openSpecification: (route: SpecificationViewState) => void,
 ): ((behaviour: readonly string[]) => void) | undefined {
   const source = bundled.source(model);
   return source.cfg === ''

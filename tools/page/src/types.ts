@@ -87,7 +87,7 @@ export interface OpenedFile {
 }
 
 /** A specification and a path through it: the id of an initial state, followed by step labels. */
-export interface SpecificationPlace {
+export interface SpecificationViewState {
   readonly source: ModelSource;
   readonly path: readonly string[];
   /** The states along the path, for when the labels alone are ambiguous. */
@@ -117,7 +117,7 @@ export interface Violation {
 }
 
 /** A trace event, as the page lists it. */
-export interface LogStep {
+export interface TraceStep {
   readonly file?: string;
   readonly line?: number;
   /** The step's label, such as `Phase1b(a1)`, as far as the trace records it. */
@@ -134,10 +134,10 @@ export interface LogStep {
 }
 
 /** A validated trace: the report that the command line prints, and the events in the order of a matching behaviour. */
-export interface JudgedLog {
+export interface ValidatedTrace {
   readonly report: TraceReport;
   readonly start: StateText | undefined;
-  readonly steps: readonly LogStep[];
+  readonly steps: readonly TraceStep[];
   /** The number of steps that the specification allows. The next step, if any, is the divergence. */
   readonly allowed: number;
   /** For a mapped log, the diverging line as the program wrote it. */
@@ -146,12 +146,13 @@ export interface JudgedLog {
 
 /** Content that a command embeds in the page. */
 export interface PageContent {
-  readonly judged?: readonly JudgedLog[];
+  /** Traces that the command has already validated. The page shows these results without validating again. */
+  readonly judged?: readonly ValidatedTrace[];
   readonly coverage?: CoverageReport;
   /** Files to open as if the user had dropped them on the page. */
   readonly files?: readonly OpenedFile[];
   /** A specification and a behaviour of it. */
-  readonly specification?: SpecificationPlace;
+  readonly specification?: SpecificationViewState;
   /** The initial route, such as `stories/duel`. */
   readonly place?: string;
 }

@@ -8,7 +8,13 @@ import { describe, expect, it } from 'vitest';
 import { Bundled, type BundledFiles } from '../src/bundled-files.js';
 import { traceRows } from '../src/describe/trace.js';
 import { groupFiles } from '../src/opened-files.js';
-import type { EnabledStep, JudgedLog, OpenedFile, SpecificationPlace, Violation } from '../src/types.js';
+import type {
+  EnabledStep,
+  OpenedFile,
+  SpecificationViewState,
+  ValidatedTrace,
+  Violation,
+} from '../src/types.js';
 import { CounterexampleView } from '../src/views/counterexample.js';
 import { SteppedView } from '../src/views/specification.js';
 import { StoriesView } from '../src/views/stories.js';
@@ -32,7 +38,7 @@ const redRows = (html: string): number[] =>
 /** Validates files as the page does when they are opened, and renders the result. */
 async function open(texts: {
   readonly [name: string]: string;
-}): Promise<{ html: string; judged: JudgedLog }> {
+}): Promise<{ html: string; judged: ValidatedTrace }> {
   const files = filesOf(texts);
   const { traces, mapping } = groupFiles(files);
   const bytes = traces.map(({ name, text }) => ({ name, bytes: Buffer.from(text) }));
@@ -234,7 +240,7 @@ describe('opened files', () => {
 });
 
 describe('a counterexample', () => {
-  const place: SpecificationPlace = {
+  const place: SpecificationViewState = {
     source: { root: 'Wait', files: {}, cfg: '' },
     path: ['', 'Ask', 'Retry'],
     states: [{ pc: '"idle"' }, { pc: '"wait"' }, { pc: '"backoff"' }],

@@ -5,7 +5,7 @@ export const summaries = {
   'Your specifications and programs:': {
     init: 'create a small example in your repository',
     explore: 'model-check a TLA+ specification',
-    prove: 'prove safety theorems for all sizes (requires Z3)',
+    prove: 'prove safety theorems for all values of the constants (requires Z3)',
     validate: 'validate traces against a specification',
     history: 'check client histories for linearizability',
     drive: 'run model-based tests against a program',

@@ -4,3 +4,7 @@ export {
   /** @deprecated Renamed to `formatError`. */
   formatError as describe,
 } from './error.js';
+export type {
+  /** @deprecated Renamed to `ValueInterner`. */
+  ValueInterner as Understand,
+} from './tlc-output/printed-column.js';

@@ -42,7 +42,7 @@ export {
 export * from './tlc-output/messages.js';
 export * from './tlc-output/outcome.js';
 export { type PrintedHandler, readPrinted, readPrintedBytes } from './tlc-output/printed.js';
-export { PrintedColumn, type Understand } from './tlc-output/printed-column.js';
+export { PrintedColumn, type ValueInterner } from './tlc-output/printed-column.js';
 export * from './tlc-output/transitions.js';
 export {
   mapping,

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { LogRecord } from '@synod/replica';
 import type { AcquaintanceRecord } from '@synod/roles';
-import type { Beginning } from './configuration/configuration.js';
+import type { ConfigurationStart } from './configuration/configuration.js';
 import type { FirstRecords } from './storage/open.js';
 import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from './store.js';
 
@@ -14,7 +14,7 @@ export interface MemoryLogDisk {
    * cannot change.
    */
   later?(first?: FirstRecords): MemoryLogDisk | undefined;
-  readonly beginning?: Beginning | undefined;
+  readonly beginning?: ConfigurationStart | undefined;
 }
 
 interface Snapshot extends SnapshotPlace {

@@ -2,7 +2,7 @@ import { createShutdown, namesOf, rejectUnknownOptions } from '@synod/runtime/in
 import { ApplyStream, type EntriesOptions, type LogEntry } from './apply/stream.js';
 import { handleClientRequest } from './client/handle-request.js';
 import { programRequest } from './client/wire.js';
-import type { Beginning, Configuration, MemberChange } from './configuration/configuration.js';
+import type { Configuration, ConfigurationStart, MemberChange } from './configuration/configuration.js';
 import { waitToJoin } from './configuration/join.js';
 import { openReconfigurableLog, type ReconfigurableLog } from './configuration/reconfigurable-log.js';
 import { barrierError, lengthError, outcomeError } from './errors.js';
@@ -143,7 +143,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
  * node may have moved.
  */
 function storedMembers(
-  { configuration: { members } }: Beginning,
+  { configuration: { members } }: ConfigurationStart,
   { id, members: configured, listen }: LogOptions,
 ): Pick<LogOptions, 'members' | 'listen'> {
   const all = Object.entries(members);

@@ -1,6 +1,6 @@
 import type { LogRecord } from '@synod/replica';
 import type { LedgerOrigin } from '@synod/runtime';
-import type { Beginning } from './configuration/configuration.js';
+import type { ConfigurationStart } from './configuration/configuration.js';
 
 /** The part of the log that a snapshot covers: its last slot and its last command index. */
 export interface SnapshotPlace {
@@ -37,7 +37,7 @@ export interface LogStore {
     readonly records: readonly LogRecord[];
   };
   /** Where this log continues an earlier configuration. Undefined in a cluster's first configuration. */
-  readonly beginning?: Beginning | undefined;
+  readonly beginning?: ConfigurationStart | undefined;
   /** The identity of this write-ahead log, and its handshake records. */
   readonly origin: LedgerOrigin;
   /** Queues records for the next sync. The caller must bound the size of the backlog. */

@@ -19,7 +19,7 @@ export function tickElection(core: Core, random: number): void {
   state.electionTimeout ??=
     state.electionElapsed + (min + Math.floor(random * (max - min + 1))) * electionBackoff(core);
   state.electionElapsed += 1;
-  // An ended log needs no leader: members that missed the end fetch it from those that have it.
+  // After the stop command, the log needs no leader: members that missed it fetch it from those that have it.
   if (state.hasEnded) return;
   switch (role.type) {
     case 'follower':

@@ -12,7 +12,7 @@ export function execute(core: Core): void {
     const batch = state.decided.get(slot);
     if (batch === undefined) return;
     const vote = state.votes.get(slot);
-    // Always persist the batch that ends the log, so that after a restart the member knows that all earlier slots are
+    // Always persist the stop command's batch, so that after a restart the member knows that all earlier slots are
     // chosen.
     if (batch.ends || !isSameBatch(batch, vote?.batch)) persist(core, { type: 'learned', slot, batch });
     if (vote !== undefined) state.unexecutedBytes -= bytesOf(vote.batch);

@@ -119,7 +119,7 @@ export function proposeQueued(core: Core): void {
     for (const { request } of state.queue) {
       const size = requestBytes(request);
       if (count > 0 && bytes + size > limits.batchBytes) break;
-      // The command that ends the log gets a separate batch.
+      // A stop command gets a separate batch.
       if (request.ends && commands.length > 0) break;
       count += 1;
       bytes += size;

@@ -46,7 +46,7 @@ export interface ReplicaStatus {
   readonly ballot: number;
   /** Whether it is the leader and could serve linearizable reads once a quorum confirms its leadership. */
   readonly isCurrent: boolean;
-  /** Whether this configuration's log has ended. */
+  /** Whether this configuration's stop command has been executed. */
   readonly hasEnded: boolean;
   /** The last executed slot, the number of executed commands, and the last slot covered by the snapshot. */
   readonly slot: number;

@@ -9,7 +9,7 @@ export interface Request {
   readonly id: number;
   readonly command: Uint8Array | undefined;
   readonly origin?: { readonly node: NodeId; readonly life: number } | undefined;
-  /** Whether the command ends the log. */
+  /** Whether the command is a stop command. */
   readonly ends?: true | undefined;
 }
 
@@ -76,7 +76,7 @@ export interface LeaderState {
   /** Pending reads in arrival order, each with the heartbeat round that a quorum must acknowledge. */
   pendingReads: { readonly request: Request; readonly round: number; readonly since: number }[];
   /**
-   * Whether a batch that ends the log has been proposed. Reads are then withheld: the next configuration may already
+   * Whether a stop command has been proposed. Reads are then withheld: the next configuration may already
    * accept writes.
    */
   isEnding: boolean;
@@ -92,6 +92,10 @@ export class ReplicaState {
   promised = -1;
   /** The last vote for each slot above `base`. */
   readonly votes: Map<number, Vote> = new Map();
+  /**
+   * The last slot of the latest snapshot. Votes are discarded up to here. Chosen batches are discarded only up to
+   * `compactedThrough`, which may be lower, so that a lagging member can catch up without a snapshot.
+   */
   base = 0;
   /** The bytes of votes for slots that have not been executed. */
   unexecutedBytes = 0;
@@ -101,7 +105,7 @@ export class ReplicaState {
   /** The last executed slot (Raft's applied index), and the number of executed commands. */
   executed = 0;
   index = 0;
-  /** Whether the batch that ends the log has been executed. */
+  /** Whether the stop command has been executed. */
   hasEnded = false;
   /** The last slot whose execution is in the trace. */
   traced = 0;
@@ -132,7 +136,10 @@ export class ReplicaState {
   /** Requests forwarded to the leader, by ID. */
   readonly forwarded: Map<number, { readonly to: NodeId; readonly isRead: boolean; readonly since: number }> =
     new Map();
-  /** Record bytes since startup: in total, as of the last disk probe, and known to be durable. */
+  /**
+   * Record bytes since startup: in total, as of the last disk probe, and known to be durable. A disk probe is a message
+   * that the member sends to itself after the next sync. Its arrival shows that all earlier records are durable.
+   */
   writtenBytes = 0;
   probedBytes = 0;
   syncedBytes = 0;

@@ -12,7 +12,7 @@ export type LogInput =
       readonly type: 'propose';
       readonly id: number;
       readonly command: Uint8Array;
-      /** The command ends the log and describes the next configuration. Only the leader accepts it. */
+      /** Marks a stop command, which names the next configuration and is this log's last. Only the leader accepts it. */
       readonly ends?: true;
     }
   /** A local client requests a read barrier (ReadIndex): the index from which a read is linearizable. */
@@ -73,8 +73,8 @@ export type LogEffect =
   /** Apply the commands of a slot. `index` is the log index of the first one. */
   | { readonly type: 'execute'; readonly slot: number; readonly index: number; readonly batch: Batch }
   /**
-   * The log has ended at this slot, after `index` commands. `next` describes the next configuration. This member still
-   * serves lagging members, so that they learn of the end.
+   * The stop command was executed in this slot, after `index` commands. `next` describes the next configuration. This
+   * member still serves lagging members, so that they learn the stop command.
    */
   | { readonly type: 'end'; readonly slot: number; readonly index: number; readonly next: Uint8Array }
   /** Restore the application from the snapshot of the first `slot` slots, instead of applying their commands. */

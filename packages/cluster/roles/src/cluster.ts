@@ -16,8 +16,8 @@ export interface Timing {
   readonly retry: number;
   /**
    * How often a proposer sends a request in its first ballot before it abandons the ballot, and how often a learner
-   * queries before it involves a proposer. A proposer makes twice as many attempts in its second ballot, three times as
-   * many in its third, and so on, because replies may be slower than expected.
+   * queries before it asks a proposer to run a ballot. A proposer makes twice as many attempts in its second ballot,
+   * three times as many in its third, and so on, because replies may be slower than expected.
    */
   readonly tries: number;
   /**

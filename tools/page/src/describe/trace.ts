@@ -4,7 +4,7 @@ import { thousands } from '@synod/tla';
 import { type Fold, foldsBetween } from '../components/run-folds.js';
 import type { RunRow } from '../components/run-list.js';
 import type { BallotBoard, BoardVote } from '../state/ballot-board.js';
-import type { JudgedLog, LogStep, StateText } from '../types.js';
+import type { StateText, TraceStep, ValidatedTrace } from '../types.js';
 import { describeStep, messageSources } from './step.js';
 
 type InvariantReport = NonNullable<TraceReport['invariants']>[number];
@@ -34,7 +34,7 @@ export function violatedInvariant({ invariants }: TraceReport): InvariantReport 
 }
 
 /** The index of the step after which an invariant is first violated, or -1. */
-export function violatingStep({ report, steps }: JudgedLog): number {
+export function violatingStep({ report, steps }: ValidatedTrace): number {
   const { file, line } = violatedInvariant(report) ?? {};
   return line === undefined ? -1 : steps.findIndex((step) => step.line === line && step.file === file);
 }
@@ -135,7 +135,7 @@ function recordedValue({ state }: EventReport, variable: string, acceptor: strin
 
 /** Converts the events of a trace to rows of the run list. */
 export function traceRows(
-  result: JudgedLog,
+  result: ValidatedTrace,
   explanation: DivergenceExplanation | undefined,
 ): readonly RunRow[] {
   const { report, steps, allowed } = result;
@@ -172,12 +172,12 @@ export function traceRows(
   });
 }
 
-function lineNumber(step: LogStep | undefined, index: number): number {
+function lineNumber(step: TraceStep | undefined, index: number): number {
   return step?.line ?? index + 1;
 }
 
 /** The indexes of the steps that caused the divergence. */
-export function causeIndexes({ steps }: JudgedLog): readonly number[] {
+export function causeIndexes({ steps }: ValidatedTrace): readonly number[] {
   return steps.flatMap(({ isCause }, index) => (isCause === true ? [index] : []));
 }
 
@@ -185,7 +185,7 @@ export function causeIndexes({ steps }: JudgedLog): readonly number[] {
 const [contextBefore, contextAfter] = [6, 2];
 
 /** Folds the steps that are far from the divergence, except its causes and the steps whose messages they read. */
-export function traceFolds(result: JudgedLog, rows: readonly RunRow[]): readonly Fold[] {
+export function traceFolds(result: ValidatedTrace, rows: readonly RunRow[]): readonly Fold[] {
   const { allowed } = result;
   if (rows[allowed]?.marker !== 'refused') return [];
   const visible = new Set([allowed, rows[allowed].brokenBy ?? allowed, ...causeIndexes(result)]);
@@ -194,12 +194,12 @@ export function traceFolds(result: JudgedLog, rows: readonly RunRow[]): readonly
   return foldsBetween(visible, rows.length);
 }
 
-const isRecorded = ({ isHidden }: LogStep): boolean => isHidden !== true;
+const isRecorded = ({ isHidden }: TraceStep): boolean => isHidden !== true;
 
 /**
  * The state after `at` steps, if it was retained. After a hidden step, this is the state after the last recorded event.
  */
-export function stateAfter({ start, steps, allowed }: JudgedLog, at: number): StateText | undefined {
+export function stateAfter({ start, steps, allowed }: ValidatedTrace, at: number): StateText | undefined {
   const last = steps.slice(0, at).findLast(isRecorded);
   if (last !== undefined) return last.state;
   // In a long trace, `start` may be the state before the retained steps, and not the initial state.

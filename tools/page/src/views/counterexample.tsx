@@ -6,12 +6,12 @@ import { RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { describeStep } from '../describe/step.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
-import type { SpecificationPlace, Violation } from '../types.js';
+import type { SpecificationViewState, Violation } from '../types.js';
 
 interface CounterexampleProps {
-  readonly place: SpecificationPlace;
+  readonly place: SpecificationViewState;
   readonly violation: Violation;
-  readonly openSpecification: (place: SpecificationPlace) => void;
+  readonly openSpecification: (place: SpecificationViewState) => void;
 }
 
 /**
@@ -108,7 +108,7 @@ function aboutText(root: string, length: number, { loop }: Violation): string {
 
 /** One row per state, numbered from 1 as in the terminal, and one more for the step that closes a loop. */
 function counterexampleRows(
-  { path, states = [] }: SpecificationPlace,
+  { path, states = [] }: SpecificationViewState,
   { loop }: Violation,
 ): readonly RunRow[] {
   const rows = states.map((state, index): RunRow => {

@@ -12,15 +12,15 @@ import { TextEditor } from '../components/text-editor.js';
 import { ValenceGraph } from '../components/valence-graph.js';
 import { describeStep, messageSources } from '../describe/step.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
-import type { EnabledStep, ModelSource, Problem, SearchResult, SpecificationPlace } from '../types.js';
+import type { EnabledStep, ModelSource, Problem, SearchResult, SpecificationViewState } from '../types.js';
 import { type SteppedSpecification, toPath, useSpecification } from './use-specification.js';
 
 interface SpecificationProps {
   readonly bundled: Bundled;
-  readonly place: SpecificationPlace;
+  readonly place: SpecificationViewState;
   /** Records the current path in the URL, without rendering again. */
-  readonly onPathChange: (target: SpecificationPlace) => void;
-  readonly go: (place: SpecificationPlace) => void;
+  readonly onPathChange: (target: SpecificationViewState) => void;
+  readonly go: (place: SpecificationViewState) => void;
 }
 
 /** Steps through any specification: shows the path so far, the current state, and the enabled and disabled steps. */

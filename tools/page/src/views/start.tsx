@@ -4,7 +4,7 @@ import { BoardLegend, BoardPicture } from '../components/board.js';
 import { ConditionLine, Stepper } from '../components/common.js';
 import { explainDivergence, falseConjuncts, stateAfter, traceRows } from '../describe/trace.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
-import type { JudgedLog } from '../types.js';
+import type { ValidatedTrace } from '../types.js';
 
 const entryPoints = [
   ['stories', 'I am new to Paxos', 'Take three short lessons'],
@@ -15,7 +15,7 @@ const entryPoints = [
 ] as const;
 
 /** The start screen: steps through one example bug, and links to the other views. */
-export function StartView({ result }: { result: JudgedLog }): JSX.Element {
+export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
   const { report, allowed } = result;
   const conditions = falseConjuncts(report);
   const { divergence } = report;

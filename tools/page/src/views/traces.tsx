@@ -23,21 +23,21 @@ import {
 } from '../describe/trace.js';
 import { groupFiles } from '../opened-files.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
-import type { JudgedLog, ModelSource, OpenedFile, Problem, SpecificationPlace } from '../types.js';
+import type { ModelSource, OpenedFile, Problem, SpecificationViewState, ValidatedTrace } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
 import type { TraceFile } from '../worker/validate-trace.js';
 
 /** The trace files to validate, or the results of a command that has already validated them. */
 export interface TraceSelection {
   readonly files?: readonly OpenedFile[];
-  readonly judged?: readonly JudgedLog[];
+  readonly judged?: readonly ValidatedTrace[];
 }
 
 interface TracesProps {
   readonly bundled: Bundled;
   readonly selection: TraceSelection;
   /** Opens the specification view, where the user continues from the current step of the trace. */
-  readonly openSpecification: (selection: SpecificationPlace) => void;
+  readonly openSpecification: (selection: SpecificationViewState) => void;
 }
 
 /** The time allowed for finding missing events. The verdict is shown first, because this search can be slow. */
@@ -47,9 +47,9 @@ const suggestTimeoutMs = 3000;
 function useValidation(
   bundled: Bundled,
   selection: TraceSelection,
-): readonly [readonly JudgedLog[] | undefined, Problem | undefined] {
+): readonly [readonly ValidatedTrace[] | undefined, Problem | undefined] {
   const worker = useRef(new WorkerClient());
-  const [validated, setValidated] = useState<readonly JudgedLog[]>();
+  const [validated, setValidated] = useState<readonly ValidatedTrace[]>();
   const [problem, setProblem] = useState<Problem>();
   useEffect(() => {
     setValidated(undefined);
@@ -115,7 +115,7 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
 
 /** Lists all traces with their verdicts. */
 function VerdictTable(props: {
-  result: readonly JudgedLog[];
+  result: readonly ValidatedTrace[];
   at: number;
   select: (at: number) => void;
 }): JSX.Element {
@@ -141,13 +141,13 @@ function VerdictTable(props: {
 }
 
 interface TraceProps {
-  readonly result: JudgedLog;
+  readonly result: ValidatedTrace;
   readonly continueFrom: ((path: readonly string[]) => void) | undefined;
 }
 
 /** A position in a validated trace. */
 interface TracePosition {
-  readonly result: JudgedLog;
+  readonly result: ValidatedTrace;
   readonly at: number;
   readonly explanation: DivergenceExplanation | undefined;
   readonly rows: readonly RunRow[];

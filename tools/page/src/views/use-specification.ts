@@ -5,7 +5,7 @@ import type {
   OpenedModel,
   Problem,
   SearchResult,
-  SpecificationPlace,
+  SpecificationViewState,
   StateInfo,
   ValenceNode,
 } from '../types.js';
@@ -40,8 +40,8 @@ export interface SteppedSpecification {
 
 /** Opens a specification in the worker, and queries the worker about the current state. */
 export function useSpecification(
-  place: SpecificationPlace,
-  onPathChange: (place: SpecificationPlace) => void,
+  place: SpecificationViewState,
+  onPathChange: (place: SpecificationViewState) => void,
 ): SteppedSpecification {
   const worker = useRef(new WorkerClient());
   const [opened, setOpened] = useState<OpenedModel>();
@@ -150,7 +150,7 @@ export function toPath(run: readonly EnabledStep[]): readonly string[] {
   });
 }
 
-type Path = Pick<SpecificationPlace, 'path' | 'states'>;
+type Path = Pick<SpecificationViewState, 'path' | 'states'>;
 
 /** Explains why a replay reached fewer states than its path has. */
 function replayProblem(reached: number, { path }: Path): Problem | undefined {

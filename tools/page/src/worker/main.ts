@@ -1,13 +1,13 @@
 import { EvaluationError, InputError } from '@synod/tla';
 import type {
   FalseFormula,
-  JudgedLog,
   ModelSource,
   OpenedModel,
   Problem,
   SearchResult,
   StateInfo,
   ValenceNode,
+  ValidatedTrace,
 } from '../types.js';
 import { ModelSession } from './model-session.js';
 import { type TraceFile, type ValidationOptions, validateTraceFiles } from './validate-trace.js';
@@ -20,7 +20,7 @@ export interface WorkerApi {
   decidable(states: readonly number[]): readonly (readonly string[])[] | undefined;
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
   findCounterexample(): SearchResult;
-  validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): JudgedLog;
+  validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;
 }
 
 export interface WorkerRequest {

@@ -17,7 +17,7 @@ import {
 import { shorten, visible } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { valueText } from '../state/values.js';
-import type { JudgedLog, LogStep, ModelSource, OpenedFile, StateText } from '../types.js';
+import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
 import { findCauses } from './causes.js';
 import { withConfig } from './config.js';
 
@@ -50,7 +50,7 @@ export async function validateTraceFiles(
   files: readonly TraceFile[],
   { root, files: texts, cfg, quotedConstants = [] }: ModelSource,
   { mapping, suggestTimeoutMs }: ValidationOptions = {},
-): Promise<JudgedLog> {
+): Promise<ValidatedTrace> {
   const modules = await loadModules(root, (name) => {
     const [file, text] = [`${name}.tla`, texts[`${name}.tla`]];
     return Promise.resolve(text === undefined ? undefined : { text, file });
@@ -99,7 +99,10 @@ async function readTraceFiles(
  *
  * @param textOf returns the contents of a log file, or undefined if it cannot be read again
  */
-export function withLoggedLine(result: JudgedLog, textOf: (file: string) => string | undefined): JudgedLog {
+export function withLoggedLine(
+  result: ValidatedTrace,
+  textOf: (file: string) => string | undefined,
+): ValidatedTrace {
   const { file, line } = result.report.divergence?.first ?? {};
   if (file === undefined || line === undefined) return result;
   const text = textOf(file)?.split('\n', line)[line - 1]?.trimEnd();
@@ -112,7 +115,7 @@ export function withLoggedLine(result: JudgedLog, textOf: (file: string) => stri
  * Prepares a validation result for the page. Lists the matched events in the order of a behaviour, followed by the
  * unmatched events.
  */
-export function judgedLog(report: TraceReport, judgement: Judgement | undefined): JudgedLog {
+export function judgedLog(report: TraceReport, judgement: Judgement | undefined): ValidatedTrace {
   const { divergence, matched } = report;
   if (judgement === undefined || report.verdict === 'could not tell')
     return { report, start: undefined, steps: listedSteps(report), allowed: matched };
@@ -123,12 +126,12 @@ export function judgedLog(report: TraceReport, judgement: Judgement | undefined)
   const causes =
     divergence && walk && findCauses(divergence, space, [walk.start, ...walked.map(({ state }) => state)]);
   const addedCounts = cut.map(() => 0);
-  const steps: LogStep[] = [];
-  const add = (process: number, more?: Partial<LogStep>): void => {
+  const steps: TraceStep[] = [];
+  const add = (process: number, more?: Partial<TraceStep>): void => {
     const index = addedCounts[process] as number;
     addedCounts[process] = index + 1;
     steps.push({
-      ...toLogStep(eventReport(order.event(process, index) as TraceEvent, index, space)),
+      ...toTraceStep(eventReport(order.event(process, index) as TraceEvent, index, space)),
       ...more,
     });
   };
@@ -179,14 +182,14 @@ function hiddenStepsByEvent(behaviour: readonly BehaviourStep[]): readonly (read
 }
 
 /** The events that the report itself lists, for when no validation result is available. */
-function listedSteps({ divergence }: TraceReport): readonly LogStep[] {
+function listedSteps({ divergence }: TraceReport): readonly TraceStep[] {
   const events = (divergence?.lanes ?? [])
     .flatMap((lane) => lane.events)
     .toSorted((a, b) => a.index - b.index);
-  return events.map(toLogStep);
+  return events.map(toTraceStep);
 }
 
-function toLogStep({ text, file, line, process }: EventReport): LogStep {
+function toTraceStep({ text, file, line, process }: EventReport): TraceStep {
   return {
     text,
     ...(file === undefined ? {} : { file }),

@@ -4,7 +4,7 @@ import { notUtf8 } from '../text/chunks.js';
 import { strictDecoder } from '../text/encoding.js';
 
 /** Parses the text of a column value, and returns a numeric id for it. */
-export type Understand = (text: string, place: Place) => number;
+export type ValueInterner = (text: string, place: Place) => number;
 
 /**
  * Reads one column (tuple position) of the lines that a specification printed. Each distinct value is parsed once and
@@ -13,14 +13,14 @@ export type Understand = (text: string, place: Place) => number;
 export class PrintedColumn {
   /** The end offset of the value that was read last, or -1 if there was no value. */
   end = -1;
-  readonly #parse: Understand;
+  readonly #parse: ValueInterner;
   readonly #file: string | undefined;
   readonly #cache = new ByteMemo<number>();
   readonly #decode = strictDecoder();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
 
   /** @param file the file name, for error messages */
-  constructor(parse: Understand, file: string | undefined) {
+  constructor(parse: ValueInterner, file: string | undefined) {
     this.#parse = parse;
     this.#file = file;
   }

@@ -22,7 +22,7 @@ export interface Configuration {
 }
 
 /** The start of a configuration that continues an earlier one. */
-export interface Beginning {
+export interface ConfigurationStart {
   readonly configuration: Configuration;
   /** The number of commands before it, including skipped indexes. */
   readonly index: number;
@@ -34,7 +34,7 @@ export interface Beginning {
 }
 
 /** The number of indexes skipped at the start of a configuration. */
-export function skippedBefore(beginning: Beginning | undefined): number {
+export function skippedBefore(beginning: ConfigurationStart | undefined): number {
   return beginning?.configuration.skipped ?? 0;
 }
 
@@ -61,13 +61,13 @@ export function parseConfiguration(value: unknown): Configuration | undefined {
 }
 
 /** @returns undefined if the value is not the start of a configuration */
-export function parseBeginning(value: unknown): Beginning | undefined {
+export function parseConfigurationStart(value: unknown): ConfigurationStart | undefined {
   if (!isObject(value)) return undefined;
   const { configuration: raw, index, earlier } = value;
   const configuration = parseConfiguration(raw);
   if (configuration === undefined || !Number.isSafeInteger(index)) return undefined;
   if (earlier !== undefined && !Number.isSafeInteger(earlier)) return undefined;
-  return value as unknown as Beginning;
+  return value as unknown as ConfigurationStart;
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -4,13 +4,13 @@ import { decodeRequest, encodeResponse } from '../client/wire.js';
 import { type LogOptions, parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import { tcpLimits } from '../transport.js';
-import type { Beginning } from './configuration.js';
+import type { ConfigurationStart } from './configuration.js';
 import { isUnrecordedFounder, probeLatestConfiguration } from './probe-peers.js';
 import { logWaitingToJoin, waitingStatus } from './state.js';
 
 /** A node that has been added, and the transport on which it waited. */
 export interface JoinResult {
-  readonly beginning: Beginning;
+  readonly beginning: ConfigurationStart;
   readonly transport: Transport;
   /** Stops that transport. Call it once the node runs as a member. */
   readonly close: () => Promise<void>;

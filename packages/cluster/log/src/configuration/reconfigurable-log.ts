@@ -121,8 +121,8 @@ function hasOtherLeader({ role, leader }: ConfigurationRun['member']['replica'])
 }
 
 /**
- * Retries in the next configuration if the log ended first. That is safe: the command will never be executed in the
- * ended log.
+ * Retries in the next configuration if a stop command was executed first. That is safe: the previous configuration
+ * will never execute the command.
  */
 function submit(
   state: ReconfigurationState,

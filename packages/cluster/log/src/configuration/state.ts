@@ -4,7 +4,7 @@ import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStatus } from '../status.js';
 import type { MemberDisk } from '../storage/member-disk.js';
-import type { Beginning, Configuration } from './configuration.js';
+import type { Configuration, ConfigurationStart } from './configuration.js';
 import { clusterIdentity } from './probe-peers.js';
 import type { EndedLog } from './replay.js';
 import type { RunningMember } from './run.js';
@@ -15,7 +15,7 @@ export interface ReconfigurableLogOptions {
   /** The transport for the first configuration. It is never started if the node begins in a later one. */
   readonly transport: Transport;
   readonly disk: MemberDisk;
-  readonly beginning: Beginning | undefined;
+  readonly beginning: ConfigurationStart | undefined;
   readonly applyStream: ApplyStream;
   readonly log: NodeLog;
   readonly onRequest: AnswerBytes;

@@ -4,7 +4,12 @@ import { type Address, RuntimeError, type Transport } from '@synod/runtime';
 import { createDeferred } from '@synod/runtime/internal';
 import { parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
-import { type Beginning, type Configuration, parseConfiguration, toCluster } from './configuration.js';
+import {
+  type Configuration,
+  type ConfigurationStart,
+  parseConfiguration,
+  toCluster,
+} from './configuration.js';
 import { probeLatestConfiguration } from './probe-peers.js';
 import { replayEndedLog } from './replay.js';
 import { runConfiguration } from './run.js';
@@ -36,8 +41,8 @@ export async function startFirstConfiguration(state: ReconfigurationState): Prom
 }
 
 /**
- * Finds a configuration that this node joined while it was down. Its disk has the log of the first configuration, but
- * the options list other members, so it could not start otherwise.
+ * Finds a later configuration that includes this node and took effect while the node was offline. The disk has the log
+ * of the first configuration, but the options list other members, so the node could not start otherwise.
  */
 async function findMissedConfiguration(
   { options, disk }: ReconfigurationState,
@@ -73,7 +78,7 @@ async function startRun(
     fail: (error) => {
       if (!isRejectedEmptyNode(state, next.store, error)) state.fail(error);
     },
-    // The log may end during recovery, before `run` is assigned.
+    // The stop command may execute during recovery, before `run` is assigned.
     onEnded: (index, bytes) =>
       void setImmediate(() => void onLogEnded(state, run, index, bytes).catch(state.fail)),
     onSuccessorActive: () => {
@@ -85,8 +90,8 @@ async function startRun(
 }
 
 /**
- * Whether peers rejected this node because they know it by another disk, and its present disk is empty. Such a node
- * does not participate, but can be added: `reconfigurationTick` reports how.
+ * Whether peers rejected this node because they recorded a different disk identity for it, and its current disk is
+ * empty. Such a node does not participate, but can be added: `reconfigurationTick` reports how.
  */
 function isRejectedEmptyNode(
   { options }: ReconfigurationState,
@@ -102,11 +107,11 @@ function isRejectedEmptyNode(
 /**
  * Starts a configuration after the first.
  *
- * @param isNew whether the disk has nothing of it yet
+ * @param isNew whether this configuration's store is being created, and so cannot be a stale copy
  */
 export async function startLaterConfiguration(
   state: ReconfigurationState,
-  beginning: Beginning,
+  beginning: ConfigurationStart,
   isNew: boolean,
   identity?: string,
 ): Promise<ConfigurationRun> {
@@ -139,7 +144,7 @@ function addressesOf(members: Configuration['members']): Readonly<Record<NodeId,
   return Object.fromEntries(withAddress.map(([id, { address }]) => [id, parseMemberAddress(address, id)]));
 }
 
-/** Handles the end of a configuration's log. */
+/** Handles the execution of a configuration's stop command. */
 async function onLogEnded(
   state: ReconfigurationState,
   ended: ConfigurationRun,
@@ -152,7 +157,7 @@ async function onLogEnded(
       'members',
       'The log ends with a membership configuration that this version cannot read.',
     );
-  // The switch relies on the end being durable.
+  // The stop command must be durable before the switch.
   await ended.member.idle();
   if (state.isStopped || state.current !== ended) return;
   const ownEntry = configuration.members[state.options.id];
@@ -168,7 +173,10 @@ async function onLogEnded(
 }
 
 /** Switches to a later configuration, unless this node has already reached it. */
-export function switchConfiguration(state: ReconfigurationState, beginning: Beginning): Promise<void> {
+export function switchConfiguration(
+  state: ReconfigurationState,
+  beginning: ConfigurationStart,
+): Promise<void> {
   const switched = switchAfter(state.pendingSwitch, state, beginning);
   state.pendingSwitch = switched.catch(() => {});
   return switched;
@@ -177,14 +185,14 @@ export function switchConfiguration(state: ReconfigurationState, beginning: Begi
 async function switchAfter(
   last: Promise<void>,
   state: ReconfigurationState,
-  beginning: Beginning,
+  beginning: ConfigurationStart,
 ): Promise<void> {
   await last;
   const { current, log } = state;
   const { number, members } = beginning.configuration;
   if (state.isStopped || number <= current.configuration) return;
-  // A node that did not see the end may be running on a stale copy of its data and may have voted in the next
-  // configuration, so it first waits for its peers' greetings.
+  // A node that did not execute the stop command may be running on a stale copy of its data and may have voted in the
+  // next configuration, so it first waits for the identity handshake with its peers.
   const isNew = beginning.earlier !== undefined;
   const next = await startLaterConfiguration(state, beginning, isNew, current.store.origin.identity);
   state.retiring.push(current);

@@ -13,7 +13,7 @@ export interface Member {
   /**
    * Proposes a command, or requests a read barrier if there is none.
    *
-   * @param ends whether the command ends the log
+   * @param ends whether the command is a stop command
    */
   submit(command: Uint8Array | undefined, settle: OutcomeCallback, ends?: true): void;
   /** Starts an election immediately, in a log that has never had a leader. */

@@ -109,7 +109,7 @@ export function toMemberTrace(recorder: Recorder): MemberTrace {
   };
 }
 
-/** Trace metadata for the execution of a stop command: where the log ends, and the next configuration. */
+/** Trace metadata for the execution of a stop command: its position in the log, and the next configuration. */
 function stopMetadata(effect: LogEffect | undefined): unknown {
   if (effect?.type !== 'end') return undefined;
   const { index, next } = effect;

@@ -18,7 +18,7 @@ export type PeerMessage =
    * read it.
    */
   | ({ readonly type: 'versions'; readonly isFull: boolean } & Versions)
-  /** The log has ended and the next configuration has chosen something, so the removed members may exit. */
+  /** The stop command is chosen and the next configuration has chosen a batch, so the removed members may exit. */
   | { readonly type: 'gone-on' };
 
 /** The highest version of each format that a release supports. */

@@ -3,7 +3,7 @@ import { type LogRecord, openReplica } from '@synod/replica';
 import { clusterOf } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
-import { type Beginning, skippedBefore } from '../configuration/configuration.js';
+import { type ConfigurationStart, skippedBefore } from '../configuration/configuration.js';
 import type { SnapshotPlace } from '../store.js';
 import { folderOf, listConfigurations, readSegmentHeader } from './member-disk.js';
 import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
@@ -26,7 +26,7 @@ export interface LogIn extends LogOwner {
   /** The last slot and command that the member knows to be chosen. Undefined if it is waiting for a peer's snapshot. */
   readonly executed: SnapshotPlace | undefined;
   /** Where this log continues an earlier configuration, unless it is the cluster's first. */
-  readonly beginning?: Beginning;
+  readonly beginning?: ConfigurationStart;
   /** Set if a later configuration continues this log. */
   readonly hasEnded?: true;
 }

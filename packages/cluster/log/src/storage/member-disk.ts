@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { type Cluster, clusterOf, frameAt, type NodeId, writtenLength } from '@synod/roles';
 import { type LogDisk, nodeDisk } from '@synod/runtime';
 import { replaceFile, withDiskErrors } from '@synod/runtime/internal';
-import { type Beginning, parseBeginning } from '../configuration/configuration.js';
+import { type ConfigurationStart, parseConfigurationStart } from '../configuration/configuration.js';
 import type { MemoryLogDisk } from '../memory-store.js';
 import type { LogStore } from '../store.js';
 import { type FirstRecords, type LogStorage, type LogStorageOptions, openLogStorage } from './open.js';
@@ -13,7 +13,7 @@ import { type Fields, framedJson, parseJson, segmentVersion } from './segment.js
 /** A member's data directory. It holds one log for each configuration that the member still needs. */
 export interface MemberDisk {
   /** The latest log, or undefined if the directory is empty. */
-  latest(): Promise<{ readonly beginning: Beginning | undefined } | undefined>;
+  latest(): Promise<{ readonly beginning: ConfigurationStart | undefined } | undefined>;
   /**
    * Opens the log of a configuration.
    *
@@ -120,9 +120,9 @@ export async function readSegmentHeader(
 }
 
 /** Reads from a segment's header where its log starts. */
-async function readBeginning(logDir: LogDirectory, number: number): Promise<Beginning | undefined> {
+async function readBeginning(logDir: LogDirectory, number: number): Promise<ConfigurationStart | undefined> {
   const first = await readSegmentHeader(logDir, number);
-  if (first !== undefined) return parseBeginning(first['start']);
+  if (first !== undefined) return parseConfigurationStart(first['start']);
   // Recovery throws an error that describes the corruption.
   await recoverLog(logDir, await listLogFiles(logDir));
   return undefined;

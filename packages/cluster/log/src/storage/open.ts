@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { AcquaintanceRecord, Cluster, NodeId } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError, shortDigest } from '@synod/runtime';
 import { namesOf, rejectUnknownOptions, withDiskErrors } from '@synod/runtime/internal';
-import type { Beginning } from '../configuration/configuration.js';
+import type { ConfigurationStart } from '../configuration/configuration.js';
 import type { LogStore } from '../store.js';
 import { createPurger } from './purge.js';
 import {
@@ -46,7 +46,7 @@ const optionNames = namesOf<LogStorageOptions>()(
 
 /** The start of a log that continues an earlier configuration, whose members already know each other's identities. */
 export interface FirstRecords {
-  readonly beginning: Beginning;
+  readonly beginning: ConfigurationStart;
   /** The identity of this member's disk. */
   readonly identity: string;
   readonly acquaintances: readonly AcquaintanceRecord[];

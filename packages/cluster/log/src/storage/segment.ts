@@ -7,7 +7,7 @@ import {
   parseAcquaintance,
   writtenLength,
 } from '@synod/roles';
-import { type Beginning, parseBeginning } from '../configuration/configuration.js';
+import { type ConfigurationStart, parseConfigurationStart } from '../configuration/configuration.js';
 
 /** The format version that this release writes. */
 export const segmentVersion = 1;
@@ -36,7 +36,7 @@ export interface SegmentHeader extends LogOwner {
    */
   readonly snapshot?: number;
   /** Where this log continues an earlier configuration. */
-  readonly start?: Beginning;
+  readonly start?: ConfigurationStart;
 }
 
 export interface SegmentReading {
@@ -156,7 +156,7 @@ function parseSegmentHeader(payload: Uint8Array): SegmentHeader | undefined {
   if (segment !== segmentVersion || owner === undefined) return undefined;
   if (typeof identity !== 'string' || !isCount(position)) return undefined;
   if (snapshot !== undefined && !isCount(snapshot)) return undefined;
-  const start = parseBeginning(rawStart);
+  const start = parseConfigurationStart(rawStart);
   if (rawStart !== undefined && start === undefined) return undefined;
   return {
     segment,

@@ -4,10 +4,13 @@ import type { NodeId } from '@synod/roles';
 /** What the tracker needs from the trace. */
 export interface ReadRecorder {
   record(action: 'Confirm' | 'Answer', fields: string): void;
-  /** Returns an entry of this member's clock that no message has carried yet. */
-  freshCount(): number;
+  /**
+   * Returns this member's own vector clock entry, after advancing it if a sent message already carries that value. A
+   * peer whose clock includes the result has therefore received a message that was sent after this call.
+   */
+  freshClockValue(): number;
   /** This member's clock entry for a peer. */
-  countOf(member: NodeId): number;
+  clockEntryOf(member: NodeId): number;
 }
 
 /** A read whose response was lost is never removed, so the oldest ones are dropped beyond this number. */
@@ -34,13 +37,13 @@ export class ReadTracker {
   }
 
   onInput(input: LogInput): void {
-    if (input.type === 'barrier') this.#ask(input.id);
+    if (input.type === 'barrier') this.#onReadArrival(input.id);
     else if (
       input.type === 'message' &&
       input.message.type === 'request' &&
       input.message.command === undefined
     )
-      this.#ask(`${input.from} ${input.message.life} ${input.message.id}`);
+      this.#onReadArrival(`${input.from} ${input.message.life} ${input.message.id}`);
   }
 
   onEffect(effect: LogEffect): void {
@@ -58,15 +61,15 @@ export class ReadTracker {
       this.#answer(`${to} ${message.life} ${message.id}`, message.outcome);
     else if (message.type === 'alive' && message.round > 0) {
       // A confirmation adds nothing unless the leader has taken a step since the last, so idle heartbeats are omitted.
-      const confirm = `${message.bal} ${this.#recorder.countOf(to)}`;
+      const confirm = `${message.bal} ${this.#recorder.clockEntryOf(to)}`;
       if (confirm !== this.#lastConfirm) this.#recorder.record('Confirm', `"b":${message.bal}`);
       this.#lastConfirm = confirm;
     }
   }
 
-  #ask(key: number | string): void {
+  #onReadArrival(key: number | string): void {
     if (this.#pending.has(key)) return;
-    this.#pending.set(key, { asked: this.#recorder.freshCount(), seen: this.#index });
+    this.#pending.set(key, { asked: this.#recorder.freshClockValue(), seen: this.#index });
     if (this.#pending.size > maxPendingReads)
       this.#pending.delete(this.#pending.keys().next().value as number | string);
   }

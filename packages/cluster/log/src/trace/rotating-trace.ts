@@ -87,8 +87,8 @@ export class RotatingTrace implements MemberTrace {
     this.#digests = digests;
     this.#reads = new ReadTracker(id, {
       record: (action, fields) => this.#record(action, fields),
-      freshCount: () => this.#freshCount(),
-      countOf: (member) => this.#clock[this.#members.indexOf(member)] ?? 0,
+      freshClockValue: () => this.#freshClockValue(),
+      clockEntryOf: (member) => this.#clock[this.#members.indexOf(member)] ?? 0,
     });
     this.#writer = new SegmentWriter(files, (cause) => this.#header(cause), log);
     this.#ensureStarted();
@@ -170,7 +170,7 @@ export class RotatingTrace implements MemberTrace {
   }
 
   /** Any event since the last sent message can mark a read's arrival. If there is none, an `Ask` event marks it. */
-  #freshCount(): number {
+  #freshClockValue(): number {
     if (this.#count <= this.#stamped) this.#record('Ask', '');
     return this.#count;
   }

@@ -13,8 +13,8 @@ export class CodecError extends Error {
 }
 
 /**
- * Added to the tag if a batch ends the log; every batch then carries an end flag. Older versions reject such a tag, so
- * they never mistake that batch for application commands.
+ * Added to the tag if a batch holds a stop command; every batch then carries an end flag. Older versions reject such a
+ * tag, so they never mistake that batch for application commands.
  */
 const endTagOffset = 64;
 
@@ -34,7 +34,7 @@ const maxHeaderBytes = 8 * maxVarintBytes;
  * Starts encoding a record or a message.
  *
  * @param capacity enough bytes for its batches and commands
- * @param hasEndFlags whether one of its batches ends the log
+ * @param hasEndFlags whether one of its batches holds a stop command
  */
 export function createWriter(kind: number, capacity = 0, hasEndFlags = false): Writer {
   const bytes = new Uint8Array(1 + maxHeaderBytes + capacity);

@@ -75,7 +75,7 @@ const batch: FieldCodec<Batch> = {
       throw malformed(reader, 'a no-op must not have a ballot or commands');
     if (!reader.hasEndFlags || !boolean.read(reader)) return { bal, slot, commands };
     if (commands.length !== 1)
-      throw malformed(reader, `expected 1 command in a batch that ends the log, got ${commands.length}`);
+      throw malformed(reader, `expected 1 command in a batch with a stop command, got ${commands.length}`);
     reader.sawEnd = true;
     return { bal, slot, commands, ends: true };
   },

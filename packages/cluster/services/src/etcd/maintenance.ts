@@ -6,7 +6,7 @@ import { sendBackup } from '../server/send-backup.js';
 import type { KeyValue } from '../store/commands.js';
 import { parseRange } from '../store/parse-command.js';
 import { checkReadable } from '../store/range.js';
-import type { Steps } from '../util/time-slices.js';
+import type { YieldingTask } from '../util/time-slices.js';
 import { activeAlarms, usedBytes } from './alarms.js';
 import { termOf } from './ids.js';
 import type { EtcdMember } from './member.js';
@@ -118,7 +118,7 @@ async function computeHash(
 /** Each key counts as one kilobyte in addition to its bytes. */
 const hashBytesPerStep = 1_048_576;
 
-function* checksumOf(kvs: Iterable<KeyValue>): Steps<number> {
+function* checksumOf(kvs: Iterable<KeyValue>): YieldingTask<number> {
   let [hash, bytes] = [crc32('keys'), 0];
   for (const { key, value, createRevision, modRevision, version: changes, lease } of kvs) {
     hash = crc32(`${key.length} ${value.length} ${createRevision} ${modRevision} ${changes} ${lease}`, hash);

@@ -1,12 +1,12 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { runInSlices, type Steps } from './time-slices.js';
+import { runInSlices, type YieldingTask } from './time-slices.js';
 
 it('yields to the event loop after one slice, however many computations are running', async () => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const order: number[] = [];
-  function* work(id: number): Steps<number> {
+  function* work(id: number): YieldingTask<number> {
     for (let step = 0; step < 2; step += 1) {
       order.push(id);
       vi.advanceTimersByTime(1);

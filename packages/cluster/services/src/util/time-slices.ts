@@ -1,5 +1,5 @@
 /** A long computation that yields regularly, so that other work can run in between. */
-export type Steps<Result> = Generator<undefined, Result, undefined>;
+export type YieldingTask<Result> = Generator<undefined, Result, undefined>;
 
 /** The time that all scheduled tasks together may take in one iteration of the event loop. */
 const sliceMs = 5;
@@ -27,7 +27,7 @@ function runSlice(): void {
 }
 
 /** Runs a computation step by step, taking turns with all others. @param check runs before each step, and throws to cancel */
-export function runInSlices<Result>(steps: Steps<Result>, check?: () => void): Promise<Result> {
+export function runInSlices<Result>(steps: YieldingTask<Result>, check?: () => void): Promise<Result> {
   return new Promise((resolve, reject) => {
     const advance = (): void => {
       try {

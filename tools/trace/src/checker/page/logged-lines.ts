@@ -1,12 +1,12 @@
 import { readFileSync, statSync } from 'node:fs';
-import { type JudgedLog, withLoggedLine } from '@synod/page';
+import { type ValidatedTrace, withLoggedLine } from '@synod/page';
 import { decodeText, InputError } from '@synod/tla';
 
 /** The size limit for rereading a log to show its diverging line. */
 const maxLogBytes = 100_000_000;
 
 /** Adds the diverging line of each mapped log, as the program wrote it, to the results for the HTML report. */
-export function withLoggedLines(results: readonly JudgedLog[]): readonly JudgedLog[] {
+export function withLoggedLines(results: readonly ValidatedTrace[]): readonly ValidatedTrace[] {
   return results.map((result) => withLoggedLine(result, readLog));
 }
 

@@ -46,7 +46,7 @@ export const addValidate: CommandDefinition = defineCommand(
   `
 Validate recorded traces against a specification: every event must be a step that the specification allows. Exit codes: 0 all traces conform, 1 a trace diverges (the report shows where and why), 2 inconclusive or error.
 <trace...>           trace files (one JSON event per line, or an ITF or TLC JSON error trace), directories of them, or - for standard input
---engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the replicated log's rules applied to the slots in use (window); chosen automatically by default
+--engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the enabling conditions of ReplicatedLog.tla over a sliding window of slots (window); chosen automatically by default
 --map <file>         mapping file that converts log lines in another format to events
 --together           treat the files as the traces of a single run, such as one per process, or the trace directory of a store
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C

@@ -7,7 +7,7 @@ import {
 } from '@synod/conformance/internal';
 import { eventCount } from '@synod/conformance/judge';
 import { type Project, segmentName } from '@synod/models/internal';
-import type { JudgedLog } from '@synod/page';
+import type { ValidatedTrace } from '@synod/page';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';
@@ -67,7 +67,7 @@ export async function validateCommand(
     const inputTraces =
       separated.files.length === 0 ? [] : await readExecutions(separated.files, { ...options, uncertain });
     const { executions, skipped } = separateNonTraces(inputTraces);
-    const viewerTraces: JudgedLog[] = [];
+    const viewerTraces: ValidatedTrace[] = [];
     raiseOptimisationThreshold();
     const reports = await validateAll(openProject, executions, { options, search, progress }, viewerTraces);
     progress.done();
@@ -128,7 +128,7 @@ async function validateAll(
   openProject: () => Promise<Project>,
   inputTraces: readonly ReadResult[],
   context: ValidationContext,
-  viewerTraces: JudgedLog[],
+  viewerTraces: ValidatedTrace[],
 ): Promise<readonly TraceReport[]> {
   const { options, search, progress } = context;
   const choose = createTargetChooser(openProject, options);

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import type { TraceReport } from '@synod/conformance';
 import { standardInput } from '@synod/conformance/judge';
 import { divergenceText, filesText, shorten, visible } from '@synod/conformance/text';
-import type { JudgedLog } from '@synod/page';
+import type { ValidatedTrace } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-result.js';
@@ -24,7 +24,7 @@ export async function printReports(
   options: ValidateOptions,
   colours: Colours,
   skipped: readonly SkippedFile[] = [],
-  viewerTraces: readonly JudgedLog[] = [],
+  viewerTraces: readonly ValidatedTrace[] = [],
 ): Promise<0 | 1 | 2> {
   const strict = options.strict === true;
   const skippedText = skippedFilesText(skipped);

@@ -16,7 +16,7 @@ import type { Report, Variant } from './report.js';
 import { reportText } from './text.js';
 
 /**
- * Runs `synod valence MODEL|FILE.tla`. It answers a question and checks nothing, so its exit code is always 0.
+ * Runs `synod valence MODEL|FILE.tla`. It is an analysis, not a pass/fail check, so its exit code is always 0.
  *
  * @throws InputError if there is no such model, or its decisions cannot be identified
  */

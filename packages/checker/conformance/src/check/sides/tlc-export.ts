@@ -1,5 +1,5 @@
 import type { StateGraph } from '@synod/spec';
-import { InputError, key, parseValue, readPrintedBytes, type Understand } from '@synod/tla';
+import { InputError, key, parseValue, readPrintedBytes, type ValueInterner } from '@synod/tla';
 import { readDotGraph } from '../../graph/read/dot.js';
 import type { TlcExportSource } from '../../graph/read/export-directory.js';
 import { type OperatorTable, operatorTable, type Signature } from '../operators/table.js';
@@ -70,7 +70,7 @@ async function readOperators(
 }
 
 /** Interns values by canonical text, in order of first occurrence. */
-function createValueInterner(): { readonly texts: string[]; readonly number: Understand } {
+function createValueInterner(): { readonly texts: string[]; readonly number: ValueInterner } {
   const texts: string[] = [];
   const known = new Map<string, number>();
   return {

@@ -1,4 +1,4 @@
-import { InputError, parseValue, type Understand } from '@synod/tla';
+import { InputError, parseValue, type ValueInterner } from '@synod/tla';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { StateLines } from './tlc-state-lines.js';
@@ -8,7 +8,7 @@ const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 /** Reads blocks of lines, and returns the value texts of each line. */
 function readLines(blocks: readonly (readonly string[])[], variables = 2, operators = 2): unknown[] {
   const texts: string[] = [];
-  const number: Understand = (text, place) => {
+  const number: ValueInterner = (text, place) => {
     parseValue(text, place);
     const known = texts.indexOf(text);
     return known < 0 ? texts.push(text) - 1 : known;

@@ -1,4 +1,4 @@
-import { InputError, PrintedColumn, type TlaValue, type Understand } from '@synod/tla';
+import { InputError, PrintedColumn, type TlaValue, type ValueInterner } from '@synod/tla';
 
 /** The states of the graph. Each variable's values have IDs. */
 export interface KnownStates {
@@ -41,14 +41,14 @@ export class StateLines {
    */
   constructor(
     states: KnownStates,
-    variables: readonly Understand[],
-    operators: readonly Understand[],
+    variables: readonly ValueInterner[],
+    operators: readonly ValueInterner[],
     file: string,
   ) {
     const width = variables.length;
     this.#states = states;
     this.#file = file;
-    this.#columns = [...variables, ...operators].map((understand) => new PrintedColumn(understand, file));
+    this.#columns = [...variables, ...operators].map((intern) => new PrintedColumn(intern, file));
     const last = this.#columns.length - 1;
     this.#separators = this.#columns.map((_, i) =>
       bytesOf(`${i === width - 1 ? '>>' : ''}${i === last ? '>>' : ', '}`),

@@ -4,7 +4,7 @@ import { isWithin, type Span } from '../../store/keys.js';
 import type { Range } from '../../store/parse-command.js';
 import { viewKeyValue } from '../../store/range.js';
 import type { State } from '../../store/state.js';
-import { runInSlices, type Steps } from '../../util/time-slices.js';
+import { runInSlices, type YieldingTask } from '../../util/time-slices.js';
 import { type EtcdMember, toEtcdKeyValue } from '../member.js';
 import type { Call } from '../wire/call.js';
 import { etcdError } from '../wire/errors.js';
@@ -25,7 +25,7 @@ export function lazyList<Element>(
 }
 
 /** Runs a computation in time slices, and abandons it when its call ends. */
-export function runForCall<Result>(call: Call, steps: Steps<Result>): Promise<Result> {
+export function runForCall<Result>(call: Call, steps: YieldingTask<Result>): Promise<Result> {
   return runInSlices(steps, () => call.checkActive());
 }
 
@@ -99,7 +99,7 @@ export class RangeReader {
   }
 }
 
-function* bytesFor(state: State, ranges: readonly Range[]): Steps<number> {
+function* bytesFor(state: State, ranges: readonly Range[]): YieldingTask<number> {
   let bytes = 0;
   for (const range of ranges) {
     bytes += selectionBytes(state, range);

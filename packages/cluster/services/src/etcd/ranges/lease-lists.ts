@@ -1,11 +1,11 @@
 import { fromBinaryString } from '../../store/keys.js';
 import { compare } from '../../store/range.js';
-import type { Steps } from '../../util/time-slices.js';
+import type { YieldingTask } from '../../util/time-slices.js';
 import type { EtcdMember } from '../member.js';
 import type { Call } from '../wire/call.js';
 import type { LazyList } from '../wire/schema.js';
 import { lazyList, runForCall } from './large-reads.js';
-import { sortInSteps } from './merge-sort.js';
+import { sortIncrementally } from './merge-sort.js';
 import { smallRead } from './small-reads.js';
 
 /** For each entry of a list: a reference to its name, its sort key, and two indices. */
@@ -25,7 +25,7 @@ async function reserveList(member: EtcdMember, call: Call, length: number): Prom
 /** The IDs of all detached leases, the first to expire first. */
 export async function listLeases(member: EtcdMember, call: Call): Promise<LazyList<{ readonly ID: string }>> {
   await reserveList(member, call, member.state().grants.size);
-  function* list(): Steps<LazyList<{ readonly ID: string }>> {
+  function* list(): YieldingTask<LazyList<{ readonly ID: string }>> {
     const { grants } = member.state();
     const ids = [...grants.keys()];
     const remainingMs = new Float64Array(ids.length);
@@ -35,7 +35,7 @@ export async function listLeases(member: EtcdMember, call: Call): Promise<LazyLi
         remainingMs[i] = member.parts.service.machine.timeToLive(grant.session) ?? grant.ttl;
       if ((i + 1) % leasesPerStep === 0) yield;
     }
-    const order = yield* sortInSteps(
+    const order = yield* sortIncrementally(
       sequentialIndices(ids.length),
       (a, b) => (remainingMs[a] as number) - (remainingMs[b] as number),
     );
@@ -55,9 +55,9 @@ export async function listLeasedKeys(
     return leases.get(grants.get(id)?.session ?? 0) ?? new Set();
   };
   await reserveList(member, call, currentKeys().size);
-  function* list(): Steps<LazyList<Uint8Array>> {
+  function* list(): YieldingTask<LazyList<Uint8Array>> {
     const keys = [...currentKeys()];
-    const order = yield* sortInSteps(sequentialIndices(keys.length), (a, b) =>
+    const order = yield* sortIncrementally(sequentialIndices(keys.length), (a, b) =>
       compare(keys[a] as string, keys[b] as string),
     );
     return lazyList(order, (i) => fromBinaryString(keys[i] as string));

@@ -1,12 +1,12 @@
-import type { Steps } from '../../util/time-slices.js';
+import type { YieldingTask } from '../../util/time-slices.js';
 
 const comparisonsPerStep = 512;
 
 /** Sorts stably and in steps, outside the JavaScript heap. The input is overwritten, and may or may not be the result. */
-export function* sortInSteps(
+export function* sortIncrementally(
   input: Uint32Array,
   order: (a: number, b: number) => number,
-): Steps<Uint32Array> {
+): YieldingTask<Uint32Array> {
   const { length } = input;
   let [from, to]: [Uint32Array, Uint32Array] = [input, new Uint32Array(length)];
   let comparisons = 0;

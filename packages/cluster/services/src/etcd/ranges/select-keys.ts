@@ -5,8 +5,8 @@ import type { Span } from '../../store/keys.js';
 import type { Range } from '../../store/parse-command.js';
 import { itemsAt, keysRemovedBy } from '../../store/range.js';
 import type { State } from '../../store/state.js';
-import type { Steps } from '../../util/time-slices.js';
-import { sortInSteps } from './merge-sort.js';
+import type { YieldingTask } from '../../util/time-slices.js';
+import { sortIncrementally } from './merge-sort.js';
 
 /** A part of a range, and the pinned revision at which it is read. */
 export interface Segment {
@@ -46,7 +46,11 @@ export function selectionBytes(state: State, range: Range): number {
  *
  * @param segments cover the range's span in ascending order
  */
-export function* selectKeys(state: State, range: Range, segments: readonly Segment[]): Steps<Selection> {
+export function* selectKeys(
+  state: State,
+  range: Range,
+  segments: readonly Segment[],
+): YieldingTask<Selection> {
   let count = 0;
   for (const segment of segments) count += yield* countKeys(state, segment);
   const refs = new Uint32Array(capacityFor(range, count));
@@ -63,13 +67,13 @@ export function* selectKeys(state: State, range: Range, segments: readonly Segme
     }
     if (order === undefined && length > limit) break;
     if (order !== undefined && length > 2 * limit) {
-      refs.set((yield* sortInSteps(refs.subarray(0, length), order)).subarray(0, limit));
+      refs.set((yield* sortIncrementally(refs.subarray(0, length), order)).subarray(0, limit));
       [length, cutoff] = [limit, refs[limit - 1]];
     }
     yield;
   }
   const selected = refs.subarray(0, length);
-  const sorted = order === undefined ? selected : yield* sortInSteps(selected, order);
+  const sorted = order === undefined ? selected : yield* sortIncrementally(selected, order);
   return { refs: sorted.subarray(0, Math.min(limit, length)), count, more: matches > limit };
 }
 
@@ -123,7 +127,7 @@ function edgeOf(items: KeyIndex, span: Span, descending: boolean): readonly stri
 }
 
 /** Counts the keys of a segment by visiting either them or the changes since its revision, whichever are fewer. */
-function* countKeys(state: State, { span, revision }: Segment): Steps<number> {
+function* countKeys(state: State, { span, revision }: Segment): YieldingTask<number> {
   const [start, end] = [changeAfter(state.history, revision), state.history.end];
   let count = 0;
   if (candidatesIn(state, span) < end - start)

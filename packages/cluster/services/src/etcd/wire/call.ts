@@ -1,4 +1,4 @@
-import { runInSlices, type Steps, schedule } from '../../util/time-slices.js';
+import { runInSlices, schedule, type YieldingTask } from '../../util/time-slices.js';
 import { asEtcdError, EtcdError, etcdError } from './errors.js';
 import { type Chunks, weightOf } from './message-pages.js';
 import type { ResponseShare } from './response-budget.js';
@@ -215,7 +215,7 @@ export class Call<Response extends object = object> {
   }
 
   /** @returns whether nothing is left to write */
-  *#writeUntilCongested(chunks: Chunks): Steps<boolean> {
+  *#writeUntilCongested(chunks: Chunks): YieldingTask<boolean> {
     while (!this.hasEnded && !this.isCongested) {
       const { value, done } = chunks.next();
       if (value !== undefined) this.#responder.write(value);

@@ -1,5 +1,5 @@
 import protobuf from 'protobufjs/light.js';
-import type { Steps } from '../../util/time-slices.js';
+import type { YieldingTask } from '../../util/time-slices.js';
 import { EtcdError, etcdError } from './errors.js';
 import { type Chunks, splitMessage } from './message-pages.js';
 import { buildTypes, fromProto, type MessageType, toProto } from './message-types.js';
@@ -91,7 +91,7 @@ export function* encodeInChunks(
 }
 
 /** Finds the length of a large message by encoding its pages. @param cachedPages collects the first pages that are not nested */
-function* measure(type: MessageType, message: object, cachedPages?: Uint8Array[]): Steps<number> {
+function* measure(type: MessageType, message: object, cachedPages?: Uint8Array[]): YieldingTask<number> {
   let length = 0;
   for (const page of splitMessage(type, message)) {
     if ('partial' in page) {

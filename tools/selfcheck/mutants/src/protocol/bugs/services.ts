@@ -114,7 +114,7 @@ store/snapshot-changes (snapshots): Modifies keys in place while a snapshot of t
 - ...pinArrays(state.slabs)
 + arrays: state.slabs.arrays, release() {}
 
-# Client recipes: locks and names
+# Client recipes: locks and write-once values
 
 lock/token-does-not-grow (locks): Gives every holder of a lock the same fencing token.
 @ store/client/held-lock.js createHeldLock
