@@ -44,10 +44,11 @@ export function load({ values, joined }: ModelPrograms): Engine {
 /** The object that the generated code returns. Its property names appear as strings in the code generator. */
 interface GeneratedEngine
   extends Omit<MemoizableProgram, 'leaves'>,
-    Pick<Engine, 'init' | 'constraints' | 'actionConstraints' | 'view' | 'hasEffects'>,
+    Pick<Engine, 'init' | 'actionConstraints' | 'view' | 'hasEffects'>,
     Required<Pick<Engine, 'assumptions'>> {
-  readonly leaves?: (add: (run: Leaf['run'], reads: ReadSet) => void) => void;
+  readonly leaves?: (add: (run: Leaf['run'], reads: ReadSet, guard: Leaf['guard']) => void) => void;
   readonly invariants: readonly (StatePredicate & MemoizableProgram['invariants'][number])[];
+  readonly constraints: GeneratedEngine['invariants'];
   readonly properties: readonly (EngineProperty & MemoizableProgram['properties'][number])[];
   readonly symmetry?: () => Value;
   readonly behaviour: (
@@ -70,7 +71,7 @@ interface OperatorCode extends Pick<LoweredOperator, 'name' | 'formals'> {
  */
 export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
   const data = program.data as ProgramData;
-  const withTable = tableRunner(new InternTable(data.texts));
+  const withTable = tableRunner(new InternTable(data.texts, data.cachesMembership));
   const engineWith = (
     layout: Memoizer['layout'],
     getMemoizer: () => Memoizer,
@@ -170,7 +171,7 @@ function createEngine(
 function splitNext(code: GeneratedEngine): readonly Leaf[] {
   const leaves: Leaf[] = [];
   try {
-    code.leaves?.((run, reads) => leaves.push({ run, reads }));
+    code.leaves?.((run, reads, guard) => leaves.push({ run, reads, guard }));
   } catch (error) {
     const run = (): never => {
       throw error;

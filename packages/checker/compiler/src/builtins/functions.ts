@@ -18,6 +18,7 @@ import {
   type InternedValue,
   infiniteSet,
   isFunction,
+  isLazy,
   isString,
   isTuple,
   LazyFunction,
@@ -33,13 +34,23 @@ export function requireFunction(operator: string, value: Value, span: Span): Int
 
 /** `f[argument]` */
 export function apply(f: Value, argument: Value, span: Span): Value {
+  // Kept short, so that it is inlined.
+  if (isFunction(f) && !isLazy(argument)) {
+    const index = positionIn(f.shape, argument);
+    if (index >= 0) return f.items[index] as ConcreteValue;
+  }
+  return applySlowly(f, argument, span);
+}
+
+function applySlowly(f: Value, argument: Value, span: Span): Value {
   const key = concrete(argument, span);
   if (isFunction(f)) {
     const index = positionIn(f.shape, key);
     if (index >= 0) return f.items[index] as ConcreteValue;
     checkArgument(f, key, span);
   } else if (f instanceof LazyFunction) {
-    if (f.cache.has(key) || isIn(key, f.domain, span)) return applyLazy(f, key);
+    const value = f.cache.get(key) ?? (isIn(key, f.domain, span) ? applyLazy(f, key) : undefined);
+    if (value !== undefined) return value;
   } else fail(span, `cannot apply ${show(f)}: it is not a function`);
   return fail(span, `${show(argument)} is outside the domain of ${show(f)}`);
 }
@@ -54,16 +65,19 @@ function checkArgument({ shape }: InternedValue, argument: Value, span: Span): v
 
 /** `r.name` */
 export function field(f: Value, name: InternedValue, span: Span): Value {
+  const index = isFunction(f) ? positionIn(f.shape, name) : -1;
+  return index >= 0 ? ((f as InternedValue).items[index] as ConcreteValue) : missingField(f, name, span);
+}
+
+function missingField(f: Value, name: InternedValue, span: Span): Value {
   if (f instanceof LazyFunction) return apply(f, name, span);
   if (!isFunction(f)) return fail(span, `cannot select a field of ${show(f)}: it is not a record`);
-  const index = positionIn(f.shape, name);
-  return index < 0
-    ? fail(span, `${show(f)} has no field ${textOf(name)}`)
-    : (f.items[index] as ConcreteValue);
+  return fail(span, `${show(f)} has no field ${textOf(name)}`);
 }
 
 /** The function that EXCEPT updates. It stays lazy if its domain cannot be enumerated. */
 export function updatable(value: Value, span: Span): InternedValue | LazyFunction {
+  if (isFunction(value)) return value;
   if (value instanceof LazyFunction && !Number.isFinite(sizeOf(value.domain))) return value;
   return requireFunction('EXCEPT', value, span);
 }
@@ -74,16 +88,19 @@ export function updatable(value: Value, span: Span): InternedValue | LazyFunctio
  */
 export function indexForUpdate(f: InternedValue | LazyFunction, argument: Value, span: Span): number {
   if (f instanceof LazyFunction) return isIn(argument, f.domain, span) ? 0 : -1;
-  const { kind, size } = f.shape;
   const index = positionIn(f.shape, concrete(argument, span));
-  if (index >= 0) return index;
+  if (index < 0) reportUpdateOutsideDomain(f, argument, span);
+  return index;
+}
+
+function reportUpdateOutsideDomain(f: InternedValue, argument: Value, span: Span): void {
+  const { kind, size } = f.shape;
   if (size > 0 && kind === 'tuple' && typeof argument !== 'number')
     fail(span, `EXCEPT on ${show(f)} expects an integer index, got ${show(argument)}`);
   if (size > 0 && kind === 'record' && !isString(argument))
     fail(span, `EXCEPT on ${show(f)} expects a field name, got ${show(argument)}`);
   checkArgument(f, argument, span);
   warn(span, () => `EXCEPT has no effect: ${show(argument)} is outside the domain of ${show(f)}`);
-  return index;
 }
 
 /** The value of `@`, at the index from {@link indexForUpdate}. */
@@ -106,7 +123,11 @@ export function withItem(
     return new LazyFunction(f.domain, (other) => (other === updated ? value : applyLazy(f, other)));
   }
   const item = concrete(value, span);
-  return f.items[index] === item ? f : internFunction(f.shape, f.items.with(index, item));
+  if (f.items[index] === item) return f;
+  // `with` is several times slower.
+  const items = f.items.slice();
+  items[index] = item;
+  return internFunction(f.shape, items);
 }
 
 /** A record whose fields may be functions over infinite sets. If one cannot be evaluated, the record is lazy too. */
@@ -175,7 +196,7 @@ export const functionOperations: Operations = {
   Len: pure.unary((value, span) => itemsOf('Len', value, span).length),
   '\\o': pure.binary((left, right, span) => {
     if (isString(left) && isString(right)) return internString(textOf(left) + textOf(right));
-    return tupleOf([...requireSequence('\\o', left, span), ...requireSequence('\\o', right, span)]);
+    return tupleOf(requireSequence('\\o', left, span).concat(requireSequence('\\o', right, span)));
   }),
   Append: pure.binary((value, last, span) =>
     tupleOf([...requireSequence('Append', value, span), concrete(last, span)]),

@@ -14,12 +14,14 @@ import {
   tupleOf,
 } from '../values/intern-table.js';
 import {
+  concatElements,
   concrete,
   elementsOf,
   equal,
   insert,
   isIn,
   maxEnumeratedSize,
+  merge,
   multiplySizes,
   setOf,
   sizeOf,
@@ -32,6 +34,7 @@ import {
   isFunction,
   LazySet,
   naturals,
+  type Shape,
   type Value,
 } from '../values/types.js';
 
@@ -64,7 +67,7 @@ function derivedSet(
       ? Number.NaN
       : (derived.enumerated ??= setOf(description.enumerate(), span)).items.length;
   };
-  const derived: LazySet = new LazySet({ ...description, size });
+  const derived: LazySet = new LazySet(Object.assign(description, { size }));
   return derived;
 }
 
@@ -82,7 +85,9 @@ export function filterOf(
     return derivedSet([set], inheritsInfinity, { name, has, enumerate }, span);
   }
   const elements = elementsOf(set, span);
-  const kept = elements.filter(holds);
+  const kept: ConcreteValue[] = [];
+  for (let i = 0; i < elements.length; i++)
+    if (holds(elements[i] as ConcreteValue)) kept.push(elements[i] as ConcreteValue);
   return kept.length === elements.length ? set : sortedSet(kept);
 }
 
@@ -98,7 +103,7 @@ export function unionOfParts(
   testOrder: readonly Value[] = parts,
 ): Value {
   for (const part of parts) requireSet('UNION', part, span);
-  const enumerate = (): readonly ConcreteValue[] => parts.flatMap((part) => elementsOf(part, span));
+  const enumerate = (): readonly ConcreteValue[] => concatElements(parts, span);
   if (parts.every(isEnumerated)) return setOf(enumerate(), span);
   const has = (value: Value, at: Span): boolean => testOrder.some((part) => isIn(value, part, at));
   return derivedSet(parts, true, { name, has, enumerate, parts }, span);
@@ -106,7 +111,7 @@ export function unionOfParts(
 
 /** `left \cup right` */
 function union(left: Value, right: Value, span: Span): Value {
-  if (left === right && isEnumerated(left)) return left;
+  if (isEnumerated(left) && isEnumerated(right)) return merge(left, right, span);
   const parts = [requireSet('\\cup', left, span), requireSet('\\cup', right, span)];
   // TLC tests the enumerated operand first.
   const testOrder = isEnumerated(right) ? parts.toReversed() : parts;
@@ -117,6 +122,19 @@ function union(left: Value, right: Value, span: Span): Value {
 export function addElement(set: Value, value: Value, span: Span): Value {
   const element = concrete(value, span);
   return isEnumerated(set) ? insert(set, element, span) : union(set, sortedSet([element]), span);
+}
+
+/** `left \ right` */
+function difference(left: Value, right: Value, span: Span): Value {
+  const from = requireSet('\\', left, span);
+  const removed = requireSet('\\', right, span);
+  const name = (): string => `${show(from)} \\ ${show(removed)}`;
+  return filterOf(from, (element) => !isIn(element, removed, span), span, name, isEnumerated(removed));
+}
+
+/** `set \ {value}` */
+export function removeElement(set: Value, value: Value, span: Span): Value {
+  return difference(set, sortedSet([concrete(value, span)]), span);
 }
 
 /** `left \subseteq right` */
@@ -157,48 +175,76 @@ export function interval(left: Value, right: Value, span: Span, maxEagerSize = 6
  * The set of functions with one domain, in which each argument has its own range.
  *
  * @param kind the kind of functions that are comparable with its elements, or 'general' if all are
- * @param rangesOf the range for each argument, in the order of the domain
+ * @param partsOf returns the domain, and the range for each of its elements
  */
 function functionsInto(
   name: () => string,
-  kind: InternedValue['shape']['kind'],
-  rangesOf: () => ReadonlyMap<ConcreteValue, Value>,
+  kind: Shape['kind'],
+  partsOf: () => { readonly domain: InternedValue; readonly sets: readonly Value[] },
   span: Span,
 ): LazySet {
-  const ranges = lazily(rangesOf);
-  const domain = lazily(() => sortedSet([...ranges().keys()]));
-  const sets = lazily(() => [...ranges().values()]);
+  const parts = lazily(partsOf);
   return new LazySet({
     name,
-    size: () => sets().reduce<number>((size, set) => (size === 0 ? 0 : multiplySizes(size, sizeOf(set))), 1),
+    size: () =>
+      parts().sets.reduce<number>((size, set) => (size === 0 ? 0 : multiplySizes(size, sizeOf(set))), 1),
     isComparable: (value) =>
       isFunction(value) && (kind === 'general' || value.shape.kind === kind || value.items.length === 0),
     has: (value, at) => {
       const { shape, items } = value as InternedValue;
-      const hasDomain = equal(internTable.values[shape.id] as InternedValue, domain(), at);
-      return hasDomain && items.every((item, index) => isIn(item, sets()[index] as Value, at));
+      const { domain, sets } = parts();
+      if (!equal(internTable.values[shape.id] as InternedValue, domain, at)) return false;
+      for (let i = 0; i < items.length; i++) if (!isIn(items[i] as Value, sets[i] as Value, at)) return false;
+      return true;
     },
-    enumerate: () => {
-      let all: ConcreteValue[][] = [[]];
-      for (const set of sets()) {
-        const elements = elementsOf(set, span);
-        all = all.flatMap((start) => elements.map((element) => [...start, element]));
-      }
-      return all.map((values) => internFunction(shapeOn(domain()), values));
-    },
-    ranges,
+    enumerate: () =>
+      allFunctions(
+        shapeOn(parts().domain),
+        parts().sets.map((set) => elementsOf(set, span)),
+      ),
+    ranges: lazily(
+      () => new Map(parts().domain.items.map((argument, index) => [argument, parts().sets[index] as Value])),
+    ),
     random: () => {
-      const values = sets().map((set) => randomElement(set, span));
-      return internFunction(shapeOn(domain()), values);
+      const values = parts().sets.map((set) => randomElement(set, span));
+      return internFunction(shapeOn(parts().domain), values);
     },
   });
 }
 
+/** Every function that takes its value for each argument from the corresponding list, in TLC's order. */
+function allFunctions(
+  shape: Shape,
+  choices: readonly (readonly ConcreteValue[])[],
+): readonly InternedValue[] {
+  const functions: InternedValue[] = [];
+  if (choices.some(({ length }) => length === 0)) return functions;
+  const indices = choices.map(() => 0);
+  const items = choices.map(([first]) => first as ConcreteValue);
+  for (let position = 0; position >= 0; ) {
+    functions.push(internFunction(shape, items));
+    // Advance like an odometer.
+    for (position = choices.length - 1; position >= 0; position--) {
+      const values = choices[position] as readonly ConcreteValue[];
+      const index = ((indices[position] as number) + 1) % values.length;
+      indices[position] = index;
+      items[position] = values[index] as ConcreteValue;
+      if (index > 0) break;
+    }
+  }
+  return functions;
+}
+
 /** `A \X B \X …` */
 export function productOf(factors: readonly Value[], span: Span): Value {
-  const sets = factors.map((factor, index) => [index + 1, requireSet('\\X', factor, span)] as const);
+  const sets = factors.map((factor) => requireSet('\\X', factor, span));
   const name = (): string => factors.map(show).join(' \\X ');
-  return functionsInto(name, 'tuple', () => new Map(sets), span);
+  return functionsInto(
+    name,
+    'tuple',
+    () => ({ domain: sortedSet(integersFrom(1, sets.length)), sets }),
+    span,
+  );
 }
 
 /** `[domain -> range]` */
@@ -206,18 +252,19 @@ export function functionSet(domain: Value, range: Value, span: Span): Value {
   const from = requireSet('[S -> T]', domain, span);
   const to = requireSet('[S -> T]', range, span);
   const name = (): string => `[${show(from)} -> ${show(to)}]`;
-  const sets = (): [ConcreteValue, Value][] =>
-    elementsOf(concrete(from, span), span).map((argument) => [argument, to]);
-  return functionsInto(name, 'general', () => new Map(sets()), span);
+  const parts = (): { domain: InternedValue; sets: readonly Value[] } => {
+    const enumerated = concrete(from, span) as InternedValue;
+    return { domain: enumerated, sets: enumerated.items.map(() => to) };
+  };
+  return functionsInto(name, 'general', parts, span);
 }
 
 /** `[a : S, b : T]`, given the sorted field names and their sets. */
 export function recordSet(names: readonly InternedValue[], values: readonly Value[], span: Span): Value {
-  const sets = names.map(
-    (name, index) => [name, requireSet('[a : S]', values[index] as Value, span)] as const,
-  );
-  const name = (): string => `[${sets.map(([field, set]) => `${textOf(field)} : ${show(set)}`).join(', ')}]`;
-  return functionsInto(name, 'record', () => new Map(sets), span);
+  const sets = values.map((value) => requireSet('[a : S]', value, span));
+  const name = (): string =>
+    `[${names.map((field, index) => `${textOf(field)} : ${show(sets[index])}`).join(', ')}]`;
+  return functionsInto(name, 'record', () => ({ domain: sortedSet(names), sets }), span);
 }
 
 /** The seed is fixed, so that results are reproducible. */
@@ -253,12 +300,7 @@ export const setOperations: Operations = {
     const name = (): string => `${show(from)} \\cap ${show(other)}`;
     return filterOf(from, (element) => isIn(element, other, span), span, name);
   }),
-  '\\': pure.binary((left, right, span) => {
-    const from = requireSet('\\', left, span);
-    const removed = requireSet('\\', right, span);
-    const name = (): string => `${show(from)} \\ ${show(removed)}`;
-    return filterOf(from, (element) => !isIn(element, removed, span), span, name, isEnumerated(removed));
-  }),
+  '\\': pure.binary(difference),
   SUBSET: pure.unary((base, span) => {
     const set = requireSet('SUBSET', base, span);
     return new LazySet({

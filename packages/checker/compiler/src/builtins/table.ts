@@ -27,10 +27,9 @@ function arithmetic(symbol: string, compute: (a: number, b: number, span: Span) 
   });
 }
 
-function comparison(symbol: string, holds: (a: number, b: number) => boolean): Operation {
-  return predicate.binary((left, right, span) =>
-    holds(requireInteger(symbol, left, span), requireInteger(symbol, right, span)),
-  );
+/** The result of `+` or `-`. @param symbol for the error message */
+function sum(result: number, left: Value, symbol: string, right: Value, span: Span): number {
+  return result === (result | 0) ? result | 0 : overflow(`${show(left)} ${symbol} ${show(right)}`, span);
 }
 
 type FoldStep = (element: Value, accumulator: Value) => Value;
@@ -64,12 +63,17 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     '#': predicate.binary((left, right, span) => !equal(left, right, span)),
     '\\in': predicate.binary(isIn),
     '\\notin': predicate.binary((value, set, span) => !isIn(value, set, span)),
-    '<': comparison('<', (a, b) => a < b),
-    '>': comparison('>', (a, b) => a > b),
-    '<=': comparison('<=', (a, b) => a <= b),
-    '>=': comparison('>=', (a, b) => a >= b),
-    '+': arithmetic('+', (a, b) => a + b),
-    '-': arithmetic('-', (a, b) => a - b),
+    // The most frequent operators do not share a closure, so that each can be inlined.
+    '<': predicate.binary((a, b, span) => requireInteger('<', a, span) < requireInteger('<', b, span)),
+    '>': predicate.binary((a, b, span) => requireInteger('>', a, span) > requireInteger('>', b, span)),
+    '<=': predicate.binary((a, b, span) => requireInteger('<=', a, span) <= requireInteger('<=', b, span)),
+    '>=': predicate.binary((a, b, span) => requireInteger('>=', a, span) >= requireInteger('>=', b, span)),
+    '+': pure.binary((a, b, span) =>
+      sum(requireInteger('+', a, span) + requireInteger('+', b, span), a, '+', b, span),
+    ),
+    '-': pure.binary((a, b, span) =>
+      sum(requireInteger('-', a, span) - requireInteger('-', b, span), a, '-', b, span),
+    ),
     '*': arithmetic('*', (a, b) => a * b),
     '-.': pure.unary((value, span) => {
       const number = requireInteger('-', value, span);

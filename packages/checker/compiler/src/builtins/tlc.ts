@@ -59,7 +59,7 @@ function printedText(value: Value, span: Span): string {
 
 function hasInterval(value: ConcreteValue): boolean {
   if (typeof value !== 'object') return false;
-  const isInterval = isEnumerated(value) && value.items.length > 0 && !Number.isNaN(shapeOn(value).low);
+  const isInterval = isEnumerated(value) && value.items.length > 0 && shapeOn(value).positions === undefined;
   return isInterval || value.items.some(hasInterval);
 }
 

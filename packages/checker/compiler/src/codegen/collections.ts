@@ -115,6 +115,11 @@ export function writeFilter(w: CodeWriter, { bound, body, span }: Formula<'filte
   return w.call('filterOf', w.value(bound.set), test, span);
 }
 
+/** `{e : x \in S}` */
+export function writeMap(w: CodeWriter, formula: Formula<'map'>): string {
+  return w.temporary(w.call('setOf', writeMembers(w, formula, asConcrete), formula.span));
+}
+
 /** An array of the members of `{a, b}` or `{e : x \in S}`. By default, lazy sets among them are not enumerated. */
 export function writeMembers(
   w: CodeWriter,
@@ -130,16 +135,22 @@ export function writeMembers(
 
 const recursiveFunctions = new WeakSet<object>();
 
-/** `[x \in S |-> e]`. A recursive function, or one whose domain may be infinite, is evaluated lazily. */
+/** A function is evaluated lazily if it is recursive, uses a recursive one, or has a domain that may be infinite. */
+export function isLazyFunction(w: CodeWriter, formula: Formula<'function'>): boolean {
+  return (
+    formula.self !== undefined ||
+    formula.bounds.some(({ set }) => mayBeInfinite(set)) ||
+    [...w.facts.free(formula)].some((name) => recursiveFunctions.has(name))
+  );
+}
+
+/** `[x \in S |-> e]` */
 export function writeFunction(w: CodeWriter, formula: Formula<'function'>): string {
   const { bounds, self, span, body } = formula;
   const sets = boundSetsCode(w, bounds, asValue);
   const isTuple = sets.length > 1;
   const domain = isTuple ? w.call('productOf', arrayCode(sets), span) : (sets[0] as string);
-  const isLazy =
-    self !== undefined ||
-    bounds.some(({ set }) => mayBeInfinite(set)) ||
-    [...w.facts.free(formula)].some((name) => recursiveFunctions.has(name));
+  const isLazy = isLazyFunction(w, formula);
   const name = w.fresh(self?.name ?? 'f');
   if (self !== undefined) {
     recursiveFunctions.add(self);

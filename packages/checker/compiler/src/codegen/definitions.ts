@@ -1,11 +1,13 @@
-import { cacheSlots } from '../codegen/runtime.js';
 import { definitionsIn, reachable } from '../ir/analysis.js';
 import { call, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
 import { readsTlcGet } from '../lower/tlc-get.js';
 import { unsupportedAt } from '../parse/errors.js';
+import { maxKeys } from '../values/result-cache.js';
+import { cachedByParameters, evaluatedOnce } from './caching.js';
 import {
   asConcrete,
+  type Body,
   type CodeWriter,
   type LetDefinition,
   type Lines,
@@ -139,15 +141,12 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
   w.emitted.set(definition, name);
   if (w.facts.isRecursive(definition)) w.recursions.set(name, definition.body.span);
   const variables = variableArguments(w, definition);
-  const parameters = [
-    ...bindParameters(w, definition),
-    ...variables.map((variable) => ({ name: variable, mayBeThunk: false })),
-  ];
+  const parameters = [...bindParameters(w, definition).map((parameter) => parameter.name), ...variables];
   const write = (inner: CodeWriter): string => inner.value(definition.body);
-  const body = w.body(
-    shouldCache(w, definition, parameters.length) ? cached(w, w.top, parameters, write) : write,
-  );
-  w.top.push(`function ${name}(${parameters.map((parameter) => parameter.name).join(', ')}) {`, ...body, '}');
+  const cached = (): Body =>
+    parameters.length === 0 ? evaluatedOnce(w, w.top, write) : cachedByParameters(parameters, write);
+  const body = w.body(shouldCache(w, definition, parameters.length) ? cached() : write);
+  w.top.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
   return name;
 }
 
@@ -192,7 +191,7 @@ function letDefinitionCode(w: CodeWriter, definition: Definition): string {
   const names = bindParameters(w, definition).map((parameter) => parameter.name);
   const isStable = isValue && !mayChange(w, definition, entry);
   declarations.push(
-    `const ${name} = ${w.function(names, isStable ? cached(w, declarations, [], write) : write)};`,
+    `const ${name} = ${w.function(names, isStable ? evaluatedOnce(w, declarations, write) : write)};`,
   );
   return use;
 }
@@ -206,15 +205,13 @@ function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefin
   return (isReassigned(w.states.now) && now.size > 0) || (isReassigned(w.states.next) && next.size > 0);
 }
 
-/** A definition is cached only if its arguments and the variables that it reads are no more than this. */
-const maxCacheKeys = 6;
 const loops: ReadonlySet<string> = new Set('forall exists filter map choose function'.split(' '));
 
 /** Whether to cache a definition's results: they are expensive to recompute, and depend on few values. */
 function shouldCache({ facts, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
   const { parameters, body } = definition;
   if (facts.isOnce(definition)) return true;
-  if (!memo || facts.hasEffects(body) || keyCount > maxCacheKeys || parameters.some(({ arity }) => arity > 0))
+  if (!memo || facts.hasEffects(body) || keyCount > maxKeys || parameters.some(({ arity }) => arity > 0))
     return false;
   return (
     parameters.length === 0 ||
@@ -224,42 +221,4 @@ function shouldCache({ facts, memo }: CodeWriter, definition: Definition, keyCou
 
 function hasLoop(formula: Formula): boolean {
   return loops.has(formula.op) || subformulas(formula).some(hasLoop);
-}
-
-/**
- * Wraps a function body in a cache: a single value if there are no parameters, and a direct-mapped table otherwise.
- *
- * @param declarations receives the declaration of the cache
- * @param parameters a call that passes an unevaluated thunk bypasses the cache
- */
-export function cached(
-  w: CodeWriter,
-  declarations: Lines,
-  parameters: readonly LocalVariable[],
-  write: (inner: CodeWriter) => string,
-): (inner: CodeWriter) => string {
-  const cache = w.fresh('known');
-  if (parameters.length === 0) {
-    declarations.push(`let ${cache};`);
-    return (inner) => {
-      inner.push(`if (${cache} !== undefined) return ${cache};`);
-      return `${cache} = ${write(inner)}`;
-    };
-  }
-  const names = parameters.map(({ name }) => name);
-  const width = names.length + 1;
-  declarations.push(`const ${cache} = new Array(${cacheSlots * width}).fill(null);`);
-  const matches = names.map((name, index) => `${cache}[slot + ${index}] === ${name}`);
-  const isThunk = parameters
-    .filter(({ mayBeThunk }) => mayBeThunk)
-    .map(({ name }) => `typeof ${name} === 'function'`);
-  return (inner) => {
-    const row = `${inner.call('cacheSlot', ...names)} * ${width}`;
-    inner.push(`const slot = ${isThunk.length === 0 ? row : `${isThunk.join(' || ')} ? -1 : ${row}`};`);
-    inner.push(`if (${matches.join(' && ')}) return ${cache}[slot + ${names.length}];`);
-    inner.push(`const value = ${write(inner)};`);
-    if (isThunk.length > 0) inner.push('if (slot < 0) return value;');
-    inner.push(...[...names, 'value'].map((name, index) => `${cache}[slot + ${index}] = ${name};`));
-    return 'value';
-  };
 }

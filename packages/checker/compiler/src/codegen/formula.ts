@@ -3,19 +3,21 @@ import { builtin, type Formula } from '../ir/formula.js';
 import { checkComposition } from '../ir/instance-variables.js';
 import { expandUnchanged } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
+import { cachedCall, cachedLoop, evaluatedOnce } from './caching.js';
 import {
+  isLazyFunction,
   writeApply,
   writeChoose,
   writeEnumeration,
   writeExcept,
   writeFilter,
   writeFunction,
+  writeMap,
   writeMembers,
   writeQuantifier,
   writeRecord,
 } from './collections.js';
 import {
-  cached,
   writeCall,
   writeLambda,
   writeLet,
@@ -64,16 +66,19 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   builtin: writeBuiltin,
   and: writeJunction,
   or: writeJunction,
-  forall: writeQuantifier,
-  exists: writeQuantifier,
-  choose: writeChoose,
-  filter: writeFilter,
-  map: (w, formula) => w.call('setOf', writeMembers(w, formula, asConcrete), formula.span),
-  function: writeFunction,
+  forall: (w, formula) => cachedLoop(w, formula, writeQuantifier),
+  exists: (w, formula) => cachedLoop(w, formula, writeQuantifier),
+  choose: (w, formula) =>
+    formula.body.op === 'constant' ? writeChoose(w, formula) : cachedLoop(w, formula, writeChoose),
+  filter: (w, formula) => cachedLoop(w, formula, writeFilter),
+  map: (w, formula) => cachedLoop(w, formula, writeMap),
+  function: (w, formula) =>
+    isLazyFunction(w, formula) ? writeFunction(w, formula) : cachedLoop(w, formula, writeFunction),
   set: writeEnumeration,
   tuple: writeEnumeration,
   product: writeEnumeration,
-  functionSet: (w, { domain, range, span }) => w.call('functionSet', w.value(domain), w.value(range), span),
+  functionSet: (w, formula) =>
+    cachedCall(w, formula, 'functionSet', [w.value(formula.domain), w.value(formula.range)]),
   record: writeRecord,
   recordSet: writeRecord,
   apply: writeApply,
@@ -116,7 +121,7 @@ function hoist(w: CodeWriter, formula: Formula): string {
     w.emitted.set(formula, name);
     const body = w
       .with({ states: topLevelStates })
-      .body(cached(w, w.top, [], (inner) => write(inner, formula, asValue)));
+      .body(evaluatedOnce(w, w.top, (inner) => write(inner, formula, asValue)));
     w.top.push(`function ${name}() {`, ...body, '}');
   }
   return `${name}()`;
@@ -189,8 +194,12 @@ function writeBuiltin(w: CodeWriter, formula: Formula<'builtin'>): string {
     case '\\notin':
       return `!${writeIn(w, formula, first, second)}`;
     case '\\cup':
+    case '\\':
       if (second.op !== 'set' || second.elements.length !== 1) break;
-      return w.call('addElement', w.value(first), w.concrete(second.elements[0] as Formula), span);
+      return cachedCall(w, formula, name === '\\' ? 'removeElement' : 'addElement', [
+        w.value(first),
+        w.concrete(second.elements[0] as Formula),
+      ]);
     case 'UNION':
       if (first.op !== 'set' && first.op !== 'map') break;
       return w.call('unionOfParts', writeMembers(w, first), span);
@@ -205,8 +214,14 @@ function writeBuiltin(w: CodeWriter, formula: Formula<'builtin'>): string {
       );
     return printingOperators.has(name) ? printableCode(w, argument) : w.value(argument);
   });
-  return w.call(`run[${JSON.stringify(name)}]`, ...operands, span);
+  const run = `run[${JSON.stringify(name)}]`;
+  return cachedOperators.has(name) ? cachedCall(w, formula, run, operands) : w.call(run, ...operands, span);
 }
+
+/** The pure operators that build or traverse a collection, which takes longer than a cache lookup. */
+const cachedOperators: ReadonlySet<string> = new Set(
+  '\\cup \\cap \\ \\subseteq SUBSET UNION .. kSubset SetToSeq Seq \\o Append Tail SubSeq :> @@'.split(' '),
+);
 
 /**
  * The operators that format their arguments. TLC prints an interval as `a..b`, even if it is reached through a

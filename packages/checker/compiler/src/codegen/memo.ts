@@ -1,9 +1,19 @@
-import { builtin, constant, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
+import {
+  builtin,
+  constant,
+  type Formula,
+  type FormulaBound,
+  type Local,
+  localUse,
+  newLocal,
+  splitBounds,
+} from '../ir/formula.js';
 import type { Property } from '../ir/model.js';
 import type { Plan } from '../ir/plan.js';
 import { actionTerms, computeReadSet } from '../memo/read-set.js';
+import { writeLoops } from './collections.js';
 import { declareLocal } from './definitions.js';
-import type { Constants } from './plan.js';
+import { type Constants, writePlan } from './plan.js';
 import { arrayCode, type CodeWriter, objectCode } from './writer.js';
 
 const none: Constants = new Set();
@@ -33,9 +43,37 @@ export function readSetCode(w: CodeWriter, of: Formula | Plan, constants: Consta
   });
 }
 
+/** The code of the read set of a leaf of Next, and of its guard if it has one. */
+export function leafMemoCode(w: CodeWriter, plan: Plan, constants: Constants): string {
+  const reads = readSetCode(w, plan, constants);
+  const guard = guardPrefix(w, plan);
+  if (guard === undefined) return reads;
+  const holds = w.stateFunction((inner) => {
+    writePlan({ w: inner, onState: (out) => out.push('return true;') }, guard);
+    return 'false';
+  });
+  return `${reads}, ${objectCode({ holds, reads: readSetCode(w, guard, constants) })}`;
+}
+
+/** The leading conditions of a plan, as long as they read no other variables than the first one does. */
+function guardPrefix(w: CodeWriter, plan: Plan, variables?: ReadonlySet<number>): Plan | undefined {
+  if (plan.step === 'bind') {
+    const next = guardPrefix(w, plan.next, variables);
+    return next && { ...plan, next };
+  }
+  if (plan.step !== 'when') return undefined;
+  const { now, next } = w.facts.reads(plan.condition);
+  const allowed = variables ?? now;
+  if (next.size > 0 || [...now].some((index) => !allowed.has(index))) return undefined;
+  return {
+    ...plan,
+    next: guardPrefix(w, plan.next, allowed) ?? { step: 'successor', label: undefined, span: plan.span },
+  };
+}
+
 /**
  * Splits a formula into checks that are memoized separately. The generated code passes each check to `add`, with its
- * read set and an identifier of its site in the source. It passes checks that apply to every element of a growing set
+ * read set, an identifier of its site in the source, and a finer split if it has one. It passes checks that apply to every element of a growing set
  * to `each`.
  */
 export function writeChecks(w: CodeWriter, formula: Formula, constants: Constants = none): void {
@@ -49,6 +87,8 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
     const [left, right] = formula.arguments as [Formula, Formula];
     if (name === '=>' && w.facts.isFixed(left, constants))
       return w.block(`if (${w.boolean(left)})`, () => inner(right));
+    if (name === '\\in' && isGrowing(w, left) && right.op === 'builtin' && right.name === 'SUBSET')
+      return inner(builtin('\\subseteq', [left, ...right.arguments], span));
     if (name === '\\subseteq' && isGrowing(w, left) && constants.size === 0) {
       // `S \subseteq T` is `\A element \in S : element \in T`, but T is evaluated even if S is empty.
       inner(builtin(name, [{ op: 'set', elements: [], span }, right], span));
@@ -71,8 +111,53 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
       return w.push(`each(${bound.set.index}, ${tests});`);
     }
   }
+  writeCheck(w, formula, constants, constants.size === 0 ? perArgumentCode(w, formula) : undefined);
+}
+
+function writeCheck(w: CodeWriter, formula: Formula, constants: Constants, finer?: string): void {
   const test = w.stateFunction((out) => out.boolean(formula));
-  w.push(`add(${test}, ${readSetCode(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))});`);
+  w.push(
+    `add(${test}, ${readSetCode(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))}, ${finer});`,
+  );
+}
+
+/** A check is not split into more parts than this. */
+const maxParts = 64;
+
+/** The code that splits `\A p \in S : P(f[p])` or `f \in [S -> T]`, for a constant S, into a check for each element of S. */
+function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
+  const [domainCheck, all] = expandFunctionType(w, formula) ?? [undefined, formula];
+  if (all.op !== 'forall' || !all.bounds.every(({ set }) => w.facts.isFixed(set))) return undefined;
+  const [first, ...others] = splitBounds(all.bounds) as [FormulaBound];
+  const body = others.length === 0 ? all.body : { ...all, bounds: others };
+  const constants = new Set(first.locals);
+  if (computeReadSet(body, w, constants).applied.length === 0) return undefined;
+  const split = w.function(['add'], (out) => {
+    if (domainCheck !== undefined) writeCheck(out, domainCheck, none);
+    writeLoops(out, [first], () => writeCheck(out, body, constants));
+    return undefined;
+  });
+  // If S is empty, no part would evaluate the other sets.
+  const size = w.temporary(w.call('sizeOf', w.value(first.set)), 'size');
+  return `${size} > 1 && ${size} <= ${maxParts} ? ${split} : undefined`;
+}
+
+/** `f \in [S -> T]` for a variable f, as `DOMAIN f = S` and `\A x \in S : f[x] \in T`. */
+function expandFunctionType(w: CodeWriter, formula: Formula): readonly [Formula, Formula] | undefined {
+  if (formula.op !== 'builtin' || formula.name !== '\\in') return undefined;
+  const { span } = formula;
+  const [f, type] = formula.arguments as [Formula, Formula];
+  if (f.op !== 'variable' || type.op !== 'functionSet' || !w.facts.isFixed(type)) return undefined;
+  const argument = newLocal(w.lowering, 'argument');
+  const body = builtin(
+    '\\in',
+    [{ op: 'apply', function: f, argument: localUse(argument, span), span }, type.range],
+    span,
+  );
+  return [
+    builtin('=', [builtin('DOMAIN', [f], span), type.domain], span),
+    { op: 'forall', bounds: [{ locals: [argument], tuple: false, set: type.domain, span }], body, span },
+  ];
 }
 
 /** Whether a formula is a variable that holds a growing set. */

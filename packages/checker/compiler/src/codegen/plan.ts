@@ -181,28 +181,28 @@ export type Constants = ReadonlySet<Local>;
 /**
  * Splits a next-state relation into leaves: one for each disjunct and each value of its parameters that range over
  * constant sets. `\E a \in Acceptor : Phase1b(a) \/ Phase2b(a)` has two leaves per acceptor. The generated code passes
- * each leaf's successor function and read set to `add`.
+ * each leaf's successor function to `add`, followed by what `memoCode` writes.
  */
 export function writeLeaves(
   w: CodeWriter,
   plan: Plan,
   onState: PlanContext['onState'],
-  readSetCode: (inner: CodeWriter, plan: Plan, constants: Constants) => string,
+  memoCode: (inner: CodeWriter, plan: Plan, constants: Constants) => string,
   constants: Constants = new Set(),
 ): void {
   const isConstant = (formula: Formula): boolean => w.facts.isFixed(formula, constants);
   if (plan.step === 'either') {
-    for (const branch of plan.branches) writeLeaves(w, branch, onState, readSetCode, constants);
+    for (const branch of plan.branches) writeLeaves(w, branch, onState, memoCode, constants);
   } else if (plan.step === 'each' && isConstant(plan.bound.set) && isSmallSet(plan.bound.set)) {
     const bound = new Set([...constants, ...plan.bound.locals]);
-    writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, onState, readSetCode, bound));
+    writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, onState, memoCode, bound));
   } else if (plan.step === 'when' && isConstant(plan.condition)) {
     w.block(`if (${w.boolean(plan.condition)})`, () =>
-      writeLeaves(w, plan.next, onState, readSetCode, constants),
+      writeLeaves(w, plan.next, onState, memoCode, constants),
     );
   } else if (plan.step === 'bind' && plan.definitions.every(({ body }) => isConstant(body))) {
     withDefinitions(w, plan.definitions, (inner) =>
-      writeLeaves(inner, plan.next, onState, readSetCode, constants),
+      writeLeaves(inner, plan.next, onState, memoCode, constants),
     );
   } else {
     const write = (inner: CodeWriter): undefined => {
@@ -210,7 +210,7 @@ export function writeLeaves(
       const steps = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
       writePlan({ w: steps, onState }, plan);
     };
-    w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${readSetCode(w, plan, constants)});`);
+    w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode(w, plan, constants)});`);
   }
 }
 

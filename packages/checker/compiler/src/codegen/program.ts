@@ -10,7 +10,7 @@ import { computeReadSet, growingSets } from '../memo/read-set.js';
 import { stringOrder } from '../values/intern-table.js';
 import { callWithArrayArguments } from './definitions.js';
 import { createWriter } from './formula.js';
-import { readSetCode, termsCode, writeChecks } from './memo.js';
+import { leafMemoCode, readSetCode, termsCode, writeChecks } from './memo.js';
 import { assignedPrefix, type PlanContext, writeLeaves, writePlan } from './plan.js';
 import {
   arrayCode,
@@ -36,6 +36,8 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly engine: Pick<Engine, 'name' | 'variables' | 'actions' | 'uncounted' | 'checkDeadlock'>;
   /** Whether the code has the read sets of its actions and checks. */
   readonly isMemoized: boolean;
+  /** Whether lazy sets may cache their membership tests. */
+  readonly cachesMembership: boolean;
   /** The variables that are growing sets. */
   readonly sets: readonly number[];
   /** The variables that invariants apply as functions. */
@@ -88,6 +90,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptio
       engine,
       texts,
       isMemoized,
+      cachesMembership: memo && !effects,
       sets: [...sets],
       functions: applied.map(({ variable }) => variable),
       get operators() {
@@ -140,6 +143,8 @@ function engineCode(
     writePlan({ w: out, onState }, init);
     return undefined;
   });
+  const withChecks = (item: Named): string =>
+    named(item, isMemoized ? { tests: checksCode(w, item.body) } : {});
   const named = ({ name, body }: Named, more = {}): string =>
     objectCode({ name: JSON.stringify(name), holds: w.predicate(body), ...more });
   const all = (list: readonly Named[]): string => arrayCode(list.map((item) => named(item)));
@@ -149,12 +154,10 @@ function engineCode(
     leaves:
       next &&
       w.function(['add'], (inner) => {
-        writeLeaves(inner, next, onState, isMemoized ? readSetCode : () => 'undefined');
+        writeLeaves(inner, next, onState, isMemoized ? leafMemoCode : () => 'undefined');
       }),
-    invariants: arrayCode(
-      invariants.map((item) => named(item, isMemoized ? { tests: checksCode(w, item.body) } : {})),
-    ),
-    constraints: all(lowered.constraints),
+    invariants: arrayCode(invariants.map(withChecks)),
+    constraints: arrayCode(lowered.constraints.map(withChecks)),
     actionConstraints: all(lowered.actionConstraints),
     assumptions: all(lowered.assumptions),
     properties: arrayCode(properties.map((item) => propertyCode(w, item, isMemoized))),

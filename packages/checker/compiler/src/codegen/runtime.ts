@@ -15,6 +15,7 @@ import {
   interval,
   productOf,
   recordSet,
+  removeElement,
   requireSet,
   unionOfParts,
 } from '../builtins/sets.js';
@@ -26,7 +27,8 @@ import { toTla } from '../values/convert.js';
 import { fail } from '../values/errors.js';
 import { show } from '../values/format.js';
 import { internFunction, shapeOn, sortedSet, tupleOf, wordOf } from '../values/intern-table.js';
-import { concrete, elementsOf, equal, isIn, setOf } from '../values/primitives.js';
+import { concrete, elementsOf, equal, isIn, setOf, sizeOf } from '../values/primitives.js';
+import { keyOf, memoizeOperator, ResultCache } from '../values/result-cache.js';
 import {
   type ConcreteValue,
   type InternedValue,
@@ -54,25 +56,13 @@ function isBetween(value: Value, low: Value, high: Value, span: Span): boolean {
 function functionFrom(domain: Value, compute: (argument: ConcreteValue) => ConcreteValue, span: Span): Value {
   const from = requireSet('[x \\in S |-> e]', concrete(domain, span), span) as InternedValue;
   try {
-    return internFunction(shapeOn(from), from.items.map(compute));
+    const items: ConcreteValue[] = [];
+    for (const argument of from.items) items.push(compute(argument));
+    return internFunction(shapeOn(from), items);
   } catch (error) {
     if (error instanceof EvaluationError) return new LazyFunction(from, compute);
     throw error;
   }
-}
-
-/** The number of slots in a definition's cache: few enough to stay in the CPU cache. */
-export const cacheSlots = 256;
-
-/** The cache slot for these arguments. */
-function cacheSlot(...values: readonly ConcreteValue[]): number {
-  let hash = 0;
-  for (let i = 0; i < values.length; i++) {
-    const value = values[i] as ConcreteValue;
-    hash = Math.imul(hash ^ (typeof value === 'object' ? value.id : Number(value)), 0x9e3779b1);
-    hash ^= hash >>> 15;
-  }
-  return hash & (cacheSlots - 1);
 }
 
 /** The functions that generated code calls. The code generator refers to them by name, in strings. */
@@ -92,9 +82,11 @@ export const runtime: Readonly<Record<string, unknown>> = {
   itemAt,
   productOf,
   recordSet,
+  removeElement,
   recordWithLazyFields,
   setOf,
   shapeOn,
+  sizeOf,
   sortedSet,
   toTla,
   tupleOf,
@@ -113,5 +105,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   isBetween,
   lazyFunction: (domain: Value, compute: LazyFunction['compute']) => new LazyFunction(domain, compute),
   functionFrom,
-  cacheSlot,
+  keyOf,
+  memoizeOperator,
+  ResultCache,
 };

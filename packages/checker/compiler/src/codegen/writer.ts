@@ -56,11 +56,13 @@ export const asConcrete: Render = (w, formula) => w.concrete(formula);
 /** Writes a function body. Returns the expression of the result, or undefined if it writes its own `return`. */
 export type Body = (inner: CodeWriter) => string | undefined;
 
+const concreteKinds: ReadonlySet<string> = new Set('constant variable set tuple map choose'.split(' '));
+
 /** What the code generator needs to know about a specification. */
 export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | 'texts'> {
   /** The variables that hold growing sets. */
   readonly sets: ReadonlySet<number>;
-  /** False disables the caches of definitions that take arguments or read variables. */
+  /** False disables all caches except those of constants. */
   readonly memo?: boolean;
 }
 
@@ -93,7 +95,8 @@ export class CodeWriter {
   readonly formulas: Formula[] = [];
   /** All generated names. */
   readonly names: string[] = [];
-  readonly runtimeImports: Set<string> = new Set();
+  /** The runtime functions that the code uses, with the constants that hold them. */
+  readonly runtimeImports: Map<string, string> = new Map();
   readonly spans: Map<Span, number> = new Map();
   /** The index of each constant, by its canonical text. */
   readonly constants: Map<string, number> = new Map();
@@ -128,7 +131,7 @@ export class CodeWriter {
   /** An expression for a concrete value, which contains nothing lazy and can be stored in a set, function or state. */
   concrete(formula: Formula): string {
     const text = this.value(formula);
-    const isConcrete = formula.op === 'constant' || formula.op === 'variable' || this.facts.isTruth(formula);
+    const isConcrete = concreteKinds.has(formula.op) || this.facts.isTruth(formula);
     return isConcrete ? text : this.call('concrete', text, formula.span);
   }
 
@@ -196,10 +199,16 @@ export class CodeWriter {
     return `${name.replace(/[^A-Za-z0-9_]+/g, '_').replace(/^(?=\d)/, '_')}_${this.names.push(name)}`;
   }
 
-  /** A call of a runtime function, or of an entry of a runtime table such as `run["+"]`. */
+  /** The constant that holds a runtime function, or an entry of a runtime table such as `run["+"]`. */
+  import(name: string): string {
+    const variable = this.runtimeImports.get(name) ?? (name.includes('[') ? this.fresh(name) : name);
+    this.runtimeImports.set(name, variable);
+    return variable;
+  }
+
+  /** A call of a runtime function. */
   call(name: string, ...operands: readonly (string | Span)[]): string {
-    this.runtimeImports.add(name.replace(/\[.*/, ''));
-    return `${name}(${operands.map((operand) => (typeof operand === 'string' ? operand : this.span(operand))).join(', ')})`;
+    return `${this.import(name)}(${operands.map((operand) => (typeof operand === 'string' ? operand : this.span(operand))).join(', ')})`;
   }
 
   span(span: Span): string {
@@ -259,8 +268,9 @@ export function assemble(w: CodeWriter, main: Lines, arrays: Readonly<Record<str
   const numbered = Object.entries(all).flatMap(([name, size]) =>
     Array.from({ length: size }, (_, index) => `const ${name}${index} = ${name}[${index}];`),
   );
+  const imports = Array.from(w.runtimeImports, ([name, variable]) => `const ${variable} = R.${name};`);
   return {
-    code: indented([`const { ${[...w.runtimeImports].join(', ')} } = R;`, ...numbered, ...w.top, ...main]),
+    code: indented([...imports, ...numbered, ...w.top, ...main]),
     data: {
       spans: Array.from(w.spans.keys(), (span) => ({ ...span, text: span.text.slice(0, 200) })),
       constants: [...w.constants.keys()],

@@ -3,7 +3,7 @@ import { getOrCompute } from '../cache.js';
 import type { Engine } from '../engine.js';
 import { type WithTable, wordOf } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
-import { Memoizer, type ReadSet } from './memoizer.js';
+import type { Group, Memoizer, ReadSet } from './memoizer.js';
 import { type PackedVariable, type StateFunction, speculate } from './state-layout.js';
 import type { Leaf } from './successors.js';
 import { MemoTable } from './table.js';
@@ -12,26 +12,30 @@ import { MemoTable } from './table.js';
 export interface MemoizableProgram {
   readonly leaves: readonly Leaf[];
   readonly invariants: readonly { readonly tests: SplitChecks }[];
+  readonly constraints: readonly { readonly tests: SplitChecks }[];
   readonly properties: readonly { readonly tests: SplitChecks; readonly terms?: () => readonly Term[] }[];
 }
 
-/** The invariants and properties of an engine, memoized by read set. */
+/** The invariants, constraints and properties of an engine, memoized by read set. */
 export function memoizeChecks(
   engine: Engine,
-  { invariants, properties }: MemoizableProgram,
+  { invariants, constraints, properties }: MemoizableProgram,
   memoizer: Memoizer,
   withTable: WithTable,
-): Pick<Engine, 'invariants' | 'properties'> {
+): Pick<Engine, 'invariants' | 'constraints' | 'properties'> {
   const memoized = (tests: SplitChecks, holds: StateFunction<boolean>): StateFunction<boolean> => {
-    const known = memoizePredicate(tests, memoizer);
+    const known = memoizePredicate(tests, memoizer, withTable);
     // Unless all memoized checks pass, evaluate the original formula.
-    return (states, at) => withTable(() => known(states, at)) || holds(states, at);
+    return (states, at) => known(states, at) || holds(states, at);
   };
-  return {
-    invariants: engine.invariants.map((item, index) => ({
+  const memoizedAll = (predicates: Engine['invariants'], parts: typeof invariants): Engine['invariants'] =>
+    predicates.map((item, index) => ({
       ...item,
-      holds: memoized((invariants[index] as (typeof invariants)[number]).tests, item.holds),
-    })),
+      holds: memoized((parts[index] as (typeof parts)[number]).tests, item.holds),
+    }));
+  return {
+    invariants: memoizedAll(engine.invariants, invariants),
+    constraints: memoizedAll(engine.constraints, constraints),
     properties: engine.properties.map((item, index) => {
       const { tests, terms } = properties[index] as (typeof properties)[number];
       return {
@@ -75,7 +79,7 @@ function memoizeActionProperty(
     if (firstWord !== undefined && secondWord === undefined)
       return (states, at) => states[at + firstWord] as number;
     return memoizer.part(term.reads, (states, at) => {
-      const word = speculate(() => wordOf(term.value(states, at)));
+      const word = withTable(() => speculate(() => wordOf(term.value(states, at))));
       return word === undefined ? failed : getOrCompute(numbers, word, () => failed + 1 + numbers.size);
     });
   });
@@ -94,15 +98,13 @@ function memoizeActionProperty(
   };
   return (from, fromAt, to, toAt) => {
     if (table.isDisabled) return step(from, fromAt, to, toAt);
-    const known = withTable(() => {
-      if (!isLast(from, fromAt)) {
-        for (let i = 0; i < now.length; i++) key[i] = now[i]?.(from, fromAt) as number;
-        for (let i = 0; i < width; i++) last[i] = from[fromAt + i] as number;
-        hasLast = true;
-      }
-      for (let i = 0; i < next.length; i++) key[now.length + i] = next[i]?.(to, toAt) as number;
-      return table.get(key, 0);
-    });
+    if (!isLast(from, fromAt)) {
+      for (let i = 0; i < now.length; i++) key[i] = now[i]?.(from, fromAt) as number;
+      for (let i = 0; i < width; i++) last[i] = from[fromAt + i] as number;
+      hasLast = true;
+    }
+    for (let i = 0; i < next.length; i++) key[now.length + i] = next[i]?.(to, toAt) as number;
+    const known = table.get(key, 0);
     if (known !== 0) return known === 1;
     const holds = step(from, fromAt, to, toAt);
     const hasFailed = keyed.some(({ variable }, i) => variable === undefined && key[i] === failed);
@@ -111,8 +113,33 @@ function memoizeActionProperty(
   };
 }
 
-/** Registers a state predicate, with its read set and an identifier of its site in the source. */
-type AddCheck = (test: StateFunction<boolean>, reads: ReadSet, siteId: string) => void;
+/**
+ * Registers a state predicate, with its read set and an identifier of its site in the source.
+ *
+ * @param parts registers predicates with smaller read sets that together imply this one
+ */
+type AddCheck = (
+  test: StateFunction<boolean>,
+  reads: ReadSet,
+  siteId: string,
+  parts?: (add: AddCheck) => void,
+) => void;
+
+interface Check {
+  readonly test: StateFunction<boolean>;
+  readonly reads: ReadSet;
+  readonly siteId: string;
+  readonly parts: Parameters<AddCheck>[3];
+}
+
+interface CheckGroup extends Group<Check> {
+  /** Replaces the table once that has outgrown the CPU cache. */
+  byParts: StateFunction<boolean> | undefined;
+}
+
+/** Beyond this size, several lookups in the small tables of a check's parts are faster than one in its own. */
+const maxUnsplitEntries = 4096;
+
 /** Registers predicates on every element of a set variable. */
 type AddElementChecks = (variable: number, tests: (element: ConcreteValue, add: AddCheck) => void) => void;
 export type SplitChecks = (add: AddCheck, each: AddElementChecks) => void;
@@ -132,27 +159,74 @@ interface Site {
  * Whether all checks pass in a state. A result is reused for all states that agree on the read set, and for a set only
  * the elements that have not been verified yet are checked.
  */
-function memoizePredicate(write: SplitChecks, memoizer: Memoizer): StateFunction<boolean> {
-  const checks: StateFunction<boolean>[] = [];
-  const add: AddCheck = (test, reads) => {
-    const verdict = memoizer.part(reads, (states, at) => (isTrue(test, states, at) ? 1 : 2));
-    checks.push((states, at) => verdict(states, at) === 1);
-  };
+function memoizePredicate(
+  write: SplitChecks,
+  memoizer: Memoizer,
+  withTable: WithTable,
+): StateFunction<boolean> {
+  const checks: Check[] = [];
+  const elementChecks: StateFunction<boolean>[] = [];
   const each: AddElementChecks = (variable, tests) => {
     const set = memoizer.layout.sets.find((item) => item.variable === variable);
-    checks.push(set === undefined ? () => false : memoizePerElement(set, tests, memoizer));
+    elementChecks.push(set === undefined ? () => false : memoizePerElement(set, tests, memoizer, withTable));
   };
-  if (!succeeds(() => write(add, each))) return () => false;
+  if (
+    !succeeds(() => write((test, reads, siteId, parts) => checks.push({ test, reads, siteId, parts }), each))
+  )
+    return () => false;
+  const groups = memoizer
+    .groupByReadSet(checks)
+    .map((group): CheckGroup => ({ ...group, byParts: undefined }));
+  const evaluate = (group: CheckGroup, states: Int32Array, at: number): number => {
+    const { items, table } = group;
+    if (table.size === maxUnsplitEntries && items.some(({ parts }) => parts !== undefined)) {
+      const split: SplitChecks = (add) => {
+        for (const { test, reads, siteId, parts } of items)
+          if (parts === undefined) add(test, reads, siteId);
+          else parts(add);
+      };
+      group.byParts = withTable(() => memoizePredicate(split, memoizer, withTable));
+    }
+    const row = table.isDisabled ? states : memoizer.masked(table, states, at);
+    const rowAt = table.isDisabled ? at : 0;
+    const verdict = withTable(() => items.every(({ test }) => isTrue(test, row, rowAt))) ? passes : fails;
+    if (!table.isDisabled) table.set(states, at, verdict);
+    return verdict;
+  };
+  // Consecutive states are mostly siblings, so a check that reads only unchanged words needs no lookup.
+  const last = new Int32Array(memoizer.layout.width);
+  let didLastPass = false;
   return (states, at) => {
-    for (let i = 0; i < checks.length; i++) if (checks[i]?.(states, at) !== true) return false;
+    let changed = 0;
+    for (let i = 0; i < last.length; i++) {
+      if (last[i] !== states[at + i]) changed |= 1 << i;
+      last[i] = states[at + i] as number;
+    }
+    const maySkip = didLastPass;
+    didLastPass = false;
+    for (let i = 0; i < groups.length; i++) {
+      const group = groups[i] as CheckGroup;
+      const { table, byParts } = group;
+      if (maySkip && (table.words & changed) === 0) continue;
+      const holds =
+        byParts?.(states, at) ??
+        ((!table.isDisabled && table.get(states, at)) || evaluate(group, states, at)) === passes;
+      if (!holds) return false;
+    }
+    for (let i = 0; i < elementChecks.length; i++) if (elementChecks[i]?.(states, at) !== true) return false;
+    didLastPass = true;
     return true;
   };
 }
+
+/** The results in the memo table of a check. */
+const [passes, fails] = [1, 2];
 
 function memoizePerElement(
   set: PackedVariable,
   write: Parameters<AddElementChecks>[1],
   memoizer: Memoizer,
+  withTable: WithTable,
 ): StateFunction<boolean> {
   const { from, count, elements } = set;
   const sites = new Map<string, Site>();
@@ -169,6 +243,13 @@ function memoizePerElement(
       sites.set(siteId, site);
       list = [...sites.values()];
     });
+  const prepareNext = (): boolean => succeeds(() => prepare(prepared++));
+  const passesMasked = (
+    test: StateFunction<boolean>,
+    table: MemoTable,
+    states: Int32Array,
+    at: number,
+  ): boolean => withTable(() => isTrue(test, memoizer.masked(table, states, at), 0));
   const holdsAt = (site: Site, states: Int32Array, at: number): boolean => {
     const row = rowOf(site, states, at) * count;
     for (let word = 0; word < count; word++) {
@@ -180,14 +261,14 @@ function memoizePerElement(
       ) {
         const bit = 31 - Math.clz32(pending & -pending);
         const test = site.predicates[word * 32 + bit] as StateFunction<boolean>;
-        if (!isTrue(test, memoizer.masked(site.table, states, at), 0)) return false;
+        if (!passesMasked(test, site.table, states, at)) return false;
         site.verified[row + word] = (site.verified[row + word] as number) | (1 << bit);
       }
     }
     return true;
   };
   return (states, at) => {
-    while (isComplete && prepared < elements.length) isComplete = succeeds(() => prepare(prepared++));
+    while (isComplete && prepared < elements.length) isComplete = withTable(prepareNext);
     if (!isComplete) return false;
     for (let i = 0; i < list.length; i++) if (!holdsAt(list[i] as Site, states, at)) return false;
     return true;

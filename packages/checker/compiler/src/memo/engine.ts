@@ -54,10 +54,9 @@ export function createSearchEngine(
         restartOnOverflow(() => sharedValues.catchUp());
         return work(...args);
       };
-    const { constraints, actionConstraints, behaviour } = instance.engine;
+    const { actionConstraints, behaviour } = instance.engine;
     return {
       ...instance.engine,
-      constraints: constraints.map((item) => ({ ...item, holds: synchronized(item.holds) })),
       actionConstraints: actionConstraints.map((item) => ({ ...item, holds: synchronized(item.holds) })),
       ...(behaviour && { behaviour: synchronized(behaviour) }),
       decode: synchronized((states: Int32Array, at: number) => instance.engine.decode(states, at)),

@@ -48,14 +48,17 @@ export class Memoizer {
     return { fields, parts: parts.filter(isPacked) };
   }
 
-  /** Groups items by read set. */
+  /** Partitions items by read set. */
+  partition<Item extends { readonly reads: ReadSet }>(all: readonly Item[]): readonly (readonly Item[])[] {
+    const classes = new Map<string, Item[]>();
+    for (const item of all)
+      getOrCompute(classes, signatureOf(this.#packed(item.reads), this.layout.width), () => []).push(item);
+    return [...classes.values()];
+  }
+
+  /** Groups items by read set, with a table for each group. */
   groupByReadSet<Item extends { readonly reads: ReadSet }>(all: readonly Item[]): readonly Group<Item>[] {
-    const groups = new Map<string, Group<Item> & { readonly items: Item[] }>();
-    for (const item of all) {
-      const key = signatureOf(this.#packed(item.reads), this.layout.width);
-      getOrCompute(groups, key, () => ({ items: [], table: this.createTable(item.reads) })).items.push(item);
-    }
-    return [...groups.values()];
+    return this.partition(all).map((items) => ({ items, table: this.createTable((items[0] as Item).reads) }));
   }
 
   createTable(reads: ReadSet): MemoTable {
@@ -96,12 +99,14 @@ export class Memoizer {
     }
   }
 
-  /** A copy of the state with everything outside the table's read set masked out. */
-  masked({ mask }: MemoTable, states: Int32Array, at: number): Int32Array {
+  /** The state with everything outside the table's read set masked out. It is valid until the next call for that table. */
+  masked({ mask, row }: MemoTable, states: Int32Array, at: number): Int32Array {
     const { bits } = this.layout;
-    return mask.map((read, word) =>
-      read === 0 && bits[word] === 32 ? maskedWord : (states[at + word] as number) & read,
-    );
+    for (let word = 0; word < mask.length; word++) {
+      const read = mask[word] as number;
+      row[word] = read === 0 && bits[word] === 32 ? maskedWord : (states[at + word] as number) & read;
+    }
+    return row;
   }
 
   /** Memoizes a function of the state by its read set. The function must return a positive number. */

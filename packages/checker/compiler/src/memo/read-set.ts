@@ -134,7 +134,7 @@ class ReadSetBuilder implements SymbolicReadSet {
     // A definition is read where it is called.
     if (formula.op === 'let') return this.add(formula.body);
     if (formula.op === 'apply' && this.#addApplication(formula)) return;
-    if (formula.op === 'builtin' && this.#addMembership(formula)) return;
+    if (formula.op === 'builtin' && (this.#addMembership(formula) || this.#addDomain(formula))) return;
     const bounds = 'bounds' in formula ? formula.bounds : 'bound' in formula ? [formula.bound] : [];
     if (bounds.length === 0) return subformulas(formula).forEach((part) => this.add(part));
     const { op, body } = formula as Extract<Formula, { readonly body: Formula }>;
@@ -199,6 +199,13 @@ class ReadSetBuilder implements SymbolicReadSet {
     const element = newLocal(lowering, 'element');
     this.#addFilter(set.index, element, (scope) => differsFrom(localUse(element, span), value, scope, order));
     this.add(value);
+    return true;
+  }
+
+  /** Adds `DOMAIN f` for a variable f, which reads none of its values. @returns false for any other formula */
+  #addDomain({ name, arguments: [f], span }: Formula<'builtin'>): boolean {
+    if (name !== 'DOMAIN' || f?.op !== 'variable') return false;
+    this.applied.push({ variable: f.index, to: { op: 'set', elements: [], span } });
     return true;
   }
 

@@ -159,22 +159,45 @@ function numbering(
   };
 }
 
-/** Caches the most recently decoded value. */
-function cacheLast(
-  from: number,
-  count: number,
+/** The number of values that the codec of a packed variable remembers, in each direction. */
+const codecCacheSlots = 1 << 10;
+
+/** Adds direct-mapped caches to the functions that decode and encode a packed variable. */
+function cachedCodec(
+  { from, count }: PackedVariable,
+  out: Int32Array,
   decode: StateFunction<ConcreteValue>,
-): StateFunction<ConcreteValue> {
-  const last = new Int32Array(count);
-  let value: ConcreteValue | undefined;
-  return (states, at) => {
-    let isLast = value !== undefined;
-    for (let i = 0; i < count; i++) if (states[at + from + i] !== last[i]) isLast = false;
-    if (!isLast) {
+  encode: (value: ConcreteValue) => void,
+): Pick<Codec<PackedVariable>, 'read' | 'write'> {
+  const readWords = new Int32Array(codecCacheSlots * count);
+  const readValues = new Array<ConcreteValue | undefined>(codecCacheSlots).fill(undefined);
+  const writtenWords = new Int32Array(codecCacheSlots * count);
+  const writtenValues = readValues.slice();
+  return {
+    read: (states, at) => {
+      let hash = 0;
+      for (let i = 0; i < count; i++)
+        hash = Math.imul(hash ^ (hash >>> 15) ^ (states[at + from + i] as number), 0x9e3779b1);
+      const slot = (hash >>> 22) & (codecCacheSlots - 1);
+      let value = readValues[slot];
+      for (let i = 0; i < count; i++)
+        if (states[at + from + i] !== readWords[slot * count + i]) value = undefined;
+      if (value !== undefined) return value;
       value = decode(states, at);
-      for (let i = 0; i < count; i++) last[i] = states[at + from + i] as number;
-    }
-    return value as ConcreteValue;
+      for (let i = 0; i < count; i++) readWords[slot * count + i] = states[at + from + i] as number;
+      return (readValues[slot] = value);
+    },
+    write: (value) => {
+      const slot = typeof value === 'object' ? value.id & (codecCacheSlots - 1) : 0;
+      if (writtenValues[slot] === value) {
+        for (let i = 0; i < count; i++) out[from + i] = writtenWords[slot * count + i] as number;
+        return;
+      }
+      for (let i = 0; i < count; i++) out[from + i] = 0;
+      encode(value);
+      for (let i = 0; i < count; i++) writtenWords[slot * count + i] = out[from + i] as number;
+      writtenValues[slot] = value;
+    },
   };
 }
 
@@ -188,6 +211,22 @@ function packedSetCodec(
   const { add, numberOf } = numbering(packed, 32 * count, sharedValues);
   /** The numbers of the elements, sorted by element. */
   const order: number[] = [];
+  const decode: StateFunction<ConcreteValue> = (states, at) => {
+    const items: ConcreteValue[] = [];
+    for (const number of order)
+      if (((states[at + from + (number >> 5)] as number) >>> (number & 31)) & 1)
+        items.push(elements[number] as ConcreteValue);
+    return sortedSet(items);
+  };
+  const encode = (value: ConcreteValue): void => {
+    if (!(value instanceof InternedValue) || value.kind !== SET)
+      throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
+    for (const element of value.items) {
+      const number = numberOf(element);
+      const word = from + (number >> 5);
+      out[word] = (out[word] as number) | (1 << (number & 31));
+    }
+  };
   return {
     packed,
     onNewPart: (element) => {
@@ -201,22 +240,7 @@ function packedSetCodec(
       order.splice(position, 0, number);
       onElement(packed, element, number);
     },
-    read: cacheLast(from, count, (states, at) => {
-      const list = order.filter(
-        (number) => ((states[at + from + (number >> 5)] as number) >>> (number & 31)) & 1,
-      );
-      return sortedSet(list.map((number) => elements[number] as ConcreteValue));
-    }),
-    write: (value) => {
-      if (!(value instanceof InternedValue) || value.kind !== SET)
-        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
-      out.fill(0, from, from + count);
-      for (const element of value.items) {
-        const number = numberOf(element);
-        const word = from + (number >> 5);
-        out[word] = (out[word] as number) | (1 << (number & 31));
-      }
-    },
+    ...cachedCodec(packed, out, decode, encode),
   };
 }
 
@@ -233,6 +257,30 @@ function packedFunctionCodec(
   const unread = valueOf(maskedWord);
   let known: InternedValue['shape'] | undefined;
   const shape = (): InternedValue['shape'] => (known ??= shapeOn(elements[0] as InternedValue));
+  const decode: StateFunction<ConcreteValue> = (states, at) => {
+    const domain = shape();
+    const items: ConcreteValue[] = [];
+    for (let word = at + from; items.length < domain.size; word++) {
+      let rest = states[word] as number;
+      for (let i = 0; i < fieldsPerWord && items.length < domain.size; i++) {
+        const number = rest & mask;
+        items.push(number === 0 ? unread : (elements[number] as ConcreteValue));
+        rest >>>= bits;
+      }
+    }
+    return internFunction(domain, items);
+  };
+  const encode = (value: ConcreteValue): void => {
+    if (!(value instanceof InternedValue) || value.kind !== FUNCTION || value.shape !== shape())
+      throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
+    const { items } = value;
+    for (let i = 0; i < items.length; i++) {
+      const part = items[i] as ConcreteValue;
+      const word = from + Math.floor(i / fieldsPerWord);
+      if (part !== unread)
+        out[word] = (out[word] as number) | (numberOf(part) << ((i % fieldsPerWord) * bits));
+    }
+  };
   return {
     packed: {
       ...packed,
@@ -244,36 +292,6 @@ function packedFunctionCodec(
     },
     // The domain is stored without a number, because the same set may also occur as a value.
     onNewPart: (part) => void (elements.length === 0 ? elements.push(part) : add(part)),
-    read: cacheLast(from, count, (states, at) => {
-      const domain = shape();
-      const items: ConcreteValue[] = [];
-      let isRead = false;
-      for (let word = at + from; items.length < domain.size; word++) {
-        for (
-          let [i, rest] = [0, states[word] as number];
-          i < fieldsPerWord && items.length < domain.size;
-          i++
-        ) {
-          const number = rest & mask;
-          if (number !== 0) isRead = true;
-          items.push(number === 0 ? unread : (elements[number] as ConcreteValue));
-          rest >>>= bits;
-        }
-      }
-      return isRead ? internFunction(domain, items) : unread;
-    }),
-    write: (value) => {
-      out.fill(0, from, from + count);
-      if (value === unread) return;
-      if (!(value instanceof InternedValue) || value.kind !== FUNCTION || value.shape !== shape())
-        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
-      const { items } = value;
-      for (let i = 0; i < items.length; i++) {
-        const part = items[i] as ConcreteValue;
-        const word = from + Math.floor(i / fieldsPerWord);
-        if (part !== unread)
-          out[word] = (out[word] as number) | (numberOf(part) << ((i % fieldsPerWord) * bits));
-      }
-    },
+    ...cachedCodec(packed, out, decode, encode),
   };
 }

@@ -2,6 +2,7 @@ import { withRoom } from '@synod/spec';
 import type { Emit } from '../engine.js';
 import type { MemoTable } from '../memo/table.js';
 import { maskedWord } from '../values/intern-table.js';
+import { createGuardTables, type Guard, type GuardTable } from './guards.js';
 import type { Memoizer, ReadSet } from './memoizer.js';
 import { LayoutOverflow, speculate } from './state-layout.js';
 
@@ -11,12 +12,16 @@ type Run = (states: Int32Array, at: number, emit: Emit) => void;
 export interface Leaf {
   readonly run: Run;
   readonly reads: ReadSet;
+  readonly guard?: Guard | undefined;
 }
 
 /** Leaves with the same read set. One lookup in `table` gives the successors of all its segments. */
 interface Group {
   readonly table: MemoTable;
   readonly segments: Segment[];
+  /** The table that has the guards of all its leaves, if there is one, and their bits in it. */
+  readonly guards: GuardTable | undefined;
+  readonly guardBits: number;
   /** The result of that lookup for the state that is being expanded. */
   start: number;
 }
@@ -31,6 +36,8 @@ interface Segment {
 
 /** In place of the start of a list: these successors are not memoized, and are evaluated in the whole state. */
 const notMemoized = -1;
+/** In place of the start of a list: there are no successors, which is the most frequent case. */
+const noSuccessors = -2;
 
 /**
  * Generates successors, memoized by read set. They come in the order of the plain evaluator, which is TLC's, so a
@@ -41,6 +48,7 @@ export class MemoizedSuccessors {
   multiplicity = 1;
   readonly #memoizer: Memoizer;
   readonly #groups: readonly Group[];
+  readonly #guardTables: readonly GuardTable[];
   readonly #segments: Segment[] = [];
   readonly #apply: Apply;
   /**
@@ -50,17 +58,40 @@ export class MemoizedSuccessors {
   #lists: Int32Array = new Int32Array(1 << 12);
   #end = 1;
   readonly #entrySize: number;
+  /** While a group is evaluated: the mask of its table, and the offset of the current segment's first entry. */
+  readonly #mask: Int32Array;
+  #firstEntry = 0;
 
   constructor(memoizer: Memoizer, leaves: readonly Leaf[]) {
     this.#memoizer = memoizer;
     this.#apply = compileApply(memoizer.layout.out);
     this.#entrySize = 2 + 2 * memoizer.layout.width;
+    this.#mask = new Int32Array(memoizer.layout.width);
     const groupOf = new Map<Leaf, Group>();
+    const guardTables = createGuardTables(
+      memoizer,
+      leaves.flatMap(({ guard }) => guard ?? []),
+    );
+    const tableOf = new Map(
+      guardTables.flatMap((table) =>
+        table.guards.map((guard): [Guard | undefined, GuardTable] => [guard, table]),
+      ),
+    );
     this.#groups = memoizer.groupByReadSet(leaves).map(({ items, table }) => {
-      const group = { table, segments: [], start: notMemoized };
+      const first = tableOf.get(items[0]?.guard);
+      const guards =
+        items.every(({ guard }) => tableOf.get(guard) === first) && isSelective(first, items, table)
+          ? first
+          : undefined;
+      const guardBits = items.reduce(
+        (bits, { guard }) => bits | (1 << (guards?.guards.indexOf(guard as Guard) ?? 0)),
+        0,
+      );
+      const group = { table, segments: [], guards, guardBits, start: notMemoized };
       for (const leaf of items) groupOf.set(leaf, group);
       return group;
     });
+    this.#guardTables = [...new Set(this.#groups.flatMap(({ guards }) => guards ?? []))];
     for (const leaf of leaves) {
       const group = groupOf.get(leaf) as Group;
       if (this.#segments.at(-1)?.group !== group) {
@@ -73,12 +104,15 @@ export class MemoizedSuccessors {
   }
 
   find(states: Int32Array, at: number, emit: Emit): void {
+    for (let i = 0; i < this.#guardTables.length; i++) this.#guardTables[i]?.update(states, at);
     for (let i = 0; i < this.#segments.length; i++) {
       const { group, index, runs } = this.#segments[i] as Segment;
+      if (group.guards !== undefined && (group.guards.mayHold & group.guardBits) === 0) continue;
       if (index === 0)
         group.start = group.table.isDisabled
           ? notMemoized
           : group.table.get(states, at) || this.#memoize(group, states, at);
+      if (group.start === noSuccessors) continue;
       if (group.start === notMemoized) {
         this.multiplicity = 1;
         for (const run of runs) run(states, at, emit);
@@ -101,12 +135,14 @@ export class MemoizedSuccessors {
   #memoize({ table, segments }: Group, states: Int32Array, at: number): number {
     const row = this.#memoizer.masked(table, states, at);
     // A successor with a new element may widen the mask.
-    const mask = table.mask.slice();
-    const lists = speculate(() => segments.map(({ runs }) => this.#gather(runs, mask, row)));
-    const start = lists === undefined ? notMemoized : this.#storeList(lists);
+    for (let i = 0; i < row.length; i++) this.#mask[i] = table.mask[i] as number;
+    const end = this.#end;
+    const start = speculate(() => this.#appendList(segments, row)) ?? notMemoized;
+    if (start < 0) this.#end = end;
     table.set(states, at, start);
     // Once all tables are disabled, the unpacked layout is faster.
     if (
+      table.isDisabled &&
       this.#memoizer.layout.bits.some((bits) => bits < 32) &&
       this.#groups.every((group) => group.table.isDisabled)
     )
@@ -114,44 +150,47 @@ export class MemoizedSuccessors {
     return start;
   }
 
-  /** The entries for the successors of a masked state. */
-  #gather(runs: readonly Run[], mask: Int32Array, row: Int32Array): readonly Int32Array[] {
-    const { width, bits, out } = this.#memoizer.layout;
-    const entries: Int32Array[] = [];
-    const emit: Emit = (label) => {
-      const entry = new Int32Array(this.#entrySize);
-      entry[0] = label;
-      for (let i = 0; i < width; i++) {
-        const kept = keptBits(out[i] as number, bits[i] as number, mask[i] as number);
-        entry[2 + 2 * i] = kept;
-        entry[3 + 2 * i] = bits[i] === 32 ? (out[i] as number) & ~kept : (out[i] as number);
-      }
-      const last = entries.at(-1);
-      const isRepeated = last?.every((word, i) => i === 1 || word === entry[i]) === true;
-      if (!isRepeated) entries.push(entry);
-      const counted = entries.at(-1) as Int32Array;
-      counted[1] = (counted[1] as number) + 1;
-    };
-    for (const run of runs) run(row, 0, emit);
-    return entries;
+  /** Appends the list of the successors of a masked state. @returns its start */
+  #appendList(segments: readonly Segment[], row: Int32Array): number {
+    const start = this.#end;
+    this.#end += segments.length + 1;
+    this.#lists = withRoom(this.#lists, this.#end);
+    for (const { index, runs } of segments) {
+      this.#firstEntry = this.#end;
+      this.#lists[start + index] = this.#end;
+      for (const run of runs) run(row, 0, this.#appendEntry);
+    }
+    this.#lists[start + segments.length] = this.#end;
+    return this.#end === this.#lists[start] ? noSuccessors : start;
   }
 
-  #storeList(segments: readonly (readonly Int32Array[])[]): number {
-    const start = this.#end;
-    let end = start + segments.length + 1;
-    const count = segments.reduce((sum, { length }) => sum + length, 0);
-    const found = withRoom(this.#lists, end + count * this.#entrySize);
-    for (const [index, entries] of segments.entries()) {
-      found[start + index] = end;
-      for (const entry of entries) {
-        found.set(entry, end);
-        end += this.#entrySize;
-      }
+  /** Appends an entry for the emitted state, or counts it in the previous entry if that is the same. */
+  readonly #appendEntry: Emit = (label) => {
+    const { width, bits, out } = this.#memoizer.layout;
+    const entry = this.#end;
+    const previous = entry - this.#entrySize;
+    const lists = (this.#lists = withRoom(this.#lists, entry + this.#entrySize));
+    lists[entry] = label;
+    lists[entry + 1] = 1;
+    for (let i = 0; i < width; i++) {
+      const kept = keptBits(out[i] as number, bits[i] as number, this.#mask[i] as number);
+      lists[entry + 2 + 2 * i] = kept;
+      lists[entry + 3 + 2 * i] = bits[i] === 32 ? (out[i] as number) & ~kept : (out[i] as number);
     }
-    found[start + segments.length] = end;
-    [this.#lists, this.#end] = [found, end];
-    return start;
-  }
+    let isRepeated = entry > this.#firstEntry && lists[previous] === label;
+    for (let i = 2; isRepeated && i < this.#entrySize; i++)
+      isRepeated = lists[previous + i] === lists[entry + i];
+    if (isRepeated) lists[previous + 1] = (lists[previous + 1] as number) + 1;
+    else this.#end += this.#entrySize;
+  };
+}
+
+/** Whether a lookup of the guards can save more than it costs: it also serves other leaves, or reads less than these do. */
+function isSelective(guards: GuardTable | undefined, leaves: readonly Leaf[], { mask }: MemoTable): boolean {
+  return (
+    guards !== undefined &&
+    (guards.guards.length > leaves.length || guards.table.mask.some((bits, word) => bits !== mask[word]))
+  );
 }
 
 /** The bits of a word that a step leaves unchanged: those that it neither reads nor writes. */
@@ -161,7 +200,7 @@ function keptBits(word: number, bits: number, mask: number): number {
   if (bits === 1) return mask === -1 ? 0 : -1;
   let kept = 0;
   for (let shift = 0; shift + bits <= 32; shift += bits) {
-    const field = (2 ** bits - 1) << shift;
+    const field = (-1 >>> (32 - bits)) << shift;
     if ((word & field) === 0) kept |= field;
   }
   return kept;

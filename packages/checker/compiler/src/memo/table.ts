@@ -1,32 +1,37 @@
-/**
- * Hash multipliers for the words of a state. They are powers of an odd number: with multiples, small words would
- * collide.
- */
-const hashFactors = new Int32Array(16).fill(1);
-for (let i = 1; i < 16; i++) hashFactors[i] = Math.imul(hashFactors[i - 1] as number, 0x9e3779b1);
-
 /** A table is never disabled before it has this many entries. */
 const minEntriesToDisable = 20_000;
+
+const initialSlots = 32;
+
+/** Keys of up to this many words are looked up without a loop. */
+const shortKey = 4;
 
 /** A hash table from the masked words of a state to a non-zero result. */
 export class MemoTable {
   /** The bits of the state that are read. */
   readonly mask: Int32Array;
-  /** The indices of the words with a non-zero mask. */
-  readonly #used: number[] = [];
+  /** The words with a non-zero mask, as a bit set of their indices modulo 32. */
+  words = 0;
+  /** A buffer for a masked state. */
+  readonly row: Int32Array;
   size = 0;
   #lookups = 0;
   /** Set once most lookups miss, so that memoizing costs more than it saves. */
   isDisabled = false;
+  /** The index and the mask of each word of the key. Zeros pad it to at least `shortKey` words. */
+  readonly #fields: Int32Array;
+  #keyWidth = 0;
   /**
    * Each slot has a result (0 if empty) followed by its key. They are adjacent because cache misses dominate the cost.
    */
-  #slots: Int32Array = new Int32Array(1 << 5);
-  #slotMask = (1 << 5) - 1;
+  #slots: Int32Array = new Int32Array(initialSlots);
+  #slotMask = initialSlots - 1;
 
   /** The mask starts empty, and grows with `widen`. @param width the number of words in a state */
   constructor(width: number) {
     this.mask = new Int32Array(width);
+    this.row = new Int32Array(width);
+    this.#fields = new Int32Array(2 * Math.max(width, shortKey));
   }
 
   /**
@@ -34,65 +39,99 @@ export class MemoTable {
    * their results.
    */
   widen(word: number, bits: number): void {
-    if (this.mask[word] === 0 && bits !== 0) this.#rebuild(this.#slotMask + 1, word);
+    if (bits === 0) return;
+    let field = 0;
+    while (field < this.#keyWidth && this.#fields[2 * field] !== word) field++;
+    if (field === this.#keyWidth) this.#rebuild(this.#slotMask + 1, field + 1);
     this.mask[word] = (this.mask[word] as number) | bits;
+    this.words |= 1 << word;
+    this.#fields[2 * field] = word;
+    this.#fields[2 * field + 1] = this.mask[word];
   }
 
   /** The result for a state, or 0 if there is none. */
   get(states: Int32Array, at: number): number {
     this.#lookups += 1;
-    return this.#slots[this.#offsetOf(states, at)] as number;
+    const width = this.#keyWidth;
+    const slots = this.#slots;
+    if (width > shortKey || width === 0) return slots[this.#offsetOf(states, at)] as number;
+    const fields = this.#fields;
+    const a = keyWord(fields, 0, states, at);
+    const b = keyWord(fields, 1, states, at);
+    const c = keyWord(fields, 2, states, at);
+    const d = keyWord(fields, 3, states, at);
+    for (let slot = finish(term(a, 0) + term(b, 1) + term(c, 2) + term(d, 3)); ; slot++) {
+      const offset = (slot & this.#slotMask) * (width + 1);
+      const result = slots[offset] as number;
+      const isMatch =
+        slots[offset + 1] === a &&
+        (width < 2 || slots[offset + 2] === b) &&
+        (width < 3 || slots[offset + 3] === c) &&
+        (width < 4 || slots[offset + 4] === d);
+      if (isMatch || result === 0) return result;
+    }
   }
 
   set(states: Int32Array, at: number, result: number): void {
-    if (this.size * 2 > this.#slotMask) this.#rebuild(2 * (this.#slotMask + 1));
+    if (this.size * 2 > this.#slotMask) this.#rebuild(2 * (this.#slotMask + 1), this.#keyWidth);
     this.size += 1;
-    if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.isDisabled = true;
-    this.#put(states, at, result);
-  }
-
-  #put(states: Int32Array, at: number, result: number): void {
-    let offset = this.#offsetOf(states, at);
+    const offset = this.#offsetOf(states, at);
     this.#slots[offset] = result;
-    for (const word of this.#used)
-      this.#slots[++offset] = (states[at + word] as number) & (this.mask[word] as number);
+    for (let i = 0; i < this.#keyWidth; i++)
+      this.#slots[offset + 1 + i] = keyWord(this.#fields, i, states, at);
+    if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.isDisabled = true;
   }
 
+  /** The offset of the slot that holds a state's key, or else of a free one. */
   #offsetOf(states: Int32Array, at: number): number {
-    const used = this.#used;
-    const { mask } = this;
+    const width = this.#keyWidth;
+    const fields = this.#fields;
+    const slots = this.#slots;
     let hash = 0;
-    for (let i = 0; i < used.length; i++) {
-      const word = used[i] as number;
-      const read = (states[at + word] as number) & (mask[word] as number);
-      hash = (hash + Math.imul(read, hashFactors[word & 15] as number)) | 0;
-    }
-    hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
-    const slotWords = this.#slots;
-    const slotMask = this.#slotMask;
-    for (let slot = (hash ^ (hash >>> 13)) & slotMask; ; slot = (slot + 1) & slotMask) {
-      const offset = slot * (used.length + 1);
-      if (slotWords[offset] === 0) return offset;
+    for (let i = 0; i < width; i++) hash = (hash + term(keyWord(fields, i, states, at), i)) | 0;
+    for (let slot = finish(hash); ; slot++) {
+      const offset = (slot & this.#slotMask) * (width + 1);
+      if (slots[offset] === 0) return offset;
       let i = 0;
-      for (; i < used.length; i++) {
-        const word = used[i] as number;
-        if (slotWords[offset + 1 + i] !== ((states[at + word] as number) & (mask[word] as number))) break;
-      }
-      if (i === used.length) return offset;
+      while (i < width && slots[offset + 1 + i] === keyWord(fields, i, states, at)) i++;
+      if (i === width) return offset;
     }
   }
 
-  /** @param newWord a word to add to the key, which is 0 in all existing entries */
-  #rebuild(slots: number, newWord?: number): void {
+  /** @param width the number of words in a key. Those that are new are 0 in all existing entries. */
+  #rebuild(count: number, width: number): void {
     const old = this.#slots;
-    const words = [...this.#used];
-    if (newWord !== undefined) this.#used.push(newWord);
-    this.#slots = new Int32Array(slots * (this.#used.length + 1));
-    this.#slotMask = slots - 1;
-    const state = new Int32Array(this.mask.length);
-    for (let offset = 0; offset < old.length; offset += words.length + 1) {
-      for (const [i, word] of words.entries()) state[word] = old[offset + 1 + i] as number;
-      if (old[offset] !== 0) this.#put(state, 0, old[offset] as number);
+    const oldWidth = this.#keyWidth;
+    const slots = new Int32Array(count * (width + 1));
+    for (let from = 0; from < old.length; from += oldWidth + 1) {
+      if (old[from] === 0) continue;
+      let hash = 0;
+      for (let i = 0; i < oldWidth; i++) hash = (hash + term(old[from + 1 + i] as number, i)) | 0;
+      let slot = finish(hash) & (count - 1);
+      while (slots[slot * (width + 1)] !== 0) slot = (slot + 1) & (count - 1);
+      for (let i = 0; i <= oldWidth; i++) slots[slot * (width + 1) + i] = old[from + i] as number;
     }
+    this.#slots = slots;
+    this.#slotMask = count - 1;
+    this.#keyWidth = width;
   }
+}
+
+function keyWord(fields: Int32Array, index: number, states: Int32Array, at: number): number {
+  return (states[at + (fields[2 * index] as number)] as number) & (fields[2 * index + 1] as number);
+}
+
+/**
+ * What a word of the key adds to the hash, which is nothing for 0. A field may occupy only the high bits of its word, and
+ * multiplication alone would not spread those.
+ */
+function term(word: number, index: number): number {
+  const product = Math.imul(word ^ (word >>> 16), 0x9e3779b1);
+  const rotation = 7 * index + 1;
+  return (product << rotation) | (product >>> -rotation);
+}
+
+function finish(sum: number): number {
+  const hash = Math.imul(sum ^ (sum >>> 15), 0x2c1b3c6d);
+  return (hash ^ (hash >>> 15)) & 0x3fffffff;
 }

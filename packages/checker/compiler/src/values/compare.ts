@@ -6,7 +6,7 @@ import { type ConcreteValue, InternedValue, isModel, SET, type Shape, type Value
 
 /**
  * TLC's order of values, by which sets are sorted: integers numerically, FALSE before TRUE, strings and model values by
- * {@link InternTable.order}, sets by size and then by element, and functions likewise by argument and value in turn.
+ * {@link stringOrder}, sets by size and then by element, and functions likewise by argument and value in turn.
  * Model values, typed or not, come before everything else. Values that TLC cannot compare are an error.
  *
  * @param isEquality whether only equality is tested, which is an error for some values that can share a set
@@ -17,22 +17,29 @@ export function compare(left: Value, right: Value, span: Span, isEquality = fals
   if (typeof left === 'object' && typeof right === 'object' && left.kind === right.kind) {
     if (left.kind >= SET)
       return compareItems(left as InternedValue, right as InternedValue, span, isEquality);
-    if (!isEquality) return internTable.order(textOf(left as InternedValue), textOf(right as InternedValue));
+    if (!isEquality) return compareTexts(left as InternedValue, right as InternedValue);
     // Two strings, or two untyped model values.
-    if (((left as InternedValue).hash | (right as InternedValue).hash) === 0) return 1;
+    if ((((left as InternedValue).rank | (right as InternedValue).rank) & 1) === 0) return 1;
   }
   if (typeof left === 'boolean' && typeof right === 'boolean') return left ? 1 : -1;
   const isComparable = isEquality ? haveCompatibleTypes(left, right) : isModel(left) || isModel(right);
   return isComparable ? (isModel(left) ? -1 : 1) : incomparable(left, right, span);
 }
 
+/** Compares two different strings, or two different model values. */
+function compareTexts(left: InternedValue, right: InternedValue): number {
+  return (left.rank >> 1) - (right.rank >> 1) || (textOf(left) < textOf(right) ? -1 : 1);
+}
+
 function compareItems(left: InternedValue, right: InternedValue, span: Span, isEquality: boolean): number {
   const { items, shape } = left;
   const other = right.shape;
   let order = items.length - right.items.length;
-  if (isEquality && (isRecordToTuple(shape, other) || (order === 0 && isRecordToTuple(other, shape))))
-    return incomparable(left, right, span);
-  if (order === 0 && shape !== other) return compareAcrossDomains(left, right, span, isEquality);
+  if (shape !== other) {
+    if (isEquality && (isRecordToTuple(shape, other) || (order === 0 && isRecordToTuple(other, shape))))
+      return incomparable(left, right, span);
+    if (order === 0) return compareAcrossDomains(left, right, span, isEquality);
+  }
   for (let i = 0; order === 0 && i < items.length; i++)
     order = compare(items[i] as ConcreteValue, right.items[i] as ConcreteValue, span, isEquality);
   return order;
@@ -64,7 +71,7 @@ function totalOrder(left: ConcreteValue, right: ConcreteValue): number {
   let order = kindRank(left) - kindRank(right);
   if (order !== 0) return order;
   if (typeof left !== 'object' || typeof right !== 'object') return Number(left) - Number(right);
-  if (left.kind < SET) return internTable.order(textOf(left), textOf(right));
+  if (left.kind < SET) return compareTexts(left, right);
   order = left.items.length - right.items.length;
   for (let i = 0; order === 0 && i < left.items.length; i++) {
     if (left.shape !== right.shape)
@@ -89,14 +96,15 @@ function isRecordToTuple(left: Shape, right: Shape): boolean {
  * untyped ones.
  */
 function haveCompatibleTypes(left: Value, right: Value): boolean {
-  const [a, b] = [typeOfModel(left), typeOfModel(right)];
+  const a = typeOfModel(left);
+  const b = typeOfModel(right);
   return a === '' || b === '' || (a === b && a !== undefined);
 }
 
 /** The type of a model value, which is empty if it is untyped. Undefined for any other value. */
 export function typeOfModel(value: Value): string | undefined {
   if (!isModel(value)) return undefined;
-  return value.hash === 0 ? '' : textOf(value).charAt(0);
+  return (value.rank & 1) === 0 ? '' : textOf(value).charAt(0);
 }
 
 function incomparable(left: Value | undefined, right: Value | undefined, span: Span): never {

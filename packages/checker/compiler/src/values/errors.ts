@@ -18,7 +18,11 @@ export function overflow(text: string, span: Span): never {
 }
 
 export function requireInteger(operator: string, value: Value, span: Span): number {
-  return typeof value === 'number' ? value : fail(span, `${operator} expects integers, got ${show(value)}`);
+  return typeof value === 'number' ? value : notAnInteger(operator, value, span);
+}
+
+function notAnInteger(operator: string, value: Value, span: Span): never {
+  return fail(span, `${operator} expects integers, got ${show(value)}`);
 }
 
 export function requireString(operator: string, value: Value, span: Span): string {

@@ -14,7 +14,7 @@ const noShape: Shape = {
   kind: 'general',
   size: 0,
   domain: [],
-  low: Number.NaN,
+  low: 0,
   positions: undefined,
 };
 
@@ -28,9 +28,14 @@ export const maskedWord: number = masked.id << 1;
  * follow lexicographically.
  */
 export function stringOrder(known: readonly string[]): (left: string, right: string) => number {
-  const ranks = new Map(Array.from(new Set(known), (text, index) => [text, index]));
-  const rank = (text: string): number => ranks.get(text) ?? ranks.size;
+  const rank = stringRanks(known);
   return (left, right) => rank(left) - rank(right) || (left < right ? -1 : left > right ? 1 : 0);
+}
+
+/** The position of a text among the known ones. All other texts share the last rank. */
+function stringRanks(known: readonly string[]): (text: string) => number {
+  const ranks = new Map(Array.from(new Set(known), (text, index) => [text, index]));
+  return (text) => ranks.get(text) ?? ranks.size;
 }
 
 /**
@@ -40,15 +45,17 @@ export function stringOrder(known: readonly string[]): (left: string, right: str
 export class InternTable {
   /** The interned values, by id. FALSE and TRUE come first. */
   readonly values: ConcreteValue[] = [false, true, masked];
-  /** An open-addressing hash table of ids. 0 marks a free slot. */
-  slots: Int32Array = new Int32Array(1 << 12);
+  /** An open-addressing hash table. A slot has an id (0 if it is free) and a hash, so that probing loads no other values. */
+  slots: Int32Array = new Int32Array(1 << 13);
   /** The number of occupied slots. */
   count = 0;
   readonly strings: Map<string, InternedValue> = new Map();
   readonly models: Map<string, InternedValue> = new Map();
   /** The text of strings and model values, by id. */
   readonly texts: string[] = [];
-  readonly order: ReturnType<typeof stringOrder>;
+  readonly rank: ReturnType<typeof stringRanks>;
+  /** Whether lazy sets cache the results of membership tests. */
+  readonly cachesMembership: boolean;
   /** The ids of integers that are too large to be encoded in a word directly. */
   readonly largeIntegers: Map<number, number> = new Map();
   /** The function shapes, by the id of their domain. */
@@ -60,8 +67,9 @@ export class InternTable {
   readonly decoded: unknown[] = [];
 
   /** @param texts the strings and model values of a specification, in the order in which TLC encounters them */
-  constructor(texts: readonly string[] = []) {
-    this.order = stringOrder(texts);
+  constructor(texts: readonly string[] = [], cachesMembership = false) {
+    this.rank = stringRanks(texts);
+    this.cachesMembership = cachesMembership;
   }
 }
 
@@ -77,11 +85,9 @@ export function enterTable(next: InternTable): InternTable {
 
 /** Encodes a value as a word: odd for a small integer, and twice its id for anything else. */
 export function wordOf(value: ConcreteValue): number {
-  if (typeof value === 'number') {
-    return value < 0x3fffffff && value > -0x40000000 ? (value << 1) | 1 : largeWord(value);
-  }
+  if (typeof value === 'object') return value.id << 1;
   if (typeof value === 'boolean') return value ? 2 : 0;
-  return value.id << 1;
+  return value < 0x3fffffff && value > -0x40000000 ? (value << 1) | 1 : largeWord(value);
 }
 
 function largeWord(value: number): number {
@@ -97,11 +103,9 @@ export function valueOf(word: number): ConcreteValue {
   return (word & 1) === 1 ? word >> 1 : (internTable.values[word >> 1] as ConcreteValue);
 }
 
-function elementHash(value: ConcreteValue): number {
-  let hash = wordOf(value);
-  hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
-  hash = Math.imul(hash ^ (hash >>> 12), 0x297a2d39);
-  return hash ^ (hash >>> 15);
+function mix(hash: number, value: ConcreteValue): number {
+  const product = Math.imul(hash ^ wordOf(value), 0x9e3779b1);
+  return product ^ (product >>> 15);
 }
 
 export function internString(text: string): InternedValue {
@@ -114,9 +118,10 @@ export function internModelValue(text: string): InternedValue {
 }
 
 function newText(kind: number, text: string, known: Map<string, InternedValue>): InternedValue {
-  // A typed model value such as `A_1` is not comparable with everything. A hash of 1 marks it.
-  const hash = kind === MODEL && text.length > 2 && text[1] === '_' ? 1 : 0;
-  const item = new InternedValue(kind, internTable.values.length, hash, [], noShape);
+  // A typed model value such as `A_1` is not comparable with everything.
+  const isTyped = kind === MODEL && text.length > 2 && text[1] === '_';
+  const rank = 2 * internTable.rank(text) + (isTyped ? 1 : 0);
+  const item = new InternedValue(kind, internTable.values.length, rank, [], noShape);
   internTable.values.push(item);
   internTable.texts[item.id] = text;
   known.set(text, item);
@@ -129,36 +134,48 @@ export function textOf(item: InternedValue): string {
 
 /** Interns a set whose elements are already sorted and distinct. */
 export function sortedSet(items: readonly ConcreteValue[]): InternedValue {
-  let hash = 0;
-  for (let i = 0; i < items.length; i++) hash = (hash + elementHash(items[i] as ConcreteValue)) | 0;
-  return intern(SET, items, hash, noShape);
+  return intern(SET, items, noShape);
 }
 
 export function internFunction(shape: Shape, items: readonly ConcreteValue[]): InternedValue {
-  let hash = Math.imul(shape.id + 1, 0x9e3779b1);
-  for (let i = 0; i < items.length; i++) {
-    hash = Math.imul(hash ^ wordOf(items[i] as ConcreteValue), 0x01000193);
-    hash ^= hash >>> 13;
-  }
-  return intern(FUNCTION, items, hash, shape);
+  return intern(FUNCTION, items, shape);
 }
 
-function intern(kind: number, items: readonly ConcreteValue[], hash: number, shape: Shape): InternedValue {
+function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): InternedValue {
+  let hash = Math.imul(shape.id + 2, 0x2c1b3c6d);
+  for (let i = 0; i < items.length; i++) hash = mix(hash, items[i] as ConcreteValue);
+  // With 30 bits, it is a small integer for every JavaScript engine.
+  hash = Math.imul(hash, 0x297a2d39) >>> 2;
   const { slots, values } = internTable;
   const mask = slots.length - 1;
-  let slot = Math.imul(hash ^ (hash >>> 16), 0x45d9f3b) & mask;
+  let slot = firstSlot(hash, slots);
   for (let id = slots[slot] as number; id !== 0; id = slots[slot] as number) {
-    const known = values[id] as InternedValue;
-    // All sets have `noShape`, so they never match a function.
-    if (known.hash === hash && known.shape === shape && sameItems(known.items, items)) return known;
-    slot = (slot + 1) & mask;
+    if (slots[slot + 1] === hash) {
+      const known = values[id] as InternedValue;
+      // All sets have `noShape`, so they never match a function.
+      if (known.shape === shape && sameItems(known.items, items)) return known;
+    }
+    slot = (slot + 2) & mask;
   }
-  const item = new InternedValue(kind, values.length, hash, items, shape);
+  const item = new InternedValue(kind, values.length, 0, uniformCopy(items), shape);
   values.push(item);
   slots[slot] = item.id;
+  slots[slot + 1] = hash;
   internTable.count += 1;
-  if (internTable.count * 2 > slots.length) grow();
+  if (internTable.count * 3 > slots.length) grow();
   return item;
+}
+
+/** The copy has no spare capacity, and all copies come to share one of V8's array representations, so code that reads them is monomorphic. */
+function uniformCopy(items: readonly ConcreteValue[]): readonly ConcreteValue[] {
+  const copy = new Array<ConcreteValue>(items.length);
+  for (let i = 0; i < items.length; i++) copy[i] = items[i] as ConcreteValue;
+  return copy;
+}
+
+/** Uses the high bits of the hash, so that growing the table writes the slots in order. */
+function firstSlot(hash: number, slots: Int32Array): number {
+  return (hash >>> Math.clz32(slots.length)) << 1;
 }
 
 function sameItems(left: readonly ConcreteValue[], right: readonly ConcreteValue[]): boolean {
@@ -169,15 +186,16 @@ function sameItems(left: readonly ConcreteValue[], right: readonly ConcreteValue
 }
 
 function grow(): void {
-  const { slots, values } = internTable;
+  const { slots } = internTable;
   const larger = new Int32Array(slots.length * 2);
   const mask = larger.length - 1;
-  for (const id of slots) {
-    if (id === 0) continue;
-    const { hash } = values[id] as InternedValue;
-    let slot = Math.imul(hash ^ (hash >>> 16), 0x45d9f3b) & mask;
-    while (larger[slot] !== 0) slot = (slot + 1) & mask;
-    larger[slot] = id;
+  for (let from = 0; from < slots.length; from += 2) {
+    if (slots[from] === 0) continue;
+    const hash = slots[from + 1] as number;
+    let slot = firstSlot(hash, larger);
+    while (larger[slot] !== 0) slot = (slot + 2) & mask;
+    larger[slot] = slots[from] as number;
+    larger[slot + 1] = hash;
   }
   internTable.slots = larger;
 }
@@ -192,26 +210,38 @@ export function shapeOn({ id, items }: InternedValue): Shape {
     kind: isInterval && low === 1 ? 'tuple' : items.every(isString) ? 'record' : 'general',
     size: items.length,
     domain: items,
-    low: isInterval ? low : Number.NaN,
-    positions: isInterval ? undefined : new Map(items.map((value, index) => [value, index])),
+    low: isInterval ? low : 0,
+    positions: isInterval ? undefined : positionTable(items),
   };
   internTable.shapes.set(id, shape);
   return shape;
 }
 
-/** Up to this domain size, a linear scan is faster than a map lookup. */
-const maxLinearScan = 8;
+function positionTable(domain: readonly ConcreteValue[]): readonly number[] {
+  const table: number[] = [];
+  for (let length = 2 ** Math.ceil(Math.log2(4 * domain.length)); length > 0; length--) table.push(-1);
+  for (const [position, argument] of domain.entries()) {
+    const slot = positionSlot(table, wordOf(argument));
+    table[slot] = wordOf(argument);
+    table[slot + 1] = position;
+  }
+  return table;
+}
+
+/** The slot that holds this word, or else a free one, whose position is -1. */
+function positionSlot(table: readonly number[], word: number): number {
+  const mask = table.length - 2;
+  let slot = (Math.imul(word, 0x9e3779b1) >>> (Math.clz32(table.length) + 1)) & mask;
+  while (table[slot] !== word && table[slot + 1] !== -1) slot = (slot + 2) & mask;
+  return slot;
+}
 
 /** The position of an argument in a shape, or -1 outside the domain. */
 export function positionIn(shape: Shape, argument: ConcreteValue): number {
-  const { domain, low, positions, size } = shape;
-  if (positions === undefined) {
-    const index = typeof argument === 'number' ? argument - low : -1;
-    return index >= 0 && index < size ? index : -1;
-  }
-  if (size > maxLinearScan) return positions.get(argument) ?? -1;
-  for (let index = 0; index < size; index++) if (domain[index] === argument) return index;
-  return -1;
+  const { positions } = shape;
+  if (positions !== undefined) return positions[positionSlot(positions, wordOf(argument)) + 1] as number;
+  const index = typeof argument === 'number' ? argument - shape.low : -1;
+  return index >= 0 && index < shape.size ? index : -1;
 }
 
 /** Interns the tuple of these values. */

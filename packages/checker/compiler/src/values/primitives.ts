@@ -3,26 +3,71 @@ import { placeOf, type Span } from '../parse/syntax.js';
 import { compare, typeOfModel } from './compare.js';
 import { fail } from './errors.js';
 import { kindName, show } from './format.js';
-import { internFunction, shapeOn, sortedSet } from './intern-table.js';
+import { internFunction, internTable, shapeOn, sortedSet } from './intern-table.js';
+import { keyOf, ResultCache } from './result-cache.js';
 import {
   type ConcreteValue,
-  InternedValue,
+  type InternedValue,
   integers,
   isEnumerated,
+  isLazy,
+  LAZY_FUNCTION,
   LazyFunction,
   LazySet,
+  MODEL,
   naturals,
+  SET,
   type SetDescription,
   type Value,
 } from './types.js';
 
 /** The set of these values, which may be unsorted and contain duplicates. They must all be comparable. */
 export function setOf(values: readonly ConcreteValue[], span: Span): InternedValue {
-  const isAfter = (value: ConcreteValue, index: number): boolean =>
-    index === 0 || compare(values[index - 1] as ConcreteValue, value, span) < 0;
-  if (values.every(isAfter)) return sortedSet(values);
-  const sorted = values.toSorted((a, b) => compare(a, b, span));
-  return sortedSet(sorted.filter((value, index) => index === 0 || value !== sorted[index - 1]));
+  let count = 1;
+  while (
+    count < values.length &&
+    compare(values[count - 1] as ConcreteValue, values[count] as ConcreteValue, span) < 0
+  )
+    count++;
+  if (count >= values.length) return sortedSet(values);
+  if (values.length > maxInsertionSort)
+    return sortedSet([...new Set(values)].toSorted((a, b) => compare(a, b, span)));
+  const sorted = values.slice(0, count);
+  for (; count < values.length; count++) {
+    const value = values[count] as ConcreteValue;
+    const found = binarySearch(sorted, value, span);
+    if (found < 0) insertAt(sorted, -1 - found, value);
+  }
+  return sortedSet(sorted);
+}
+
+const maxInsertionSort = 64;
+
+/** Much faster than `splice` for short arrays. */
+function insertAt(items: ConcreteValue[], position: number, value: ConcreteValue): void {
+  items.push(value);
+  for (let i = items.length - 1; i > position; i--) items[i] = items[i - 1] as ConcreteValue;
+  items[position] = value;
+}
+
+/** The union of two enumerated sets. */
+export function merge(
+  { items: left }: InternedValue,
+  { items: right }: InternedValue,
+  span: Span,
+): InternedValue {
+  const merged: ConcreteValue[] = [];
+  let i = 0;
+  let j = 0;
+  while (i < left.length && j < right.length) {
+    const order = compare(left[i] as ConcreteValue, right[j] as ConcreteValue, span);
+    merged.push((order <= 0 ? left[i] : right[j]) as ConcreteValue);
+    if (order <= 0) i++;
+    if (order >= 0) j++;
+  }
+  while (i < left.length) merged.push(left[i++] as ConcreteValue);
+  while (j < right.length) merged.push(right[j++] as ConcreteValue);
+  return sortedSet(merged);
 }
 
 // Up to this size, a linear scan by identity is faster than a binary search with structural comparisons.
@@ -45,7 +90,7 @@ function binarySearch(items: readonly ConcreteValue[], value: ConcreteValue, spa
 /** Whether an enumerated set contains a value. An incomparable value is an error. */
 function has({ items }: InternedValue, value: ConcreteValue, span: Span): boolean {
   if (items.length > maxLinearScan) return binarySearch(items, value, span) >= 0;
-  for (let i = 0; i < items.length; i++) if (items[i] === value) return true;
+  if (items.includes(value)) return true;
   if (items.length > 0) compare(value, items[0] as ConcreteValue, span);
   return false;
 }
@@ -55,7 +100,10 @@ export function insert(set: InternedValue, value: ConcreteValue, span: Span): In
   const { items } = set;
   if (items.length <= maxLinearScan && items.includes(value)) return set;
   const found = binarySearch(items, value, span);
-  return found >= 0 ? set : sortedSet(items.toSpliced(-1 - found, 0, value));
+  if (found >= 0) return set;
+  const larger = items.slice();
+  insertAt(larger, -1 - found, value);
+  return sortedSet(larger);
 }
 
 /** TLC's own limit on sets that it enumerates. */
@@ -64,10 +112,6 @@ export const maxEnumeratedSize = 1_000_000;
 /** TLC can iterate over larger sets one element at a time. Here they are materialized, up to this size. */
 const maxIteratedSize = 4_000_000;
 
-function isLazy(value: Value): value is LazySet | LazyFunction {
-  return typeof value === 'object' && !(value instanceof InternedValue);
-}
-
 /** Forces a lazy value, so that it can be stored and compared. */
 export function concrete(value: Value, span: Span): ConcreteValue {
   return isLazy(value) ? force(value, span) : value;
@@ -75,7 +119,9 @@ export function concrete(value: Value, span: Span): ConcreteValue {
 
 /** Forces a lazy function, but leaves a lazy set as it is. */
 export function forceFunction(value: Value, span: Span): Exclude<Value, LazyFunction> {
-  return value instanceof LazyFunction ? force(value, span) : value;
+  return typeof value === 'object' && value.kind === LAZY_FUNCTION
+    ? force(value as LazyFunction, span)
+    : (value as Exclude<Value, LazyFunction>);
 }
 
 function force(value: LazySet | LazyFunction, span: Span): InternedValue {
@@ -118,11 +164,14 @@ export function applyLazy({ cache, compute }: LazyFunction, argument: ConcreteVa
  * @throws EvaluationError if the value is infinite or is not a set
  */
 export function elementsOf(value: Value, span: Span): readonly ConcreteValue[] {
-  if (isEnumerated(value)) return value.items;
+  return isEnumerated(value) ? value.items : elementsOfLazy(value, span);
+}
+
+function elementsOfLazy(value: Value, span: Span): readonly ConcreteValue[] {
   if (!(value instanceof LazySet)) return fail(span, `expected a set, got ${show(value)}`);
   const { parts } = value.description;
   if (parts !== undefined && value.enumerated === undefined) {
-    const elements = parts.flatMap((part) => elementsOf(part, span));
+    const elements = concatElements(parts, span);
     try {
       value.enumerated = setOf(elements, span);
     } catch (error) {
@@ -131,6 +180,14 @@ export function elementsOf(value: Value, span: Span): readonly ConcreteValue[] {
     }
   }
   return enumerateSet(value, span, true).items;
+}
+
+/** The elements of several sets in one list, unsorted and with duplicates. */
+export function concatElements(sets: readonly Value[], span: Span): readonly ConcreteValue[] {
+  // `flatMap` is several times slower.
+  const all: ConcreteValue[] = [];
+  for (const set of sets) for (const element of elementsOf(set, span)) all.push(element);
+  return all;
 }
 
 /** The cardinality of a set. NaN if it cannot be determined, or if the value is not a set. */
@@ -158,7 +215,15 @@ export function isIn(value: Value, set: Value, span: Span): boolean {
   if (isEnumerated(set)) return has(set, concrete(value, span), span);
   if (!(set instanceof LazySet))
     return fail(span, `the right operand of \\in must be a set, got ${show(set)}`);
-  const { description } = set;
+  if (typeof value !== 'object' || isLazy(value) || value.kind <= MODEL || !internTable.cachesMembership)
+    return isInLazy(value, set, span);
+  // The ranges of a set of functions have caches too, so a type invariant rechecks only the parts of a value that are new.
+  const members = (set.members ??= new ResultCache(1));
+  const key = keyOf(value);
+  return (members.get(key) ?? members.set(isInLazy(value, set, span), key)) as boolean;
+}
+
+function isInLazy(value: Value, { description }: LazySet, span: Span): boolean {
   const element = forceFunction(value, span);
   if (description.isComparable === undefined || description.isComparable(element))
     return description.has(element, span);
@@ -172,6 +237,21 @@ export function isIn(value: Value, set: Value, span: Span): boolean {
  */
 export function equal(left: Value, right: Value, span: Span): boolean {
   if (left === right) return true;
+  if (typeof left === 'number' && typeof right === 'number') return false;
+  if (typeof left === 'object' && typeof right === 'object' && left.kind === right.kind && !isLazy(left)) {
+    const other = right as InternedValue;
+    // Two strings, two untyped model values, or two sets of different sizes.
+    if (
+      left.kind <= MODEL
+        ? ((left.rank | other.rank) & 1) === 0
+        : left.kind === SET && left.items.length !== other.items.length
+    )
+      return false;
+  }
+  return equalByStructure(left, right, span);
+}
+
+function equalByStructure(left: Value, right: Value, span: Span): boolean {
   const hasLazy = isLazy(left) || isLazy(right);
   if (hasLazy && kindName(left) === kindName(right)) return equalLazy(left, right, span);
   return compare(left, right, span, true) === 0;

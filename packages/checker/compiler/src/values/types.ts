@@ -1,4 +1,5 @@
 import type { Span } from '../parse/syntax.js';
+import type { ResultCache } from './result-cache.js';
 
 /**
  * A run-time value. Integers and Booleans are JavaScript primitives. Strings, model values, sets and functions are
@@ -21,18 +22,20 @@ export const LAZY_FUNCTION = 5;
  * A string, a model value, a set with its elements sorted, or a function with its values in the order of its domain.
  */
 export class InternedValue {
-  readonly kind: number;
+  // `declare` avoids initializing the fields to undefined, after which V8 could not assume their types.
+  declare readonly kind: number;
   /** Its index in the intern table. */
-  readonly id: number;
-  readonly hash: number;
-  readonly items: readonly ConcreteValue[];
+  declare readonly id: number;
+  /** Only for a string or a model value: twice its rank in TLC's order, plus 1 for a typed model value. */
+  declare readonly rank: number;
+  declare readonly items: readonly ConcreteValue[];
   /** For a function, its domain. All functions with that domain share the object. */
-  readonly shape: Shape;
+  declare readonly shape: Shape;
 
-  constructor(kind: number, id: number, hash: number, items: readonly ConcreteValue[], shape: Shape) {
+  constructor(kind: number, id: number, rank: number, items: readonly ConcreteValue[], shape: Shape) {
     this.kind = kind;
     this.id = id;
-    this.hash = hash;
+    this.rank = rank;
     this.items = items;
     this.shape = shape;
   }
@@ -45,10 +48,10 @@ export interface Shape {
   readonly kind: 'tuple' | 'record' | 'general';
   readonly size: number;
   readonly domain: readonly ConcreteValue[];
-  /** The lower bound if the domain is an interval, and NaN otherwise. */
+  /** The lower bound if the domain is an interval. */
   readonly low: number;
-  /** The position of each element, unless the domain is an interval. */
-  readonly positions: ReadonlyMap<ConcreteValue, number> | undefined;
+  /** Unless the domain is an interval: an open-addressing hash table of pairs, each an argument's word and its position. */
+  readonly positions: readonly number[] | undefined;
 }
 
 /** The description of a lazy set. */
@@ -87,6 +90,10 @@ export class LazySet {
   readonly description: SetDescription;
   /** The enumerated set, once it has been computed. */
   enumerated: InternedValue | undefined = undefined;
+  /** Its cache key, or 0 if none has been assigned. */
+  key = 0;
+  /** The results of membership tests. */
+  members: ResultCache | undefined = undefined;
 
   constructor(description: SetDescription) {
     this.description = description;
@@ -99,6 +106,8 @@ export class LazyFunction {
   readonly domain: Value;
   readonly compute: (argument: ConcreteValue) => Value;
   readonly cache: Map<ConcreteValue, Value> = new Map();
+  /** Its cache key, or 0 if none has been assigned. */
+  key = 0;
 
   constructor(domain: Value, compute: (argument: ConcreteValue) => Value) {
     this.domain = domain;
@@ -107,6 +116,10 @@ export class LazyFunction {
 }
 
 type InternedOf<Kind> = InternedValue & { readonly kind: Kind };
+
+export function isLazy(value: Value): value is LazySet | LazyFunction {
+  return typeof value === 'object' && value.kind >= LAZY_SET;
+}
 
 export function isString(value: Value): value is InternedOf<typeof STRING> {
   return typeof value === 'object' && value.kind === STRING;

@@ -1,0 +1,112 @@
+import { type Formula, type FormulaBound, type Local, localUse, newLocal } from '../ir/formula.js';
+import { maxKeys } from '../values/result-cache.js';
+import type { Body, CodeWriter, Lines } from './writer.js';
+
+// Values are interned, so the result of a pure expression can be looked up by the identities of its operands. The states of a
+// model are combinations of comparatively few values, so most lookups hit.
+
+/** Wraps the body of a function without parameters, so that it is evaluated once. @param declarations receives its variable */
+export function evaluatedOnce(
+  w: CodeWriter,
+  declarations: Lines,
+  write: (inner: CodeWriter) => string,
+): Body {
+  const result = w.fresh('result');
+  declarations.push(`let ${result};`);
+  return (inner) => {
+    inner.push(`if (${result} !== undefined) return ${result};`);
+    return `${result} = ${write(inner)}`;
+  };
+}
+
+/** Declares a cache. Returns the code of a lookup, and of storing a result. @param operands JavaScript variables */
+function declareCache(
+  w: CodeWriter,
+  operands: readonly string[],
+  store: 'set' | 'setUnlessLazy' = 'set',
+): { readonly get: string; readonly set: (result: string) => string } {
+  const cache = w.fresh('cache');
+  const keys = operands.map((operand) => w.call('keyOf', operand)).join(', ');
+  w.top.push(`const ${cache} = new ${w.call('ResultCache', String(operands.length))};`);
+  return { get: `${cache}.get(${keys})`, set: (result) => `${cache}.${store}(${result}, ${keys})` };
+}
+
+/** Wraps the body of a function, so that its results are cached by its parameters. */
+export function cachedByParameters(
+  parameters: readonly string[],
+  write: (inner: CodeWriter) => string,
+): Body {
+  return (w) => {
+    const { get, set } = declareCache(w, parameters);
+    w.push(`const cached = ${get};`, 'if (cached !== undefined) return cached;');
+    return set(write(w));
+  };
+}
+
+/** A call of a runtime function whose results are cached by its operands. */
+export function cachedCall(
+  w: CodeWriter,
+  formula: Formula,
+  name: string,
+  operands: readonly string[],
+): string {
+  if (!w.memo || w.facts.hasEffects(formula) || w.facts.isFixed(formula))
+    return w.call(name, ...operands, formula.span);
+  const cached = w.fresh('operator');
+  w.top.push(`const ${cached} = ${w.call('memoizeOperator', w.import(name), String(operands.length))};`);
+  return `${cached}(${[...operands, w.span(formula.span)].join(', ')})`;
+}
+
+type Loop = Formula<'forall' | 'exists' | 'choose' | 'filter' | 'map' | 'function'>;
+
+/**
+ * Writes a quantifier or a comprehension, cached by the value of its first set and by the other names that it uses. The set's
+ * value is often the same where the variables that it comes from differ.
+ */
+export function cachedLoop<Kind extends Loop>(
+  w: CodeWriter,
+  formula: Kind,
+  write: (w: CodeWriter, formula: Kind) => string,
+): string {
+  if (!w.memo || w.facts.hasEffects(formula) || w.facts.isFixed(formula)) return write(w, formula);
+  const [first, ...others] = ('bounds' in formula ? formula.bounds : [formula.bound]) as [FormulaBound];
+  const local = newLocal(w.lowering, 'set');
+  const set = w.fresh('s');
+  w.locals.set(local, { name: set, mayBeThunk: false });
+  const bound = { ...first, set: localUse(local, first.set.span) };
+  const loop = { ...formula, ...('bounds' in formula ? { bounds: [bound, ...others] } : { bound }) };
+  const operands = operandsOf(w, loop)?.filter((name) => name !== set || !w.facts.isFixed(first.set));
+  if (operands === undefined || operands.length > maxKeys) return write(w, formula);
+  const { now, next } = w.facts.reads(loop);
+  const cache = declareCache(w, operands, now.size + next.size === 0 ? 'set' : 'setUnlessLazy');
+  const value = w.value(first.set);
+  const inner = w.with({});
+  const text = write(inner, loop);
+  if (inner.out.length === 0) {
+    w.push(`let ${set};`);
+    return `(${set} = ${value}, ${cache.get} ?? ${cache.set(text)})`;
+  }
+  const result = w.fresh('t');
+  w.push(`const ${set} = ${value};`, `let ${result} = ${cache.get};`);
+  w.push(`if (${result} === undefined) {`, ...inner.out, `${result} = ${cache.set(text)};`, '}');
+  return result;
+}
+
+/** The JavaScript variables that determine a formula's value. Undefined if it depends on anything else. */
+function operandsOf(w: CodeWriter, formula: Formula): readonly string[] | undefined {
+  const { now, next } = w.facts.reads(formula);
+  // Within ENABLED, the variable of an instance stands for an expression.
+  if ([...now, ...next].some((index) => w.emitted.has(`substituted in ${index}`))) return undefined;
+  if (next.size > 0 && w.states.next === undefined) return undefined;
+  const operands = [
+    ...Array.from(now, (index) => `${w.states.now}${index}`),
+    ...Array.from(next, (index) => `${w.states.next}${index}`),
+  ];
+  // The names that a LET definition uses are free in the formula too.
+  for (const local of [...w.facts.free(formula)].filter((name): name is Local => 'arity' in name)) {
+    const variable = w.locals.get(local);
+    if (variable === undefined || variable.primed !== undefined || local.arity > 0) return undefined;
+    operands.push(variable.name);
+  }
+  return operands;
+}
