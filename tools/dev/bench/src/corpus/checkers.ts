@@ -9,6 +9,8 @@ import type { CorpusModel } from './models.js';
 /** The result of one checker for one model. */
 export interface CheckerResult {
   readonly seconds: number;
+  /** Peak RSS, which is reported only for Synod. */
+  readonly peakBytes?: number | undefined;
   /**
    * `holds`, the kind of violation, or `error` for rejected input and evaluation errors. It is undefined after a timeout,
    * a crash or an incomplete check.
@@ -81,11 +83,15 @@ export function parseTlcResult({ code, seconds, stdout }: Run, { timeout }: Limi
   return gaveUp ? { seconds, why } : { seconds, verdict: 'error', why };
 }
 
-export async function runSynodOn(model: CorpusModel, checkers: Checkers): Promise<CheckerResult> {
+export async function runSynodOn(
+  model: CorpusModel,
+  checkers: Checkers,
+  ...options: readonly string[]
+): Promise<CheckerResult> {
   const program = join(checkers.root, 'tools/trace/dist/bundle/main.js');
-  const args = [program, 'explore', model.module, '--cfg', model.cfg, '--json'];
+  const args = [program, 'explore', model.module, '--cfg', model.cfg, '--json', ...options];
   const finished = await run({ command: process.execPath, arguments: args, cwd: model.folder }, checkers);
-  return parseSynodResult(finished, checkers);
+  return { ...parseSynodResult(finished, checkers), peakBytes: finished.peakBytes };
 }
 
 /** The output of `synod explore --json`. It has only `error` if exploration did not start. */

@@ -7,8 +7,12 @@ import { findTlc } from '@synod/tlc';
 import { Command, InvalidArgumentError } from 'commander';
 import { parseCount } from '../cluster/command.js';
 import { withTempDir } from '../measure/temp-dir.js';
+import { machineText, thisMachine } from '../output/machine.js';
+import { corpusMarkers, replaceTable } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
+import { markdownTable, plainTable } from '../output/tables.js';
 import { type CheckerResult, type Checkers, runSynodOn, runTlcOn } from './checkers.js';
+import { isLarge, type LargeModel, largeModelHeadings, largeModelRows } from './large-models.js';
 import { type CorpusModel, findModels, whyIncomparable, withoutDeadlockCheck } from './models.js';
 import { type Comparison, classify, formatReport } from './report.js';
 
@@ -17,6 +21,7 @@ interface CorpusOptions {
   readonly module?: ReadonlyMap<string, string>;
   readonly timeout: number;
   readonly tlc?: string;
+  readonly write?: boolean;
 }
 
 /**
@@ -32,6 +37,7 @@ export function corpusCommand(root: string): Command {
     .option('--module <model=file...>', 'module to use for a cfg file with a different name', addModule)
     .option('--timeout <seconds>', 'time limit per checker and model', parseCount, 900)
     .option('--tlc <file>', "cache TLC's results in this file")
+    .option('--write', 'update the table of large models in docs/performance.md')
     .exitOverride()
     .action(async (folder: string, options: CorpusOptions) => {
       process.exitCode = await benchCorpus(root, resolve(folder), options);
@@ -50,6 +56,7 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
   const tlc = await findTlc({ log: logProgress });
   const cache: Record<string, CheckerResult> =
     file !== undefined && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+  const large: LargeModel[] = [];
   const all = await withTempDir(tmpdir(), async (scratch, signal) => {
     // Specifications can write files, so both checkers work in a copy.
     const copy = join(scratch, 'collection');
@@ -62,7 +69,13 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
     if (models.length === 0) throw new InputError('corpus', `no matching models in ${collection}`);
     const comparisons: Comparison[] = [];
     const add = async (model: CorpusModel): Promise<Comparison> => {
-      const comparison = await compare(model, cache[model.name], { root, scratch, tlc, timeout, signal });
+      const checkers = { root, scratch, tlc, timeout, signal };
+      const comparison = await compare(model, cache[model.name], checkers);
+      if (isLarge(comparison))
+        large.push({
+          ...comparison,
+          oneThreadSeconds: await timeOneThread(model, comparison.synod, checkers),
+        });
       comparisons.push(comparison);
       logProgress(`${model.name}: ${comparison.category}`);
       cache[model.name] = comparison.tlc;
@@ -76,8 +89,31 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
     return comparisons;
   });
   console.log(formatReport(all));
+  if (large.length > 0) {
+    const rows = largeModelRows(large);
+    console.log(`\n${plainTable(largeModelHeadings, rows)}`);
+    const section = `${machineText(thisMachine())}\n\n${markdownTable(largeModelHeadings, rows)}`;
+    if (options.write === true)
+      await replaceTable(join(root, 'docs', 'performance.md'), section, corpusMarkers);
+  }
   if (all.some(({ category }) => category === 'disagrees')) return 1;
   return all.every(({ category }) => category === 'not comparable') ? 2 : 0;
+}
+
+/** @throws Error if the result differs from the one with all threads */
+async function timeOneThread(
+  model: CorpusModel,
+  expected: CheckerResult,
+  checkers: Checkers,
+): Promise<number> {
+  const result = await runSynodOn(model, checkers, '--workers', '1');
+  const differing = (['verdict', 'distinct', 'generated', 'depth'] as const).find(
+    (key) => result[key] !== expected[key],
+  );
+  if (differing === undefined) return result.seconds;
+  throw new Error(
+    `${model.name}: ${differing} is ${result[differing]} with one thread, and ${expected[differing]} with all`,
+  );
 }
 
 async function compare(

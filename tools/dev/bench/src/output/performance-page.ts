@@ -12,6 +12,11 @@ const checkerMarkers: Markers = {
   end: '<!-- end -->',
 };
 
+export const corpusMarkers: Markers = {
+  begin: '<!-- what npm run bench -- corpus printed: begin -->',
+  end: '<!-- end of the corpus -->',
+};
+
 export const logMarkers: Markers = {
   begin: '<!-- what npm run bench -- log printed: begin -->',
   end: '<!-- end of the log -->',

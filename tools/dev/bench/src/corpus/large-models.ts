@@ -1,0 +1,52 @@
+import { thousands } from '@synod/tla';
+import type { Cells } from '../output/tables.js';
+import type { CheckerResult } from './checkers.js';
+import type { Comparison } from './report.js';
+
+/** Below this, the time is mostly that of starting the two checkers. */
+const minTlcSeconds = 10;
+
+/** A model that takes TLC long enough for a comparison of speed. */
+export interface LargeModel extends Pick<Comparison, 'name' | 'tlc'> {
+  readonly synod: CheckerResult;
+  /** The time of Synod with `--workers 1`. */
+  readonly oneThreadSeconds: number;
+}
+
+/** Only models on which the checkers agree are timed, so that both have done the same work. */
+export function isLarge(comparison: Comparison): comparison is Comparison & Pick<LargeModel, 'synod'> {
+  return comparison.category === 'agrees' && comparison.tlc.seconds > minTlcSeconds;
+}
+
+export const largeModelHeadings: Cells = [
+  'Model',
+  'States',
+  'Synod, s',
+  'TLC, s',
+  'Speedup over TLC',
+  'Speedup over one thread',
+  'Peak RSS',
+];
+
+/** A row for each model, with the smallest speedup first, and a row of geometric means. */
+export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] {
+  const overTlc = ({ synod, tlc }: LargeModel): number => tlc.seconds / synod.seconds;
+  const overOneThread = ({ synod, oneThreadSeconds }: LargeModel): number => oneThreadSeconds / synod.seconds;
+  const mean = (ratio: typeof overTlc): string =>
+    Math.exp(models.reduce((sum, model) => sum + Math.log(ratio(model)), 0) / models.length).toFixed(1);
+  const rows = models
+    .toSorted((a, b) => overTlc(a) - overTlc(b))
+    .map((model) => [
+      model.name,
+      thousands(model.synod.distinct ?? 0),
+      model.synod.seconds.toFixed(1),
+      model.tlc.seconds.toFixed(1),
+      overTlc(model).toFixed(1),
+      overOneThread(model).toFixed(1),
+      model.synod.peakBytes === undefined ? '' : `${thousands(Math.round(model.synod.peakBytes / 1e6))} MB`,
+    ]);
+  return [
+    ...rows,
+    [`Geometric mean of ${models.length}`, '', '', '', mean(overTlc), mean(overOneThread), ''],
+  ];
+}
