@@ -53,8 +53,8 @@ export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'u
   readonly lowered: Lowered;
   readonly programs: ModelPrograms;
   /**
-   * Returns the `threads` option of {@link exploreEngine} for this many threads. It uses a single thread if the order
-   * in which states are visited matters: with VIEW, SYMMETRY or side effects such as `TLCSet`.
+   * Returns the `threads` option of {@link exploreEngine} for this many threads. It uses a single thread without
+   * memoization, and with side effects such as `TLCSet`.
    */
   readonly threads: (count: number) => ThreadOptions;
   /** @deprecated Always undefined. */

@@ -39,6 +39,8 @@ export interface Engine {
   readonly forSearch?: () => Engine;
   /** Returns what another thread needs to use the same state encoding, as `joined` of `ModelPrograms`. */
   readonly share?: () => object;
+  /** Prepares for states that other threads have encoded. Call it after receiving them, and before using them. */
+  readonly catchUp?: () => void;
   init(emit: Emit): void;
   /** Emits every successor that TLC would generate, including those that violate a constraint. */
   next(states: Int32Array, at: number, emit: Emit): void;
@@ -53,6 +55,8 @@ export interface Engine {
   readonly behaviour?: () => Behaviour;
   /** The value of the cfg file's VIEW, which identifies a state. */
   readonly view: ((states: Int32Array, at: number) => TlaValue) | undefined;
+  /** With `view`: a number that identifies its value, in all threads that share the state encoding. */
+  readonly viewWord?: ((states: Int32Array, at: number) => number) | undefined;
   /** Writes the canonical representative of a state under SYMMETRY to `target`, starting at `targetAt`. */
   readonly representative:
     | ((states: Int32Array, at: number, target: Int32Array, targetAt: number) => void)

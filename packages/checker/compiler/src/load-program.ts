@@ -18,13 +18,13 @@ import { type MemoizableProgram, memoizeChecks } from './memo/checks.js';
 import { createSearchEngine } from './memo/engine.js';
 import { Memoizer, memoizeWords, type ReadSet } from './memo/memoizer.js';
 import type { SharedEncoding } from './memo/shared-values.js';
-import { LayoutOverflow, type StateLayout } from './memo/state-layout.js';
+import { LayoutOverflow, type StateFunction, type StateLayout } from './memo/state-layout.js';
 import type { Leaf } from './memo/successors.js';
+import { createCanonicalizer } from './search/canonicalizer.js';
 import { fromTla, toTla } from './values/convert.js';
 import { nowhere } from './values/errors.js';
 import { InternTable, valueOf, type WithTable, wordOf } from './values/intern-table.js';
 import { concrete } from './values/primitives.js';
-import { createCanonicalizer } from './values/symmetry.js';
 import type { ConcreteValue, Value } from './values/types.js';
 
 /** A compiled model as plain data, which can be sent to another thread. */
@@ -44,12 +44,13 @@ export function load({ values, joined }: ModelPrograms): Engine {
 /** The object that the generated code returns. Its property names appear as strings in the code generator. */
 interface GeneratedEngine
   extends Omit<MemoizableProgram, 'leaves'>,
-    Pick<Engine, 'init' | 'actionConstraints' | 'view' | 'hasEffects'>,
+    Pick<Engine, 'init' | 'actionConstraints' | 'hasEffects'>,
     Required<Pick<Engine, 'assumptions'>> {
   readonly leaves?: (add: (run: Leaf['run'], reads: ReadSet, guard: Leaf['guard']) => void) => void;
   readonly invariants: readonly (StatePredicate & MemoizableProgram['invariants'][number])[];
   readonly constraints: GeneratedEngine['invariants'];
   readonly properties: readonly (EngineProperty & MemoizableProgram['properties'][number])[];
+  readonly view?: StateFunction<ConcreteValue>;
   readonly symmetry?: () => Value;
   readonly behaviour: (
     atom: (test: StepPredicate['holds'], enabled?: StepPredicate['holds']) => number,
@@ -104,6 +105,7 @@ function unpackedLayout(width: number): Memoizer['layout'] {
     out,
     read: indices.map((index) => (states, at) => valueOf(states[at + index] as number)),
     write: indices.map((index) => (value) => void (out[index] = wordOf(value))),
+    wordOf,
     words: indices.map((index) => [index]),
     bits: indices.map(() => 32),
     sets: [],
@@ -154,7 +156,7 @@ function createEngine(
       return { action, parameters, key: labelKey(action, parameters) };
     },
     behaviour: () => createBehaviour(code, withTable),
-    representative: code.symmetry && createCanonicalizer(code.symmetry, width, withTable),
+    ...reductions(code, layout, withTable),
     hasBehaviour: code.leaves !== undefined,
     decode: (states, at) => withTable(() => read.map((readVariable) => toTla(readVariable(states, at)))),
     encode: (values) => withTable(() => encode(values, write)),
@@ -165,6 +167,19 @@ function createEngine(
     },
   };
   return { engine, parts };
+}
+
+/** The cfg file's VIEW and SYMMETRY. */
+function reductions(
+  { view, symmetry }: GeneratedEngine,
+  layout: Memoizer['layout'],
+  withTable: WithTable,
+): Pick<Engine, 'view' | 'viewWord' | 'representative'> {
+  return {
+    view: view && ((states, at) => withTable(() => toTla(view(states, at)))),
+    viewWord: view && ((states, at) => withTable(() => layout.wordOf(view(states, at)))),
+    representative: symmetry && createCanonicalizer(symmetry, layout, withTable, view !== undefined),
+  };
 }
 
 /** Splitting Next evaluates its constant guards and bounds. An error in one is thrown after the successors of the disjuncts before it. */

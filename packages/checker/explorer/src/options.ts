@@ -29,9 +29,15 @@ export interface CheckModelOptions {
   readonly signal?: AbortSignal | undefined;
   /**
    * The number of threads, including the calling one; at most 64 are used. The verdict, counts and counterexample do not depend on it.
-   * Default: one at first, and one per processor after three seconds of CPU time.
+   * Default: one at first, and one per processor if the search turns out to be long.
    */
   readonly workers?: number | undefined;
+  /**
+   * Expands the most recently found state first, in one thread, as TLC does with `StateDeque`. Use it for a trace specification that stops
+   * the search once one behaviour matches the whole trace. A counterexample is then not necessarily the shortest, and `stats.depth` is the
+   * length of the longest path that the search took. Default: false.
+   */
+  readonly depthFirst?: boolean | undefined;
   /** False selects the plain, single-threaded evaluator. It is slower, and is useful for cross-checking a result. Default: true. */
   readonly memoize?: boolean | undefined;
   /**
@@ -77,7 +83,7 @@ export interface CheckModelOptions {
 export interface Progress {
   /** Distinct states found so far. In a simulation, the total length of all walks. */
   readonly states: number;
-  /** The current breadth-first level. Absent in a simulation. */
+  /** The level of the states that are being expanded. Absent in a simulation. */
   readonly depth?: number;
   /** States that have been found but not yet expanded. Absent in a simulation. */
   readonly queued?: number;
@@ -88,6 +94,7 @@ export interface Progress {
 /** The options that error messages refer to. */
 export type OptionName =
   | 'alwaysPossible'
+  | 'depthFirst'
   | 'maxStates'
   | 'simulate'
   | 'simulate.depth'
@@ -124,6 +131,7 @@ const rules: Readonly<Record<keyof CheckModelOptions, Rule>> = {
   timeoutMs: ['a positive number', (value) => typeof value === 'number' && value > 0],
   signal: ['an AbortSignal', (value) => isObject(value) && 'aborted' in value],
   workers: count,
+  depthFirst: boolean,
   memoize: boolean,
   symmetry: boolean,
   explainFairness: boolean,
@@ -163,6 +171,11 @@ export function validateOptions(options: CheckModelOptions, { spell }: Host): vo
     if (workers !== undefined) rejectOptions(`${simulation} is single-threaded: remove ${spell('workers')}`);
     if (simulate.walks === 0 || simulate.depth === 0)
       rejectOptions(`${walks} and ${depth} must be at least 1`);
+  }
+  if (options.depthFirst === true) {
+    const option = spell('depthFirst');
+    if (simulate !== undefined) rejectOptions(`${option} cannot be combined with ${simulation}`);
+    if ((workers ?? 1) > 1) rejectOptions(`${option} is single-threaded: remove ${spell('workers')}`);
   }
   if (workers === 0) rejectOptions(`${spell('workers')} must be at least 1.`);
 }

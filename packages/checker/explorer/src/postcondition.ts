@@ -30,6 +30,8 @@ export function checkPostconditions(
     distinct,
     generated: uncounted === undefined ? generated : undefined,
     depth,
+    // After `TLCSet("exit", TRUE)`, the diameter is the depth that the search reached, in any order.
+    isDiameterUnknown: search.hasDetours === true && (search.left ?? 0) === 0,
     registers,
     seconds: durationMs / 1000,
   };

@@ -7,7 +7,7 @@ export type CheckResult = HoldsResult | ViolatedResult | InconclusiveResult;
 /** All reachable states were explored and every check passed. With `until`, it means only that the target state is reachable. */
 export interface HoldsResult extends ResultDetails {
   readonly verdict: 'holds';
-  /** With `until`: a path to the target state. It is a shortest path, except in a simulation. */
+  /** With `until`: a path to the target state. It is a shortest path, except in a simulation and with `depthFirst`. */
   readonly witness?: Trace;
   readonly violation?: undefined;
   readonly counterexample?: undefined;
@@ -18,7 +18,7 @@ export interface HoldsResult extends ResultDetails {
 export interface ViolatedResult extends ResultDetails {
   readonly verdict: 'violated';
   readonly violation: Violation;
-  /** The behaviour that shows the violation. A finite one is a shortest path, except in a simulation. */
+  /** The behaviour that shows the violation. A finite one is a shortest path, except in a simulation and with `depthFirst`. */
   readonly counterexample: Trace;
   readonly witness?: undefined;
   readonly reason?: undefined;
@@ -120,7 +120,7 @@ export interface Stats {
   readonly states: number;
   /** Generated states, including duplicates. Undefined for the few models in which TLC's count cannot be reproduced. */
   readonly generated: number | undefined;
-  /** The number of breadth-first levels. In a simulation, the length of the longest walk. */
+  /** The number of breadth-first levels. In a simulation, the length of the longest walk, and with `depthFirst`, of the longest path taken. */
   readonly depth: number;
   /** The number of random walks. Undefined unless this was a simulation. */
   readonly walks: number | undefined;

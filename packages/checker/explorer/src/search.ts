@@ -35,8 +35,8 @@ export function searchStates(job: Job): Promise<Search> {
 
 async function explore(job: Job, stop: StopConditions): Promise<Search> {
   const { model, options } = job;
-  const { maxStates: limit = Number.POSITIVE_INFINITY, onProgress, onPrint } = options;
-  const keepsGraph = hasTemporalProperties(model) && !isReduced(model);
+  const { maxStates: limit = Number.POSITIVE_INFINITY, depthFirst = false, onProgress, onPrint } = options;
+  const keepsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
   // `alwaysPossible` needs all states, so an early violation must not end the search.
   const early =
     keepsGraph && options.alwaysPossible === undefined
@@ -47,12 +47,14 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
     ...(onPrint === undefined ? {} : { onPrint }),
     limit,
     check: engineChecks(job),
+    depthFirst,
     steps: keepsGraph,
     onPartialGraph: early?.onPartialGraph,
     threads: threadOptions(job),
     onProgress: ({ distinct, depth, queue }) => onProgress?.({ states: distinct, depth, queued: queue }),
   });
-  if (!hasTemporalProperties(model) || keepsGraph || search.ending.type !== 'complete')
+  const needsGraph = model.unchecked.some(({ name }) => search.judged?.includes(name) !== true);
+  if (!needsGraph || keepsGraph || search.ending.type !== 'complete' || search.left !== undefined)
     return { ...search, liveness: early?.violation() };
   // The unreduced graph may be infinite.
   const graph = await unreducedGraph(model, {
@@ -62,7 +64,10 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
   return graph === undefined ? search : { ...search, graph };
 }
 
-/** With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behaviour, so liveness needs a second search without them. */
+/**
+ * With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behaviour, so liveness needs a second search without them. It also
+ * needs one after a depth-first search, which records no graph.
+ */
 async function unreducedGraph(
   { engine }: CompiledModel,
   limits: EngineExploreOptions,
@@ -112,10 +117,10 @@ function engineChecks({ config, options }: Job): CheckOptions {
   return { invariants: true, properties: true, deadlock: config.checkDeadlock, until: options.until };
 }
 
-/** Explicitly requested workers start immediately. By default they start only if the search turns out to be long. */
+/** Explicitly requested workers start with the first state, and the search does not wait for them. By default they start only if the search turns out to be long. */
 function threadOptions({ model, options: { workers } }: Job): ThreadOptions {
   const threads = model.threads(Math.min(workers ?? availableParallelism(), maxWorkers));
-  return workers === undefined ? threads : { ...threads, worth: 0 };
+  return workers === undefined ? threads : { ...threads, worth: 1 };
 }
 
 /** Whether some property cannot be decided from single states and steps. */

@@ -64,8 +64,8 @@ export interface EmitOptions {
 export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptions): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const effects = hasEffects(lowered);
-  // Side effects, VIEW and SYMMETRY make the result depend on the order of evaluation, so they rule out memoization.
-  const isMemoized = memo && !effects && lowered.view === undefined && lowered.symmetry === undefined;
+  // Side effects make the result depend on the order of evaluation, so they rule out memoization.
+  const isMemoized = memo && !effects;
   const sets = isMemoized && next !== undefined ? growingSets([init, next]) : new Set<number>();
   const readSetContext = { lowering, variables, sets, order: stringOrder(texts) };
   const applied = (isMemoized ? lowered.invariants : []).flatMap(
@@ -148,7 +148,6 @@ function engineCode(
   const named = ({ name, body }: Named, more = {}): string =>
     objectCode({ name: JSON.stringify(name), holds: w.predicate(body), ...more });
   const all = (list: readonly Named[]): string => arrayCode(list.map((item) => named(item)));
-  const viewCode = view && w.stateFunction((inner) => inner.call('toTla', inner.value(view.body)));
   return objectCode({
     init: w.call('withTable', start),
     leaves:
@@ -161,7 +160,7 @@ function engineCode(
     actionConstraints: all(lowered.actionConstraints),
     assumptions: all(lowered.assumptions),
     properties: arrayCode(properties.map((item) => propertyCode(w, item, isMemoized))),
-    view: viewCode && w.call('withTable', viewCode),
+    view: view && w.stateFunction((inner) => inner.concrete(view.body)),
     symmetry: symmetry && w.thunk(symmetry.body),
     behaviour: behaviourCode(w, lowered),
     hasEffects: effects,

@@ -60,6 +60,8 @@ export type State = { readonly [variable: string]: TlaValue };
 export interface EndedRun extends Pick<EngineExploration, 'distinct' | 'depth'> {
   /** Undefined if the number of generated states is unknown. */
   readonly generated: number | undefined;
+  /** Whether `depth` may exceed the diameter, as it can after a depth-first search. */
+  readonly isDiameterUnknown?: boolean;
   readonly seconds: number;
   /** The registers that `TLCSet` wrote during the search. */
   readonly registers?: ReadonlyMap<string, TlaValue> | undefined;
@@ -353,7 +355,8 @@ function withLocation<Result>(span: Span, evaluate: () => Result): Result {
 function finishedRunContext(run?: EndedRun): <Result>(work: () => Result) => Result {
   const { generated, distinct = 0, depth = 0, seconds = 0 } = run ?? {};
   const known = generated === undefined ? {} : { generated };
-  const stats = { distinct, ...known, diameter: depth, queue: 0, duration: Math.floor(seconds) };
+  const diameter = run?.isDiameterUnknown === true ? {} : { diameter: depth };
+  const stats = { distinct, ...known, ...diameter, queue: 0, duration: Math.floor(seconds) };
   const tlcGet = run && tlcGetValues(stats, 0, true);
   const registers = new Map(run?.registers);
   return (work) => withContext({ print: run?.print, tlcGet, registers }, work);

@@ -94,11 +94,7 @@ function isPackable(
  */
 function sampleStates(plain: Engine, visit: () => void): void {
   const random = randomNumbers(1);
-  const initial: Int32Array[] = [];
-  plain.init(() => {
-    visit();
-    if (initial.length < 1000) initial.push(plain.successor.slice());
-  });
+  const initial = firstInitialStates(plain, visit);
   for (let walks = 0; walks < 4; walks++) {
     let state = initial[Math.floor(random() * initial.length)];
     for (let step = 0; step < 40 && state !== undefined; step++) {
@@ -115,4 +111,21 @@ function sampleStates(plain: Engine, visit: () => void): void {
       });
     }
   }
+}
+
+/** There may be millions of initial states, so a sample has only the first ones. */
+const maxSampledInitialStates = 1000;
+
+function firstInitialStates(plain: Engine, visit: () => void): readonly Int32Array[] {
+  const states: Int32Array[] = [];
+  const enough = new Error('the sample is complete');
+  try {
+    plain.init(() => {
+      visit();
+      if (states.push(plain.successor.slice()) === maxSampledInitialStates) throw enough;
+    });
+  } catch (error) {
+    if (error !== enough) throw error;
+  }
+  return states;
 }

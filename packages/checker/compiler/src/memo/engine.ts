@@ -28,7 +28,7 @@ export function createSearchEngine(
     let memoizer: Memoizer | undefined;
     const onElement: Parameters<typeof createStateLayout>[2] = ({ variable }, element, index) =>
       memoizer?.onNewElement(variable, element, index);
-    const layout = createStateLayout(plain.variables.length, bitLayout, onElement, shared?.memory);
+    const layout = createStateLayout(plain.variables.length, bitLayout, onElement, shared);
     const { sharedValues } = layout;
     for (const { variable } of layout.functions) {
       const { domain } = values.get(variable)?.shape ?? {};
@@ -47,30 +47,22 @@ export function createSearchEngine(
         throw new RestartSearch(() => withTable(() => withLayout(error.change(bitLayout), values)));
       }
     };
-    /** Wraps a function that may receive a state from another thread. */
-    const synchronized =
-      <Args extends readonly unknown[], Result>(work: (...args: Args) => Result) =>
-      (...args: Args): Result => {
-        restartOnOverflow(() => sharedValues.catchUp());
-        return work(...args);
-      };
-    const { actionConstraints, behaviour } = instance.engine;
+    const { representative } = instance.engine;
     return {
       ...instance.engine,
-      actionConstraints: actionConstraints.map((item) => ({ ...item, holds: synchronized(item.holds) })),
-      ...(behaviour && { behaviour: synchronized(behaviour) }),
-      decode: synchronized((states: Int32Array, at: number) => instance.engine.decode(states, at)),
+      // The image of a state may have elements that no state has had.
+      representative:
+        representative &&
+        ((states, at, target, targetAt) =>
+          restartOnOverflow(() => representative(states, at, target, targetAt))),
       ...memoizeChecks(instance.engine, instance.parts, memoizer, withTable),
       get multiplicity() {
         return successors.multiplicity;
       },
       init: (emit) => restartOnOverflow(() => instance.engine.init(emit)),
-      next: (states, at, emit) =>
-        restartOnOverflow(() => {
-          sharedValues.catchUp();
-          successors.find(states, at, emit);
-        }),
-      share: (): SharedEncoding => ({ rooms: bitLayout, memory: sharedValues.memory }),
+      next: (states, at, emit) => restartOnOverflow(() => successors.find(states, at, emit)),
+      share: (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) }),
+      catchUp: () => restartOnOverflow(() => sharedValues.catchUp()),
     };
   };
   return withTable(() => {

@@ -1,6 +1,4 @@
 import { withRoom } from '@synod/spec';
-import { SharedMemory } from '../platform.js';
-import { nowhere } from '../values/errors.js';
 import {
   internFunction,
   internModelValue,
@@ -12,163 +10,140 @@ import {
   valueOf,
   wordOf,
 } from '../values/intern-table.js';
-import { setOf } from '../values/primitives.js';
 import { type ConcreteValue, FUNCTION, InternedValue, MODEL, SET, STRING } from '../values/types.js';
 import type { BitLayout } from './bit-fields.js';
+import { SharedTable, type SharedTableMemory } from './shared-table.js';
 
 /** What another thread needs in order to use the same state encoding. */
-export interface SharedEncoding {
+export interface SharedEncoding extends SharedTableMemory {
   readonly rooms: BitLayout;
-  readonly memory: SharedArrayBuffer;
 }
 
+/** FALSE, TRUE and the masked value have the same word in every table. */
+const firstNumber = (maskedWord >> 1) + 1;
+
 /**
- * Maps values to state words consistently across threads. Each thread has its own intern table, so a thread that sees a
- * new value appends it to a journal in shared memory. The others replay the journal before they continue, so all number
- * the values in one order.
+ * Maps values to state words consistently across threads. Each thread has its own intern table, so the values in states
+ * are numbered by a table in shared memory. A thread builds a value that another has numbered only if it reads it.
  */
 export class SharedValues {
-  /** Indexed by half of an even word. Odd words are small integers. */
-  readonly #values: ConcreteValue[] = [false, true, valueOf(maskedWord)];
-  /** Maps a value's id in this thread's intern table to its shared number, or 0 if it has none yet. */
+  /** Maps a shared number to the value's word in this thread's intern table, or 0 if it has not been built here. */
+  #localWords: Int32Array = new Int32Array(1 << 12);
+  /** Maps a value's id in this thread's intern table to its shared number, or 0 if that is not known here. */
   #numbers: Int32Array = new Int32Array(1 << 12);
+  /** The elements of packed variables that this thread knows, in the order of the shared list. */
+  readonly #elements: (readonly [variable: number, element: ConcreteValue])[] = [];
   readonly #onElement: (variable: number, element: ConcreteValue) => void;
-  readonly #journal: Int32Array;
-  /** A fixed-length view of the journal's header, which is much faster to read than the growable view. */
-  readonly #head: Int32Array;
-  #readOffset: number = header;
+  /** Undefined as long as there is only one thread, which numbers values by counting them. */
+  #table: SharedTable | undefined;
+  #count = firstNumber;
+  #scratch: Int32Array = new Int32Array(64);
 
   /**
    * @param onElement is called once for each element of a packed variable, in the same order in all threads
-   * @param memory the journal of the main thread, in a worker
+   * @param memory the table of the main thread, in a worker
    */
-  constructor(onElement: (variable: number, element: ConcreteValue) => void, memory?: SharedArrayBuffer) {
+  constructor(onElement: (variable: number, element: ConcreteValue) => void, memory?: SharedTableMemory) {
     this.#onElement = onElement;
-    this.#journal = new Int32Array(memory ?? new SharedMemory(1 << 16, { maxByteLength: maxJournalBytes }));
-    this.#head = new Int32Array(this.#journal.buffer, 0, header);
-    Atomics.compareExchange(this.#head, end, 0, header);
+    this.#table = memory && new SharedTable(memory);
   }
 
-  /** The journal, for passing to other threads. */
-  get memory(): SharedArrayBuffer {
-    return this.#journal.buffer as SharedArrayBuffer;
+  /** The shared table, for passing to other threads. The first call writes the values so far to it. */
+  share(): SharedTableMemory {
+    if (this.#table === undefined) {
+      const table = new SharedTable(this.#count);
+      this.#table = table;
+      for (let number = firstNumber; number < this.#count; number++)
+        this.#publish(table, this.valueOf(number << 1), number);
+      for (const [index, [variable, element]] of this.#elements.entries())
+        table.appendElement(index, variable, this.wordOf(element));
+    }
+    return this.#table.memory;
   }
 
   wordOf(value: ConcreteValue): number {
     const local = wordOf(value);
     if ((local & 1) === 1 || local <= maskedWord) return local;
-    return ((this.#numbers[local >> 1] as number) || this.#publishValue(value, local >> 1)) << 1;
+    const numbers = this.#numbers;
+    const known = local >> 1 < numbers.length ? (numbers[local >> 1] as number) : 0;
+    if (known !== 0) return known << 1;
+    const number = this.#table === undefined ? this.#count++ : this.#publish(this.#table, value);
+    this.#register(number, local);
+    return number << 1;
   }
 
   valueOf(word: number): ConcreteValue {
-    return (word & 1) === 1 ? word >> 1 : (this.#values[word >> 1] as ConcreteValue);
+    if ((word & 1) === 1 || word <= maskedWord) return valueOf(word);
+    const words = this.#localWords;
+    const local = word >> 1 < words.length ? (words[word >> 1] as number) : 0;
+    return local === 0 ? this.#build(word >> 1) : valueOf(local);
   }
 
   /** Publishes an element of a packed variable to all threads, unless it is already known. */
   publishElement(variable: number, element: ConcreteValue, isKnown: () => boolean): void {
-    const word = this.wordOf(element);
-    this.#withLock(() => {
-      if (isKnown()) return;
-      this.#append([variable, ELEMENT, word]);
-      this.#onElement(variable, element);
-    });
+    const table = this.#table;
+    if (table === undefined) return this.#addElement(variable, element);
+    // Another thread may append first, and may append the same element.
+    for (this.catchUp(); !isKnown(); this.catchUp())
+      table.appendElement(this.#elements.length, variable, this.wordOf(element));
   }
 
-  #publishValue(value: ConcreteValue, local: number): number {
-    const serialized = this.#serialize(value);
-    this.#withLock(() => {
-      if (this.#numbers[local]) return;
-      this.#append([this.#values.length, ...serialized]);
-      this.#register(this.#values.length, value, local);
-    });
-    return this.#numbers[local] as number;
-  }
-
-  #register(number: number, value: ConcreteValue, local: number): void {
-    this.#numbers = withRoom(this.#numbers, local + 1);
-    this.#values[number] = value;
-    this.#numbers[local] = number;
-  }
-
-  /** Replays the entries that other threads have appended. Call it before decoding their states. */
+  /** Adds the elements that other threads have published. Call it before using their states. */
   catchUp(): void {
-    const journal = this.#journal;
-    while (this.#readOffset < Atomics.load(this.#head, end)) {
-      const from = this.#readOffset + 3;
-      const [length, number, kind] = journal.subarray(this.#readOffset, from) as unknown as [
-        number,
-        number,
-        number,
-      ];
-      const words = journal.subarray(from, this.#readOffset + length);
-      if (kind === ELEMENT) this.#onElement(number, this.valueOf(words[0] as number));
-      else {
-        const value = this.#deserialize(kind, words);
-        this.#register(number, value, wordOf(value) >> 1);
-      }
-      this.#readOffset += length;
+    const table = this.#table;
+    while (table !== undefined && this.#elements.length < table.elementCount) {
+      const [variable, word] = table.element(this.#elements.length);
+      this.#addElement(variable, this.valueOf(word));
     }
   }
 
-  /** Runs `add` under the lock, after catching up, because another thread may have added the same thing. */
-  #withLock(add: () => void): void {
-    const journal = this.#journal;
-    while (Atomics.compareExchange(journal, lock, 0, 1) !== 0) Atomics.wait(journal, lock, 1);
-    try {
-      this.catchUp();
-      add();
-    } finally {
-      Atomics.store(journal, lock, 0);
-      Atomics.notify(journal, lock, 1);
+  #addElement(variable: number, element: ConcreteValue): void {
+    this.#onElement(variable, element);
+    this.#elements.push([variable, element]);
+  }
+
+  #register(number: number, local: number): void {
+    this.#numbers = withRoom(this.#numbers, (local >> 1) + 1);
+    this.#localWords = withRoom(this.#localWords, number + 1);
+    this.#numbers[local >> 1] = number;
+    this.#localWords[number] = local;
+  }
+
+  /** Looks a value up as its contents followed by its kind. The last word of a function's contents is its domain. */
+  #publish(table: SharedTable, value: ConcreteValue, reserved?: number): number {
+    const contents: number[] = [];
+    if (!(value instanceof InternedValue)) contents.push(Number(value));
+    else if (value.kind === STRING || value.kind === MODEL) {
+      const text = textOf(value);
+      for (let i = 0; i < text.length; i++) contents.push(text.charCodeAt(i));
+    } else {
+      for (const item of value.items) contents.push(this.wordOf(item));
+      if (value.kind === FUNCTION) contents.push(this.wordOf(valueOf(value.shape.id << 1)));
     }
+    contents.push(value instanceof InternedValue ? value.kind : INTEGER);
+    const words = (this.#scratch = withRoom(this.#scratch, contents.length));
+    for (let i = 0; i < contents.length; i++) words[i] = contents[i] as number;
+    return table.numberOf(words, contents.length, reserved);
   }
 
-  #append(entry: readonly number[]): void {
-    append(this.#journal, entry);
-    this.#readOffset = this.#journal[end] as number;
-  }
-
-  /** Serializes a value as its kind followed by its contents. */
-  #serialize(value: ConcreteValue): readonly number[] {
-    if (!(value instanceof InternedValue)) return [INTEGER, Number(value)];
-    const { kind, items, shape } = value;
-    if (kind === STRING || kind === MODEL)
-      return [
-        kind,
-        ...textOf(value)
-          .split('')
-          .map((unit) => unit.charCodeAt(0)),
-      ];
-    const words = items.map((item) => this.wordOf(item));
-    return kind === SET ? [SET, ...words] : [FUNCTION, this.wordOf(sortedSet(shape.domain)), ...words];
-  }
-
-  #deserialize(kind: number, words: Int32Array): ConcreteValue {
-    if (kind === INTEGER) return words[0] as number;
-    if (kind === STRING || kind === MODEL) {
-      const text = Array.from(words, (code) => String.fromCharCode(code)).join('');
-      return kind === STRING ? internString(text) : internModelValue(text);
+  #build(number: number): ConcreteValue {
+    const contents = (this.#table as SharedTable).read(number);
+    const kind = contents.pop();
+    let value: ConcreteValue;
+    if (kind === INTEGER) value = contents[0] as number;
+    else if (kind === STRING || kind === MODEL) {
+      const text = contents.map((code) => String.fromCharCode(code)).join('');
+      value = kind === STRING ? internString(text) : internModelValue(text);
+    } else {
+      const domain = kind === SET ? undefined : (this.valueOf(contents.pop() as number) as InternedValue);
+      const items: ConcreteValue[] = [];
+      for (const word of contents) items.push(this.valueOf(word));
+      // All threads sort a set in the same order.
+      value = domain === undefined ? sortedSet(items) : internFunction(shapeOn(domain), items);
     }
-    const items = Array.from(words, (word) => this.valueOf(word));
-    return kind === SET
-      ? setOf(items, nowhere)
-      : internFunction(shapeOn(items[0] as InternedValue), items.slice(1));
+    this.#register(number, wordOf(value));
+    return value;
   }
 }
 
 const INTEGER = 10;
-const ELEMENT = 11;
-/** Offsets in the journal: the lock, the end of the entries, and the first entry. */
-const [lock, end, header] = [0, 1, 2];
-const maxJournalBytes = 2 ** 32;
-
-/** An entry consists of its length, a number, a kind, and its words. */
-function append(journal: Int32Array, entry: readonly number[]): void {
-  const at = journal[end] as number;
-  const next = at + entry.length + 1;
-  const memory = journal.buffer as SharedArrayBuffer;
-  if (next * 4 > memory.byteLength) memory.grow(Math.max(next * 4, memory.byteLength * 2));
-  journal[at] = entry.length + 1;
-  journal.set(entry, at + 1);
-  Atomics.store(journal, end, next);
-}

@@ -10,6 +10,7 @@ import {
 } from '../values/intern-table.js';
 import { type ConcreteValue, FUNCTION, InternedValue, SET } from '../values/types.js';
 import { type BitLayout, resizeField } from './bit-fields.js';
+import type { SharedTableMemory } from './shared-table.js';
 import { SharedValues } from './shared-values.js';
 
 /** A function of an encoded state, whose words start at index `at`. */
@@ -57,6 +58,12 @@ export interface PackedVariable {
   readonly elements: readonly ConcreteValue[];
 }
 
+/** A bit-packed set. */
+export interface PackedSet extends PackedVariable {
+  /** The number of an element, which it is given if it is new. */
+  readonly numberOf: (element: ConcreteValue) => number;
+}
+
 /** A bit-packed function with a fixed domain. The value for each argument occupies a bit field. */
 export interface PackedFunction extends PackedVariable {
   /** The word and the mask of the field for an argument. Undefined outside the domain. */
@@ -69,11 +76,13 @@ export interface StateLayout {
   readonly out: Int32Array;
   readonly read: readonly StateFunction<ConcreteValue>[];
   readonly write: readonly ((value: ConcreteValue) => void)[];
+  /** The word of a value that is not packed. */
+  readonly wordOf: (value: ConcreteValue) => number;
   /** The words of each variable. */
   readonly words: readonly (readonly number[])[];
   /** For each word, the width of its fields in bits: 32 if it holds a whole value. */
   readonly bits: readonly number[];
-  readonly sets: readonly PackedVariable[];
+  readonly sets: readonly PackedSet[];
   readonly functions: readonly PackedFunction[];
   /** Maps words to values, consistently across threads. */
   readonly sharedValues: SharedValues;
@@ -97,7 +106,7 @@ export function createStateLayout(
   variables: number,
   bitLayout: BitLayout,
   onElement: (set: PackedVariable, element: ConcreteValue, index: number) => void,
-  memory?: SharedArrayBuffer,
+  memory?: SharedTableMemory,
 ): StateLayout {
   const bits: number[] = [];
   const words = Array.from({ length: variables }, (_, variable) => {
@@ -110,7 +119,7 @@ export function createStateLayout(
     (variable, part) => packedCodecs.get(variable)?.onNewPart(part),
     memory,
   );
-  const [sets, functions]: [PackedVariable[], PackedFunction[]] = [[], []];
+  const [sets, functions]: [PackedSet[], PackedFunction[]] = [[], []];
   const codecs = words.map((variableWords, variable): Pick<Codec<PackedVariable>, 'read' | 'write'> => {
     const [from = 0] = variableWords;
     const fieldBits = bits[from] as number;
@@ -132,7 +141,8 @@ export function createStateLayout(
     return f;
   });
   const [read, write] = [codecs.map((codec) => codec.read), codecs.map((codec) => codec.write)];
-  return { width: bits.length, out, read, write, words, bits, sets, functions, sharedValues };
+  const wordOf = (value: ConcreteValue): number => sharedValues.wordOf(value);
+  return { width: bits.length, out, read, write, wordOf, words, bits, sets, functions, sharedValues };
 }
 
 /** Numbers the elements of a packed variable as they appear, starting at `elements.length`. */
@@ -206,7 +216,7 @@ function packedSetCodec(
   out: Int32Array,
   sharedValues: SharedValues,
   onElement: Parameters<typeof createStateLayout>[2],
-): Codec<PackedVariable> {
+): Codec<PackedSet> {
   const { variable, from, count, elements } = packed;
   const { add, numberOf } = numbering(packed, 32 * count, sharedValues);
   /** The numbers of the elements, sorted by element. */
@@ -228,7 +238,7 @@ function packedSetCodec(
     }
   };
   return {
-    packed,
+    packed: { ...packed, numberOf },
     onNewPart: (element) => {
       // Incomparable elements are an error only in a state that has both, which an unpacked set detects.
       const position = speculate(

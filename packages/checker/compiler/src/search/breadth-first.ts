@@ -1,230 +1,245 @@
 import type { Engine } from '../engine.js';
 import { nodeProcess } from '../platform.js';
-import { noChecks, noConstraints, selectChecks } from './checks.js';
-import { createExpander, type Expander } from './expand.js';
-import { outcomeOf, type SearchFailure } from './failure.js';
-import { batchEntry, createInserter, type InsertAndCheck } from './insert.js';
+import { DeferredChecks } from './deferred-checks.js';
+import type { SearchFailure } from './failure.js';
+import { batchEntry, failureAt } from './insert.js';
 import { ParentLinks } from './parent-links.js';
-import { SeenSet } from './seen-set.js';
+import { Scheduler } from './scheduler.js';
 import { GraphRecorder } from './state-graph.js';
-import { stateKeys } from './state-keys.js';
+import { hasSharedKeys, reductionsOf } from './state-keys.js';
+import { type SearchEnd, StateSearch } from './state-search.js';
+import { isUsable, stepTarget, type TaskResult } from './tasks.js';
 import type { TlcRuntime } from './tlc-runtime.js';
-import type { EngineExploration, EngineExploreOptions, PathState } from './types.js';
-import type { BatchResult, WorkerPool } from './worker-pool.js';
-
-/** The batch size adapts so that expanding a batch takes about a millisecond. */
-const initialBatchRows = 16;
-const maxBatchRows = 1024;
+import type { EngineExploration, EngineExploreOptions, ThreadOptions } from './types.js';
+import { Pace, WorkerPool } from './worker-pool.js';
+import { workerStartTimer } from './worker-start.js';
 
 /** The sizes at which the partial graph is offered grow geometrically, so checking them all takes linear time. */
 const firstCheckpoint = 100_000;
 const checkpointGrowth = 8;
 
-type Highest = NonNullable<EngineExploration['highest']>;
+/** The number of a worker's states that are looked up at a time. */
+const mergeChunkStates = 128;
 
-/** A breadth-first search that advances in small steps. Its frontier is the rows of the seen set from `#next` on. */
-export class BreadthFirstSearch {
-  readonly seen: SeenSet;
+/** A breadth-first search. Its frontier is the rows of the seen set from `#next` on. */
+export class BreadthFirstSearch extends StateSearch {
+  protected readonly pathBytesPerState: number = 1 / 4;
+  readonly #options: EngineExploreOptions;
   readonly #parents: ParentLinks = new ParentLinks();
   readonly #recorder: GraphRecorder | undefined;
-  /** The level that is being expanded. The initial states are level 1. */
-  depth = 0;
-  readonly #engine: Engine;
-  readonly #expander: Expander;
-  readonly #insertFromWorker: InsertAndCheck;
-  /** The states generated before the expander's last call. */
-  #generated = 0;
   /** The rows of this level that remain to be expanded. Row -1 generates the initial states. */
   #next = -1;
   #end = 0;
   /** The first row of each level. */
   readonly #levelStarts: number[] = [0];
-  #batchRows = initialBatchRows;
-  /** Set if the model has side effects, in which case rows are expanded one at a time. */
-  readonly #tlcRuntime: TlcRuntime | undefined;
-  readonly #onPartialGraph: EngineExploreOptions['onPartialGraph'];
+  readonly #pace = new Pace();
   #checkpoint = firstCheckpoint;
-  /** The worker threads, once the search is large enough. */
-  pool: WorkerPool | undefined;
+  readonly #paysToStart = workerStartTimer();
+  /** Set once the workers have been started. */
+  #scheduler: Scheduler | undefined;
+  #deferred: DeferredChecks | undefined;
 
   constructor(model: Engine, options: EngineExploreOptions, tlcRuntime: TlcRuntime) {
-    const engine = tlcRuntime.engineFor(model);
-    tlcRuntime.search = this;
-    this.#tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
-    this.#engine = engine;
-    this.#onPartialGraph = model.hasEffects === true ? undefined : options.onPartialGraph;
-    const keys = stateKeys(engine);
-    const checks = selectChecks(engine, options.check);
-    const seen = new SeenSet(keys.layout);
-    this.seen = seen;
-    const grow = (): boolean => {
-      const canGrow = hasMemory(seen, options.memory);
-      if (canGrow) seen.grow();
-      return canGrow;
-    };
-    const insert = (entries: Int32Array, at: number): number => {
-      const row = seen.add(entries, at + batchEntry.row, entries[at + batchEntry.hash] as number);
-      if (row >= 0) this.#parents.add(entries[at + batchEntry.parent] as number);
-      return row;
-    };
-    const { limit, steps = false } = options;
-    this.#recorder = steps ? new GraphRecorder() : undefined;
-    const insertOptions = { insert, grow, limit, recorder: this.#recorder };
-    // When the graph is recorded, workers ignore constraints and this thread applies them, so that it sees the excluded
-    // steps.
-    const unchecked = selectChecks(steps ? engine : { ...engine, ...noConstraints }, noChecks);
-    this.#insertFromWorker = createInserter(seen, unchecked, insertOptions);
-    this.#expander = createExpander(engine, seen, keys.write, checks, insertOptions);
+    super(model, options, tlcRuntime);
+    this.#options = options;
+    this.#recorder = options.steps === true ? new GraphRecorder() : undefined;
   }
 
-  /** The number of states generated so far, including initial states and duplicates. */
-  get generated(): number {
-    return this.#generated + this.#expander.generated;
-  }
-
-  /** The size of the frontier. */
   get queue(): number {
     return this.seen.rows - this.#next;
   }
 
-  /** The states of a shortest path from an initial state to this row. Empty for row -1. */
-  pathTo(row: number): readonly PathState[] {
-    return this.#parents.pathTo(row).map((at) => this.#stateAt(at));
+  get pool(): WorkerPool | undefined {
+    return this.#scheduler?.pool;
   }
 
-  #stateAt(row: number): PathState {
-    const { seen } = this;
-    return this.#engine.decode(seen.segment(row), seen.start(row) + seen.layout.stateAt);
-  }
-
-  /** The result of the search so far. */
-  result(end: SearchFailure | 'complete' | 'cancelled'): EngineExploration {
-    const { seen, generated, depth } = this;
-    const { hasBehaviour, uncounted = [] } = this.#engine;
-    const ending =
-      typeof end === 'string' ? { type: end } : outcomeOf(this.#engine, end, this.pathTo(end.row));
-    const lastLevel = depth + (seen.rows > this.#end ? 1 : 0);
-    // After a violation, TLC reports the level of the last state that it found. With no states it reports 1, or 0 for a
-    // model that has only assumptions.
-    const levels =
-      'path' in ending
-        ? Math.max(lastLevel, Math.min(ending.path.length, 1))
-        : Math.max(depth, end === 'complete' && hasBehaviour !== false ? 1 : 0);
+  override result(end: SearchEnd): EngineExploration {
     return {
-      ending,
-      distinct: seen.rows,
-      generated,
-      depth: levels,
-      threads: 1 + (this.pool?.ready ?? 0),
-      bytes: seen.bytes + this.#parents.bytes,
-      ...(uncounted.length > 0 && { uncounted }),
-      ...(end === 'complete' && this.#recorder && { graph: this.#recorder.graph(this.#engine, seen) }),
-      ...this.#tlcRuntime?.resultFields,
-      // The specification may have stopped the search with `TLCSet("exit", TRUE)`.
-      ...(this.#tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),
-      ...(this.#tlcRuntime && {
-        furthest: () => this.pathTo(seen.rows - 1),
-        highest: (score, count) => this.#highest(score, count),
-      }),
+      ...super.result(end),
+      threads: 1 + (this.pool?.size ?? 0),
+      ...(end === 'complete' && this.#recorder && { graph: this.#recorder.graph(this.engine, this.seen) }),
     };
   }
 
-  #highest(...[score, count]: Parameters<Highest>): ReturnType<Highest> {
-    let best: ReturnType<Highest>[number][] = [];
-    let highest = Number.NEGATIVE_INFINITY;
-    let level = this.#levelStarts.length;
-    for (let row = this.seen.rows - 1; row >= 0; row--) {
-      while (row < (this.#levelStarts[level - 1] as number)) level--;
-      const state = this.#stateAt(row);
-      const value = score(state, level);
-      if (value > highest) [best, highest] = [[], value];
-      if (value === highest && best.length < count) best.push({ state, level, path: () => this.pathTo(row) });
-    }
-    return best;
-  }
-
-  /** Expands some states. @returns the outcome, once the search is over */
-  step(): SearchFailure | 'complete' | 'cancelled' | undefined {
+  step(): SearchEnd | undefined {
     if (this.#next === this.#end) {
       this.#end = this.seen.rows;
       if (this.#next === this.#end) return 'complete';
-      if (!this.#passesCheckpoint()) return 'cancelled';
+      if (this.depth === 0 && this.#deferred !== undefined) this.#deferred.initialRows = this.#end;
+      const end = this.#offerPartialGraph();
+      if (end !== undefined) return end;
       this.depth++;
       this.#levelStarts.push(this.#end);
     }
-    return this.#tlcRuntime === undefined ? this.#expandBatch() : this.#expandOne(this.#tlcRuntime);
+    if (this.tlcRuntime !== undefined) return this.expandOne(this.#next++);
+    const problem = this.#expandBatch();
+    // The states that are still unchecked were found before the failure.
+    return problem === undefined || problem.counts !== undefined
+      ? problem
+      : (this.#deferred?.finish() ?? problem);
   }
 
-  #passesCheckpoint(): boolean {
+  override reserve(count: number): SearchFailure | undefined {
+    // The initial states are generated in a single step, during which workers can check them.
+    return (this.depth === 0 ? this.#schedule(-1) : undefined) ?? super.reserve(count);
+  }
+
+  add(entries: Int32Array, at: number): number {
+    const row = this.seen.add(entries, at + batchEntry.row, entries[at + batchEntry.hash] as number);
+    const parent = entries[at + batchEntry.parent] as number;
+    this.#recorder?.add(parent, row < 0 ? ~row : row);
+    if (row >= 0) {
+      this.#parents.add(parent);
+      this.#deferred?.add(row, this.generatedBefore + (entries[at + batchEntry.generated] as number));
+    }
+    return row;
+  }
+
+  exclude(parent: number): void {
+    this.#recorder?.add(parent, -1);
+  }
+
+  /** Starts the workers once the search is large enough. */
+  startWorkersIfDue(): void {
+    const { threads } = this.#options;
+    if (this.#scheduler !== undefined || threads === undefined || threads.count < 2) return;
+    if (nodeProcess === undefined || this.tlcRuntime !== undefined) return;
+    const { worth } = threads;
+    if (
+      worth === undefined
+        ? this.#paysToStart((elapsedMs) => this.#remainingMs(elapsedMs))
+        : this.seen.rows >= worth
+    )
+      this.#startWorkers(threads);
+  }
+
+  protected rowsTo(row: number): readonly number[] {
+    return this.#parents.pathTo(row);
+  }
+
+  protected levelOf(row: number): number {
+    const starts = this.#levelStarts;
+    let [low, high] = [0, starts.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((starts[middle] as number) <= row) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  protected deepestOf(rows: number): number {
+    return rows - 1;
+  }
+
+  /** A cautious estimate. Levels grow and then shrink, so a search whose levels still grow is not half done. */
+  #remainingMs(elapsedMs: number): number {
+    if (this.depth === 0) return elapsedMs;
+    const [previous, start] = [this.#levelStarts.at(-3), this.#levelStarts.at(-2) as number];
+    const growth = previous === undefined ? 1 : (this.#end - start) / (start - previous);
+    const rows = growth >= 1 ? this.seen.rows : Math.min(this.seen.rows, this.queue / (1 - growth));
+    return Math.max(rows, this.queue) * Math.min(this.#pace.msPerRow, elapsedMs / this.#next);
+  }
+
+  #startWorkers(threads: ThreadOptions): void {
+    const { engine, seen, checks } = this;
+    const { check, steps = false } = this.#options;
+    const from =
+      engine.share === undefined ? threads.from : { ...(threads.from as object), joined: engine.share() };
+    const pool = new WorkerPool(
+      { ...threads, from },
+      { check, steps, reductions: reductionsOf(engine) },
+      seen,
+    );
+    if ((this.depth === 0 ? checks.initial : checks.always).length > 0) {
+      this.#deferred = new DeferredChecks(seen, checks, pool);
+      if (this.depth > 0) this.#deferred.initialRows = 0;
+      this.defersChecks = true;
+    }
+    this.#scheduler = new Scheduler(
+      pool,
+      seen,
+      this.#deferred,
+      hasSharedKeys(engine) ? this.#pace : undefined,
+    );
+  }
+
+  #schedule(next: number): SearchFailure | undefined {
+    this.startWorkersIfDue();
+    return this.#scheduler?.advance(next, this.#end);
+  }
+
+  #offerPartialGraph(): SearchEnd | undefined {
     const { seen } = this;
-    if (seen.rows < this.#checkpoint || this.#recorder === undefined) return true;
+    if (seen.rows < this.#checkpoint || this.#recorder === undefined || this.tlcRuntime !== undefined)
+      return undefined;
     this.#checkpoint = seen.rows * checkpointGrowth;
-    return this.#onPartialGraph?.(this.#recorder.graph(this.#engine, seen)) ?? true;
-  }
-
-  #expandOne(tlcRuntime: TlcRuntime): SearchFailure | 'complete' | undefined {
-    const row = this.#next;
-    const problem = this.#expand(row + 1);
-    if (problem !== undefined || row < 0) return problem;
-    const { seen } = this;
-    const violation = tlcRuntime.checkExpanded(seen.segment(row), seen.start(row) + seen.layout.stateAt);
-    if (violation !== undefined) return { reason: violation, row, generated: this.#expander.generated };
-    return tlcRuntime.exitRequested ? 'complete' : undefined;
-  }
-
-  #expand(end: number): SearchFailure | undefined {
-    this.#generated += this.#expander.generated;
-    const from = this.#next;
-    this.#next = end;
-    return this.#expander.expand(from, end);
+    const problem = this.#deferred?.finish();
+    if (problem !== undefined) return problem;
+    return this.#options.onPartialGraph?.(this.#recorder.graph(this.engine, seen)) === false
+      ? 'cancelled'
+      : undefined;
   }
 
   /** Expands the next batch of rows, or merges a worker's result for it. */
   #expandBatch(): SearchFailure | undefined {
+    const from = this.#next;
+    if (from < 0) return this.#expandTo(0);
+    const problem = this.#schedule(from);
+    if (problem !== undefined) return problem;
+    const task = this.#scheduler?.takeExpansion(from);
+    if (task === undefined) {
+      const end = this.#scheduler?.batchEnd(from, this.#pace) ?? from + this.#pace.batchRows;
+      return end === from ? this.#deferred?.acceptNext() : this.#expandTo(Math.min(end, this.#end));
+    }
+    this.pool?.await(task, 2 * (task.end - from) * this.#pace.msPerRow);
+    if (!isUsable(task.result)) return this.#expandTo(task.end);
+    this.#next = task.end;
+    return this.#merge(task.result);
+  }
+
+  #expandTo(end: number): SearchFailure | undefined {
+    const from = this.#next;
     const startedAt = performance.now();
-    this.pool?.dispatch(this.#next, this.#end, this.#batchRows);
-    const { from, end } = this.pool?.next ?? { from: this.#end, end: this.#end };
-    if (this.#next === from) {
-      const result = this.pool?.takeResult();
-      return result === undefined ? this.#expand(end) : this.#mergeWorkerResult(result, end);
-    }
-    const problem = this.#expand(Math.min(this.#next + this.#batchRows, from));
-    const elapsedMs = performance.now() - startedAt;
-    if (elapsedMs < 0.5) this.#batchRows = Math.min(this.#batchRows * 2, maxBatchRows);
-    else if (elapsedMs > 2) this.#batchRows = Math.ceil(this.#batchRows / 2);
-    return problem;
-  }
-
-  #mergeWorkerResult({ generated, entries }: BatchResult, end: number): SearchFailure | undefined {
     this.#next = end;
-    const chunkWords = mergeChunkStates * (batchEntry.row + this.seen.layout.stride);
-    let problem: SearchFailure | undefined;
-    for (let from = 0; from < entries.length && problem === undefined; from += chunkWords) {
-      const part = entries.subarray(from, from + chunkWords);
-      problem = this.#insertFromWorker(part, part.length);
-    }
-    this.#generated += problem?.generated ?? generated;
+    const problem = this.expand(from, end);
+    if (from >= 0) this.#pace.record({ kind: 'expand', from, end }, performance.now() - startedAt);
     return problem;
   }
-}
 
-/** The number of a worker's states that are looked up at a time. */
-const mergeChunkStates = 256;
+  /** Inserts the successors that a worker found. It has applied the constraints and checked the steps. */
+  #merge({ generated = 0, entries = new Int32Array(), steps }: TaskResult): SearchFailure | undefined {
+    const { seen, limit } = this;
+    const width = batchEntry.row + seen.layout.stride;
+    this.engine.catchUp?.();
+    const shortage = this.reserve(entries.length / width);
+    if (shortage !== undefined) return shortage;
+    let step = 0;
+    for (let at = 0, fetched = 0; at < entries.length; at += width) {
+      if (at === fetched)
+        for (
+          const end = Math.min(at + mergeChunkStates * width, entries.length);
+          fetched < end;
+          fetched += width
+        )
+          seen.prefetch(entries[fetched] as number);
+      if (steps !== undefined) step = this.#recordKnownSteps(steps, step) + 2;
+      if (this.add(entries, at) >= limit) {
+        const failure = failureAt(seen, entries, at);
+        this.generatedBefore += failure.generated;
+        return { ...failure, reason: { type: 'limit' } };
+      }
+    }
+    if (steps !== undefined) this.#recordKnownSteps(steps, step);
+    this.generatedBefore += generated;
+    return undefined;
+  }
 
-/** Whether there is enough memory for the seen set to grow, and enough heap for the engine's interned values. */
-function hasMemory(seen: SeenSet, maxBytes = machineMemory() / 2): boolean {
-  const { used_heap_size: used, heap_size_limit: limit } = nodeProcess
-    ?.getBuiltinModule('node:v8')
-    .getHeapStatistics() ?? { used_heap_size: 0, heap_size_limit: 1 };
-  return seen.bytesAfterGrowing <= maxBytes && used < limit * 0.9;
-}
-
-/** A container may have a lower limit than its machine. Without one, Node reports 0 or a huge number. */
-function machineMemory(): number {
-  // Browsers do not report their memory.
-  if (nodeProcess === undefined) return 2 ** 31;
-  return Math.min(
-    nodeProcess.getBuiltinModule('node:os').totalmem(),
-    nodeProcess.constrainedMemory() || Number.POSITIVE_INFINITY,
-  );
+  /** Records a worker's steps up to the next one to an unseen state. @returns the index of that step */
+  #recordKnownSteps(steps: Int32Array, from: number): number {
+    let at = from;
+    for (; at < steps.length && steps[at + 1] !== stepTarget.unseen; at += 2)
+      this.#recorder?.add(steps[at] as number, steps[at + 1] as number);
+    return at;
+  }
 }

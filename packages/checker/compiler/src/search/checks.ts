@@ -25,7 +25,7 @@ export interface Reached {
   readonly name: string;
 }
 
-interface StateCheck {
+export interface StateCheck {
   readonly violation: Complaint | Reached;
   readonly holds: StatePredicate['holds'];
 }
@@ -40,13 +40,18 @@ export interface Checks extends Pick<Engine, 'constraints' | 'actionConstraints'
   readonly step: readonly { readonly violation: Complaint; readonly holds: StepPredicate['holds'] }[];
 }
 
-/** Options for states that have already been checked. */
-export const noChecks: CheckOptions = { invariants: false, properties: false };
-/** Overrides that remove an engine's constraints. */
-export const noConstraints: Pick<Engine, 'constraints' | 'actionConstraints'> = {
-  constraints: [],
-  actionConstraints: [],
-};
+/** The violation of the first check that fails in a state. */
+export function firstViolation(
+  checks: readonly StateCheck[],
+  states: Int32Array,
+  at: number,
+): Complaint | Reached | undefined {
+  for (let i = 0; i < checks.length; i++) {
+    const check = checks[i] as StateCheck;
+    if (!check.holds(states, at)) return check.violation;
+  }
+  return undefined;
+}
 
 export function selectChecks(engine: Engine, options: CheckOptions = {}): Checks {
   const { constraints, actionConstraints } = engine;

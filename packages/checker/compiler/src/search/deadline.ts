@@ -62,7 +62,7 @@ export async function runTimeSliced<Result>(
   options: TimeLimit & { readonly signal?: { readonly aborted: boolean } },
   inContext: InContext,
   step: () => Result | undefined,
-  beforeSlice: () => Promise<void> | void,
+  beforeSlice: () => void,
 ): Promise<Result | 'cancelled'> {
   const work = (): Result | undefined => {
     const end = performance.now() + sliceMs;
@@ -71,7 +71,7 @@ export async function runTimeSliced<Result>(
     return result;
   };
   for (;;) {
-    await beforeSlice();
+    beforeSlice();
     if (options.signal?.aborted === true) return 'cancelled';
     const done = inContext(() => inTime(options)(work));
     if (done === undefined) return 'cancelled';

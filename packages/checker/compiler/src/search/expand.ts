@@ -1,12 +1,15 @@
 import type { Emit, Engine } from '../engine.js';
 import type { Checks } from './checks.js';
 import { failureFromError, type SearchFailure } from './failure.js';
-import { batchEntry, createInserter, type InsertOptions } from './insert.js';
+import { batchEntry, createInserter, type StateSink } from './insert.js';
 import { hashOf, type Rows } from './seen-set.js';
 import type { WriteKey } from './state-keys.js';
 
 /** States are looked up in batches, so that their cache misses overlap. */
 const batchSize = 128;
+
+/** Thrown through the engine after a failure, because there may be millions of initial states left. */
+const stopGenerating = new Error('the search has ended');
 
 /** Generates the successors of states, and inserts and checks them. */
 export interface Expander {
@@ -20,19 +23,20 @@ export interface Expander {
   expand(from: number, end: number): SearchFailure | undefined;
 }
 
-/** @param insertOptions how successors are inserted, which happens in batches and in the order of generation */
+/** @param sink receives the successors, in batches and in the order of generation */
 // oxlint-disable-next-line max-lines-per-function -- This is the hot loop, and it keeps its state in local variables.
 export function createExpander(
   engine: Engine,
   seen: Rows,
   writeKey: WriteKey | undefined,
   checks: Checks,
-  insertOptions: InsertOptions,
+  sink: StateSink,
 ): Expander {
   const { successor, width } = engine;
   const { stateAt, stride, keyWidth } = seen.layout;
-  const insert = createInserter(seen, checks, insertOptions);
+  const insert = createInserter(seen, checks, sink);
   const entries = new Int32Array(batchSize * (batchEntry.row + stride));
+  const multiplicity = multiplicityOf(engine);
   let filled = 0;
   // If the VIEW reads the level, even a stuttering step may lead to a new state.
   const viewMayReadLevel = engine.hasEffects === true && engine.view !== undefined;
@@ -46,11 +50,10 @@ export function createExpander(
     return problem;
   };
   const emit: Emit = () => {
-    if (problem !== undefined) return;
     // A search that stops at this state has generated only the first of its copies.
     const first = generated + 1;
-    generated += engine.multiplicity ?? 1;
-    if (filled === entries.length && flush() !== undefined) return;
+    generated += multiplicity() ?? 1;
+    if (filled === entries.length && flush() !== undefined) throw stopGenerating;
     const row = filled + batchEntry.row;
     let isChanged = parent < 0 || viewMayReadLevel;
     for (let i = 0; i < width; i++) {
@@ -92,4 +95,9 @@ export function createExpander(
       return flush();
     },
   };
+}
+
+/** V8 stores an object literal that has a getter as a dictionary, so calling the getter directly saves a slow lookup. */
+function multiplicityOf(engine: Engine): () => number | undefined {
+  return Object.getOwnPropertyDescriptor(engine, 'multiplicity')?.get?.bind(engine) ?? (() => engine.multiplicity);
 }

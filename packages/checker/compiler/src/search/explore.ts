@@ -1,23 +1,18 @@
+import { InputError } from '@synod/tla';
 import { type Engine, RestartSearch } from '../engine.js';
-import { nodeProcess } from '../platform.js';
 import { collectWarnings, type InContext } from '../values/context.js';
 import { BreadthFirstSearch } from './breadth-first.js';
 import { inTime, runTimeSliced } from './deadline.js';
+import { DepthFirstSearch } from './depth-first.js';
 import { checkAssumptions } from './failure.js';
+import { reductionsOf, withReductionsOf } from './state-keys.js';
 import { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions } from './types.js';
-import { WorkerPool } from './worker-pool.js';
-
-/**
- * Workers start after this much CPU time. Starting earlier does not pay off, because each must fill its own memo
- * tables.
- */
-const workerStartCpuMicros = 3_000_000;
 
 /**
  * Model-checks a compiled model by breadth-first search, as TLC does. It checks assumptions, the initial conditions of
  * properties, invariants in every new state (even outside CONSTRAINT), action properties over every step, and deadlock.
- * It stops at the first violation, with a shortest counterexample. It does not check liveness or postconditions; `checkModel`
+ * It stops at the first violation, with a shortest counterexample unless `depthFirst` is set. It does not check liveness or postconditions; `checkModel`
  * in `@synod/explorer` does.
  *
  * The result is the same with any number of threads, because the main thread merges their results in single-threaded
@@ -29,6 +24,11 @@ export async function exploreEngine(
   engine: Engine,
   options: EngineExploreOptions = {},
 ): Promise<EngineExploration> {
+  if (options.depthFirst === true && options.steps === true)
+    throw new InputError(
+      'options',
+      'a depth-first search cannot record the state graph: remove depthFirst or steps',
+    );
   const tlcRuntime = new TlcRuntime(engine);
   return collectWarnings({ print: options.onPrint, ...tlcRuntime.context }, async (inContext) => {
     const assumed = inContext(() => inTime(options)(() => checkAssumptions(engine)));
@@ -47,7 +47,12 @@ export async function exploreEngine(
     if (small.ending.type !== 'limit' || limit <= smallModelStates) return small;
     for (let memoizing = inContext(engine.forSearch); ; ) {
       try {
-        return await search(memoizing, options, inContext, tlcRuntime);
+        return await search(
+          withReductionsOf(reductionsOf(engine), memoizing),
+          options,
+          inContext,
+          tlcRuntime,
+        );
       } catch (error) {
         if (!(error instanceof RestartSearch)) throw error;
         memoizing = inContext(error.engine);
@@ -65,35 +70,25 @@ async function search(
   inContext: InContext,
   tlcRuntime: TlcRuntime,
 ): Promise<EngineExploration> {
-  const startUsage = nodeProcess?.cpuUsage();
-  const run = new BreadthFirstSearch(engine, options, tlcRuntime);
-  const beforeSlice = async (): Promise<void> => {
+  const run = new (options.depthFirst === true ? DepthFirstSearch : BreadthFirstSearch)(
+    engine,
+    options,
+    tlcRuntime,
+  );
+  const parallel = run instanceof BreadthFirstSearch ? run : undefined;
+  const beforeSlice = (): void => {
     const { seen, generated, depth, queue } = run;
     if (depth > 0) options.onProgress?.({ distinct: seen.rows, generated, depth, queue });
-    if (nodeProcess !== undefined)
-      run.pool ??= await maybeStartWorkers(run, engine, options, nodeProcess.cpuUsage(startUsage).user);
-    if (run.pool?.failure !== undefined) throw run.pool.failure.error;
+    if (parallel?.pool?.failure !== undefined) throw parallel.pool.failure.error;
   };
   try {
-    return run.result(await runTimeSliced(options, inContext, () => run.step(), beforeSlice));
+    parallel?.startWorkersIfDue();
+    await parallel?.pool?.started;
+    const end = await runTimeSliced(options, inContext, () => run.step(), beforeSlice);
+    // The graph gives access to the engine, which must remain usable.
+    if (end === 'complete' && options.steps === true) await parallel?.pool?.drain();
+    return run.result(end);
   } finally {
-    await run.pool?.end();
+    await parallel?.pool?.end();
   }
-}
-
-/** Starts the worker pool once the search is large enough. */
-async function maybeStartWorkers(
-  run: BreadthFirstSearch,
-  { view, share, hasEffects = false }: Engine,
-  { threads, check, steps = false }: EngineExploreOptions,
-  cpuMicros: number,
-): Promise<WorkerPool | undefined> {
-  // Each thread numbers the values of a VIEW differently.
-  if (threads === undefined || threads.count < 2 || view !== undefined || hasEffects) return undefined;
-  const { worth } = threads;
-  if (worth === undefined ? cpuMicros < workerStartCpuMicros : run.seen.rows < worth) return undefined;
-  const from = share === undefined ? threads.from : { ...(threads.from as object), joined: share() };
-  const pool = new WorkerPool({ ...threads, from }, { check, steps }, run.seen);
-  if (worth === 0) await pool.started;
-  return pool;
 }

@@ -20,6 +20,8 @@ export interface SearchFailure {
   readonly state?: Int32Array | undefined;
   /** The number of states generated since {@link Expander.expand} was called. */
   readonly generated: number;
+  /** For a check that was deferred: the counts of the whole search when the state was found. They replace `generated`. */
+  readonly counts?: { readonly distinct: number; readonly generated: number };
 }
 
 /**

@@ -1,7 +1,6 @@
-import type { Checks, Complaint, Reached } from './checks.js';
+import { type Checks, type Complaint, firstViolation, type Reached } from './checks.js';
 import { failureFromError, type SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
-import type { GraphRecorder } from './state-graph.js';
 
 /** The layout of a generated state in a batch: three header words, followed by its row as the seen set stores it. */
 export const batchEntry = { hash: 0, parent: 1, generated: 2, row: 3 } as const;
@@ -12,61 +11,72 @@ export const batchEntry = { hash: 0, parent: 1, generated: 2, row: 3 } as const;
  */
 export type InsertAndCheck = (entries: Int32Array, end: number) => SearchFailure | undefined;
 
-export interface InsertOptions {
-  /** Inserts a state. @returns its row if it is new, or `~row` if it has been seen */
-  readonly insert: (entries: Int32Array, at: number) => number;
-  /** Grows the seen set. Returns false if there is not enough memory. */
-  readonly grow?: () => boolean;
+/** Where generated states go. */
+export interface StateSink {
+  /** Whether the sink sees to it that new states are checked. Otherwise they are checked as they are added. */
+  readonly defersChecks: boolean;
   /** The maximum number of states. */
-  readonly limit?: number | undefined;
-  /** Records the state graph, if it is wanted. */
-  readonly recorder?: GraphRecorder | undefined;
+  readonly limit: number;
+  /** Makes room for this many more states. Returns a failure if the search cannot continue. */
+  reserve(count: number): SearchFailure | undefined;
+  /** Adds a state. @returns its row if it is new, or `~row` if it has been seen */
+  add(entries: Int32Array, at: number): number;
+  /** Notes that a constraint excludes a successor of this row. */
+  exclude(parent: number): void;
+}
+
+/** The failure of the state at an offset of a batch, without its reason. */
+export function failureAt({ layout }: Rows, entries: Int32Array, at: number): Omit<SearchFailure, 'reason'> {
+  return {
+    row: entries[at + batchEntry.parent] as number,
+    state: entries.slice(at + batchEntry.row + layout.stateAt, at + batchEntry.row + layout.stride),
+    generated: entries[at + batchEntry.generated] as number,
+  };
 }
 
 /** Checks every new state, even outside CONSTRAINT, and every step, even to a state that has been seen. */
-export function createInserter(
-  seen: Rows,
-  { initial, always, step, constraints, actionConstraints }: Checks,
-  { insert, grow, limit = Number.POSITIVE_INFINITY, recorder }: InsertOptions,
-): InsertAndCheck {
+export function createInserter(seen: Rows, checks: Checks, sink: StateSink): InsertAndCheck {
+  const { initial, always, step, constraints, actionConstraints } = checks;
   const { stateAt, stride } = seen.layout;
   const width = batchEntry.row + stride;
-  let row = 0;
+  const isConstrained = constraints.length + actionConstraints.length > 0;
 
-  /** Inserts a state if it satisfies the constraints, and returns the first violation. */
-  const check = (entries: Int32Array, at: number, parent: number): Complaint | Reached | undefined => {
-    const from = parent < 0 ? undefined : seen.segment(parent);
-    const fromAt = parent < 0 ? 0 : seen.start(parent) + stateAt;
-    const toAt = at + batchEntry.row + stateAt;
-    const satisfiesConstraints =
-      constraints.every(({ holds }) => holds(entries, toAt)) &&
-      (from === undefined || actionConstraints.every(({ holds }) => holds(from, fromAt, entries, toAt)));
-    row = satisfiesConstraints ? insert(entries, at) : 0;
-    recorder?.add(parent, satisfiesConstraints ? Math.max(row, ~row) : -1);
-    const stateChecks = parent < 0 ? initial : always;
-    const violated =
-      (row < 0 ? undefined : stateChecks.find(({ holds }) => !holds(entries, toAt))) ??
-      (from && step.find(({ holds }) => !holds(from, fromAt, entries, toAt)));
-    return violated?.violation;
+  const satisfiesConstraints = (parent: number, to: Int32Array, toAt: number): boolean => {
+    for (const { holds } of constraints) if (!holds(to, toAt)) return false;
+    if (parent < 0) return true;
+    for (const { holds } of actionConstraints)
+      if (!holds(seen.segment(parent), seen.start(parent) + stateAt, to, toAt)) return false;
+    return true;
+  };
+  const checkStep = (parent: number, to: Int32Array, toAt: number): Complaint | undefined => {
+    for (const { holds, violation } of step)
+      if (!holds(seen.segment(parent), seen.start(parent) + stateAt, to, toAt)) return violation;
+    return undefined;
   };
   return (entries, end) => {
-    let at = 0;
-    const here = (): Omit<SearchFailure, 'reason'> => ({
-      row: entries[at + batchEntry.parent] as number,
-      state: entries.slice(at + batchEntry.row + stateAt, at + width),
-      generated: entries[at + batchEntry.generated] as number,
-    });
-    while (seen.rows + end / width > seen.capacity)
-      if (grow?.() !== true) return { ...here(), reason: { type: 'memory' } };
+    const shortage = sink.reserve(end / width);
+    if (shortage !== undefined) return shortage;
     for (let i = 0; i < end; i += width) seen.prefetch(entries[i] as number);
+    const { defersChecks, limit } = sink;
+    let at = 0;
     try {
       for (; at < end; at += width) {
-        const violation = check(entries, at, entries[at + batchEntry.parent] as number);
-        if (violation !== undefined) return { ...here(), reason: violation };
-        if (row >= limit) return { ...here(), reason: { type: 'limit' } };
+        const parent = entries[at + batchEntry.parent] as number;
+        const toAt = at + batchEntry.row + stateAt;
+        let row = -1;
+        let needsCheck = true;
+        if (!isConstrained || satisfiesConstraints(parent, entries, toAt)) {
+          row = sink.add(entries, at);
+          needsCheck = row >= 0 && !defersChecks;
+        } else sink.exclude(parent);
+        let reason: Complaint | Reached | undefined;
+        if (needsCheck) reason = firstViolation(parent < 0 ? initial : always, entries, toAt);
+        if (step.length > 0 && parent >= 0) reason ??= checkStep(parent, entries, toAt);
+        if (reason !== undefined) return { ...failureAt(seen, entries, at), reason };
+        if (row >= limit) return { ...failureAt(seen, entries, at), reason: { type: 'limit' } };
       }
     } catch (error) {
-      return failureFromError(error, here());
+      return failureFromError(error, failureAt(seen, entries, at));
     }
     return undefined;
   };

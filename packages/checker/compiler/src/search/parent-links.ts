@@ -10,15 +10,11 @@ export class ParentLinks {
   #rows = 0;
   #parent = -1;
 
-  get bytes(): number {
-    return this.#end / 8;
-  }
-
   /** Records the parent of the next row. @param parent -1 for an initial state; never less than the previous parent */
   add(parent: number): void {
     this.#end += parent - this.#parent;
     this.#parent = parent;
-    this.#bits = withRoom(this.#bits, (this.#end >>> 5) + 1);
+    if (this.#end >>> 5 >= this.#bits.length) this.#bits = withRoom(this.#bits, (this.#end >>> 5) + 1);
     this.#bits[this.#end >>> 5] = (this.#bits[this.#end >>> 5] as number) | (1 << (this.#end & 31));
     this.#end++;
     this.#rows++;

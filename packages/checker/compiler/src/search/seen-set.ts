@@ -22,16 +22,16 @@ export class SeenSet {
   #slots: Int32Array = new Int32Array(0);
   #mask = 0;
 
-  /** @param memory the memory of another thread's set, to attach to */
-  constructor(layout: RowLayout, memory?: SeenSetMemory) {
+  /** @param memory the memory of another thread's set to attach to, or the initial number of slots: a power of two */
+  constructor(layout: RowLayout, memory: SeenSetMemory | number = initialSlots) {
     this.layout = layout;
-    if (memory === undefined) this.#reserve(initialSlots);
+    if (typeof memory === 'number') this.#reserve(memory);
     else this.attach(memory);
   }
 
-  /** The bytes that the rows and the hash table use, excluding reserved but unused rows. */
-  get bytes(): number {
-    return (this.rows * this.layout.stride + this.#slots.length) * 4;
+  /** The bytes that the hash table and this many rows use. */
+  bytesFor(rows: number): number {
+    return (rows * this.layout.stride + this.#slots.length) * 4;
   }
 
   /** The bytes that it would use after growing, when full. */
@@ -101,11 +101,18 @@ export class SeenSet {
     const { keyWidth } = this.layout;
     const slots = this.#slots;
     const mask = this.#mask;
-    for (let row = 0; row < this.rows; row++) {
-      const hash = hashOf(this.segment(row), this.start(row), keyWidth);
-      let slot = hash & mask;
-      while (slots[slot] !== 0) slot = (slot + 1) & mask;
-      slots[slot] = (hash & ~mask) | (row + 1);
+    // Rows are hashed in batches, so that the cache misses of their slots overlap.
+    const hashes = new Int32Array(128);
+    for (let from = 0; from < this.rows; from += hashes.length) {
+      const count = Math.min(hashes.length, this.rows - from);
+      for (let i = 0; i < count; i++) hashes[i] = hashOf(this.segment(from + i), this.start(from + i), keyWidth);
+      for (let i = 0; i < count; i++) this.prefetch(hashes[i] as number);
+      for (let i = 0; i < count; i++) {
+        const hash = hashes[i] as number;
+        let slot = hash & mask;
+        while (slots[slot] !== 0) slot = (slot + 1) & mask;
+        slots[slot] = (hash & ~mask) | (from + i + 1);
+      }
     }
   }
 
@@ -134,7 +141,7 @@ export class SeenSet {
 }
 
 /** The part of a seen set that expanding and inserting states needs. */
-export type Rows = Pick<SeenSet, 'layout' | 'rows' | 'capacity' | 'segment' | 'start' | 'prefetch'>;
+export type Rows = Pick<SeenSet, 'layout' | 'rows' | 'segment' | 'start' | 'prefetch'>;
 
 /** The layout of a row: the key starts at 0, and the state's words at `stateAt`. */
 export interface RowLayout {

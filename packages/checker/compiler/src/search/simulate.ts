@@ -83,12 +83,11 @@ class RandomWalks {
     const rows: Rows = {
       layout: stateKeys(engine).layout,
       rows: 0,
-      capacity: Number.POSITIVE_INFINITY,
       segment: (row) => this.#walk[row] as Int32Array,
       start: () => 0,
       prefetch: () => undefined,
     };
-    const insert = (entries: Int32Array, at: number): number => {
+    const add = (entries: Int32Array, at: number): number => {
       const state = entries.subarray(at + batchEntry.row, at + batchEntry.row + engine.width);
       if (this.#walk.length === 0) this.#initial?.push(state.slice());
       // Reservoir sampling: each successor is equally likely to be chosen.
@@ -96,7 +95,13 @@ class RandomWalks {
       return 0;
     };
     this.#engine = engine;
-    this.#expander = createExpander(engine, rows, undefined, checks, { insert });
+    this.#expander = createExpander(engine, rows, undefined, checks, {
+      add,
+      defersChecks: false,
+      limit: Number.POSITIVE_INFINITY,
+      reserve: () => undefined,
+      exclude: () => undefined,
+    });
     this.#limits = { walks, depth };
     this.#onWalks = onWalks;
     this.#random = randomNumbers(seed);

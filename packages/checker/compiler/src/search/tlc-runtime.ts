@@ -25,6 +25,8 @@ export class TlcRuntime {
   };
   /** The search that `TLCGet` reports on. */
   search: SearchCounters | undefined;
+  /** Whether the specification has read a value that depends on the lengths of the paths that the search took. */
+  hasReadLevel = false;
   readonly #engine: Engine;
   /** The properties that are checked state by state, because they read the queue size. */
   readonly #queueProperties: readonly QueueProperty[];
@@ -78,6 +80,7 @@ export class TlcRuntime {
         always: always && atNextLevel(always),
       })),
       view: engine.view && atNextLevel(engine.view),
+      viewWord: engine.viewWord && atNextLevel(engine.viewWord),
     };
   }
 
@@ -92,6 +95,7 @@ export class TlcRuntime {
   }
 
   #get(name: string): TlaValue | undefined {
+    this.hasReadLevel ||= name === 'level' || name === 'diameter' || name === 'stats';
     const { depth = 0, generated = 0, queue = 0, seen } = this.search ?? {};
     const duration = Math.floor((performance.now() - this.#startedAt) / 1000);
     const stats = { distinct: seen?.rows ?? 0, generated, diameter: depth, queue, duration };

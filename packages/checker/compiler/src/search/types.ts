@@ -15,8 +15,13 @@ export interface EngineExploration {
   readonly uncounted?: readonly string[];
   /** Warnings about likely errors that the search encountered. */
   readonly warnings?: readonly string[];
-  /** The number of breadth-first levels, counting the initial states as the first. */
+  /**
+   * The number of breadth-first levels, counting the initial states as the first. With `depthFirst`, the number of
+   * states on the longest path that the search took.
+   */
   readonly depth: number;
+  /** With `depthFirst`: present if some state has a shorter path than the one that found it, so `depth` may not be the diameter. */
+  readonly hasDetours?: true;
   /** The maximum number of threads in use. */
   readonly threads: number;
   /** The memory that the seen set occupies, in bytes. */
@@ -25,7 +30,7 @@ export interface EngineExploration {
   readonly left?: number;
   /** The temporal properties that the search has already checked: those that read `TLCGet("queue")`. */
   readonly judged?: readonly string[];
-  /** For trace specifications: the path to the last state found, which is the deepest. */
+  /** For trace specifications: the path to the last state found at the deepest level. */
   readonly furthest?: () => readonly PathState[];
   /** For trace specifications: up to `count` of the states with the highest score, the most recently found first. */
   readonly highest?: (
@@ -82,6 +87,11 @@ export interface StopSignal {
 export interface EngineExploreOptions extends TimeLimit {
   /** What to check. The default is everything. */
   readonly check?: CheckOptions;
+  /**
+   * Expands the most recently found state first, as TLC does with `StateDeque`. Counterexamples are then not the
+   * shortest. The search uses one thread, and cannot be combined with `steps`.
+   */
+  readonly depthFirst?: boolean | undefined;
   /** Records the state graph, at 4 bytes per transition. Stuttering steps are omitted. */
   readonly steps?: boolean | undefined;
   /**
@@ -120,7 +130,8 @@ export interface ThreadOptions {
   readonly module: string;
   readonly from: unknown;
   /**
-   * Workers start once there are this many states. By default they start after three seconds of CPU time. With 0, the
+   * Workers start once there are this many states. By default they start once the search looks long enough to
+   * repay their warm-up. With 0, the
    * search waits for them.
    */
   readonly worth?: number;

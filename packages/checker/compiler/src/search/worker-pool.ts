@@ -1,138 +1,171 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
+import type { CheckOptions } from './checks.js';
 import type { SeenSet, SeenSetMemory } from './seen-set.js';
-import type { EngineExploreOptions, ThreadOptions } from './types.js';
+import type { Reductions } from './state-keys.js';
+import type { Task, TaskResult } from './tasks.js';
+import type { ThreadOptions } from './types.js';
 
 export interface WorkerData {
   readonly options: ThreadOptions;
-  readonly search: { readonly check: EngineExploreOptions['check'] | undefined; readonly steps: boolean };
+  readonly search: {
+    readonly check: CheckOptions | undefined;
+    readonly steps: boolean;
+    readonly reductions: Reductions;
+  };
   readonly port: MessagePort;
-  /** Incremented for each result, so that the main thread can wait on it. */
-  readonly results: Int32Array;
+  /** Indexed by {@link signal}. */
+  readonly signals: Int32Array;
   readonly seen: SeenSetMemory;
 }
 
-/** Rows for a worker to expand. */
-export interface WorkBatch {
-  readonly from: number;
-  readonly end: number;
+/** The number of replies, which the main thread can wait on, and the rows below which it needs no more results. */
+export const signal = { replies: 0, expanded: 1, checked: 2 } as const;
+
+export interface WorkerRequest extends Task {
   /** The new memory of the seen set, if it has grown. */
-  readonly seen?: SeenSetMemory | undefined;
+  readonly seen?: SeenSetMemory;
 }
 
-/** The unseen successors of a batch, or all of them if the graph is recorded, in the layout of `batchEntry`. */
-export interface BatchResult {
-  readonly generated: number;
-  readonly entries: Int32Array;
+/** Empty if the task was skipped. A worker's first reply is empty too, and says that it is ready. */
+export interface WorkerReply {
+  readonly result?: TaskResult | undefined;
+  readonly elapsedMs?: number;
 }
 
-interface PoolWorker {
+/** A task that runs before its turn. */
+export interface Assignment extends Task {
+  /** The worker that has yet to reply. */
+  worker: PoolWorker | undefined;
+  result: TaskResult | undefined;
+}
+
+/** Estimates the time that a thread takes for one row. */
+export class Pace {
+  msPerRow = 0.1;
+
+  /** The rows that take about a millisecond, which is long enough to outweigh the cost of a message. */
+  get batchRows(): number {
+    return Math.min(Math.ceil(1 / this.msPerRow), 4096);
+  }
+
+  record({ from, end }: Task, elapsedMs: number): void {
+    // The bound keeps a garbage collection from distorting the estimate.
+    this.msPerRow += (Math.min(elapsedMs / (end - from), 4 * this.msPerRow) - this.msPerRow) / 4;
+    this.msPerRow = Math.max(this.msPerRow, 1e-6);
+  }
+}
+
+export interface PoolWorker {
   readonly thread: Worker;
   readonly port: MessagePort;
+  /** Its tasks, of which the first is running. */
+  readonly tasks: Assignment[];
+  readonly expanding: Pace;
+  readonly checking: Pace;
   /** The capacity of the seen set that it is attached to. */
   capacity: number;
-  /** The number of its pending results that the main thread has given up on. */
-  abandoned: number;
+  isReady: boolean;
 }
-
-/** How long to wait for a result: about the time that expanding the batch takes. */
-const resultTimeoutMs = 2;
 
 /** Not imported statically, so that the package can be bundled for browsers, which start no workers. */
 const threads = (): typeof import('node:worker_threads') => process.getBuiltinModule('node:worker_threads');
 
-/** Discards abandoned results, and returns whether the worker is still busy with an abandoned batch. */
-function isBehind(worker: PoolWorker): boolean {
-  while (worker.abandoned > 0 && threads().receiveMessageOnPort(worker.port) !== undefined)
-    worker.abandoned--;
-  return worker.abandoned > 0;
-}
-
-/**
- * Worker threads that expand rows of the current level speculatively. The main thread merges their results in row
- * order, so the outcome does not depend on scheduling.
- */
+/** Worker threads that run tasks. It needs no event loop, so it also works while the initial states are generated. */
 export class WorkerPool {
   /** Resolves when all workers are ready. */
   readonly started: Promise<unknown>;
   /** The error that terminated a worker. */
   failure: { readonly error: unknown } | undefined;
+  readonly ready: PoolWorker[] = [];
   readonly #seen: SeenSet;
   readonly #workers: PoolWorker[];
-  readonly #ready: PoolWorker[] = [];
-  /** The batches that are running or queued, in row order. */
-  readonly #pending: (WorkBatch & { readonly worker: PoolWorker })[] = [];
-  readonly #results = new Int32Array(new SharedArrayBuffer(4));
-  #dispatched = 0;
+  readonly #signals = new Int32Array(new SharedArrayBuffer(12));
+  #replies = 0;
 
   constructor(options: ThreadOptions, search: WorkerData['search'], seen: SeenSet) {
     const { MessageChannel, Worker } = threads();
     this.#seen = seen;
     this.#workers = Array.from({ length: options.count - 1 }, () => {
-      const { port1, port2 } = new MessageChannel();
-      const data: WorkerData = { options, search, port: port2, results: this.#results, seen: seen.memory };
+      const { port1: port, port2 } = new MessageChannel();
+      const data: WorkerData = { options, search, port: port2, signals: this.#signals, seen: seen.memory };
       const url = new URL('./worker.js', import.meta.url);
       // A worker cannot start with some of the parent's flags, such as --input-type.
       const thread = new Worker(url, { workerData: data, transferList: [port2], execArgv: [] });
       thread.on('error', (error) => {
         this.failure ??= { error };
       });
-      return { thread, port: port1, capacity: seen.capacity, abandoned: 0 };
+      const paces = { expanding: new Pace(), checking: new Pace() };
+      return { thread, port, tasks: [], ...paces, capacity: seen.capacity, isReady: false };
     });
-    this.started = Promise.allSettled(
-      this.#workers.map(async (worker) => {
-        await process.getBuiltinModule('node:events').once(worker.thread, 'message');
-        this.#ready.push(worker);
-      }),
+    const { once } = process.getBuiltinModule('node:events');
+    this.started = Promise.allSettled(this.#workers.map(({ thread }) => once(thread, 'message'))).then(() =>
+      this.receive(),
     );
   }
 
-  /** The number of workers that are ready. */
-  get ready(): number {
-    return this.#ready.length;
+  get size(): number {
+    return this.#workers.length;
   }
 
-  /** The next batch that a worker is expanding. */
-  get next(): WorkBatch | undefined {
-    return this.#pending[0];
+  assign(worker: PoolWorker, task: Task): Assignment {
+    const isGrown = worker.capacity !== this.#seen.capacity;
+    worker.port.postMessage(isGrown ? { ...task, seen: this.#seen.memory } : task);
+    worker.capacity = this.#seen.capacity;
+    const assignment = { ...task, worker, result: undefined };
+    worker.tasks.push(assignment);
+    return assignment;
   }
 
-  /**
-   * Distributes rows of a level in batches of `size`, so that each worker has one running and one queued. After each
-   * round, one batch is skipped and left to the main thread.
-   */
-  dispatch(next: number, end: number, size: number): void {
-    const workers = this.#ready;
-    // Do not wake the workers for only a few rows.
-    if (workers.length === 0 || (this.#pending.length === 0 && end - next < 4 * size)) return;
-    while (this.#pending.length < 2 * workers.length) {
-      const turn = this.#dispatched % workers.length;
-      const from = (this.#pending.at(-1)?.end ?? next) + (turn === 0 ? size : 0);
-      if (from >= end) return;
-      const worker = workers[turn] as PoolWorker;
-      if (isBehind(worker)) return;
-      const batch: WorkBatch = { from, end: Math.min(from + size, end) };
-      const isGrown = worker.capacity !== this.#seen.capacity;
-      worker.port.postMessage(isGrown ? { ...batch, seen: this.#seen.memory } : batch);
-      worker.capacity = this.#seen.capacity;
-      this.#pending.push({ ...batch, worker });
-      this.#dispatched++;
+  /** Lets the workers skip the tasks that the main thread has taken over. */
+  skipBelow(expanded: number, checked: number): void {
+    this.#signals[signal.expanded] = expanded;
+    this.#signals[signal.checked] = checked;
+  }
+
+  /** Completes the assignments whose replies have arrived. */
+  receive(): void {
+    const replies = Atomics.load(this.#signals, signal.replies);
+    if (replies === this.#replies) return;
+    this.#replies = replies;
+    for (const worker of this.#workers) {
+      for (let next; (next = threads().receiveMessageOnPort(worker.port)) !== undefined; )
+        this.#complete(worker, next.message as WorkerReply);
     }
   }
 
-  /**
-   * The result of the next batch. Undefined if the main thread must expand it itself: the result is late, or the batch
-   * fails or has output.
-   */
-  takeResult(): BatchResult | undefined {
-    const { worker } = this.#pending.shift() as { readonly worker: PoolWorker };
-    const before = Atomics.load(this.#results, 0);
-    let received = isBehind(worker) ? undefined : threads().receiveMessageOnPort(worker.port);
-    if (received === undefined && worker.abandoned === 0) {
-      Atomics.wait(this.#results, 0, before, resultTimeoutMs);
-      received = threads().receiveMessageOnPort(worker.port);
+  #complete(worker: PoolWorker, { result, elapsedMs }: WorkerReply): void {
+    if (!worker.isReady) this.ready.push(worker);
+    worker.isReady = true;
+    const task = worker.tasks.shift();
+    if (task === undefined) return;
+    task.worker = undefined;
+    task.result = result;
+    if (elapsedMs !== undefined)
+      (task.kind === 'expand' ? worker.expanding : worker.checking).record(task, elapsedMs);
+  }
+
+  /** Waits for an assignment, but only if it is running, and for no longer than this. */
+  await(task: Assignment, timeoutMs: number): void {
+    const deadline = performance.now() + timeoutMs;
+    for (
+      let left = timeoutMs;
+      task.worker?.tasks[0] === task && left > 0;
+      left = deadline - performance.now()
+    ) {
+      Atomics.wait(this.#signals, signal.replies, this.#replies, left);
+      this.receive();
     }
-    if (received === undefined) worker.abandoned++;
-    return received?.message as BatchResult | undefined;
+  }
+
+  /** Waits until no worker is running a task. One that is terminated in a task may leave the shared values locked. */
+  async drain(): Promise<void> {
+    this.skipBelow(2 ** 31 - 1, 2 ** 31 - 1);
+    for (
+      this.receive();
+      this.failure === undefined && this.ready.some(({ tasks }) => tasks.length > 0);
+      this.receive()
+    )
+      await new Promise((resolve) => setTimeout(resolve, 1));
   }
 
   async end(): Promise<void> {

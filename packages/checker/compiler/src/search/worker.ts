@@ -1,58 +1,86 @@
-import { parentPort, workerData } from 'node:worker_threads';
-import { IntList } from '@synod/spec';
-import { withContext } from '../values/context.js';
-import { noConstraints, selectChecks } from './checks.js';
+import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { IntList, withRoom } from '@synod/spec';
+import { selectChecks } from './checks.js';
 import { createExpander } from './expand.js';
-import { batchEntry } from './insert.js';
+import { batchEntry, type StateSink } from './insert.js';
 import { SeenSet } from './seen-set.js';
-import { stateKeys } from './state-keys.js';
+import { stateKeys, withReductionsOf } from './state-keys.js';
+import { checkRows, runAhead, stepTarget, type Task, type TaskResult } from './tasks.js';
 import type { LoadEngine } from './types.js';
-import type { BatchResult, WorkBatch, WorkerData } from './worker-pool.js';
+import { signal, type WorkerData, type WorkerReply, type WorkerRequest } from './worker-pool.js';
 
-const { options, search, port, results, seen: memory } = workerData as WorkerData;
+const { options, search, port, signals, seen: memory } = workerData as WorkerData;
 const { load } = (await import(options.module)) as { readonly load: LoadEngine };
-const engine = await load(options.from);
+const engine = withReductionsOf(search.reductions, await load(options.from));
 const keys = stateKeys(engine);
-// When the graph is recorded, the main thread applies the constraints, so that it sees the excluded steps.
-const checks = selectChecks(search.steps ? { ...engine, ...noConstraints } : engine, search.check);
+const checks = selectChecks(engine, search.check);
 const seen = new SeenSet(keys.layout, memory);
 const width = batchEntry.row + keys.layout.stride;
 
-/** The unseen successors, or all of them if the graph is recorded. */
-let found = new IntList();
+let unseen: Int32Array = new Int32Array(1 << 12);
+let filled = 0;
+let steps: IntList | undefined;
 
-function insert(entries: Int32Array, at: number): number {
-  const row = seen.find(entries, at + batchEntry.row, entries[at + batchEntry.hash] as number);
-  if (row >= 0 && !search.steps) return ~row;
-  for (let i = at; i < at + width; i++) found.push(entries[i] as number);
-  return row < 0 ? 0 : ~row;
+const sink: StateSink = {
+  // Only the main thread knows which states are new. It has each of them checked once.
+  defersChecks: true,
+  limit: 2 ** 31 - 1,
+  reserve(count) {
+    unseen = withRoom(unseen, filled + count * width);
+    return undefined;
+  },
+  add(entries, at) {
+    const row = seen.find(entries, at + batchEntry.row, entries[at + batchEntry.hash] as number);
+    steps?.push(entries[at + batchEntry.parent] as number);
+    steps?.push(row < 0 ? stepTarget.unseen : row);
+    if (row >= 0) return ~row;
+    const [target, start] = [unseen, filled];
+    for (let i = 0; i < width; i++) target[start + i] = entries[at + i] as number;
+    filled = start + width;
+    return 0;
+  },
+  exclude(parent) {
+    steps?.push(parent);
+    steps?.push(stepTarget.excluded);
+  },
+};
+const expander = createExpander(engine, seen, keys.write, checks, sink);
+
+function run(task: Task): TaskResult | undefined {
+  const isExpansion = task.kind === 'expand';
+  filled = 0;
+  steps = isExpansion && search.steps ? new IntList() : undefined;
+  const result = runAhead(() => {
+    engine.catchUp?.();
+    return isExpansion ? expander.expand(task.from, task.end) : checkRows(seen, checks, task);
+  });
+  if (result === undefined || !isExpansion) return result;
+  const entries = unseen.slice(0, filled);
+  return { ...result, generated: expander.generated, entries, ...(steps && { steps: steps.toArray() }) };
 }
 
-const batchExpander = createExpander(engine, seen, keys.write, checks, { insert });
+function serve(request: WorkerRequest): void {
+  if (request.seen !== undefined) seen.attach(request.seen);
+  const startedAt = performance.now();
+  const isWanted =
+    request.from >= Atomics.load(signals, request.kind === 'expand' ? signal.expanded : signal.checked);
+  const reply: WorkerReply = isWanted
+    ? { result: run(request), elapsedMs: performance.now() - startedAt }
+    : {};
+  const { entries } = reply.result ?? {};
+  port.postMessage(reply, entries === undefined ? [] : [entries.buffer as ArrayBuffer]);
+  Atomics.add(signals, signal.replies, 1);
+  Atomics.notify(signals, signal.replies);
+}
 
-/**
- * Expands a batch speculatively. If it fails or has output (`PrintT`, a warning), the main thread expands it again in
- * its turn, so that results and output match a single-threaded search.
- */
-function expandBatch({ from, end }: WorkBatch): BatchResult | undefined {
-  found = new IntList();
-  const output = new Map<string, string>();
-  const print = (text: string): unknown => output.set('', text);
-  try {
-    const problem = withContext({ print, warnings: output }, () => batchExpander.expand(from, end));
-    if (problem === undefined && output.size === 0) {
-      return { generated: batchExpander.generated, entries: found.toArray() };
-    }
-  } catch {
-    // The main thread will hit the same exception.
+port.on('message', (first: WorkerRequest) => {
+  // Returning to the event loop between tasks would cost as much as a small task.
+  for (let request: WorkerRequest | undefined = first; request !== undefined; ) {
+    serve(request);
+    request = receiveMessageOnPort(port)?.message as WorkerRequest | undefined;
   }
-  return undefined;
-}
-
-port.on('message', (batch: WorkBatch) => {
-  if (batch.seen !== undefined) seen.attach(batch.seen);
-  port.postMessage(expandBatch(batch));
-  Atomics.add(results, 0, 1);
-  Atomics.notify(results, 0);
 });
+// The main thread polls the port during the search, and waits for its parent port only before the search.
+port.postMessage({} satisfies WorkerReply);
+Atomics.add(signals, signal.replies, 1);
 parentPort?.postMessage('ready');

@@ -66,7 +66,7 @@ function compareAcrossDomains(
 }
 
 /** Extends the order of {@link compare} to values of different kinds. */
-function totalOrder(left: ConcreteValue, right: ConcreteValue): number {
+export function totalOrder(left: ConcreteValue, right: ConcreteValue): number {
   if (left === right) return 0;
   let order = kindRank(left) - kindRank(right);
   if (order !== 0) return order;

@@ -19,7 +19,7 @@ interface Level {
   readonly transversal: Map<number, Permutation>;
 }
 
-/** A permutation group, stored as a stabilizer chain (Schreier-Sims) so that its members are never enumerated. */
+/** A permutation group, stored as a stabilizer chain (Schreier-Sims) so that its members need not be enumerated. */
 export class PermutationGroup {
   readonly identity: Permutation;
   readonly #levels: readonly Level[];
@@ -41,6 +41,15 @@ export class PermutationGroup {
   /** The number of members. */
   get order(): bigint {
     return this.#levels.reduce((order, { transversal }) => order * BigInt(transversal.size), 1n);
+  }
+
+  /** All members. Only for a small group. */
+  members(): readonly Permutation[] {
+    return this.#levels.reduce(
+      (outer, { transversal }) =>
+        [...transversal.values()].flatMap((first) => outer.map((rest) => compose(first, rest))),
+      [this.identity],
+    );
   }
 
   has(permutation: Permutation): boolean {

@@ -2,11 +2,11 @@ import type { TlaValue } from '@synod/tla';
 import { requireFunction } from '../builtins/functions.js';
 import { requireSet } from '../builtins/sets.js';
 import { getOrCompute, lazily } from '../cache.js';
+import { totalOrder } from './compare.js';
 import { fromTla, toTla } from './convert.js';
 import { fail, nowhere } from './errors.js';
 import { show } from './format.js';
-import type { WithTable } from './intern-table.js';
-import { positionIn, valueOf, wordOf } from './intern-table.js';
+import { internFunction, positionIn, shapeOn, wordOf } from './intern-table.js';
 import { compose, invert, type Permutation, PermutationGroup } from './permutation-group.js';
 import { elementsOf, functionOf, setOf } from './primitives.js';
 import {
@@ -15,14 +15,56 @@ import {
   isEnumerated,
   isFunction,
   isModel,
+  type Shape,
   type Value,
 } from './types.js';
 
-/**
- * Maps values to their images under a permutation. It starts with the moved model values, and caches every image that
- * is computed.
- */
-type Images = Map<ConcreteValue, ConcreteValue>;
+/** A permutation of model values: the image of each one that it moves. */
+type Images = ReadonlyMap<ConcreteValue, ConcreteValue>;
+
+/** A permutation of model values, extended to the values that contain them. */
+export class Renaming {
+  readonly id: number;
+  /** The images that have been computed, by the word of the value. */
+  readonly #images = new Map<number, ConcreteValue>();
+  /** For each function domain: its image, and for each position in that the position that is mapped to it. */
+  readonly #shapes = new Map<Shape, { readonly shape: Shape; readonly sources: readonly number[] }>();
+
+  constructor(images: Images, id: number = 0) {
+    this.id = id;
+    for (const [value, image] of images) this.#images.set(wordOf(value), image);
+  }
+
+  apply(value: ConcreteValue): ConcreteValue {
+    if (typeof value !== 'object') return value;
+    const word = wordOf(value);
+    let image = this.#images.get(word);
+    if (image === undefined) {
+      image = this.#compute(value);
+      // A Map holds at most 2^24 entries.
+      if (this.#images.size < 2 ** 23) this.#images.set(word, image);
+    }
+    return image;
+  }
+
+  #compute(value: InternedValue): ConcreteValue {
+    const { items } = value;
+    if (isEnumerated(value))
+      return setOf(
+        items.map((item) => this.apply(item)),
+        nowhere,
+      );
+    if (!isFunction(value)) return value;
+    const { shape, sources } = getOrCompute(this.#shapes, value.shape, () => {
+      const images = value.shape.domain.map((argument) => this.apply(argument));
+      const domain = setOf(images, nowhere);
+      return { shape: shapeOn(domain), sources: domain.items.map((image) => images.indexOf(image)) };
+    });
+    const images: ConcreteValue[] = [];
+    for (const source of sources) images.push(this.apply(items[source] as ConcreteValue));
+    return internFunction(shape, images);
+  }
+}
 
 /** A subgroup of the symmetry group, with the orbits of the values that it has been applied to. */
 interface Subgroup {
@@ -44,49 +86,31 @@ interface Orbit {
 }
 
 /** The permutations that map the variables handled so far to their representatives: `first`, then any of `subgroup`. */
-interface Coset {
+export interface Coset {
+  /** Its index in {@link GroupAction.cosets}. */
+  readonly id: number;
   readonly first: Permutation;
+  readonly renaming: Renaming;
   readonly subgroup: Subgroup;
-  /** By the word of the next variable's value: the word of its representative, and the permutations that remain. */
-  readonly next: Map<number, readonly [representative: number, rest: Coset]>;
-}
-
-/**
- * Returns a function that maps all symmetric states to one representative. Each variable in turn is mapped to the
- * representative of its orbit, and only the permutations that achieve this are applied to the next one. The cost
- * depends on the size of the orbits, not of the group.
- *
- * @param symmetry the set of permutations that the cfg file names; they stand for the group that they generate
- */
-export function createCanonicalizer(
-  symmetry: () => Value,
-  width: number,
-  withTable: WithTable,
-): (states: Int32Array, index: number, target: Int32Array, targetAt: number) => void {
-  const action = lazily(() => new GroupAction(symmetry()));
-  return (states, index, target, targetAt) =>
-    withTable(() => {
-      let coset = action().whole;
-      for (let i = width - 1; i >= 0; i--) {
-        const word = states[index + i] as number;
-        let found = coset.next.get(word);
-        if (found === undefined) coset.next.set(word, (found = action().narrow(coset, valueOf(word))));
-        target[targetAt + i] = found[0];
-        coset = found[1];
-      }
-    });
+  /** The number of its permutations. */
+  readonly size: number;
+  readonly members: () => readonly Renaming[];
 }
 
 /** The action of a SYMMETRY group on values. */
-class GroupAction {
+export class GroupAction {
+  readonly cosets: Coset[] = [];
   readonly whole: Coset;
   /** The values that are permuted. */
   readonly #points: readonly ConcreteValue[];
-  readonly #images = new Map<string, Images>();
+  readonly #renamings = new Map<string, Renaming>();
+  readonly #choice: 'least' | 'first';
   /** By their order. Equal subgroups are shared, so that they share their orbits. */
   readonly #subgroups = new Map<bigint, Subgroup[]>();
 
-  constructor(symmetry: Value) {
+  /** @param choice the representative of an orbit: its least member, on which threads agree, or the one that is seen first */
+  constructor(symmetry: Value, choice: 'least' | 'first') {
+    this.#choice = choice;
     const elements = elementsOf(requireSet('SYMMETRY', symmetry, nowhere), nowhere);
     const maps = elements.map((map) => requireFunction('SYMMETRY', map, nowhere));
     const points = [...new Set(maps.flatMap((map) => map.shape.domain))];
@@ -100,32 +124,35 @@ class GroupAction {
       group.add(permutation);
     }
     this.#points = points;
-    this.whole = cosetOf(group.identity, this.#shared(group));
+    this.whole = this.#coset(group.identity, this.#shared(group));
   }
 
-  /** Returns the word of the representative of `value` under `coset`, and the permutations that map the value to it. */
-  narrow({ first, subgroup }: Coset, value: ConcreteValue): readonly [number, Coset] {
-    const image = imageOf(value, this.#imagesUnder(first));
+  /** Returns the representative of `value` under `coset`, and the permutations that map the value to it. */
+  narrow(coset: Coset, value: ConcreteValue): readonly [ConcreteValue, Coset] {
+    const { first, renaming, subgroup, size } = coset;
+    const image = renaming.apply(value);
+    if (size === 1) return [image, coset];
     if (!subgroup.orbits.has(image)) this.#addOrbit(subgroup, image);
     const { orbit, path } = subgroup.orbits.get(image) as OrbitMember;
-    return [wordOf(orbit.representative), cosetOf(compose(first, invert(path)), orbit.stabilizer())];
+    return [orbit.representative, this.#coset(compose(first, invert(path)), orbit.stabilizer())];
   }
 
-  #addOrbit(subgroup: Subgroup, representative: ConcreteValue): void {
+  #addOrbit(subgroup: Subgroup, start: ConcreteValue): void {
     const { group, orbits } = subgroup;
-    const moves = group.generators.map((generator) => [generator, this.#imagesUnder(generator)] as const);
-    const members = [representative];
-    const orbit = { representative, stabilizer: lazily(() => this.#stabilizer(subgroup, members)) };
-    orbits.set(representative, { orbit, path: group.identity });
-    for (const member of members) {
-      const { path } = orbits.get(member) as OrbitMember;
-      for (const [generator, images] of moves) {
-        const image = imageOf(member, images);
-        if (orbits.has(image)) continue;
-        orbits.set(image, { orbit, path: compose(path, generator) });
-        members.push(image);
+    const moves = group.generators.map((generator) => [generator, this.#renaming(generator)] as const);
+    const paths = new Map([[start, group.identity]]);
+    let representative = start;
+    for (const [member, path] of paths) {
+      if (this.#choice === 'least' && totalOrder(member, representative) < 0) representative = member;
+      for (const [generator, renaming] of moves) {
+        const image = renaming.apply(member);
+        if (!paths.has(image)) paths.set(image, compose(path, generator));
       }
     }
+    const members = [...paths.keys()];
+    const orbit = { representative, stabilizer: lazily(() => this.#stabilizer(subgroup, members)) };
+    const toStart = invert(paths.get(representative) as Permutation);
+    for (const [member, path] of paths) orbits.set(member, { orbit, path: compose(toStart, path) });
   }
 
   /** The stabilizer of an orbit's representative, from Schreier generators. The orbit-stabilizer theorem gives its order. */
@@ -138,7 +165,7 @@ class GroupAction {
     for (const member of members) {
       if (stabilizer.order === order) break;
       for (const generator of group.generators) {
-        const back = invert(pathTo(imageOf(member, this.#imagesUnder(generator))));
+        const back = invert(pathTo(this.#renaming(generator).apply(member)));
         stabilizer.add(compose(compose(pathTo(member), generator), back));
       }
     }
@@ -154,35 +181,24 @@ class GroupAction {
     return subgroup;
   }
 
-  #imagesUnder(permutation: Permutation): Images {
+  #renaming(permutation: Permutation): Renaming {
     const points = this.#points;
-    const images = (): Images =>
-      new Map(
-        permutation.map((image, point) => [points[point] as ConcreteValue, points[image] as ConcreteValue]),
+    return getOrCompute(this.#renamings, permutation.join(), () => {
+      const pairs = permutation.map(
+        (image, point) => [points[point], points[image]] as [ConcreteValue, ConcreteValue],
       );
-    return getOrCompute(this.#images, permutation.join(), images);
+      return new Renaming(new Map(pairs), this.#renamings.size);
+    });
   }
-}
 
-function cosetOf(first: Permutation, subgroup: Subgroup): Coset {
-  return getOrCompute(subgroup.cosets, first.join(), () => ({ first, subgroup, next: new Map() }));
-}
-
-function imageOf(value: ConcreteValue, permutation: Images): ConcreteValue {
-  if (typeof value !== 'object') return value;
-  let image = permutation.get(value);
-  if (image === undefined) permutation.set(value, (image = imageOfItem(value, permutation)));
-  return image;
-}
-
-function imageOfItem(item: InternedValue, permutation: Images): ConcreteValue {
-  const values = item.items.map((value) => imageOf(value, permutation));
-  if (isEnumerated(item)) return setOf(values, nowhere);
-  if (!isFunction(item)) return item;
-  const pairs = item.shape.domain.map(
-    (one, index) => [imageOf(one, permutation), values[index] as ConcreteValue] as const,
-  );
-  return functionOf(new Map(pairs), nowhere);
+  #coset(first: Permutation, subgroup: Subgroup): Coset {
+    return getOrCompute(subgroup.cosets, first.join(), () => {
+      const { group } = subgroup;
+      const members = lazily(() => group.members().map((member) => this.#renaming(compose(first, member))));
+      const [id, renaming, size] = [this.cosets.length, this.#renaming(first), Number(group.order)];
+      return (this.cosets[id] = { id, first, renaming, subgroup, size, members });
+    });
+  }
 }
 
 /** Above this many candidate permutations, only swaps of two model values are tried. */
@@ -206,8 +222,8 @@ export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): T
       sets.push(elements);
   }
   const preservesConstants = (permutation: Images): boolean => {
-    const images = new Map(permutation);
-    return values.every((value) => imageOf(value, images) === value);
+    const renaming = new Renaming(permutation);
+    return values.every((value) => renaming.apply(value) === value);
   };
   const kept = (allPermutations(sets) ?? swaps(sets)).filter(preservesConstants);
   if (!kept.some((permutation) => [...permutation].some(([from, to]) => from !== to))) return undefined;

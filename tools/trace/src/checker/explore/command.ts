@@ -4,13 +4,14 @@ import type { ExploreFlags } from './flags.js';
 
 export const addExplore: CommandDefinition = defineCommand(
   `
-Model-check a TLA+ specification: explore all reachable states, and check the invariants and properties listed in its cfg file. Exit codes: 0 no violation, 1 violation found (the shortest counterexample is printed), 2 inconclusive or error.
+Model-check a TLA+ specification: explore all reachable states, and check the invariants and properties listed in its cfg file. Exit codes: 0 no violation, 1 violation found (a counterexample is printed, by default the shortest), 2 inconclusive or error.
 <model>                   a TLA+ module (NAME.tla), or the name of a bundled model
 --cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla)
 --library <path>          additional directory or jar to search for modules; can be repeated
 --check <what>            comma-separated checks to run: invariants, refinement (properties); or none
 --tier <tier>             deprecated; has no effect (hidden)
---workers <n>             number of threads (default: one, then one per processor after three seconds)
+--workers <n>             number of threads (default: one, then one per processor unless the search is short)
+--depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; for trace specifications that stop at the first match; counterexamples may not be the shortest
 --no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
 --symmetry                treat states that differ only by a permutation of model values as one; SYMMETRY in the cfg file works without this option
 --always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE

@@ -8,6 +8,7 @@ export interface ExploreFlags {
   readonly library?: readonly string[];
   readonly check: { readonly invariants: boolean; readonly refinement: boolean };
   readonly workers?: number;
+  readonly depthFirst?: boolean;
   /** False with `--no-memo`. */
   readonly memo?: boolean;
   readonly symmetry?: boolean;
@@ -31,6 +32,7 @@ export interface ExploreFlags {
 /** The flag for each option that the explorer names in its messages. */
 export const flagNames: Readonly<Record<OptionName, string>> = {
   alwaysPossible: '--always-possible',
+  depthFirst: '--depth-first',
   maxStates: '--limit',
   simulate: '--simulate',
   'simulate.depth': '--depth',
@@ -56,6 +58,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     maxStates: flags.limit,
     timeoutMs: timeout === undefined ? undefined : timeout * 1000,
     workers: flags.workers,
+    depthFirst: flags.depthFirst,
     memoize: flags.memo,
     symmetry: flags.symmetry,
     explainFairness: flags.unfair,

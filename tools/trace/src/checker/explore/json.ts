@@ -34,7 +34,7 @@ export function reportJson(report: Report): string {
     distinct: walks === undefined ? stats.states : null,
     generated: stats.generated ?? null,
     uncounted: search.uncounted ?? [],
-    depth: stats.depth,
+    ...(flags.depthFirst === true ? { depth: null, longestPath: stats.depth } : { depth: stats.depth }),
     checked: { ...namesBySection(checked), deadlock: checked.some(({ kind }) => kind === 'deadlock') },
     unchecked: undecidedChecks(result).map(({ kind, name, reason }) => ({ type: kind, name, why: reason })),
     ignored: result.ignored,

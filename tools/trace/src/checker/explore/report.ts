@@ -60,10 +60,16 @@ export function exitCodeOf(report: Report): 0 | 1 | 2 | 130 {
 }
 
 /** Describes how the counts of a complete search differ from those in models.json. Undefined if they match or none are recorded. */
-export function countMismatch({ result: { stats, symmetry }, search, expected }: Report): string | undefined {
+export function countMismatch({
+  result: { stats, symmetry },
+  search,
+  expected,
+  flags,
+}: Report): string | undefined {
   if (expected === undefined || symmetry !== undefined || search.ending.type !== 'complete') return undefined;
   const { distinct, generated, depth } = expected;
-  if (stats.states === distinct && search.generated === generated && stats.depth === depth) return undefined;
+  const hasDepth = flags.depthFirst === true || stats.depth === depth;
+  if (stats.states === distinct && search.generated === generated && hasDepth) return undefined;
   return `expected ${distinct} distinct states, ${generated} generated and depth ${depth} (specs/models.json), got ${stats.states}, ${search.generated} and ${stats.depth}`;
 }
 

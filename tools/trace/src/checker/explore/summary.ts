@@ -5,6 +5,7 @@ import {
   countMismatch,
   evaluatedChecks,
   isUnreachable,
+  mainTrace,
   namesBySection,
   type Report,
   undecidedChecks,
@@ -26,8 +27,12 @@ export function summaryText(report: Report): string {
     flags.until === undefined ? result.unchecked.filter(({ status }) => status === 'skipped') : [];
   const rows: readonly (readonly [string, string])[] = [
     walks === undefined
-      ? ['states', `${thousands(states)} distinct, ${generatedText}, depth ${depth}`]
+      ? [
+          'states',
+          `${thousands(states)} distinct, ${generatedText}, ${flags.depthFirst === true ? 'longest path' : 'depth'} ${depth}`,
+        ]
       : ['walks', `${thousands(walks)}, longest ${depth} states; reproduce with --seed ${flags.seed ?? 0}`],
+    ...(flags.depthFirst === true ? [['order', orderText(report)] as const] : []),
     ...(search.uncounted ?? []).map((reason) => ['unknown', `generated states: ${reason}`] as const),
     [walks === undefined ? 'checked' : 'sampled', checkedText(evaluatedChecks(report))],
     ...sectionTexts(skipped).map((text) => ['skipped', `${text} (--check)`] as const),
@@ -44,6 +49,12 @@ export function summaryText(report: Report): string {
     ...undecidedChecks(result).map(({ kind, name, reason }) => `not checked: ${kind} ${name}: ${reason}`),
     ...(suggestions.length === 0 ? [] : ['alternatives:', ...suggestions]),
   ].join('\n');
+}
+
+function orderText({ result }: Report): string {
+  return (mainTrace(result)?.steps.length ?? 0) > 1
+    ? 'depth-first; a shorter behaviour may exist'
+    : 'depth-first';
 }
 
 /** The first line of the summary. */

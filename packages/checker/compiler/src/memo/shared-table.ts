@@ -1,0 +1,164 @@
+import { hashOf } from '../search/seen-set.js';
+
+/** The memory of a {@link SharedTable}, which can be sent to other threads. */
+export interface SharedTableMemory {
+  /** The header, followed by the list of elements. */
+  readonly memory: SharedArrayBuffer;
+  readonly entries: SharedArrayBuffer;
+  readonly offsets: SharedArrayBuffer;
+  readonly slots: SharedArrayBuffer;
+}
+
+/** An array in shared memory that any thread may grow. */
+class GrowableWords {
+  readonly buffer: SharedArrayBuffer;
+  /** It has a fixed length, because a view that tracks the length of its buffer is many times slower. */
+  #view: Int32Array = new Int32Array(0);
+
+  constructor(buffer: SharedArrayBuffer = new SharedArrayBuffer(1 << 16, { maxByteLength: 2 ** 32 })) {
+    this.buffer = buffer;
+  }
+
+  /** A view of at least this many words. Only the holder of the lock may ask for more than have been written. */
+  upTo(length: number): Int32Array {
+    if (length > this.#view.length) {
+      const { buffer } = this;
+      if (length * 4 > buffer.byteLength)
+        buffer.grow(Math.max(length * 4, Math.min(buffer.byteLength * 2, buffer.maxByteLength)));
+      this.#view = new Int32Array(buffer, 0, buffer.byteLength / 4);
+    }
+    return this.#view;
+  }
+}
+
+/** The words of the header. `elements` is read far more often than the others change, so it has its own cache line. */
+const header = { lock: 0, numbers: 1, entriesEnd: 2, slots: 3, elements: 32, end: 64 } as const;
+const spinsBeforeSleep = 200;
+
+/**
+ * Numbers sequences of words, so that equal sequences have the same number in all threads. It also holds one
+ * append-only list of elements. Writing takes a lock; reading does not, because nothing that is read ever changes.
+ */
+export class SharedTable {
+  readonly #list: GrowableWords;
+  readonly #header: Int32Array;
+  /** Each entry has its length, followed by its words. */
+  readonly #entries: GrowableWords;
+  /** The offset of each number's entry. */
+  readonly #offsets: GrowableWords;
+  /** An open-addressing hash table. Each slot has a hash and a number, which is 0 if the slot is free. */
+  readonly #slots: GrowableWords;
+
+  /** @param from the memory of another thread's table or, for a new table, the first number to give out */
+  constructor(from: SharedTableMemory | number) {
+    const memory = typeof from === 'number' ? undefined : from;
+    this.#list = new GrowableWords(memory?.memory);
+    this.#entries = new GrowableWords(memory?.entries);
+    this.#offsets = new GrowableWords(memory?.offsets);
+    this.#slots = new GrowableWords(memory?.slots);
+    this.#header = this.#list.upTo(header.end);
+    if (typeof from !== 'number') return;
+    this.#header[header.numbers] = from;
+    this.#header[header.slots] = 1 << 12;
+  }
+
+  get memory(): SharedTableMemory {
+    const [list, entries, offsets, slots] = [this.#list, this.#entries, this.#offsets, this.#slots];
+    return { memory: list.buffer, entries: entries.buffer, offsets: offsets.buffer, slots: slots.buffer };
+  }
+
+  get elementCount(): number {
+    return Atomics.load(this.#header, header.elements);
+  }
+
+  element(index: number): readonly [variable: number, word: number] {
+    const at = header.end + 2 * index;
+    const list = this.#list.upTo(at + 2);
+    return [list[at] as number, list[at + 1] as number];
+  }
+
+  /** Appends an element, unless another thread has made the list longer than `count`. */
+  appendElement(count: number, variable: number, word: number): void {
+    this.#lock();
+    try {
+      if (this.elementCount !== count) return;
+      const at = header.end + 2 * count;
+      this.#list.upTo(at + 2).set([variable, word], at);
+      Atomics.store(this.#header, header.elements, count + 1);
+    } finally {
+      Atomics.store(this.#header, header.lock, 0);
+    }
+  }
+
+  /** The words that have this number. */
+  read(number: number): number[] {
+    const at = this.#offsets.upTo(number + 1)[number] as number;
+    const length = this.#entries.upTo(at + 1)[at] as number;
+    const entries = this.#entries.upTo(at + 1 + length);
+    const words: number[] = [];
+    for (let i = 0; i < length; i++) words.push(entries[at + 1 + i] as number);
+    return words;
+  }
+
+  /** The number of the first `length` words. @param reserved the number to give them if they are new */
+  numberOf(words: Int32Array, length: number, reserved: number = 0): number {
+    const hash = hashOf(words, 0, length);
+    const head = this.#header;
+    this.#lock();
+    try {
+      while (2 * (head[header.numbers] as number) > (head[header.slots] as number)) this.#growSlots();
+      const mask = (head[header.slots] as number) - 1;
+      const slots = this.#slots.upTo(2 * (mask + 1));
+      let slot = hash & mask;
+      for (let known; (known = slots[2 * slot + 1] as number) !== 0; slot = (slot + 1) & mask)
+        if (slots[2 * slot] === hash && this.#matches(known, words, length)) return known;
+      const number = reserved || (head[header.numbers] as number);
+      if (reserved === 0) head[header.numbers] = number + 1;
+      this.#store(number, words, length);
+      slots[2 * slot] = hash;
+      slots[2 * slot + 1] = number;
+      return number;
+    } finally {
+      Atomics.store(head, header.lock, 0);
+    }
+  }
+
+  #matches(number: number, words: Int32Array, length: number): boolean {
+    const at = this.#offsets.upTo(number + 1)[number] as number;
+    const entries = this.#entries.upTo(this.#header[header.entriesEnd] as number);
+    if (entries[at] !== length) return false;
+    for (let i = 0; i < length; i++) if (entries[at + 1 + i] !== words[i]) return false;
+    return true;
+  }
+
+  #store(number: number, words: Int32Array, length: number): void {
+    const at = this.#header[header.entriesEnd] as number;
+    const entries = this.#entries.upTo(at + 1 + length);
+    entries[at] = length;
+    for (let i = 0; i < length; i++) entries[at + 1 + i] = words[i] as number;
+    this.#offsets.upTo(number + 1)[number] = at;
+    this.#header[header.entriesEnd] = at + 1 + length;
+  }
+
+  #growSlots(): void {
+    const count = this.#header[header.slots] as number;
+    const slots = this.#slots.upTo(4 * count);
+    const old = slots.slice(0, 2 * count);
+    const mask = 2 * count - 1;
+    slots.fill(0, 0, old.length);
+    for (let at = 0; at < old.length; at += 2) {
+      if (old[at + 1] === 0) continue;
+      let slot = (old[at] as number) & mask;
+      while (slots[2 * slot + 1] !== 0) slot = (slot + 1) & mask;
+      slots[2 * slot] = old[at] as number;
+      slots[2 * slot + 1] = old[at + 1] as number;
+    }
+    this.#header[header.slots] = 2 * count;
+  }
+
+  /** The lock is held for less time than it takes to wake a thread, so a waiting thread polls it. */
+  #lock(): void {
+    for (let spins = 0; Atomics.compareExchange(this.#header, header.lock, 0, 1) !== 0; spins++)
+      if (spins >= spinsBeforeSleep) Atomics.wait(this.#header, header.lock, 1, 0.05);
+  }
+}

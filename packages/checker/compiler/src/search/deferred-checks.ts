@@ -1,0 +1,104 @@
+import type { Checks } from './checks.js';
+import type { SearchFailure } from './failure.js';
+import type { Rows } from './seen-set.js';
+import { checkRows, isUsable, runAhead, type Task } from './tasks.js';
+import { type Assignment, Pace, type PoolWorker, type WorkerPool } from './worker-pool.js';
+
+/**
+ * The new states of a parallel search that are still to be checked. Checking a state only after its insertion means
+ * that it is checked once, however many threads generate it. Results are accepted in row order, and a failure is
+ * reported with the counts at which its state was found, so it is the failure of a single-threaded search.
+ */
+export class DeferredChecks {
+  /** The rows below this one have passed. */
+  passed: number;
+  /** The rows below this one are initial states. */
+  initialRows: number = Number.POSITIVE_INFINITY;
+  /** The pace of the main thread. */
+  readonly pace: Pace = new Pace();
+  readonly #seen: Rows;
+  readonly #checks: Checks;
+  readonly #pool: WorkerPool;
+  /** Consecutive tasks, which cover the rows from `passed` to `#assigned`. */
+  readonly #tasks: Assignment[] = [];
+  #assigned: number;
+  /** A ring buffer, by row: the number of generated states when that row was found. */
+  #generated = new Float64Array(1 << 12);
+
+  constructor(seen: Rows, checks: Checks, pool: WorkerPool) {
+    this.#seen = seen;
+    this.#checks = checks;
+    this.#pool = pool;
+    this.passed = seen.rows;
+    this.#assigned = seen.rows;
+  }
+
+  /** The number of rows that no thread has started on. */
+  get backlog(): number {
+    return this.#seen.rows - this.#assigned;
+  }
+
+  add(row: number, generated: number): void {
+    const old = this.#generated;
+    if (row - this.passed === old.length) {
+      this.#generated = new Float64Array(2 * old.length);
+      this.#generated.set(old);
+      this.#generated.set(old, old.length);
+    }
+    this.#generated[row & (this.#generated.length - 1)] = generated;
+  }
+
+  assign(worker: PoolWorker, rows: number): void {
+    this.#tasks.push(this.#pool.assign(worker, this.#nextTask(rows)));
+  }
+
+  /** Checks some of the backlog in this thread. */
+  checkAhead(): void {
+    const task = this.#nextTask(this.pace.batchRows);
+    const startedAt = performance.now();
+    const result = runAhead(() => checkRows(this.#seen, this.#checks, task));
+    this.pace.record(task, performance.now() - startedAt);
+    this.#tasks.push({ ...task, worker: undefined, result });
+  }
+
+  /** Accepts the results that have arrived. */
+  accept(): SearchFailure | undefined {
+    while (this.#tasks.length > 0 && this.#tasks[0]?.worker === undefined) {
+      const problem = this.acceptNext();
+      if (problem !== undefined) return problem;
+    }
+    return undefined;
+  }
+
+  /** Advances `passed`. If the next result is late, this thread runs the task itself. */
+  acceptNext(): SearchFailure | undefined {
+    if (this.#tasks.length === 0) this.checkAhead();
+    const task = this.#tasks.shift() as Assignment;
+    this.#pool.await(task, 2 * (task.end - task.from) * this.pace.msPerRow);
+    const problem = isUsable(task.result) ? undefined : checkRows(this.#seen, this.#checks, task);
+    if (problem === undefined) this.passed = task.end;
+    else {
+      const generated = this.#generated[problem.row & (this.#generated.length - 1)] as number;
+      return { ...problem, counts: { distinct: problem.row + 1, generated } };
+    }
+    return undefined;
+  }
+
+  /** Checks all remaining states. */
+  finish(): SearchFailure | undefined {
+    let problem: SearchFailure | undefined;
+    while (problem === undefined && this.passed < this.#seen.rows) problem = this.acceptNext();
+    return problem;
+  }
+
+  #nextTask(rows: number): Task {
+    const from = this.#assigned;
+    const isInitial = from < this.initialRows;
+    this.#assigned = Math.min(
+      from + rows,
+      this.#seen.rows,
+      isInitial ? this.initialRows : Number.POSITIVE_INFINITY,
+    );
+    return { kind: isInitial ? 'initial' : 'always', from, end: this.#assigned };
+  }
+}

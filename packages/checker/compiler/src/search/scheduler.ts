@@ -1,0 +1,112 @@
+import type { DeferredChecks } from './deferred-checks.js';
+import type { SearchFailure } from './failure.js';
+import type { Rows } from './seen-set.js';
+import type { Assignment, Pace, PoolWorker, WorkerPool } from './worker-pool.js';
+
+/** A worker's tasks last for a few milliseconds, so that it stays busy while the main thread is. */
+const tasksPerWorker = 6;
+/** The batches that the main thread runs before it needs a worker's result. They outlast a garbage collection there. */
+const leadBatches = 50;
+/** A shorter task costs the main thread more to send and receive than to run. */
+const minTaskMs = 0.05;
+
+/**
+ * Divides the work of a breadth-first search among its threads. Workers check new states if there are any, because that
+ * leaves nothing to merge. Otherwise they expand rows some way ahead of the main thread, which expands the rows in
+ * between and reaches theirs after the results have arrived.
+ */
+export class Scheduler {
+  readonly pool: WorkerPool;
+  /** Undefined if the model has nothing to check in a state. */
+  readonly #checks: DeferredChecks | undefined;
+  /** The expansions that have not been merged, in row order, and the number of their rows. */
+  readonly #expansions: Assignment[] = [];
+  #assignedRows = 0;
+  readonly #seen: Rows;
+  readonly #mainPace: Pace | undefined;
+
+  /** @param mainPace the pace at which the main thread expands rows; undefined if workers cannot expand them */
+  constructor(pool: WorkerPool, seen: Rows, checks: DeferredChecks | undefined, mainPace: Pace | undefined) {
+    this.pool = pool;
+    this.#checks = checks;
+    this.#seen = seen;
+    this.#mainPace = mainPace;
+  }
+
+  /** The rows below this one may be expanded. A state that violates an invariant may have no end of successors. */
+  get #expandable(): number {
+    return this.#checks?.passed ?? this.#seen.rows;
+  }
+
+  /** The end of the main thread's next batch. It is `next` itself if that row is unchecked or belongs to a worker. */
+  batchEnd(next: number, { batchRows }: Pace): number {
+    // With a short queue, the workers need new tasks more often.
+    const rows = Math.min(batchRows, Math.max((this.#seen.rows - next) >> 4, Math.ceil(batchRows / 8)));
+    return Math.min(next + rows, this.#expansions[0]?.from ?? this.#expandable);
+  }
+
+  /** Removes the expansion that starts at this row, if there is one. */
+  takeExpansion(next: number): Assignment | undefined {
+    const [task] = this.#expansions;
+    if (task?.from !== next) return undefined;
+    this.#assignedRows -= task.end - task.from;
+    return this.#expansions.shift();
+  }
+
+  /**
+   * Collects results and hands out tasks. If the workers fall behind with the checks, this thread takes a share.
+   *
+   * @param next the next row that the main thread expands
+   * @param levelEnd the end of its level
+   * @returns the failure of a deferred check
+   */
+  advance(next: number, levelEnd: number): SearchFailure | undefined {
+    const { pool } = this;
+    const checks = this.#checks;
+    const queue = this.#seen.rows - next;
+    for (;;) {
+      pool.receive();
+      const problem = checks?.accept();
+      if (problem !== undefined) return problem;
+      pool.skipBelow(next, this.#expandable);
+      for (let round = 1; round <= tasksPerWorker; round++)
+        if (
+          !pool.ready.every((worker) => worker.tasks.length >= round || this.#assign(worker, next, levelEnd))
+        )
+          break;
+      if (checks === undefined) return undefined;
+      if (checks.backlog <= Math.min(queue / 4, leadBatches * checks.pace.batchRows)) return undefined;
+      checks.checkAhead();
+    }
+  }
+
+  /** @returns whether there was a task */
+  #assign(worker: PoolWorker, next: number, levelEnd: number): boolean {
+    const [checks, expansions, mainPace] = [this.#checks, this.#expansions, this.#mainPace];
+    const workers = this.pool.ready.length;
+    const queue = this.#seen.rows - next;
+    // A short queue is divided finely enough for all the tasks to fit into it.
+    const share = Math.ceil(queue / (4 * tasksPerWorker * workers));
+    const rows = Math.min(worker.checking.batchRows, share);
+    if (checks !== undefined && checks.backlog >= rows && isWorthSending(worker.checking, share)) {
+      checks.assign(worker, rows);
+      return true;
+    }
+    if (mainPace === undefined || next < 0 || !isWorthSending(mainPace, share)) return false;
+    // If merging is the bottleneck, results must not pile up.
+    if (expansions.length >= 4 * leadBatches * workers) return false;
+    const lead = Math.min(leadBatches * mainPace.batchRows, Math.ceil(queue / (2 + 2 * workers)));
+    const from = Math.max(expansions.at(-1)?.end ?? next, next + this.#assignedRows + lead);
+    // The next level is known to end only when the main thread has reached the end of this one.
+    const boundary = from < levelEnd ? Math.min(levelEnd, this.#expandable) : this.#expandable;
+    const end = Math.min(from + Math.min(worker.expanding.batchRows, share), boundary);
+    if (from >= end) return false;
+    expansions.push(this.pool.assign(worker, { kind: 'expand', from, end }));
+    this.#assignedRows += end - from;
+    return true;
+  }
+}
+
+function isWorthSending({ msPerRow }: Pace, rows: number): boolean {
+  return rows * msPerRow >= minTaskMs;
+}

@@ -1,0 +1,167 @@
+import type { Engine } from '../engine.js';
+import { nodeProcess } from '../platform.js';
+import { type Checks, selectChecks } from './checks.js';
+import { createExpander, type Expander } from './expand.js';
+import { outcomeOf, type SearchFailure } from './failure.js';
+import type { StateSink } from './insert.js';
+import { SeenSet } from './seen-set.js';
+import { stateKeys } from './state-keys.js';
+import type { TlcRuntime } from './tlc-runtime.js';
+import type { EngineExploration, EngineExploreOptions, PathState } from './types.js';
+
+export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
+
+type Highest = NonNullable<EngineExploration['highest']>;
+
+/** An exhaustive search that advances in small steps. A subclass decides the order in which states are expanded. */
+export abstract class StateSearch implements StateSink {
+  readonly seen: SeenSet;
+  readonly limit: number;
+  defersChecks = false;
+  /** The level that is being expanded. The initial states are level 1. */
+  depth = 0;
+  protected readonly engine: Engine;
+  protected readonly checks: Checks;
+  /** Set if the model has side effects, in which case rows are expanded one at a time. */
+  protected readonly tlcRuntime: TlcRuntime | undefined;
+  /** The states generated before the current batch. */
+  protected generatedBefore = 0;
+  readonly #expander: Expander;
+  readonly #maxBytes: number | undefined;
+  #isExpanding = false;
+
+  constructor(model: Engine, options: EngineExploreOptions, tlcRuntime: TlcRuntime) {
+    this.engine = tlcRuntime.engineFor(model);
+    tlcRuntime.search = this;
+    this.tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
+    const keys = stateKeys(this.engine);
+    this.checks = selectChecks(this.engine, options.check);
+    this.seen = new SeenSet(keys.layout);
+    // Row numbers are 32-bit integers, and comparing two of them is faster than comparing one with Infinity.
+    this.limit = Math.min(options.limit ?? Number.POSITIVE_INFINITY, 2 ** 31 - 1);
+    this.#maxBytes = options.memory;
+    this.#expander = createExpander(this.engine, this.seen, keys.write, this.checks, this);
+  }
+
+  /** The number of states that have been found but not expanded. */
+  abstract get queue(): number;
+  /** Expands some states. @returns the outcome, once the search is over */
+  abstract step(): SearchEnd | undefined;
+  abstract add(entries: Int32Array, at: number): number;
+  abstract exclude(parent: number): void;
+  /** The rows of the path by which a row was found. Empty for row -1. */
+  protected abstract rowsTo(row: number): readonly number[];
+  protected abstract levelOf(row: number): number;
+  /** The last row of the deepest level among this many rows, or -1 if there are none. */
+  protected abstract deepestOf(rows: number): number;
+  /** The memory that the paths take for each state. */
+  protected abstract readonly pathBytesPerState: number;
+
+  /** The number of states generated so far, including initial states and duplicates. */
+  get generated(): number {
+    return this.generatedBefore + (this.#isExpanding ? this.#expander.generated : 0);
+  }
+
+  reserve(count: number): SearchFailure | undefined {
+    const { seen } = this;
+    while (seen.rows + count > seen.capacity) {
+      if (!hasMemory(seen, this.#maxBytes)) return { reason: { type: 'memory' }, row: -1, generated: 0 };
+      seen.grow();
+    }
+    return undefined;
+  }
+
+  /** The result of the search so far. */
+  result(end: SearchEnd): EngineExploration {
+    const { seen, tlcRuntime, engine } = this;
+    const { hasBehaviour, uncounted = [] } = engine;
+    const counts = typeof end === 'string' ? undefined : end.counts;
+    const { distinct, generated } = counts ?? { distinct: seen.rows, generated: this.generated };
+    const ending = typeof end === 'string' ? { type: end } : outcomeOf(engine, end, this.#pathTo(end.row));
+    const deepest = this.deepestOf(distinct);
+    const lastLevel = deepest < 0 ? 0 : this.levelOf(deepest);
+    // After a violation, TLC reports the level of the last state that it found. With no states it reports 1, or 0 for a
+    // model that has only assumptions.
+    const depth =
+      'path' in ending
+        ? Math.max(lastLevel, Math.min(ending.path.length, 1))
+        : end === 'complete'
+          ? Math.max(lastLevel, hasBehaviour === false ? 0 : 1)
+          : this.depth;
+    return {
+      ending,
+      distinct,
+      generated,
+      depth,
+      threads: 1,
+      bytes: seen.bytesFor(distinct) + distinct * this.pathBytesPerState,
+      ...(uncounted.length > 0 && { uncounted }),
+      ...tlcRuntime?.resultFields,
+      // The specification may have stopped the search with `TLCSet("exit", TRUE)`.
+      ...(tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),
+      ...(tlcRuntime && {
+        furthest: () => this.#pathTo(deepest),
+        highest: (score, count) => this.#highest(score, count),
+      }),
+    };
+  }
+
+  /** Expands consecutive rows. Row -1 generates the initial states. */
+  protected expand(from: number, end: number): SearchFailure | undefined {
+    this.#isExpanding = true;
+    const problem = this.#expander.expand(from, end);
+    this.generatedBefore = this.generated;
+    this.#isExpanding = false;
+    return problem;
+  }
+
+  /** Expands one row, and then applies the side effects of the model. */
+  protected expandOne(row: number): SearchEnd | undefined {
+    const { seen, tlcRuntime } = this;
+    const problem = this.expand(row, row + 1);
+    if (problem !== undefined || row < 0 || tlcRuntime === undefined) return problem;
+    const violation = tlcRuntime.checkExpanded(seen.segment(row), seen.start(row) + seen.layout.stateAt);
+    if (violation !== undefined) return { reason: violation, row, generated: 0 };
+    return tlcRuntime.exitRequested ? 'complete' : undefined;
+  }
+
+  #pathTo(row: number): readonly PathState[] {
+    return this.rowsTo(row).map((at) => this.#stateAt(at));
+  }
+
+  #stateAt(row: number): PathState {
+    const { seen } = this;
+    return this.engine.decode(seen.segment(row), seen.start(row) + seen.layout.stateAt);
+  }
+
+  #highest(...[score, count]: Parameters<Highest>): ReturnType<Highest> {
+    let best: ReturnType<Highest>[number][] = [];
+    let highest = Number.NEGATIVE_INFINITY;
+    for (let row = this.seen.rows - 1; row >= 0; row--) {
+      const [state, level] = [this.#stateAt(row), this.levelOf(row)];
+      const value = score(state, level);
+      if (value > highest) [best, highest] = [[], value];
+      if (value === highest && best.length < count)
+        best.push({ state, level, path: () => this.#pathTo(row) });
+    }
+    return best;
+  }
+}
+
+/** Whether there is enough memory for the seen set to grow, and enough heap for the engine's interned values. */
+function hasMemory(seen: SeenSet, maxBytes = machineMemory() / 2): boolean {
+  const { used_heap_size: used, heap_size_limit: limit } = nodeProcess
+    ?.getBuiltinModule('node:v8')
+    .getHeapStatistics() ?? { used_heap_size: 0, heap_size_limit: 1 };
+  return seen.bytesAfterGrowing <= maxBytes && used < limit * 0.9;
+}
+
+/** A container may have a lower limit than its machine. Without one, Node reports 0 or a huge number. */
+function machineMemory(): number {
+  // Browsers do not report their memory.
+  if (nodeProcess === undefined) return 2 ** 31;
+  return Math.min(
+    nodeProcess.getBuiltinModule('node:os').totalmem(),
+    nodeProcess.constrainedMemory() || Number.POSITIVE_INFINITY,
+  );
+}
