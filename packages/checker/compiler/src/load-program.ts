@@ -5,15 +5,9 @@ import type { Program, ProgramData } from './codegen/program.js';
 import { runCode, tableRunner } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
-import type {
-  Behaviour,
-  Engine,
-  EngineOperator,
-  EngineProperty,
-  StatePredicate,
-  StepPredicate,
-} from './engine.js';
+import type { Behaviour, Engine, EngineOperator, EngineProperty, StatePredicate } from './engine.js';
 import type { LoweredOperator } from './ir/model.js';
+import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
 import { type MemoizableProgram, memoizeChecks } from './memo/checks.js';
 import { createSearchEngine } from './memo/engine.js';
 import { Memoizer, memoizeWords, type ReadSet } from './memo/memoizer.js';
@@ -52,9 +46,7 @@ interface GeneratedEngine
   readonly properties: readonly (EngineProperty & MemoizableProgram['properties'][number])[];
   readonly view?: StateFunction<ConcreteValue>;
   readonly symmetry?: () => Value;
-  readonly behaviour: (
-    atom: (test: StepPredicate['holds'], enabled?: StepPredicate['holds']) => number,
-  ) => Omit<Behaviour, 'atoms'>;
+  readonly behaviour: (register: (atom: GeneratedAtom) => number) => Omit<Behaviour, 'atoms'>;
 }
 
 /** A generated operator: its value in a state, and its read set. */
@@ -155,7 +147,7 @@ function createEngine(
       if (action === undefined) throw new RangeError(`unknown label number ${number}`);
       return { action, parameters, key: labelKey(action, parameters) };
     },
-    behaviour: () => createBehaviour(code, withTable),
+    behaviour: lazily(() => createBehaviour(code, getMemoizer, withTable)),
     ...reductions(code, layout, withTable),
     hasBehaviour: code.leaves !== undefined,
     decode: (states, at) => withTable(() => read.map((readVariable) => toTla(readVariable(states, at)))),
@@ -196,18 +188,14 @@ function splitNext(code: GeneratedEngine): readonly Leaf[] {
   return leaves;
 }
 
-function createBehaviour(code: GeneratedEngine, withTable: WithTable): Behaviour {
-  const tests: Parameters<Parameters<GeneratedEngine['behaviour']>[0]>[] = [];
-  const formulas = withTable(() => code.behaviour((...test) => tests.push(test) - 1));
-  const none = new Int32Array(0);
-  return {
-    ...formulas,
-    atoms: {
-      state: (atom, states, at) => tests[atom]?.[0](states, at, none, 0) === true,
-      step: (atom, ...states) => tests[atom]?.[0](...states) === true,
-      enabled: (atom, states, at) => tests[atom]?.[1]?.(states, at, none, 0) === true,
-    },
-  };
+function createBehaviour(
+  code: GeneratedEngine,
+  getMemoizer: () => Memoizer,
+  withTable: WithTable,
+): Behaviour {
+  const atoms: GeneratedAtom[] = [];
+  const formulas = withTable(() => code.behaviour((atom) => atoms.push(atom) - 1));
+  return { ...formulas, atoms: createAtoms(atoms, getMemoizer, withTable) };
 }
 
 /**

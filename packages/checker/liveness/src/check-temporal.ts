@@ -4,6 +4,7 @@ import type { Lasso } from './lasso.js';
 import { and, disjuncts, isNonTemporal, type NormalForm, normalForm, TRUE } from './normal-form.js';
 import { createPredicateCompiler, type Predicate, type Steps } from './predicates.js';
 import { exploreProduct, type ProductGraph } from './product-graph.js';
+import { retain } from './retain.js';
 import { buildTableau, type TableauNode } from './tableau.js';
 import type { GraphAtoms, Temporal } from './temporal-formula.js';
 
@@ -39,9 +40,9 @@ export function temporalChecker(graph: Steps, atoms: GraphAtoms): (claim: Tempor
     let suspects = 0;
     for (const items of disjuncts(violation)) {
       const { product, acceptingNodes } = searchConjunction(graph, compile, items);
-      for (const loop of acceptingNodes) {
-        suspects += loop.states.length;
-        best = lassoIn(graph, product, loop, best, shortest) ?? best;
+      for (const node of acceptingNodes) {
+        suspects += node.states.length;
+        best = findShorterLasso(graph, product, node, best, shortest) ?? best;
       }
     }
     if (best === undefined) return { holds: true, suspects };
@@ -65,43 +66,45 @@ function searchConjunction(
   compile: CompilePredicate,
   items: readonly NormalForm[],
 ): { readonly product: ProductGraph; readonly acceptingNodes: readonly AcceptingNode[] } {
-  const of = <Type extends NormalForm['type']>(
+  const ofType = <Type extends NormalForm['type']>(
     ...types: Type[]
   ): readonly Extract<NormalForm, { type: Type }>[] =>
     items.filter((item): item is Extract<NormalForm, { type: Type }> =>
       types.some((type) => type === item.type),
     );
-  const { nodes, initialCount } = buildTableau(of('always', 'eventually'));
+  const { nodes, initialCount } = buildTableau(ofType('always', 'eventually'));
   const compiled = nodes.map(({ invariant, transitions }) => ({
     invariant: compile(invariant),
-    transitions: transitions.map(({ when, to }) => ({ when: compile(when), to })),
+    transitions: transitions.map(({ guard, to }) => ({ guard: compile(guard), to })),
   }));
   const product = exploreProduct(graph, compiled, initialCount, compile(and(items.filter(isNonTemporal))));
-  const stable = of('settles').map(({ body }) => body);
+  const stable = ofType('eventuallyAlways').map(({ body }) => body);
   const conditions = [
-    ...of('strong').map(
+    ...ofType('strongFairness').map(
       ({ enabled, step }): AcceptanceCondition => ({ trigger: compile(enabled), required: compile(step) }),
     ),
-    ...of('recurs').map(({ body }): AcceptanceCondition => ({ required: compile(body) })),
+    ...ofType('alwaysEventually').map(({ body }): AcceptanceCondition => ({ required: compile(body) })),
   ];
   const acceptingNode = ({ invariant, acceptance }: TableauNode, node: number): readonly AcceptingNode[] => {
     if (acceptance === undefined) return [];
-    const all = compile(and([invariant, ...stable]));
-    const states = product.statesIn(node).filter((state) => all.holds(state, -1));
-    const more = acceptance
+    const cycleInvariant = compile(and([invariant, ...stable]));
+    const states = retain(product.statesIn(node), (state) => cycleInvariant.holds(state, -1));
+    const nodeConditions = acceptance
       .filter(({ key }) => key !== TRUE.key)
       .map((body): AcceptanceCondition => ({ required: compile(body) }));
-    return [{ node, states, allowed: allowedBy(all), conditions: [...more, ...conditions] }];
+    return [
+      { node, states, allowed: allowedBy(cycleInvariant), conditions: [...nodeConditions, ...conditions] },
+    ];
   };
   return { product, acceptingNodes: nodes.flatMap(acceptingNode) };
 }
 
-function allowedBy({ isAction, holds }: Predicate): AcceptingNode['allowed'] {
-  return isAction ? (step, from) => holds(from, step) : () => true;
+function allowedBy(invariant: Predicate): AcceptingNode['allowed'] {
+  return (step, from) => !invariant.isAction || invariant.holds(from, step);
 }
 
 /** A lasso whose cycle lies in this tableau node, if there is one shorter than `best`. */
-function lassoIn(
+function findShorterLasso(
   graph: Steps,
   product: ProductGraph,
   { node, states, allowed, conditions }: AcceptingNode,
@@ -113,27 +116,28 @@ function lassoIn(
   const cycles = cycleSearch(graph, fair, allowed, conditions);
   const length = ({ prefix, cycle }: Lasso): number =>
     prefix.length + (shortest === 'lasso' ? cycle.length : 0);
-  let [found, maxLength] = [undefined as Lasso | undefined, best === undefined ? Infinity : length(best)];
-  for (const state of states) {
+  let [shorter, maxLength] = [undefined as Lasso | undefined, best === undefined ? Infinity : length(best)];
+  for (let i = 0; i < states.length; i++) {
+    const state = states[i] as number;
     if (fair[state] === 0) continue;
     const { start, steps: prefix } = product.path(node, state);
     // Stop if no later state can give a shorter lasso, or if the budget is used up.
     if (prefix.length >= maxLength || cycles.visitedCount() > 4 * graph.size + 10_000) break;
     const lasso: Lasso = { start, prefix, cycle: cycles.from(state) };
     if (length(lasso) >= maxLength) continue;
-    [found, maxLength] = [lasso, length(lasso)];
+    [shorter, maxLength] = [lasso, length(lasso)];
   }
-  return found;
+  return shorter;
 }
 
 /** Shortens the prefix by rotating the cycle, as long as both end with the same step. The behaviour stays the same. */
 function shortenPrefix({ start, prefix, cycle }: Lasso): Lasso {
   let count = 0;
   while (count < prefix.length && prefix.at(-1 - count) === cycle.at(-1 - (count % cycle.length))) count++;
-  const turn = count % Math.max(1, cycle.length);
+  const rotation = count % Math.max(1, cycle.length);
   return {
     start,
     prefix: prefix.slice(0, prefix.length - count),
-    cycle: [...cycle.slice(cycle.length - turn), ...cycle.slice(0, cycle.length - turn)],
+    cycle: [...cycle.slice(cycle.length - rotation), ...cycle.slice(0, cycle.length - rotation)],
   };
 }

@@ -89,8 +89,8 @@ export function paxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
   const { b, Q } = ballotAndQuorum(model);
   const V = model.system.refinements.find(({ name }) => name === 'V');
   const chosen = V?.above.operators.find(({ name }) => name === 'chosen');
-  if (V === undefined || chosen === undefined) throw noChosen(model, 'V!chosen');
-  return claimOf(model, b, (state) => !isEmpty(chosen.value(V.map(state), [])), [
+  if (V === undefined || chosen === undefined) throw missingOperatorError(model, 'V!chosen');
+  return buildClaim(model, b, (state) => !isEmpty(chosen.value(V.map(state), [])), [
     ['WF_vars(Phase1a(b))', [[b]]],
     ['\\A a \\in Q : WF_vars(Phase1b(a))', [Q]],
     ['WF_vars(\\E v \\in Value : Phase2a(b, v))', [[b]]],
@@ -112,10 +112,10 @@ export function multiPaxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
   const chosen = slots.map((slot) => {
     const name = `Chosen(${key(slot)})`;
     const found = model.system.operators.find((operator) => operator.name === name);
-    if (found === undefined) throw noChosen(model, name);
+    if (found === undefined) throw missingOperatorError(model, name);
     return found;
   });
-  return claimOf(model, b, (state) => chosen.every((operator) => !isEmpty(operator.value(state, []))), [
+  return buildClaim(model, b, (state) => chosen.every((operator) => !isEmpty(operator.value(state, []))), [
     ['WF_vars(Phase1a(b))', [[b]]],
     ['\\A a \\in Q : WF_vars(Phase1b(a, b))', [Q, [b]]],
     ['\\A s \\in Slot : WF_vars(\\E v \\in Command : Phase2a(b, s, v))', [[b], slots]],
@@ -129,7 +129,7 @@ export function multiPaxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
  */
 type FairnessPremise = readonly [text: string, values: readonly (readonly TlaValue[])[]];
 
-function claimOf<S>(
+function buildClaim<S>(
   { exploration: { graph, states } }: PaxosLiveModel<S>,
   b: number,
   isSuccess: (state: S) => boolean,
@@ -138,15 +138,15 @@ function claimOf<S>(
   const success = Uint8Array.from(states, (state) => (isSuccess(state) ? 1 : 0));
   return {
     graph,
-    premises: [...premises.map((premise) => premiseOf(graph, premise)), noHigherBallot(graph, b)],
+    premises: [...premises.map((premise) => buildPremise(graph, premise)), noHigherBallot(graph, b)],
     goal: { type: 'eventually', holds: (state) => success[state] === 1 },
   };
 }
 
-function premiseOf(graph: StateGraph, [text, values]: FairnessPremise): Premise {
+function buildPremise(graph: StateGraph, [text, values]: FairnessPremise): Premise {
   const [, quantifier = '', name = ''] = /WF_vars\((\\E v \\in \w+ : )?(\w+)/.exec(text) ?? [];
   const choices = values.reduce<readonly (readonly TlaValue[])[]>(
-    (found, some) => found.flatMap((before) => some.map((value) => [...before, value])),
+    (tuples, domain) => tuples.flatMap((tuple) => domain.map((value) => [...tuple, value])),
     [[]],
   );
   const fairness = choices.map((operands) => {
@@ -185,7 +185,10 @@ function ballotAndQuorum<S>({ constants, LiveBallot, LiveQuorum }: PaxosLiveMode
   return { b: LiveBallot, Q: LiveQuorum.elements };
 }
 
-function noChosen({ system }: { readonly system: { readonly name: string } }, name: string): InputError {
+function missingOperatorError(
+  { system }: { readonly system: { readonly name: string } },
+  name: string,
+): InputError {
   return new InputError(
     'no-chosen',
     `${system.name} does not define ${name}, which its liveness property requires`,

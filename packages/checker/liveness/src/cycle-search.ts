@@ -1,6 +1,6 @@
 import type { AcceptanceCondition, FairComponents } from './fair-scc.js';
 import type { Steps } from './predicates.js';
-import { createSearchTree, shortestPath } from './search-tree.js';
+import { SearchTree, shortestPath } from './search-tree.js';
 
 /** Builds cycles that satisfy all acceptance conditions, from the states of fair SCCs. */
 interface CycleSearch {
@@ -21,15 +21,22 @@ export function cycleSearch(
   allowed: (step: number, from: number) => boolean,
   conditions: readonly AcceptanceCondition[],
 ): CycleSearch {
-  const tree = createSearchTree(graph.size);
+  const tree = new SearchTree(graph.size);
   const applicable = new Map<number, readonly AcceptanceCondition[]>();
-  /** The conditions that apply in a component. */
-  const conditionsIn = (component: number): readonly AcceptanceCondition[] => {
-    const applies = ({ trigger }: AcceptanceCondition): boolean =>
-      trigger === undefined || fair.some((id, state) => id === component && trigger.holds(state, -1));
-    const found = applicable.get(component) ?? conditions.filter(applies);
-    applicable.set(component, found);
-    return found;
+  /** The conditions that apply in the component of a state. */
+  const conditionsAt = (start: number, mayTake: typeof allowed): readonly AcceptanceCondition[] => {
+    const component = fair[start] as number;
+    const cached = applicable.get(component);
+    if (cached !== undefined) return cached;
+    // A search without a target visits the whole component. Scanning `fair` for each component would take quadratic time.
+    shortestPath(graph, tree, start, mayTake, () => false);
+    const members = tree.visited().toSorted();
+    tree.clear();
+    const triggered = conditions.filter(
+      ({ trigger }) => trigger === undefined || members.some((state) => trigger.holds(state, -1)),
+    );
+    applicable.set(component, triggered);
+    return triggered;
   };
   let visitedCount = 0;
   return {
@@ -49,21 +56,21 @@ export function cycleSearch(
         return path;
       };
 
-      let pending = conditionsIn(component).filter(({ required }) => !required.holds(start, -1));
-      let here = start;
+      let pending = conditionsAt(start, mayTake).filter(({ required }) => !required.holds(start, -1));
+      let current = start;
       const cycle: number[] = [];
       while (pending.length > 0) {
-        const path = walk(here, (step, to, from) =>
+        const path = walk(current, (step, to, from) =>
           pending.some((condition) => satisfiedBy(condition, step, to, from)),
         );
         for (const step of path) {
-          const from = here;
-          here = graph.targets[step] as number;
+          const from = current;
+          current = graph.targets[step] as number;
           cycle.push(step);
-          pending = pending.filter((condition) => !satisfiedBy(condition, step, here, from));
+          pending = pending.filter((condition) => !satisfiedBy(condition, step, current, from));
         }
       }
-      return here === start ? cycle : [...cycle, ...walk(here, (_, to) => to === start)];
+      return current === start ? cycle : [...cycle, ...walk(current, (_, to) => to === start)];
     },
   };
 }

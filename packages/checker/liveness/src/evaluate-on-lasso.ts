@@ -2,12 +2,12 @@ import type { Lasso } from './lasso.js';
 import type { Steps } from './predicates.js';
 import type { GraphAtoms, Temporal } from './temporal-formula.js';
 
-/** A lasso as a sequence of positions. The last one leads back to position `backTo`. */
+/** A lasso as a sequence of positions. The last one leads back to position `loopStart`. */
 interface Positions {
   readonly states: readonly number[];
   /** The step from each position, or -1 for stuttering. */
   readonly steps: readonly number[];
-  readonly backTo: number;
+  readonly loopStart: number;
 }
 
 /**
@@ -25,15 +25,15 @@ export function trueAlong(
   const states = [start, ...steps.map((step) => graph.targets[step] as number)];
   const positions: Positions =
     cycle.length === 0
-      ? { states, steps: [...steps, -1], backTo: prefix.length }
-      : { states: states.slice(0, -1), steps, backTo: prefix.length };
+      ? { states, steps: [...steps, -1], loopStart: prefix.length }
+      : { states: states.slice(0, -1), steps, loopStart: prefix.length };
   return (formula) => evaluate(positions, atoms, formula);
 }
 
 function evaluate(positions: Positions, atoms: GraphAtoms, formula: Temporal): readonly boolean[] {
-  const { states, steps, backTo } = positions;
-  const nextOf = (position: number): number => (position + 1 < states.length ? position + 1 : backTo);
-  const of = (inner: Temporal): readonly boolean[] => evaluate(positions, atoms, inner);
+  const { states, steps, loopStart } = positions;
+  const nextOf = (position: number): number => (position + 1 < states.length ? position + 1 : loopStart);
+  const valuesOf = (inner: Temporal): readonly boolean[] => evaluate(positions, atoms, inner);
   switch (formula.type) {
     case 'state':
       return states.map((state) => atoms.state(formula.atom, state));
@@ -45,35 +45,35 @@ function evaluate(positions: Positions, atoms: GraphAtoms, formula: Temporal): r
         return atoms.step(formula.atom, state, to, steps[position] as number);
       });
     case 'not':
-      return of(formula.of).map((value) => !value);
+      return valuesOf(formula.of).map((value) => !value);
     case 'and':
     case 'or': {
-      const items = formula.items.map(of);
-      const all = formula.type === 'and';
+      const items = formula.items.map(valuesOf);
+      const isUniversal = formula.type === 'and';
       return states.map((_, position) =>
-        all ? items.every((item) => item[position]) : items.some((item) => item[position]),
+        isUniversal ? items.every((item) => item[position]) : items.some((item) => item[position]),
       );
     }
     case 'always':
     case 'eventually': {
-      const inner = of(formula.of);
-      const all = formula.type === 'always';
+      const inner = valuesOf(formula.of);
+      const isUniversal = formula.type === 'always';
       // From a position in the cycle, the whole cycle is in the future. The positions of the prefix are computed
       // backwards.
-      const cycle = inner.slice(backTo);
-      const inLoop = all ? cycle.every(Boolean) : cycle.some(Boolean);
-      const found = inner.map(() => inLoop);
-      for (let position = backTo - 1; position >= 0; position--) {
-        const [here, later] = [inner[position] === true, found[position + 1] === true];
-        found[position] = all ? here && later : here || later;
+      const cycle = inner.slice(loopStart);
+      const inLoop = isUniversal ? cycle.every(Boolean) : cycle.some(Boolean);
+      const values = inner.map(() => inLoop);
+      for (let position = loopStart - 1; position >= 0; position--) {
+        const [now, later] = [inner[position] === true, values[position + 1] === true];
+        values[position] = isUniversal ? now && later : now || later;
       }
-      return found;
+      return values;
     }
     case 'fair': {
       const { kind, atom } = formula;
-      const cycle = [...states.keys()].slice(backTo);
-      const enabled = of({ type: 'enabled', atom });
-      const taken = of({ type: 'step', atom });
+      const cycle = [...states.keys()].slice(loopStart);
+      const enabled = valuesOf({ type: 'enabled', atom });
+      const taken = valuesOf({ type: 'step', atom });
       const isRequired =
         kind === 'weak'
           ? cycle.every((position) => enabled[position])

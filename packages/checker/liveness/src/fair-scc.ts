@@ -1,5 +1,6 @@
 import { splitter } from '@synod/spec';
 import type { Predicate, Steps } from './predicates.js';
+import { retain } from './retain.js';
 
 /** An acceptance condition on a cycle. */
 export interface AcceptanceCondition {
@@ -12,10 +13,11 @@ export interface AcceptanceCondition {
 /** For each state, the positive id of its fair SCC, or 0 if it is on no fair cycle. */
 export type FairComponents = Int32Array;
 
-/** A set of states that is being analysed, and the id that marks them. */
-interface Region {
+/** The states `states[start]` up to, but excluding, `states[end]`. Most SCCs have one state, so a subarray would cost too much. */
+interface Component {
   readonly states: Int32Array;
-  readonly id: number;
+  readonly start: number;
+  readonly end: number;
 }
 
 /**
@@ -32,57 +34,64 @@ export function findFairComponents(
   allowed: (step: number, from: number) => boolean,
   conditions: readonly AcceptanceCondition[],
 ): FairComponents {
-  const region = new Int32Array(graph.size);
-  const fair = new Int32Array(graph.size);
+  // Each state has the id of the SCC or the pending subgraph that contains it, or 0 once it is ruled out.
+  const ids = new Int32Array(graph.size);
   const split = splitter(graph, allowed);
-  let ids = 0;
-  const mark = (members: Int32Array): Region => {
-    ids++;
-    for (const state of members) region[state] = ids;
-    return { states: members, id: ids };
+  const pending = [states];
+  let lastId = 0;
+  const assignId = ({ states: members, start, end }: Component, id: number): void => {
+    for (let i = start; i < end; i++) ids[members[i] as number] = id;
   };
 
-  const work = [mark(states)];
-  for (let next = work.pop(); next !== undefined; next = work.pop()) {
-    const { id } = next;
-    const components = split(next.states, (state) => region[state] === id);
-    let start = 0;
-    for (const end of components.ends) {
-      const component = mark(components.states.subarray(start, end));
-      start = end;
-      const unsatisfied = conditions.find(
-        (condition) => !canSatisfy(graph, component, region, allowed, condition),
-      );
-      if (unsatisfied === undefined) {
-        for (const state of component.states) fair[state] = component.id;
-      } else if (unsatisfied.trigger !== undefined) {
-        const { trigger } = unsatisfied;
-        for (const state of component.states) if (trigger.holds(state, -1)) region[state] = 0;
-        const rest = component.states.filter((state) => region[state] !== 0);
-        if (rest.length > 0) work.push(mark(rest));
-      }
+  const checkComponent = (component: Component): void => {
+    assignId(component, ++lastId);
+    for (let i = 0; i < conditions.length; i++) {
+      const condition = conditions[i] as AcceptanceCondition;
+      if (canSatisfy(graph, component, ids, allowed, condition)) continue;
+      assignId(component, 0);
+      const { trigger } = condition;
+      if (trigger === undefined || component.end - component.start === 1) return;
+      const members = component.states.subarray(component.start, component.end);
+      const untriggered = retain(members, (state) => !trigger.holds(state, -1));
+      if (untriggered.length > 0) pending.push(untriggered);
+      return;
     }
+  };
+
+  for (let subgraph = pending.pop(); subgraph !== undefined; subgraph = pending.pop()) {
+    const id = ++lastId;
+    assignId({ states: subgraph, start: 0, end: subgraph.length }, id);
+    const { states: members, ends } = split(subgraph, (state) => ids[state] === id);
+    for (let i = 0, start = 0; i < ends.length; start = ends[i++] as number)
+      checkComponent({ states: members, start, end: ends[i] as number });
   }
-  return fair;
+  return ids;
 }
 
 /** Whether a cycle that covers a component satisfies a condition. */
 function canSatisfy(
   { offsets, targets }: Steps,
-  { states, id }: Region,
-  region: Int32Array,
+  component: Component,
+  ids: Int32Array,
   allowed: (step: number, from: number) => boolean,
   { required, trigger }: AcceptanceCondition,
 ): boolean {
-  if (states.some((state) => required.holds(state, -1))) return true;
-  if (trigger !== undefined && !states.some((state) => trigger.holds(state, -1))) return true;
-  if (!required.isAction) return false;
-  return states.some((from) => {
-    const end = offsets[from + 1] as number;
-    for (let step = offsets[from] as number; step < end; step++) {
+  if (holdsInSomeState(component, required)) return true;
+  if (trigger !== undefined && !holdsInSomeState(component, trigger)) return true;
+  const { states, start, end } = component;
+  if (!required.isAction || end - start === 1) return false;
+  for (let i = start; i < end; i++) {
+    const from = states[i] as number;
+    for (let step = offsets[from] as number; step < (offsets[from + 1] as number); step++) {
       const to = targets[step] as number;
-      if (to !== from && region[to] === id && required.holds(from, step) && allowed(step, from)) return true;
+      if (to !== from && ids[to] === ids[from] && required.holds(from, step) && allowed(step, from))
+        return true;
     }
-    return false;
-  });
+  }
+  return false;
+}
+
+function holdsInSomeState({ states, start, end }: Component, predicate: Predicate): boolean {
+  for (let i = start; i < end; i++) if (predicate.holds(states[i] as number, -1)) return true;
+  return false;
 }

@@ -54,22 +54,22 @@ function changingSteps(
   graph: StateGraph,
   isOfAction: IsOfAction,
 ): { readonly steps: Uint8Array; readonly states: Uint8Array } {
-  const picked = Uint8Array.from(graph.labels, (label) => (isOfAction(label) ? 1 : 0));
+  const isActionLabel = Uint8Array.from(graph.labels, (label) => (isOfAction(label) ? 1 : 0));
   const steps = new Uint8Array(graph.targets.length);
   const states = new Uint8Array(graph.size);
   // For each state, the last source from which A was seen to lead to it.
-  const source = new Int32Array(graph.size).fill(-1);
+  const lastSource = new Int32Array(graph.size).fill(-1);
   for (let from = 0; from < graph.size; from++) {
     const [first, end] = [graph.offsets[from] as number, graph.offsets[from + 1] as number];
     for (let step = first; step < end; step++) {
       const to = graph.targets[step] as number;
-      if (to === from || picked[graph.stepLabels[step] as number] === 0) continue;
-      source[to] = from;
+      if (to === from || isActionLabel[graph.stepLabels[step] as number] === 0) continue;
+      lastSource[to] = from;
       states[from] = 1;
     }
     if (states[from] === 0) continue;
     for (let step = first; step < end; step++) {
-      if (source[graph.targets[step] as number] === from) steps[step] = 1;
+      if (lastSource[graph.targets[step] as number] === from) steps[step] = 1;
     }
   }
   return { steps, states };

@@ -1,5 +1,6 @@
 import { temporalChecker } from './check-temporal.js';
 import type { Lasso } from './lasso.js';
+import { Predicate } from './predicates.js';
 import type { LivenessProblem } from './problem.js';
 import { exploreProduct } from './product-graph.js';
 import type { GraphAtoms, Temporal } from './temporal-formula.js';
@@ -20,27 +21,34 @@ export type LivenessVerdict = {
  */
 export function findLasso(problem: LivenessProblem): LivenessVerdict {
   const { graph, fairness, allowed, goal } = problem;
-  const [from, reached, stepAllowed] = [0, 1, fairness.length];
+  const [triggerAtom, goalAtom, allowedAtom] = [0, 1, fairness.length];
   const atoms: GraphAtoms = {
     state: (atom, state) =>
-      goal.type === 'eventually' ? goal.holds(state) : atom === from ? goal.from(state) : goal.to(state),
+      goal.type === 'eventually'
+        ? goal.holds(state)
+        : atom === triggerAtom
+          ? goal.from(state)
+          : goal.to(state),
     step: (atom, _from, _to, step) =>
-      atom === stepAllowed
+      atom === allowedAtom
         ? step < 0 || allowed?.(step) !== false
         : step >= 0 && fairness[atom]?.isStep(step) === true,
     enabled: (atom, state) => fairness[atom]?.enabled(state) === true,
   };
-  const done: Temporal = { type: 'eventually', of: { type: 'state', atom: reached } };
-  const notTriggered: Temporal = { type: 'not', of: { type: 'state', atom: from } };
+  const eventuallyGoal: Temporal = { type: 'eventually', of: { type: 'state', atom: goalAtom } };
+  const notTriggered: Temporal = { type: 'not', of: { type: 'state', atom: triggerAtom } };
   const verdict = temporalChecker(
     graph,
     atoms,
   )({
     given: [
-      ...(allowed === undefined ? [] : [always({ type: 'step', atom: stepAllowed })]),
+      ...(allowed === undefined ? [] : [always({ type: 'step', atom: allowedAtom })]),
       ...fairness.map(({ kind }, atom): Temporal => ({ type: 'fair', kind, atom })),
     ],
-    property: goal.type === 'eventually' ? done : always({ type: 'or', items: [notTriggered, done] }),
+    property:
+      goal.type === 'eventually'
+        ? eventuallyGoal
+        : always({ type: 'or', items: [notTriggered, eventuallyGoal] }),
     shortest: 'prefix',
   });
   const counts = { states: countReachable(problem), avoiding: verdict.suspects };
@@ -53,7 +61,7 @@ function always(of: Temporal): Temporal {
 
 /** The number of states that are reachable by allowed steps. */
 function countReachable({ graph, allowed = () => true }: Pick<LivenessProblem, 'graph' | 'allowed'>): number {
-  const any = { isAction: false, holds: () => true };
-  const invariant = { isAction: true, holds: (_: number, step: number) => step < 0 || allowed(step) };
-  return exploreProduct(graph, [{ invariant, transitions: [] }], 1, any).statesIn(0).length;
+  const anyState = new Predicate(graph, 'state', () => true);
+  const invariant = new Predicate(graph, 'compound action', (_, step) => step < 0 || allowed(step));
+  return exploreProduct(graph, [{ invariant, transitions: [] }], 1, anyState).statesIn(0).length;
 }

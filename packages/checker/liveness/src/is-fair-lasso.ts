@@ -22,13 +22,13 @@ export function isFairLasso(problem: LivenessProblem, lasso: Lasso): boolean {
   const cycle = states.slice(lasso.prefix.length);
   if (cycle.at(-1) !== cycle[0]) return false;
   return (
-    neverReaches(problem, states, lasso.prefix.length) &&
+    violatesGoal(problem, states, lasso.prefix.length) &&
     fairness.every((constraint) => isFair(graph, constraint, cycle))
   );
 }
 
 /** Whether a behaviour violates the goal. Its states from `cycleStart` on repeat forever. */
-function neverReaches({ goal }: LivenessProblem, states: readonly number[], cycleStart: number): boolean {
+function violatesGoal({ goal }: LivenessProblem, states: readonly number[], cycleStart: number): boolean {
   if (goal.type === 'eventually') return !states.some(goal.holds);
   if (states.slice(cycleStart).some(goal.to)) return false;
   // P must hold again after the last state that satisfies Q.
@@ -37,12 +37,17 @@ function neverReaches({ goal }: LivenessProblem, states: readonly number[], cycl
 
 /** Whether repeating a cycle is fair. Its last state equals its first, and a single state means stuttering. */
 function isFair(graph: StateGraph, { kind, enabled, isStep }: Fairness, cycle: readonly number[]): boolean {
-  const taken = cycle.slice(1).some((to, i) => connects(graph, cycle[i] as number, to, isStep));
+  const taken = cycle.slice(1).some((to, i) => hasStepBetween(graph, cycle[i] as number, to, isStep));
   if (kind === 'weak') return taken || !cycle.every(enabled);
   return taken || !cycle.some(enabled);
 }
 
-function connects(graph: StateGraph, from: number, to: number, isStep: (step: number) => boolean): boolean {
+function hasStepBetween(
+  graph: StateGraph,
+  from: number,
+  to: number,
+  isStep: (step: number) => boolean,
+): boolean {
   if (from === to) return false;
   const between = Array.from(
     { length: (graph.offsets[from + 1] as number) - (graph.offsets[from] as number) },

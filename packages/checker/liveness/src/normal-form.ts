@@ -1,7 +1,7 @@
 import type { Temporal } from './temporal-formula.js';
 
 /**
- * A temporal formula in negation normal form. Prefix-independent subformulas (`recurs` is `[]<>`, `settles` is `<>[]`)
+ * A temporal formula in negation normal form. Prefix-independent subformulas (`[]<>P`, `<>[]P` and strong fairness)
  * are hoisted out of all other temporal operators, and their bodies are not temporal.
  */
 export type NormalForm =
@@ -9,10 +9,14 @@ export type NormalForm =
   /** Without items, `and` is TRUE and `or` is FALSE. */
   | { readonly type: 'and' | 'or'; readonly items: readonly NormalForm[]; readonly key: string }
   | Obligation
-  | { readonly type: 'recurs' | 'settles'; readonly body: NormalForm; readonly key: string }
+  | {
+      readonly type: 'alwaysEventually' | 'eventuallyAlways';
+      readonly body: NormalForm;
+      readonly key: string;
+    }
   /** `SF_v(A)`: if `enabled` holds infinitely often, so does `step`. */
   | {
-      readonly type: 'strong';
+      readonly type: 'strongFairness';
       readonly enabled: NormalForm;
       readonly step: NormalForm;
       readonly key: string;
@@ -34,7 +38,7 @@ export interface Obligation {
   readonly key: string;
 }
 
-type Unary = 'always' | 'eventually' | 'recurs' | 'settles';
+type Unary = 'always' | 'eventually' | 'alwaysEventually' | 'eventuallyAlways';
 
 export const TRUE: NormalForm = { type: 'and', items: [], key: 'and()' };
 export const FALSE: NormalForm = { type: 'or', items: [], key: 'or()' };
@@ -70,14 +74,14 @@ function atom(of: 'state' | 'step' | 'enabled', number: number, isPositive: bool
 
 function fair({ kind, atom: number }: Extract<Temporal, { type: 'fair' }>, isPositive: boolean): NormalForm {
   const [enabled, step] = [atom('enabled', number, true), atom('step', number, true)];
-  const never = atom('step', number, false);
+  const notStep = atom('step', number, false);
   if (kind === 'weak') {
     return isPositive
-      ? temporal('recurs', or([atom('enabled', number, false), step]))
-      : temporal('settles', and([enabled, never]));
+      ? temporal('alwaysEventually', or([atom('enabled', number, false), step]))
+      : temporal('eventuallyAlways', and([enabled, notStep]));
   }
-  if (!isPositive) return and([temporal('recurs', enabled), temporal('settles', never)]);
-  return { type: 'strong', enabled, step, key: `strong(${number})` };
+  if (!isPositive) return and([temporal('alwaysEventually', enabled), temporal('eventuallyAlways', notStep)]);
+  return { type: 'strongFairness', enabled, step, key: `strong(${number})` };
 }
 
 export function and(items: readonly NormalForm[]): NormalForm {
@@ -88,10 +92,10 @@ export function or(items: readonly NormalForm[]): NormalForm {
   return junction('or', TRUE, items);
 }
 
-function junction(type: 'and' | 'or', decisive: NormalForm, items: readonly NormalForm[]): NormalForm {
+function junction(type: 'and' | 'or', absorbing: NormalForm, items: readonly NormalForm[]): NormalForm {
   const flat = items.flatMap((item) => (item.type === type ? item.items : [item]));
   const byKey = new Map(flat.map((item) => [item.key, item]));
-  if (byKey.has(decisive.key)) return decisive;
+  if (byKey.has(absorbing.key)) return absorbing;
   const [only] = byKey.values();
   if (byKey.size === 1 && only !== undefined) return only;
   return { type, items: [...byKey.values()], key: `${type}(${[...byKey.keys()].join()})` };
@@ -99,17 +103,18 @@ function junction(type: 'and' | 'or', decisive: NormalForm, items: readonly Norm
 
 /** Applies a temporal operator, pushing it inward and hoisting prefix-independent subformulas out of it. */
 function temporal(type: Unary, body: NormalForm): NormalForm {
-  const isLimit = type === 'recurs' || type === 'settles';
-  const inner = isLimit ? limitOf(body) : body;
+  const isLimit = type === 'alwaysEventually' || type === 'eventuallyAlways';
+  const inner = isLimit ? limitForm(body) : body;
   const independent = findPrefixIndependent(inner);
   if (independent !== undefined) {
     // Split into cases: it has the same value at every point, and the formula is monotonic in it.
-    const withIt = and([independent, temporal(type, replaced(inner, independent, TRUE))]);
-    return or([withIt, temporal(type, replaced(inner, independent, FALSE))]);
+    const caseTrue = and([independent, temporal(type, substitute(inner, independent, TRUE))]);
+    const caseFalse = temporal(type, substitute(inner, independent, FALSE));
+    return or([caseTrue, caseFalse]);
   }
   if (inner.key === TRUE.key || inner.key === FALSE.key || inner.type === type) return inner;
-  if (type === 'always' && inner.type === 'eventually') return temporal('recurs', inner.body);
-  if (type === 'eventually' && inner.type === 'always') return temporal('settles', inner.body);
+  if (type === 'always' && inner.type === 'eventually') return temporal('alwaysEventually', inner.body);
+  if (type === 'eventually' && inner.type === 'always') return temporal('eventuallyAlways', inner.body);
   if (type === 'always' && inner.type === 'and') return and(inner.items.map((item) => temporal(type, item)));
   if (type === 'eventually' && inner.type === 'or')
     return or(inner.items.map((item) => temporal(type, item)));
@@ -117,16 +122,21 @@ function temporal(type: Unary, body: NormalForm): NormalForm {
 }
 
 /** A formula as it is in the limit, where `<>P` is either always true or always false. */
-function limitOf(formula: NormalForm): NormalForm {
-  if (formula.type === 'and') return and(formula.items.map(limitOf));
-  if (formula.type === 'or') return or(formula.items.map(limitOf));
-  if (formula.type === 'always') return temporal('settles', formula.body);
-  if (formula.type === 'eventually') return temporal('recurs', formula.body);
+function limitForm(formula: NormalForm): NormalForm {
+  if (formula.type === 'and') return and(formula.items.map(limitForm));
+  if (formula.type === 'or') return or(formula.items.map(limitForm));
+  if (formula.type === 'always') return temporal('eventuallyAlways', formula.body);
+  if (formula.type === 'eventually') return temporal('alwaysEventually', formula.body);
   return formula;
 }
 
 function findPrefixIndependent(formula: NormalForm): NormalForm | undefined {
-  if (formula.type === 'recurs' || formula.type === 'settles' || formula.type === 'strong') return formula;
+  if (
+    formula.type === 'alwaysEventually' ||
+    formula.type === 'eventuallyAlways' ||
+    formula.type === 'strongFairness'
+  )
+    return formula;
   if (formula.type !== 'and' && formula.type !== 'or') return undefined;
   for (const item of formula.items) {
     const found = findPrefixIndependent(item);
@@ -135,13 +145,12 @@ function findPrefixIndependent(formula: NormalForm): NormalForm | undefined {
   return undefined;
 }
 
-function replaced(formula: NormalForm, { key }: NormalForm, by: NormalForm): NormalForm {
-  if (formula.key === key) return by;
-  if (formula.type === 'and')
-    return and(formula.items.map((item) => replaced(item, { key } as NormalForm, by)));
-  if (formula.type === 'or')
-    return or(formula.items.map((item) => replaced(item, { key } as NormalForm, by)));
-  return formula;
+/** Replaces a subformula wherever it occurs outside all temporal operators. */
+function substitute(formula: NormalForm, target: NormalForm, replacement: NormalForm): NormalForm {
+  if (formula.key === target.key) return replacement;
+  if (formula.type !== 'and' && formula.type !== 'or') return formula;
+  const items = formula.items.map((item) => substitute(item, target, replacement));
+  return formula.type === 'and' ? and(items) : or(items);
 }
 
 /** Whether a formula is a state or action predicate. */
@@ -155,7 +164,8 @@ export function disjuncts(formula: NormalForm): readonly (readonly NormalForm[])
   if (isNonTemporal(formula) || (formula.type !== 'and' && formula.type !== 'or')) return [[formula]];
   if (formula.type === 'or') return formula.items.flatMap(disjuncts);
   return formula.items.reduce<readonly (readonly NormalForm[])[]>(
-    (found, item) => found.flatMap((before) => disjuncts(item).map((more) => [...before, ...more])),
+    (conjunctions, item) =>
+      conjunctions.flatMap((left) => disjuncts(item).map((right) => [...left, ...right])),
     [[]],
   );
 }

@@ -1,49 +1,58 @@
 import type { Steps } from './predicates.js';
 
-/** The queue and the spanning tree of a breadth-first search. */
-export interface SearchTree {
-  /** Enqueues a node. Returns false if it has been visited. */
-  add(node: number, parent: number, step: number): boolean;
-  /** Dequeues a node, or returns -1 if the queue is empty. */
-  next(): number;
-  visited(): Int32Array;
-  path(node: number): { readonly root: number; readonly steps: readonly number[] };
-  /** Resets the tree, so that another search can reuse its memory. */
-  clear(): void;
-}
+/** The queue and the spanning tree of a breadth-first search. A parent or a step of -1 means none. */
+export class SearchTree {
+  // Parents and steps are stored plus one, so that the arrays start as zeros, which take no memory until they are touched.
+  readonly #parents: Int32Array;
+  readonly #parentSteps: Int32Array;
+  readonly #isVisited: Uint8Array;
+  readonly #queue: Int32Array;
+  #head = 0;
+  #end = 0;
 
-/** Creates a search tree for this many nodes. A parent or a step of -1 means none. */
-export function createSearchTree(size: number): SearchTree {
-  // Values are stored plus one, so that the arrays start as zeros, which take no memory until they are touched.
-  const parents = new Int32Array(size);
-  const arrivals = new Int32Array(size);
-  const isVisited = new Uint8Array(size);
-  const queue = new Int32Array(size);
-  let [head, end] = [0, 0];
-  return {
-    add(node, parent, step) {
-      if (isVisited[node] === 1) return false;
-      isVisited[node] = 1;
-      parents[node] = parent + 1;
-      arrivals[node] = step + 1;
-      queue[end++] = node;
-      return true;
-    },
-    next: () => (head < end ? (queue[head++] as number) : -1),
-    visited: () => queue.subarray(0, end),
-    path(node) {
-      const steps: number[] = [];
-      let root = node;
-      for (; parents[root] !== 0; root = (parents[root] as number) - 1) {
-        if (arrivals[root] !== 0) steps.push((arrivals[root] as number) - 1);
-      }
-      return { root, steps: steps.toReversed() };
-    },
-    clear() {
-      for (let i = 0; i < end; i++) isVisited[queue[i] as number] = 0;
-      [head, end] = [0, 0];
-    },
-  };
+  /** @param size the number of nodes */
+  constructor(size: number) {
+    this.#parents = new Int32Array(size);
+    this.#parentSteps = new Int32Array(size);
+    this.#isVisited = new Uint8Array(size);
+    this.#queue = new Int32Array(size);
+  }
+
+  /** Enqueues a node. Returns false if it has been visited. */
+  add(node: number, parent: number, step: number): boolean {
+    if (this.#isVisited[node] === 1) return false;
+    this.#isVisited[node] = 1;
+    this.#parents[node] = parent + 1;
+    this.#parentSteps[node] = step + 1;
+    this.#queue[this.#end++] = node;
+    return true;
+  }
+
+  /** Dequeues a node, or returns -1 if the queue is empty. */
+  next(): number {
+    return this.#head < this.#end ? (this.#queue[this.#head++] as number) : -1;
+  }
+
+  visited(): Int32Array {
+    return this.#queue.subarray(0, this.#end);
+  }
+
+  path(node: number): { readonly root: number; readonly steps: readonly number[] } {
+    const steps: number[] = [];
+    let root = node;
+    for (; this.#parents[root] !== 0; root = (this.#parents[root] as number) - 1) {
+      const step = (this.#parentSteps[root] as number) - 1;
+      if (step >= 0) steps.push(step);
+    }
+    return { root, steps: steps.toReversed() };
+  }
+
+  /** Resets the tree, so that another search can reuse its memory. */
+  clear(): void {
+    for (let i = 0; i < this.#end; i++) this.#isVisited[this.#queue[i] as number] = 0;
+    this.#head = 0;
+    this.#end = 0;
+  }
 }
 
 /**

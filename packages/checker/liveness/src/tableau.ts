@@ -8,8 +8,8 @@ import { and, FALSE, type NormalForm, type Obligation, or, TRUE } from './normal
 export interface TableauNode {
   /** Every state and step must satisfy this while the behaviour is in the node. */
   readonly invariant: NormalForm;
-  /** The behaviour may move to another node at a state or step that satisfies `when`. */
-  readonly transitions: readonly { readonly when: NormalForm; readonly to: number }[];
+  /** The behaviour may move to another node at a state or step that satisfies `guard`. */
+  readonly transitions: readonly { readonly guard: NormalForm; readonly to: number }[];
   /**
    * To stay in the node forever, a behaviour must satisfy each of these infinitely often. Undefined if it may not stay.
    */
@@ -31,21 +31,22 @@ const maxNodes = 1024;
 /** Builds the tableau of a conjunction of `[]` and `<>` formulas. */
 export function buildTableau(formulas: readonly Obligation[]): Tableau {
   const start: Obligations = new Map(formulas.map((formula) => [formula.key, formula]));
-  const known = new Map<string, number>();
-  const all: Obligations[] = [];
+  const nodeNumbers = new Map<string, number>();
+  const nodeObligations: Obligations[] = [];
   const numberOf = (obligations: Obligations): number => {
     const name = [...obligations.keys()].toSorted().join(';');
-    const number = known.get(name) ?? all.push(obligations) - 1;
-    if (number >= maxNodes) throw tooMany();
-    known.set(name, number);
+    const number = nodeNumbers.get(name) ?? nodeObligations.push(obligations) - 1;
+    if (number >= maxNodes) throw tableauTooLarge();
+    nodeNumbers.set(name, number);
     return number;
   };
-  for (const more of subsets(eventualitiesUnderBoxes(start))) numberOf(new Map([...start, ...more]));
-  const initialCount = all.length;
+  for (const eventualities of subsets(eventualitiesUnderBoxes(start)))
+    numberOf(new Map([...start, ...eventualities]));
+  const initialCount = nodeObligations.length;
   const nodes: TableauNode[] = [];
-  for (let number = 0; number < all.length; number++) {
-    const obligations = all[number] as Obligations;
-    const transitions = successorsOf(obligations).map(({ when, after }) => ({ when, to: numberOf(after) }));
+  for (let number = 0; number < nodeObligations.length; number++) {
+    const obligations = nodeObligations[number] as Obligations;
+    const transitions = successorsOf(obligations).map(({ guard, next }) => ({ guard, to: numberOf(next) }));
     nodes.push({
       invariant: condition(obligations, obligations),
       transitions,
@@ -55,21 +56,21 @@ export function buildTableau(formulas: readonly Obligation[]): Tableau {
   return { nodes, initialCount };
 }
 
-/** What a state or step must satisfy for `obligations` to hold from it, given that `then` holds from the next one. */
-function condition(obligations: Obligations, then: Obligations): NormalForm {
-  return and([...obligations.values()].map((formula) => currentCondition(formula, then)));
+/** What a state or step must satisfy for `obligations` to hold from it, given that `next` holds from the next one. */
+function condition(obligations: Obligations, next: Obligations): NormalForm {
+  return and([...obligations.values()].map((formula) => currentCondition(formula, next)));
 }
 
-function currentCondition(formula: NormalForm, then: Obligations): NormalForm {
+function currentCondition(formula: NormalForm, next: Obligations): NormalForm {
   switch (formula.type) {
     case 'and':
-      return and(formula.items.map((item) => currentCondition(item, then)));
+      return and(formula.items.map((item) => currentCondition(item, next)));
     case 'or':
-      return or(formula.items.map((item) => currentCondition(item, then)));
+      return or(formula.items.map((item) => currentCondition(item, next)));
     case 'always':
-      return then.has(formula.key) ? currentCondition(formula.body, then) : FALSE;
+      return next.has(formula.key) ? currentCondition(formula.body, next) : FALSE;
     case 'eventually':
-      return then.has(formula.key) ? TRUE : currentCondition(formula.body, then);
+      return next.has(formula.key) ? TRUE : currentCondition(formula.body, next);
     default:
       return formula;
   }
@@ -79,37 +80,37 @@ function currentCondition(formula: NormalForm, then: Obligations): NormalForm {
  * A behaviour can stay in a node only if each of its `<>` comes from a `[]`. Any other must eventually be discharged.
  */
 function acceptanceOf(obligations: Obligations): TableauNode['acceptance'] {
-  const below = eventualitiesUnderBoxes(obligations, true);
+  const underBoxes = eventualitiesUnderBoxes(obligations, true);
   const eventualities = [...obligations.values()].filter(({ type }) => type === 'eventually');
-  if (eventualities.some(({ key }) => !below.has(key))) return undefined;
+  if (eventualities.some(({ key }) => !underBoxes.has(key))) return undefined;
   return eventualities.map(({ body }) => currentCondition(body, obligations));
 }
 
 /** The successors of a node, each with its entry condition. Successors with unnecessary obligations are omitted. */
 function successorsOf(
   obligations: Obligations,
-): readonly { readonly when: NormalForm; readonly after: Obligations }[] {
-  const inside = new Map(
+): readonly { readonly guard: NormalForm; readonly next: Obligations }[] {
+  const nested = new Map(
     [...obligations.values()].flatMap((formula) => [...temporalSubformulas(formula.body)]),
   );
-  const bound = eventualitiesUnderBoxes(obligations, true);
+  const underBoxes = eventualitiesUnderBoxes(obligations, true);
   const boxes = [...obligations].filter(([, { type }]) => type === 'always');
   const eventualities = new Map([...obligations].filter(([, { type }]) => type === 'eventually'));
-  const fresh = new Map([...inside].filter(([key]) => !obligations.has(key) && !bound.has(key)));
-  const found: { readonly when: NormalForm; readonly after: Obligations }[] = [];
-  for (const added of subsets(fresh)) {
+  const candidates = new Map([...nested].filter(([key]) => !obligations.has(key) && !underBoxes.has(key)));
+  const successors: { readonly guard: NormalForm; readonly next: Obligations }[] = [];
+  for (const added of subsets(candidates)) {
     for (const remaining of subsets(eventualities)) {
       if (added.size === 0 && remaining.size === eventualities.size) continue;
-      const after: Obligations = new Map([...boxes, ...remaining, ...added]);
-      const when = condition(obligations, after);
+      const next: Obligations = new Map([...boxes, ...remaining, ...added]);
+      const guard = condition(obligations, next);
       if (
-        when.key !== FALSE.key &&
-        [...added.values()].every((obligation) => isNeeded(obligation, obligations, after, when))
+        guard.key !== FALSE.key &&
+        [...added.values()].every((obligation) => isNeeded(obligation, obligations, next, guard))
       )
-        found.push({ when, after });
+        successors.push({ guard, next });
     }
   }
-  return found;
+  return successors;
 }
 
 /**
@@ -118,19 +119,21 @@ function successorsOf(
 function isNeeded(
   obligation: Obligation,
   obligations: Obligations,
-  then: Obligations,
-  when: NormalForm,
+  next: Obligations,
+  guard: NormalForm,
 ): boolean {
-  const without = new Map([...then].filter(([key]) => key !== obligation.key));
+  const without = new Map([...next].filter(([key]) => key !== obligation.key));
   if (obligation.type === 'eventually' && eventualitiesUnderBoxes(without).has(obligation.key)) return true;
-  return condition(obligations, without).key !== when.key;
+  return condition(obligations, without).key !== guard.key;
 }
 
-/** The `<>` subformulas of the `[]` obligations. Those that are obligations themselves are included only with `all`. */
-function eventualitiesUnderBoxes(obligations: Obligations, all = false): Obligations {
+/** The `<>` subformulas of the `[]` obligations. Those that are obligations themselves are included only with `includeActive`. */
+function eventualitiesUnderBoxes(obligations: Obligations, includeActive = false): Obligations {
   const boxes = [...obligations.values()].filter(({ type }) => type === 'always');
-  const inside = boxes.flatMap(({ body }) => [...temporalSubformulas(body)]);
-  return new Map(inside.filter(([key, { type }]) => type === 'eventually' && (all || !obligations.has(key))));
+  const nested = boxes.flatMap(({ body }) => [...temporalSubformulas(body)]);
+  return new Map(
+    nested.filter(([key, { type }]) => type === 'eventually' && (includeActive || !obligations.has(key))),
+  );
 }
 
 /** All `[]` and `<>` subformulas of a formula, including itself. */
@@ -140,14 +143,14 @@ function temporalSubformulas(formula: NormalForm): readonly (readonly [string, O
   return [[formula.key, formula], ...temporalSubformulas(formula.body)];
 }
 
-function subsets(all: Obligations): readonly Obligations[] {
-  if (2 ** all.size > maxNodes) throw tooMany();
-  let found: readonly Obligations[] = [new Map()];
-  for (const entry of all) found = found.flatMap((some) => [some, new Map([...some, entry])]);
-  return found;
+function subsets(obligations: Obligations): readonly Obligations[] {
+  if (2 ** obligations.size > maxNodes) throw tableauTooLarge();
+  let result: readonly Obligations[] = [new Map()];
+  for (const entry of obligations) result = result.flatMap((subset) => [subset, new Map([...subset, entry])]);
+  return result;
 }
 
-function tooMany(): InputError {
+function tableauTooLarge(): InputError {
   return new InputError(
     'liveness',
     'the property has too many simultaneous temporal obligations: split it into separate PROPERTY entries',

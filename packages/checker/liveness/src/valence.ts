@@ -1,6 +1,6 @@
 import { type Label, type Paths, type StateGraph, shortestPaths, splitter } from '@synod/spec';
 import { withinReach } from './dead-ends.js';
-import { createSearchTree, shortestPath } from './search-tree.js';
+import { SearchTree, shortestPath } from './search-tree.js';
 
 /** The maximum number of decisions, because a set of decisions is stored in the bits of an integer. */
 export const mostDecisions = 30;
@@ -49,14 +49,14 @@ export function valenceOf({ graph, decided, decisions, isCrash = () => false }: 
     }
   }
   const paths = shortestPaths(withoutCrashes(graph, allowed));
-  const isOpen = (state: number): boolean => severalBits(possible[state] as number);
-  const open = Array.from(paths.order.filter(isOpen));
+  const isMultivalent = (state: number): boolean => hasMultipleBits(possible[state] as number);
+  const open = Array.from(paths.order.filter(isMultivalent));
   const critical = open.filter((state) => {
     const targets = successorsOf(graph, state, allowed);
-    return targets.length > 0 && !targets.some(isOpen);
+    return targets.length > 0 && !targets.some(isMultivalent);
   });
   const answered = open.filter((state) => decided(state) !== 0);
-  const loop = findMultivalentCycle(graph, open, isOpen, allowed);
+  const loop = findMultivalentCycle(graph, open, isMultivalent, allowed);
   const stem = loop === undefined ? undefined : { start: paths.start(loop.at), prefix: paths.to(loop.at) };
   return {
     possible,
@@ -69,7 +69,7 @@ export function valenceOf({ graph, decided, decisions, isCrash = () => false }: 
   };
 }
 
-function severalBits(bits: number): boolean {
+function hasMultipleBits(bits: number): boolean {
   return (bits & (bits - 1)) !== 0;
 }
 
@@ -90,22 +90,22 @@ function successorsOf(
   state: number,
   allowed: (step: number) => boolean,
 ): readonly number[] {
-  const found: number[] = [];
+  const successors: number[] = [];
   for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
     const to = graph.targets[step] as number;
-    if (to !== state && allowed(step)) found.push(to);
+    if (to !== state && allowed(step)) successors.push(to);
   }
-  return found;
+  return successors;
 }
 
 /** A cycle of multivalent states, starting at the one that is closest to an initial state. */
 function findMultivalentCycle(
   graph: StateGraph,
   open: readonly number[],
-  isOpen: (state: number) => boolean,
+  isMultivalent: (state: number) => boolean,
   allowed: (step: number) => boolean,
 ): { readonly at: number; readonly cycle: readonly number[] } | undefined {
-  const { states, ends } = splitter(graph, allowed)(Int32Array.from(open), isOpen);
+  const { states, ends } = splitter(graph, allowed)(Int32Array.from(open), isMultivalent);
   const component = new Int32Array(graph.size).fill(-1);
   const size = new Int32Array(ends.length);
   let first = 0;
@@ -119,6 +119,6 @@ function findMultivalentCycle(
   if (at === undefined) return undefined;
   const mayTake = (step: number): boolean =>
     allowed(step) && component[graph.targets[step] as number] === component[at];
-  const cycle = shortestPath(graph, createSearchTree(graph.size), at, mayTake, (_, to) => to === at);
+  const cycle = shortestPath(graph, new SearchTree(graph.size), at, mayTake, (_, to) => to === at);
   return cycle === undefined ? undefined : { at, cycle };
 }

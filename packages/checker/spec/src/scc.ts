@@ -37,10 +37,10 @@ export function splitter(
   const stack = new Int32Array(size);
 
   return (states, belongs) => {
-    for (const state of states) preorder[state] = 0;
+    for (let i = 0; i < states.length; i++) preorder[states[i] as number] = 0;
     const result = new Int32Array(states.length);
-    const ends: number[] = [];
-    let [count, depth, stackSize, assigned] = [0, 0, 0, 0];
+    const ends = new Int32Array(states.length);
+    let [count, depth, stackSize, assigned, components] = [0, 0, 0, 0, 0];
 
     const enter = (state: number): void => {
       preorder[state] = ++count;
@@ -56,10 +56,11 @@ export function splitter(
         lowlink[member] = 0;
         result[assigned++] = member;
       } while (member !== state);
-      ends.push(assigned);
+      ends[components++] = assigned;
     };
 
-    for (const root of states) {
+    for (let i = 0; i < states.length; i++) {
+      const root = states[i] as number;
       if (preorder[root] !== 0) continue;
       enter(root);
       while (depth > 0) {
@@ -79,7 +80,7 @@ export function splitter(
         else updateLowlink(lowlink, path[depth - 1] as number, lowest);
       }
     }
-    return { states: result, ends: Int32Array.from(ends) };
+    return { states: result, ends: ends.subarray(0, components) };
   };
 }
 

@@ -3,7 +3,9 @@ import { angleAction, type Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { inlineCall } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
+import { enabledDisjunctsCode, predicateDisjunctsCode, subscriptVariables } from './atoms.js';
 import { writeMembers } from './collections.js';
+import type { Constants } from './plan.js';
 import { arrayCode, type CodeWriter, objectCode } from './writer.js';
 
 /**
@@ -11,82 +13,109 @@ import { arrayCode, type CodeWriter, objectCode } from './writer.js';
  * each property. Its parameter `atom` numbers the state and action predicates in them.
  */
 export function behaviourCode(w: CodeWriter, { fairness, properties }: Lowered): string {
+  // Fairness is evaluated only for a liveness property.
+  const isMemoized = w.memo && properties.some(({ temporal }) => temporal.length > 0);
+  const scope: Scope = { wrap: (inner) => inner, constants: new Set(), isMemoized };
   return w.function(['atom'], (inner) => {
     const liveness = properties.flatMap(({ name, temporal }) => {
       const [first, second] = temporal;
       if (first === undefined) return [];
       const formula: Formula = second ? { op: 'and', items: temporal, span: first.span } : first;
-      return [objectCode({ name: JSON.stringify(name), formula: temporalCode(inner, formula) })];
+      return [objectCode({ name: JSON.stringify(name), formula: temporalCode(inner, formula, scope) })];
     });
-    const conditions = fairness.map((item) => temporalCode(inner, item));
+    const conditions = fairness.map((item) => temporalCode(inner, item, scope));
     return objectCode({ fairness: arrayCode(conditions), liveness: arrayCode(liveness) });
   });
 }
 
-/** Wraps a formula in the LET definitions that enclose it. */
-type WrapInLets = (inner: Formula) => Formula;
+/** What encloses a part of a temporal formula. */
+interface Scope {
+  /** Wraps a formula in the enclosing LET definitions. */
+  readonly wrap: (inner: Formula) => Formula;
+  /** The names that the enclosing quantifiers bind. */
+  readonly constants: Constants;
+  /** Whether the atoms are worth memoizing, which takes more code. */
+  readonly isMemoized: boolean;
+}
 
-function temporalCode(w: CodeWriter, formula: Formula, wrap: WrapInLets = (inner) => inner): string {
+function temporalCode(w: CodeWriter, formula: Formula, scope: Scope): string {
   const { span } = formula;
-  const inner = (part: Formula): string => temporalCode(w, part, wrap);
+  const { wrap, constants, isMemoized } = scope;
+  const inner = (part: Formula): string => temporalCode(w, part, scope);
   const node = (type: Temporal['type'], fields: Readonly<Record<string, string>>): string =>
     objectCode({ type: JSON.stringify(type), ...fields, span: w.span(span) });
   const not = (of: string): string => node('not', { of });
-  const all = (type: 'and' | 'or', items: readonly string[]): string =>
+  const junction = (type: 'and' | 'or', items: readonly string[]): string =>
     node(type, { items: arrayCode(items) });
-  const choice = (condition: string, yes: string, no: string): string => {
+  const conditional = (condition: string, consequent: string, alternative: string): string => {
     const name = w.temporary(condition);
-    return all('or', [all('and', [name, yes]), all('and', [not(name), no])]);
+    return junction('or', [junction('and', [name, consequent]), junction('and', [not(name), alternative])]);
   };
   if (!w.facts.isTemporal(formula)) {
     const isStep = w.facts.reads(wrap(formula)).next.size > 0;
     const isAngle = formula.op === 'and' && isAngleAction(formula);
-    const atom = `atom(${w.predicate(wrap(isAngle ? subscriptFirst(formula) : formula))})`;
-    return node(isStep ? 'step' : 'state', { atom });
+    const predicate = wrap(isAngle ? subscriptFirst(formula) : formula);
+    const holds = w.predicate(predicate);
+    const disjuncts = isStep || !isMemoized ? undefined : predicateDisjunctsCode(w, predicate, constants);
+    return node(isStep ? 'step' : 'state', { atom: `atom(${objectCode({ holds, disjuncts })})` });
   }
   switch (formula.op) {
     case 'always':
     case 'eventually':
       return node(formula.op, { of: inner(formula.of) });
-    case 'fair': {
-      // Two predicates: whether a step is an `<<A>>_v` step, and whether `<<A>>_v` is enabled.
-      const step = angleAction(formula.action, formula.subscript, span);
-      const taken = wrap(subscriptFirst(step));
-      const tests = [w.predicate(taken), w.predicate({ op: 'enabled', action: wrap(step), span })];
-      return node('fair', { kind: JSON.stringify(formula.kind), atom: `atom(${tests.join(', ')})` });
-    }
+    case 'fair':
+      return node('fair', {
+        kind: JSON.stringify(formula.kind),
+        atom: `atom(${fairAtomCode(w, formula, scope)})`,
+      });
     case 'and':
     case 'or':
-      return all(formula.op, formula.items.map(inner));
+      return junction(formula.op, formula.items.map(inner));
     case 'builtin': {
       const [left, right] = formula.arguments as [Formula, Formula];
       if (formula.name === '~') return not(inner(left));
-      if (formula.name === '=>') return all('or', [not(inner(left)), inner(right)]);
+      if (formula.name === '=>') return junction('or', [not(inner(left)), inner(right)]);
       if (formula.name !== '<=>') break;
       const [first, second] = [inner(left), w.temporary(inner(right))];
-      return choice(first, second, not(second));
+      return conditional(first, second, not(second));
     }
     case 'forall':
     case 'exists':
-      return all(formula.op === 'forall' ? 'and' : 'or', [`...${expandQuantifier(w, formula, wrap)}`]);
+      return junction(formula.op === 'forall' ? 'and' : 'or', [`...${expandQuantifier(w, formula, scope)}`]);
     case 'let': {
       const { definitions, body } = formula;
-      return temporalCode(w, body, (part) => wrap({ op: 'let', definitions, body: part, span: part.span }));
+      const wrapInLet: Scope['wrap'] = (part) =>
+        wrap({ op: 'let', definitions, body: part, span: part.span });
+      return temporalCode(w, body, { ...scope, wrap: wrapInLet });
     }
     case 'call':
       return inner(inlineCall(formula.definition, formula.arguments, w.lowering));
     case 'if':
-      return choice(inner(formula.condition), inner(formula.consequent), inner(formula.alternative));
+      return conditional(inner(formula.condition), inner(formula.consequent), inner(formula.alternative));
     default:
   }
   throw unsupportedAt(`\`${span.text}\` in a temporal formula`, span);
+}
+
+/** The atom of `WF_v(A)` or `SF_v(A)`: whether a step is an `<<A>>_v` step, and whether `<<A>>_v` is enabled. */
+function fairAtomCode(
+  w: CodeWriter,
+  { action, subscript, span }: Formula<'fair'>,
+  { wrap, constants, isMemoized }: Scope,
+): string {
+  const step = angleAction(action, subscript, span);
+  const holds = w.predicate(wrap(subscriptFirst(step)));
+  const enabled = w.predicate({ op: 'enabled', action: wrap(step), span });
+  const variables = isMemoized ? subscriptVariables(w, subscript) : undefined;
+  const disjuncts = variables && enabledDisjunctsCode(w, wrap(action), variables, constants);
+  return objectCode({ holds, enabled, excludesStuttering: variables !== undefined, disjuncts });
 }
 
 /** Expands a quantifier over constant sets to an array with one temporal formula for each element. */
 function expandQuantifier(
   w: CodeWriter,
   { bounds, body, span }: Formula<'forall' | 'exists'>,
-  wrap: WrapInLets,
+  { wrap, constants, isMemoized }: Scope,
 ): string {
   const sets = bounds.map((bound) => {
     const set = wrap(bound.set);
@@ -95,9 +124,14 @@ function expandQuantifier(
     const what = `quantifying over the non-constant set \`${set.span.text}\` in a temporal formula`;
     throw unsupportedAt(what, span);
   });
+  const scope = {
+    wrap,
+    isMemoized,
+    constants: new Set([...constants, ...bounds.flatMap(({ locals }) => locals)]),
+  };
   // The last name varies fastest here.
   return writeMembers(w, { op: 'map', bounds: sets.toReversed(), body, span }, (inner, part) =>
-    temporalCode(inner, part, wrap),
+    temporalCode(inner, part, scope),
   );
 }
 

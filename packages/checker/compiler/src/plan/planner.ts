@@ -37,12 +37,14 @@ import {
  *
  * @param defaultLabel the label of steps that belong to no named action; undefined for Init
  * @param inEnabled whether the formula is the operand of `ENABLED`
+ * @param assignsAll whether it is an error to leave a variable unassigned
  */
 export function buildPlan(
   formula: Formula,
   input: PlannerInput,
   defaultLabel: string | undefined,
   inEnabled = false,
+  assignsAll: boolean = !inEnabled,
 ): Plan {
   const { span } = formula;
   const primed = defaultLabel !== undefined;
@@ -67,7 +69,7 @@ export function buildPlan(
       span,
     }));
   // The first action of `A \cdot B` may leave out variables, and its caller needs to know all of them.
-  const last: Continuation = inEnabled
+  const last: Continuation = !assignsAll
     ? successor
     : defaultLabel === '\\cdot'
       ? (end) => splitByFlags(end, span, complete)

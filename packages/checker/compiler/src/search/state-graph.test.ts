@@ -86,6 +86,15 @@ describe('the recorded state graph', () => {
     expect(graph?.isCut(0)).toBe(true);
   });
 
+  it('marks exactly the states from which a constraint excludes a step', async () => {
+    const constraints = [predicate('Narrow', (x) => x < 5)];
+    const { graph } = await exploreEngine(toyEngine({ ...grid(60), constraints }), { steps: true });
+    const states = Array.from({ length: 5 * 60 }, (_, state) => state);
+    const atBoundary = states.filter((state) => graph?.words(state)[graph.at(state)] === 4);
+    expect(atBoundary).toHaveLength(60);
+    expect(states.filter((state) => graph?.isCut(state))).toEqual(atBoundary);
+  });
+
   it('refers to the engine that the search finished with', async () => {
     const faster = toyEngine(grid(60));
     const engine = { ...toyEngine(grid(60)), forSearch: () => faster };

@@ -1,4 +1,4 @@
-import { IntList } from '@synod/spec';
+import { withRoom } from '@synod/spec';
 import type { Engine } from '../engine.js';
 import type { SeenSet } from './seen-set.js';
 
@@ -23,41 +23,54 @@ export interface FoundGraph {
 
 /** Records transitions in the order in which a search finds them, without duplicates and stuttering steps. */
 export class GraphRecorder {
-  readonly #targets = new IntList();
-  readonly #offsets = new IntList();
-  readonly #cut = new Set<number>();
+  #targets: Int32Array = new Int32Array(1024);
+  #steps = 0;
+  #offsets: Int32Array = new Int32Array(1024);
+  /** The number of states that have an offset: all up to the last source of a step. */
+  #sources = 0;
+  /** For each state, its most recent predecessor plus one, which identifies a duplicate step in constant time. */
+  #lastSources: Int32Array = new Int32Array(1024);
+  /** The bit set of the states that have a step which a constraint excludes. */
+  #cut: Int32Array = new Int32Array(0);
   #initial = 0;
 
   /** `from` is -1 for an initial state, and `to` is -1 for a state that a constraint excludes. */
   add(from: number, to: number): void {
-    if (from < 0) {
-      this.#initial = Math.max(this.#initial, to + 1);
-      return;
-    }
-    while (this.#offsets.length <= from) this.#offsets.push(this.#targets.length);
-    if (to < 0) this.#cut.add(from);
-    else if (!this.#isKnown(from, to)) this.#targets.push(to);
+    if (from < 0) this.#initial = Math.max(this.#initial, to + 1);
+    else if (to < 0) this.#markCut(from);
+    else if (to !== from) this.#addStep(from, to);
   }
 
-  #isKnown(from: number, to: number): boolean {
-    for (let i = this.#offsets.at(from); i < this.#targets.length; i++) {
-      if (this.#targets.at(i) === to) return true;
-    }
-    return from === to;
+  #markCut(state: number): void {
+    const word = state >>> 5;
+    this.#cut = withRoom(this.#cut, word + 1);
+    this.#cut[word] = (this.#cut[word] as number) | (1 << (state & 31));
   }
 
+  #addStep(from: number, to: number): void {
+    this.#lastSources = withRoom(this.#lastSources, to + 1);
+    if (this.#lastSources[to] === from + 1) return;
+    this.#lastSources[to] = from + 1;
+    this.#offsets = withRoom(this.#offsets, from + 1);
+    while (this.#sources <= from) this.#offsets[this.#sources++] = this.#steps;
+    this.#targets = withRoom(this.#targets, this.#steps + 1);
+    this.#targets[this.#steps++] = to;
+  }
+
+  /** The graph so far. Steps are only ever appended, so it shares their array with the recorder. */
   graph(engine: Engine, seen: SeenSet): FoundGraph {
-    const offsets = new Int32Array(seen.rows + 1).fill(this.#targets.length);
-    offsets.set(this.#offsets.toArray());
+    const offsets = new Int32Array(seen.rows + 1).fill(this.#steps, this.#sources);
+    offsets.set(this.#offsets.subarray(0, this.#sources));
+    const cut = this.#cut;
     return {
       size: seen.rows,
       initial: Array.from({ length: this.#initial }, (_, state) => state),
       offsets,
-      targets: this.#targets.toArray(),
+      targets: this.#targets.subarray(0, this.#steps),
       engine,
       words: (state) => seen.segment(state),
       at: (state) => seen.start(state) + seen.layout.stateAt,
-      isCut: (state) => this.#cut.has(state),
+      isCut: (state) => ((cut[state >>> 5] ?? 0) & (1 << (state & 31))) !== 0,
     };
   }
 }

@@ -21,6 +21,10 @@ function outcome(evaluate: () => unknown): string {
   }
 }
 
+function atomsIn(formulas: unknown): readonly number[] {
+  return [...JSON.stringify(formulas).matchAll(/"atom":(\d+)/g)].map((match) => Number(match[1]));
+}
+
 /**
  * Every result of an engine in the first states of a breadth-first search, in order. Unlike an exploration it continues
  * after a violation or an error, so that one does not hide later differences.
@@ -41,8 +45,8 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
     bound.evaluate(state, 0, numbers, 0);
     return Array.from(numbers, bound.value);
   };
-  const { atoms, fairness } = (engine.behaviour as () => Behaviour)();
-  const fair = [...JSON.stringify(fairness).matchAll(/"atom":(\d+)/g)].map((match) => Number(match[1]));
+  const { atoms, fairness, liveness } = (engine.behaviour as () => Behaviour)();
+  const [fair, predicates] = [atomsIn(fairness), atomsIn(liveness)];
   engine.init(() => add(engine.successor.slice()));
   for (const state of states.values()) {
     const log = (what: string, evaluate: () => unknown) =>
@@ -50,6 +54,8 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
     for (const { name, holds } of engine.invariants) log(name, () => holds(state, 0));
     log('Asked', () => valuesIn(state));
     for (const atom of fair) log(`ENABLED ${atom}`, () => atoms.enabled(atom, state, 0));
+    for (const atom of fair) log(`stuttering ${atom}`, () => atoms.step(atom, state, 0, state, 0));
+    for (const atom of predicates) log(`predicate ${atom}`, () => atoms.state(atom, state, 0));
     const successors: { label: number; to: Int32Array }[] = [];
     log('Next', () =>
       engine.next(state, 0, (label) => {

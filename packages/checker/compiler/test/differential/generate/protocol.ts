@@ -242,7 +242,7 @@ Init == f = [x \\in S |-> 0] /\\ g = [x \\in S |-> x] /\\ msgs = {} /\\ log = <<
 ${actions.map((name) => `${name}(p) == ${actionOf(inAction)}`).join('\n')}
 Request(p) == Send([type |-> "req", from |-> p]) /\\ UNCHANGED <<f, g, log, n>>
 Next == \\E p \\in S : ${[...actions, 'Request', 'Bump'].map((name) => `${name}(p)`).join(' \\/ ')}
-Spec == Init /\\ [][Next]_vars /\\ \\A p \\in S : ${fairness.join(' /\\ ')}
+Spec == Init /\\ [][Next]_vars /\\ WF_<<f, msgs>>(Next) /\\ \\A p \\in S : ${fairness.join(' /\\ ')}
 Asked(p) == ${conditionOf(inAction)}
 Inv1 == ${conditionOf(top)} \\/ Len(log) < 2
 Inv2 == ${withMessage(top, (m, scope) => `\\A ${m} \\in msgs : (${matchOf(m, scope).join(' /\\ ')}) => ${conditionOf(scope)}`)}
