@@ -39,10 +39,10 @@ export function apply(f: Value, argument: Value, span: Span): Value {
     const index = positionIn(f.shape, argument);
     if (index >= 0) return f.items[index] as ConcreteValue;
   }
-  return applySlowly(f, argument, span);
+  return applySlowPath(f, argument, span);
 }
 
-function applySlowly(f: Value, argument: Value, span: Span): Value {
+function applySlowPath(f: Value, argument: Value, span: Span): Value {
   const key = concrete(argument, span);
   if (isFunction(f)) {
     const index = positionIn(f.shape, key);

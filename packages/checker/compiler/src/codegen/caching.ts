@@ -1,3 +1,4 @@
+import { contains } from '../ir/analysis.js';
 import { type Formula, type FormulaBound, type Local, localUse, newLocal } from '../ir/formula.js';
 import { maxKeys } from '../values/result-cache.js';
 import type { Body, CodeWriter, Lines } from './writer.js';
@@ -16,6 +17,18 @@ export function evaluatedOnce(
   return (inner) => {
     inner.push(`if (${result} !== undefined) return ${result};`);
     return `${result} = ${write(inner)}`;
+  };
+}
+
+/** Like {@link evaluatedOnce}, for a constant. The engines of a program share its value, through `C`. */
+export function constantBody(w: CodeWriter, formula: Formula, write: (inner: CodeWriter) => string): Body {
+  // What a constant prints belongs to the output of each search.
+  if (contains(formula, (part) => w.facts.hasEffects(part))) return evaluatedOnce(w, w.top, write);
+  const result = w.fresh('result');
+  w.top.push(`let ${result} = C.${result};`);
+  return (inner) => {
+    inner.push(`if (${result} !== undefined) return ${result};`);
+    return `${result} = C.${result} = ${write(inner)}`;
   };
 }
 
@@ -43,6 +56,26 @@ export function cachedByParameters(
   };
 }
 
+/** A constant formula needs no cache, because it is evaluated once. */
+function isCacheable({ memo, facts }: CodeWriter, formula: Formula): boolean {
+  return memo && !facts.hasEffects(formula) && !facts.isFixed(formula);
+}
+
+/** Computes a formula from the values of its operands, and caches it by them. @param build must use no other names */
+export function cachedByOperands(
+  w: CodeWriter,
+  formula: Formula,
+  operands: readonly string[],
+  build: (values: readonly string[]) => string,
+): string {
+  if (!isCacheable(w, formula) || operands.length > maxKeys) return build(operands);
+  const name = w.fresh(formula.op);
+  const parameters = operands.map((_, index) => `v${index}`);
+  const body = w.body(cachedByParameters(parameters, () => build(parameters)));
+  w.top.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
+  return `${name}(${operands.join(', ')})`;
+}
+
 /** A call of a runtime function whose results are cached by its operands. */
 export function cachedCall(
   w: CodeWriter,
@@ -50,11 +83,7 @@ export function cachedCall(
   name: string,
   operands: readonly string[],
 ): string {
-  if (!w.memo || w.facts.hasEffects(formula) || w.facts.isFixed(formula))
-    return w.call(name, ...operands, formula.span);
-  const cached = w.fresh('operator');
-  w.top.push(`const ${cached} = ${w.call('memoizeOperator', w.import(name), String(operands.length))};`);
-  return `${cached}(${[...operands, w.span(formula.span)].join(', ')})`;
+  return cachedByOperands(w, formula, operands, (values) => w.call(name, ...values, formula.span));
 }
 
 type Loop = Formula<'forall' | 'exists' | 'choose' | 'filter' | 'map' | 'function'>;
@@ -68,8 +97,11 @@ export function cachedLoop<Kind extends Loop>(
   formula: Kind,
   write: (w: CodeWriter, formula: Kind) => string,
 ): string {
-  if (!w.memo || w.facts.hasEffects(formula) || w.facts.isFixed(formula)) return write(w, formula);
-  const [first, ...others] = ('bounds' in formula ? formula.bounds : [formula.bound]) as [FormulaBound];
+  if (!isCacheable(w, formula)) return write(w, formula);
+  const [first, ...others] = ('bounds' in formula ? formula.bounds : [formula.bound]) as [
+    FormulaBound,
+    ...FormulaBound[],
+  ];
   const local = newLocal(w.lowering, 'set');
   const set = w.fresh('s');
   w.locals.set(local, { name: set, mayBeThunk: false });

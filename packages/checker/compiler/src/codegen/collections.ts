@@ -1,5 +1,6 @@
 import { builtin, constant, type Formula, type FormulaBound, splitBounds } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
+import { cachedByOperands } from './caching.js';
 import { declareLocal } from './definitions.js';
 import { arrayCode, asConcrete, asValue, type CodeWriter, type Render } from './writer.js';
 
@@ -95,16 +96,15 @@ export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choos
 }
 
 /** `{a, b}`, `<<a, b>>`, `A \X B` */
-export function writeEnumeration(
-  w: CodeWriter,
-  { op, elements, span }: Formula<'set' | 'tuple' | 'product'>,
-): string {
+export function writeEnumeration(w: CodeWriter, formula: Formula<'set' | 'tuple' | 'product'>): string {
+  const { op, elements, span } = formula;
   if (op === 'set' && elements.some((element) => element.op === 'builtin' && infiniteSets.has(element.name)))
     return w.value(builtin('unsupported', [constant('a set that contains an infinite set', span)], span));
-  const codes = arrayCode(
-    elements.map((element) => (op === 'product' ? w.value(element) : w.concrete(element))),
-  );
-  if (op === 'product') return w.call('productOf', codes, span);
+  if (op === 'product') {
+    const factors = elements.map((element) => w.value(element));
+    return cachedByOperands(w, formula, factors, (sets) => w.call('productOf', arrayCode(sets), span));
+  }
+  const codes = arrayCode(elements.map((element) => w.concrete(element)));
   if (op === 'tuple') return w.call('tupleOf', codes);
   return elements.length < 2 ? w.call('sortedSet', codes) : w.call('setOf', codes, span);
 }
@@ -219,17 +219,19 @@ export function writeExcept(w: CodeWriter, formula: Formula<'except'>): string {
 }
 
 /** `[a |-> e]` or `[a : S]` */
-export function writeRecord(w: CodeWriter, { op, fields, span }: Formula<'record' | 'recordSet'>): string {
+export function writeRecord(w: CodeWriter, formula: Formula<'record' | 'recordSet'>): string {
+  const { op, fields, span } = formula;
   const isSet = op === 'recordSet';
   const mayBeLazy = !isSet && fields.some(({ value }) => mayBeInfiniteFunction(w, value));
   const render = isSet || mayBeLazy ? asValue : asConcrete;
   const codes = new Map(fields.map(({ name, value }) => [name, render(w, value)]));
   const names = [...codes.keys()].toSorted(w.order);
   const keys = arrayCode(names.map((name) => w.constant(name)));
-  const items = arrayCode(names.map((name) => codes.get(name)));
-  if (isSet) return w.call('recordSet', keys, items, span);
-  if (mayBeLazy) return w.call('recordWithLazyFields', shapeCode(w, keys), items, span);
-  return w.call('internFunction', shapeCode(w, keys), items);
+  const items = names.map((name) => codes.get(name) as string);
+  if (isSet)
+    return cachedByOperands(w, formula, items, (sets) => w.call('recordSet', keys, arrayCode(sets), span));
+  if (mayBeLazy) return w.call('recordWithLazyFields', shapeCode(w, keys), arrayCode(items), span);
+  return w.call('internFunction', shapeCode(w, keys), arrayCode(items));
 }
 
 /** Whether a formula is written as a function over a set that may be infinite, or as a record that contains one. */

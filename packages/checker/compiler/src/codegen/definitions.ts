@@ -1,10 +1,10 @@
-import { definitionsIn, reachable } from '../ir/analysis.js';
+import { getOrCompute } from '../cache.js';
 import { call, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
 import { readsTlcGet } from '../lower/tlc-get.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { maxKeys } from '../values/result-cache.js';
-import { cachedByParameters, evaluatedOnce } from './caching.js';
+import { cachedByParameters, constantBody, evaluatedOnce } from './caching.js';
 import {
   asConcrete,
   type Body,
@@ -144,7 +144,7 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
   const parameters = [...bindParameters(w, definition).map((parameter) => parameter.name), ...variables];
   const write = (inner: CodeWriter): string => inner.value(definition.body);
   const cached = (): Body =>
-    parameters.length === 0 ? evaluatedOnce(w, w.top, write) : cachedByParameters(parameters, write);
+    parameters.length === 0 ? constantBody(w, definition.body, write) : cachedByParameters(parameters, write);
   const body = w.body(shouldCache(w, definition, parameters.length) ? cached() : write);
   w.top.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
   return name;
@@ -205,20 +205,33 @@ function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefin
   return (isReassigned(w.states.now) && now.size > 0) || (isReassigned(w.states.next) && next.size > 0);
 }
 
-const loops: ReadonlySet<string> = new Set('forall exists filter map choose function'.split(' '));
-
 /** Whether to cache a definition's results: they are expensive to recompute, and depend on few values. */
 function shouldCache({ facts, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
   const { parameters, body } = definition;
   if (facts.isOnce(definition)) return true;
   if (!memo || facts.hasEffects(body) || keyCount > maxKeys || parameters.some(({ arity }) => arity > 0))
     return false;
-  return (
-    parameters.length === 0 ||
-    [definition, ...reachable(definitionsIn(body))].some((used) => hasLoop(used.body))
-  );
+  return keyCount === 0 || costOf(body) >= minCachedCost;
 }
 
-function hasLoop(formula: Formula): boolean {
-  return loops.has(formula.op) || subformulas(formula).some(hasLoop);
+/** A cache lookup and a miss cost about as much as this many simple operations. */
+const minCachedCost = 12;
+const loops: ReadonlySet<string> = new Set('forall exists filter map choose function enabled'.split(' '));
+const constructors: ReadonlySet<string> = new Set(
+  'set tuple record except product recordSet functionSet'.split(' '),
+);
+const costs = new WeakMap<Formula, number>();
+
+/** A rough count of the operations that a formula takes, up to `minCachedCost`, which loops and recursion reach. */
+function costOf(formula: Formula): number {
+  const estimate = (): number => {
+    if (loops.has(formula.op)) return minCachedCost;
+    const parts = [...subformulas(formula), ...(formula.op === 'call' ? [formula.definition.body] : [])];
+    const own = constructors.has(formula.op) ? 4 : formula.op === 'builtin' || formula.op === 'apply' ? 1 : 0;
+    return Math.min(
+      minCachedCost,
+      parts.reduce((sum, part) => sum + costOf(part), own),
+    );
+  };
+  return getOrCompute(costs, formula, estimate, minCachedCost);
 }

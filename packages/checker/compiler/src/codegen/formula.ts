@@ -3,7 +3,7 @@ import { builtin, type Formula } from '../ir/formula.js';
 import { checkComposition } from '../ir/instance-variables.js';
 import { expandUnchanged } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
-import { cachedCall, cachedLoop, evaluatedOnce } from './caching.js';
+import { cachedCall, cachedLoop, constantBody } from './caching.js';
 import {
   isLazyFunction,
   writeApply,
@@ -121,7 +121,7 @@ function hoist(w: CodeWriter, formula: Formula): string {
     w.emitted.set(formula, name);
     const body = w
       .with({ states: topLevelStates })
-      .body(evaluatedOnce(w, w.top, (inner) => write(inner, formula, asValue)));
+      .body(constantBody(w, formula, (inner) => write(inner, formula, asValue)));
     w.top.push(`function ${name}() {`, ...body, '}');
   }
   return `${name}()`;

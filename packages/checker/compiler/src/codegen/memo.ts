@@ -8,13 +8,13 @@ import {
   newLocal,
   splitBounds,
 } from '../ir/formula.js';
-import type { Property } from '../ir/model.js';
 import type { Plan } from '../ir/plan.js';
+import { replaceThroughCalls } from '../ir/substitute.js';
 import { actionTerms, computeReadSet } from '../memo/read-set.js';
 import { writeLoops } from './collections.js';
 import { declareLocal } from './definitions.js';
 import { type Constants, writePlan } from './plan.js';
-import { arrayCode, type CodeWriter, objectCode } from './writer.js';
+import { arrayCode, type Body, type CodeWriter, objectCode } from './writer.js';
 
 const none: Constants = new Set();
 
@@ -61,6 +61,7 @@ function guardPrefix(w: CodeWriter, plan: Plan, variables?: ReadonlySet<number>)
     const next = guardPrefix(w, plan.next, variables);
     return next && { ...plan, next };
   }
+  if (plan.step === 'join') return guardPrefix(w, plan.body, variables);
   if (plan.step !== 'when') return undefined;
   const { now, next } = w.facts.reads(plan.condition);
   const allowed = variables ?? now;
@@ -128,7 +129,7 @@ const maxParts = 64;
 function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
   const [domainCheck, all] = expandFunctionType(w, formula) ?? [undefined, formula];
   if (all.op !== 'forall' || !all.bounds.every(({ set }) => w.facts.isFixed(set))) return undefined;
-  const [first, ...others] = splitBounds(all.bounds) as [FormulaBound];
+  const [first, ...others] = splitBounds(all.bounds) as [FormulaBound, ...FormulaBound[]];
   const body = others.length === 0 ? all.body : { ...all, bounds: others };
   const constants = new Set(first.locals);
   if (computeReadSet(body, w, constants).applied.length === 0) return undefined;
@@ -165,10 +166,9 @@ function isGrowing({ sets }: CodeWriter, formula: Formula): formula is Formula &
   return formula.op === 'variable' && sets.has(formula.index);
 }
 
-/** The code of the terms that the actions of a property depend on; undefined if they are not known. */
-export function termsCode(w: CodeWriter, steps: Property['steps']): string | undefined {
-  const actions = steps.flatMap(({ action, unchanged }) => [action, unchanged]);
-  const terms = actionTerms(actions, w.lowering);
+/** The code of the terms that the action of a property depends on; undefined if they are not known. */
+export function termsCode(w: CodeWriter, action: Formula): string | undefined {
+  const terms = actionTerms(action, w.lowering);
   if (terms === undefined) return undefined;
   return w.function([], (inner) => {
     const codes = terms.map(({ formula, now, next }) => {
@@ -176,6 +176,38 @@ export function termsCode(w: CodeWriter, steps: Property['steps']): string | und
       const value = inner.stateFunction((out) => out.concrete(formula));
       return objectCode({ variable, value, reads: readSetCode(inner, formula), now, next });
     });
-    return arrayCode(codes);
+    return objectCode({
+      terms: arrayCode(codes),
+      holds: overTermsCode(
+        inner,
+        action,
+        terms.map(({ formula }) => formula),
+      ),
+    });
   });
+}
+
+/**
+ * The code of an action in which the expressions of a refinement mapping are variables, whose values are passed in `now` and `next`.
+ * They are then not recomputed, and results are cached by the abstract state. Undefined if there are no such expressions.
+ */
+function overTermsCode(w: CodeWriter, action: Formula, terms: readonly Formula[]): string | undefined {
+  const positions = new Map(
+    terms.flatMap((term, position) => (term.op === 'call' ? [[term.definition, position]] : [])),
+  );
+  if (positions.size === 0) return undefined;
+  const first = w.variables.length;
+  const asVariable = (formula: Formula): Formula | undefined => {
+    const position =
+      formula.op === 'call' && formula.replaces !== undefined ? positions.get(formula.definition) : undefined;
+    return position === undefined
+      ? undefined
+      : { op: 'variable', index: first + position, span: formula.span };
+  };
+  const write: Body = (inner) => {
+    for (const position of positions.values())
+      inner.push(`const x${first + position} = now[${position}], p${first + position} = next[${position}];`);
+    return inner.boolean(replaceThroughCalls(action, asVariable, w.lowering));
+  };
+  return w.stateFunction(write, ['from', 'at', 'to', 'toAt', 'now', 'next']);
 }

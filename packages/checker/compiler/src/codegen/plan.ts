@@ -2,6 +2,7 @@ import type { Formula, Local } from '../ir/formula.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { isSymbolicSet } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
+import { splitDisjuncts } from '../plan/split.js';
 import { infiniteSets, writeLoops } from './collections.js';
 import { declareLocal, lazyArgumentCode, withDefinitions } from './definitions.js';
 import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
@@ -182,12 +183,14 @@ export type Constants = ReadonlySet<Local>;
  * Splits a next-state relation into leaves: one for each disjunct and each value of its parameters that range over
  * constant sets. `\E a \in Acceptor : Phase1b(a) \/ Phase2b(a)` has two leaves per acceptor. The generated code passes
  * each leaf's successor function to `add`, followed by what `memoCode` writes.
+ *
+ * @param memoCode undefined if the leaves are not memoized
  */
 export function writeLeaves(
   w: CodeWriter,
   plan: Plan,
   onState: PlanContext['onState'],
-  memoCode: (inner: CodeWriter, plan: Plan, constants: Constants) => string,
+  memoCode: ((inner: CodeWriter, plan: Plan, constants: Constants) => string) | undefined,
   constants: Constants = new Set(),
 ): void {
   const isConstant = (formula: Formula): boolean => w.facts.isFixed(formula, constants);
@@ -205,12 +208,14 @@ export function writeLeaves(
       writeLeaves(inner, plan.next, onState, memoCode, constants),
     );
   } else {
-    const write = (inner: CodeWriter): undefined => {
-      inner.push(...declarationCode(w.state('y')));
-      const steps = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
-      writePlan({ w: steps, onState }, plan);
-    };
-    w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode(w, plan, constants)});`);
+    for (const part of memoCode === undefined ? [plan] : splitDisjuncts(plan)) {
+      const write = (inner: CodeWriter): undefined => {
+        inner.push(...declarationCode(w.state('y')));
+        const steps = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
+        writePlan({ w: steps, onState }, part);
+      };
+      w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode?.(w, part, constants)});`);
+    }
   }
 }
 

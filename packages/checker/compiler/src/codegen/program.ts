@@ -153,7 +153,7 @@ function engineCode(
     leaves:
       next &&
       w.function(['add'], (inner) => {
-        writeLeaves(inner, next, onState, isMemoized ? leafMemoCode : () => 'undefined');
+        writeLeaves(inner, next, onState, isMemoized ? leafMemoCode : undefined);
       }),
     invariants: arrayCode(invariants.map(withChecks)),
     constraints: arrayCode(lowered.constraints.map(withChecks)),
@@ -182,7 +182,7 @@ function propertyCode(w: CodeWriter, property: Property, isMemoized: boolean): s
     initial: w.predicate(all(initial)),
     always: always.length === 0 ? undefined : w.predicate(all(always)),
     step: steps.length === 0 ? undefined : w.predicate(all(boxed)),
-    ...(isMemoized ? { tests: checksCode(w, all(always)), terms: termsCode(w, steps) } : {}),
+    ...(isMemoized ? { tests: checksCode(w, all(always)), terms: termsCode(w, all(boxed)) } : {}),
   });
 }
 

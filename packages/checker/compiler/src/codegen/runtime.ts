@@ -28,7 +28,7 @@ import { fail } from '../values/errors.js';
 import { show } from '../values/format.js';
 import { internFunction, shapeOn, sortedSet, tupleOf, wordOf } from '../values/intern-table.js';
 import { concrete, elementsOf, equal, isIn, setOf, sizeOf } from '../values/primitives.js';
-import { keyOf, memoizeOperator, ResultCache } from '../values/result-cache.js';
+import { keyOf, ResultCache } from '../values/result-cache.js';
 import {
   type ConcreteValue,
   type InternedValue,
@@ -106,6 +106,5 @@ export const runtime: Readonly<Record<string, unknown>> = {
   lazyFunction: (domain: Value, compute: LazyFunction['compute']) => new LazyFunction(domain, compute),
   functionFrom,
   keyOf,
-  memoizeOperator,
   ResultCache,
 };

@@ -44,6 +44,34 @@ export function substitute(root: Formula, values: ReadonlyMap<Name, Formula>, co
   return copy(root);
 }
 
+/**
+ * Copies a formula and the definitions that it uses, replacing subformulas wherever they occur.
+ *
+ * @param replacementOf returns undefined for a subformula that stays. It is not applied within constant definitions.
+ */
+export function replaceThroughCalls(
+  root: Formula,
+  replacementOf: (formula: Formula) => Formula | undefined,
+  { facts, nextId }: Lowering,
+): Formula {
+  const copies = new Map<Definition, Definition>();
+  const copyDefinition = (definition: Definition): Definition => {
+    const { now, next } = facts.readsOf(definition);
+    const known = !definition.inner && now.size + next.size === 0 ? definition : copies.get(definition);
+    if (known !== undefined) return known;
+    const copied = { ...definition, id: nextId() };
+    copies.set(definition, copied);
+    copied.body = copy(definition.body);
+    return copied;
+  };
+  const copy = (formula: Formula): Formula =>
+    replacementOf(formula) ??
+    mapChildren(formula, (child) =>
+      'op' in child ? copy(child) : 'inner' in child ? copyDefinition(child) : child,
+    );
+  return copy(root);
+}
+
 /** The body of a definition or a LAMBDA, with the arguments substituted. */
 export function inlineCall(
   { parameters, body }: Pick<Definition, 'parameters' | 'body'>,

@@ -1,19 +1,19 @@
 import { withRoom } from '@synod/spec';
-import { getOrCompute } from '../cache.js';
 import type { Engine } from '../engine.js';
-import { type WithTable, wordOf } from '../values/intern-table.js';
+import type { WithTable } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
+import { type ActionOverTerms, memoizeActionProperty } from './action-property.js';
 import type { Group, Memoizer, ReadSet } from './memoizer.js';
 import { type PackedVariable, type StateFunction, speculate } from './state-layout.js';
 import type { Leaf } from './successors.js';
-import { MemoTable } from './table.js';
+import type { MemoTable } from './table.js';
 
 /** The parts of a generated program that can be memoized. */
 export interface MemoizableProgram {
   readonly leaves: readonly Leaf[];
   readonly invariants: readonly { readonly tests: SplitChecks }[];
   readonly constraints: readonly { readonly tests: SplitChecks }[];
-  readonly properties: readonly { readonly tests: SplitChecks; readonly terms?: () => readonly Term[] }[];
+  readonly properties: readonly { readonly tests: SplitChecks; readonly terms?: () => ActionOverTerms }[];
 }
 
 /** The invariants, constraints and properties of an engine, memoized by read set. */
@@ -44,72 +44,6 @@ export function memoizeChecks(
         step: item.step && terms ? memoizeActionProperty(terms(), item.step, memoizer, withTable) : item.step,
       };
     }),
-  };
-}
-
-/** A value on which an action property depends: an expression in the current state, the next state, or both. */
-interface Term {
-  /** Its index, if the term is a variable. */
-  readonly variable?: number;
-  readonly value: StateFunction<ConcreteValue>;
-  readonly reads: ReadSet;
-  readonly now: boolean;
-  readonly next: boolean;
-}
-
-type StepTest = (from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean;
-
-/** The number of a term that cannot be evaluated in a state. */
-const failed = 1;
-
-/**
- * Memoizes an action property by the values of its terms. Terms are evaluated before the guards that protect them, so
- * if one fails, the original formula is evaluated.
- */
-function memoizeActionProperty(
-  terms: readonly Term[],
-  step: StepTest,
-  memoizer: Memoizer,
-  withTable: WithTable,
-): StepTest {
-  const { words, width } = memoizer.layout;
-  const numbers = new Map<number, number>();
-  const values = terms.map((term): StateFunction<number> => {
-    const [firstWord, secondWord] = words[term.variable ?? -1] ?? [];
-    if (firstWord !== undefined && secondWord === undefined)
-      return (states, at) => states[at + firstWord] as number;
-    return memoizer.part(term.reads, (states, at) => {
-      const word = withTable(() => speculate(() => wordOf(term.value(states, at))));
-      return word === undefined ? failed : getOrCompute(numbers, word, () => failed + 1 + numbers.size);
-    });
-  });
-  const now = values.filter((_, index) => terms[index]?.now);
-  const next = values.filter((_, index) => terms[index]?.next);
-  const keyed = [...terms.filter((term) => term.now), ...terms.filter((term) => term.next)];
-  const key = new Int32Array(now.length + next.length);
-  const table = new MemoTable(key.length);
-  for (const word of key.keys()) table.widen(word, -1);
-  // The steps from one state arrive consecutively, so its half of the key is reused.
-  const last = new Int32Array(width);
-  let hasLast = false;
-  const isLast = (states: Int32Array, at: number): boolean => {
-    for (let i = 0; i < width; i++) if (states[at + i] !== last[i]) return false;
-    return hasLast;
-  };
-  return (from, fromAt, to, toAt) => {
-    if (table.isDisabled) return step(from, fromAt, to, toAt);
-    if (!isLast(from, fromAt)) {
-      for (let i = 0; i < now.length; i++) key[i] = now[i]?.(from, fromAt) as number;
-      for (let i = 0; i < width; i++) last[i] = from[fromAt + i] as number;
-      hasLast = true;
-    }
-    for (let i = 0; i < next.length; i++) key[now.length + i] = next[i]?.(to, toAt) as number;
-    const known = table.get(key, 0);
-    if (known !== 0) return known === 1;
-    const holds = step(from, fromAt, to, toAt);
-    const hasFailed = keyed.some(({ variable }, i) => variable === undefined && key[i] === failed);
-    if (!hasFailed) table.set(key, 0, holds ? 1 : 2);
-    return holds;
   };
 }
 

@@ -8,7 +8,7 @@ export interface Guard {
   readonly reads: ReadSet;
 }
 
-/** A result has one bit for each guard, and this bit, so that it is never 0. */
+/** A result has one bit for each guard. The next bit is always set, because 0 marks a missing entry. */
 const maxGuards = 30;
 
 /**
@@ -44,13 +44,37 @@ export class GuardTable {
   }
 }
 
-export function createGuardTables(memoizer: Memoizer, guards: readonly Guard[]): readonly GuardTable[] {
-  return memoizer
-    .partition(guards)
-    .flatMap((items) =>
-      Array.from(
-        { length: Math.ceil(items.length / maxGuards) },
-        (_, index) => new GuardTable(memoizer, items.slice(index * maxGuards, (index + 1) * maxGuards)),
-      ),
-    );
+/** Some actions are all disabled in a state if none of these bits is set in `guards.mayHold`. */
+export interface GuardFilter {
+  readonly guards: GuardTable;
+  readonly bits: number;
+}
+
+/**
+ * Creates the tables for the guards of all actions.
+ *
+ * @returns a function that finds the filter for the guards of the actions that share a memo table, if there is a useful one
+ */
+export function createGuardFilters(
+  memoizer: Memoizer,
+  all: readonly (Guard | undefined)[],
+): (guards: readonly (Guard | undefined)[], actions: MemoTable) => GuardFilter | undefined {
+  const filters = new Map<Guard | undefined, GuardFilter>();
+  for (const similar of memoizer.partition(all.filter((guard) => guard !== undefined))) {
+    for (let from = 0; from < similar.length; from += maxGuards) {
+      const table = new GuardTable(memoizer, similar.slice(from, from + maxGuards));
+      for (const [index, guard] of table.guards.entries())
+        filters.set(guard, { guards: table, bits: 1 << index });
+    }
+  }
+  return (guards, actions) => {
+    const table = filters.get(guards[0])?.guards;
+    if (table === undefined || guards.some((guard) => filters.get(guard)?.guards !== table)) return undefined;
+    // The extra lookup pays off if it also serves other actions, or reads less than these do.
+    const isUseful =
+      table.guards.length > guards.length ||
+      table.table.mask.some((bits, word) => bits !== actions.mask[word]);
+    const bits = guards.reduce((sum, guard) => sum | (filters.get(guard) as GuardFilter).bits, 0);
+    return isUseful ? { guards: table, bits } : undefined;
+  };
 }

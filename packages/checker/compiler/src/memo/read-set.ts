@@ -254,12 +254,12 @@ interface Term {
 }
 
 /**
- * The read set of actions that are evaluated over given steps: they have the same result for two steps that agree on these terms. Many
+ * The read set of an action that is evaluated over given steps: it has the same result for two steps that agree on these terms. Many
  * concrete steps map to one abstract step, which is why a refinement is checked in terms of its mapping.
  *
- * @returns undefined if the actions contain anything that the analysis does not understand
+ * @returns undefined if the action contains anything that the analysis does not understand
  */
-export function actionTerms(actions: readonly Formula[], { facts }: Lowering): readonly Term[] | undefined {
+export function actionTerms(action: Formula, { facts }: Lowering): readonly Term[] | undefined {
   const terms = new Map<Definition | number, Term>();
   const seen = new Set<string>();
   const visit = (formula: Formula, when: 'now' | 'next'): boolean => {
@@ -282,7 +282,7 @@ export function actionTerms(actions: readonly Formula[], { facts }: Lowering): r
     seen.add(`${id} ${when}`);
     return visit(body, when);
   };
-  return actions.every((action) => visit(action, 'now')) ? [...terms.values()] : undefined;
+  return visit(action, 'now') ? [...terms.values()] : undefined;
 }
 
 /**

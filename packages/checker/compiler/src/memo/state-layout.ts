@@ -260,7 +260,7 @@ function packedFunctionCodec(
   out: Int32Array,
   sharedValues: SharedValues,
 ): Codec<PackedFunction> {
-  const { variable, from, count, elements } = packed;
+  const { variable, from, elements } = packed;
   const { add, numberOf } = numbering(packed, 2 ** bits, sharedValues);
   const fieldsPerWord = Math.floor(32 / bits);
   const mask = 2 ** bits - 1;

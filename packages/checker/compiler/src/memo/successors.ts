@@ -2,7 +2,7 @@ import { withRoom } from '@synod/spec';
 import type { Emit } from '../engine.js';
 import type { MemoTable } from '../memo/table.js';
 import { maskedWord } from '../values/intern-table.js';
-import { createGuardTables, type Guard, type GuardTable } from './guards.js';
+import { createGuardFilters, type Guard, type GuardFilter, type GuardTable } from './guards.js';
 import type { Memoizer, ReadSet } from './memoizer.js';
 import { LayoutOverflow, speculate } from './state-layout.js';
 
@@ -19,10 +19,8 @@ export interface Leaf {
 interface Group {
   readonly table: MemoTable;
   readonly segments: Segment[];
-  /** The table that has the guards of all its leaves, if there is one, and their bits in it. */
-  readonly guards: GuardTable | undefined;
-  readonly guardBits: number;
-  /** The result of that lookup for the state that is being expanded. */
+  readonly filter: GuardFilter | undefined;
+  /** The result of the lookup for the state that is being expanded. */
   start: number;
 }
 
@@ -34,9 +32,9 @@ interface Segment {
   readonly runs: Run[];
 }
 
-/** In place of the start of a list: these successors are not memoized, and are evaluated in the whole state. */
+/** Sentinel list offset: these successors are not memoized, and are evaluated in the whole state. */
 const notMemoized = -1;
-/** In place of the start of a list: there are no successors, which is the most frequent case. */
+/** Sentinel list offset: there are no successors, which is the most frequent case. */
 const noSuccessors = -2;
 
 /**
@@ -68,30 +66,20 @@ export class MemoizedSuccessors {
     this.#entrySize = 2 + 2 * memoizer.layout.width;
     this.#mask = new Int32Array(memoizer.layout.width);
     const groupOf = new Map<Leaf, Group>();
-    const guardTables = createGuardTables(
+    const filterFor = createGuardFilters(
       memoizer,
-      leaves.flatMap(({ guard }) => guard ?? []),
-    );
-    const tableOf = new Map(
-      guardTables.flatMap((table) =>
-        table.guards.map((guard): [Guard | undefined, GuardTable] => [guard, table]),
-      ),
+      leaves.map(({ guard }) => guard),
     );
     this.#groups = memoizer.groupByReadSet(leaves).map(({ items, table }) => {
-      const first = tableOf.get(items[0]?.guard);
-      const guards =
-        items.every(({ guard }) => tableOf.get(guard) === first) && isSelective(first, items, table)
-          ? first
-          : undefined;
-      const guardBits = items.reduce(
-        (bits, { guard }) => bits | (1 << (guards?.guards.indexOf(guard as Guard) ?? 0)),
-        0,
+      const filter = filterFor(
+        items.map(({ guard }) => guard),
+        table,
       );
-      const group = { table, segments: [], guards, guardBits, start: notMemoized };
+      const group = { table, segments: [], filter, start: notMemoized };
       for (const leaf of items) groupOf.set(leaf, group);
       return group;
     });
-    this.#guardTables = [...new Set(this.#groups.flatMap(({ guards }) => guards ?? []))];
+    this.#guardTables = [...new Set(this.#groups.flatMap(({ filter }) => filter?.guards ?? []))];
     for (const leaf of leaves) {
       const group = groupOf.get(leaf) as Group;
       if (this.#segments.at(-1)?.group !== group) {
@@ -107,7 +95,7 @@ export class MemoizedSuccessors {
     for (let i = 0; i < this.#guardTables.length; i++) this.#guardTables[i]?.update(states, at);
     for (let i = 0; i < this.#segments.length; i++) {
       const { group, index, runs } = this.#segments[i] as Segment;
-      if (group.guards !== undefined && (group.guards.mayHold & group.guardBits) === 0) continue;
+      if (group.filter !== undefined && (group.filter.guards.mayHold & group.filter.bits) === 0) continue;
       if (index === 0)
         group.start = group.table.isDisabled
           ? notMemoized
@@ -122,12 +110,12 @@ export class MemoizedSuccessors {
 
   /** Emits the memoized successors of a segment. @param segment the index that holds the offset of its entries */
   #replay(segment: number, states: Int32Array, at: number, emit: Emit): void {
-    const found = this.#lists;
-    const end = found[segment + 1] as number;
-    for (let entry = found[segment] as number; entry < end; entry += this.#entrySize) {
-      this.#apply(found, entry + 2, states, at);
-      this.multiplicity = found[entry + 1] as number;
-      emit(found[entry] as number);
+    const lists = this.#lists;
+    const end = lists[segment + 1] as number;
+    for (let entry = lists[segment] as number; entry < end; entry += this.#entrySize) {
+      this.#apply(lists, entry + 2, states, at);
+      this.multiplicity = lists[entry + 1] as number;
+      emit(lists[entry] as number);
     }
   }
 
@@ -185,14 +173,6 @@ export class MemoizedSuccessors {
   };
 }
 
-/** Whether a lookup of the guards can save more than it costs: it also serves other leaves, or reads less than these do. */
-function isSelective(guards: GuardTable | undefined, leaves: readonly Leaf[], { mask }: MemoTable): boolean {
-  return (
-    guards !== undefined &&
-    (guards.guards.length > leaves.length || guards.table.mask.some((bits, word) => bits !== mask[word]))
-  );
-}
-
 /** The bits of a word that a step leaves unchanged: those that it neither reads nor writes. */
 function keptBits(word: number, bits: number, mask: number): number {
   if (bits === 32) return word === maskedWord ? -1 : 0;
@@ -207,16 +187,16 @@ function keptBits(word: number, bits: number, mask: number): number {
 }
 
 /** Writes a successor by applying a memoized entry to a state. */
-type Apply = (found: Int32Array, from: number, states: Int32Array, at: number) => void;
+type Apply = (lists: Int32Array, from: number, states: Int32Array, at: number) => void;
 
 /** Unrolled for the number of words, which halves the time. */
 function compileApply(out: Int32Array): Apply {
   const lines = Array.from(
     out,
-    (_, i) => `out[${i}] = (states[at + ${i}] & found[from + ${2 * i}]) | found[from + ${2 * i + 1}];`,
+    (_, i) => `out[${i}] = (states[at + ${i}] & lists[from + ${2 * i}]) | lists[from + ${2 * i + 1}];`,
   );
   // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- It contains no text from a specification.
-  const make = new Function('out', `return (found, from, states, at) => {\n${lines.join('\n')}\n}`) as (
+  const make = new Function('out', `return (lists, from, states, at) => {\n${lines.join('\n')}\n}`) as (
     target: Int32Array,
   ) => Apply;
   return make(out);

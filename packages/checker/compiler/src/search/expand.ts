@@ -99,5 +99,7 @@ export function createExpander(
 
 /** V8 stores an object literal that has a getter as a dictionary, so calling the getter directly saves a slow lookup. */
 function multiplicityOf(engine: Engine): () => number | undefined {
-  return Object.getOwnPropertyDescriptor(engine, 'multiplicity')?.get?.bind(engine) ?? (() => engine.multiplicity);
+  return (
+    Object.getOwnPropertyDescriptor(engine, 'multiplicity')?.get?.bind(engine) ?? (() => engine.multiplicity)
+  );
 }

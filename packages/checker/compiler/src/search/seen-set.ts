@@ -105,7 +105,8 @@ export class SeenSet {
     const hashes = new Int32Array(128);
     for (let from = 0; from < this.rows; from += hashes.length) {
       const count = Math.min(hashes.length, this.rows - from);
-      for (let i = 0; i < count; i++) hashes[i] = hashOf(this.segment(from + i), this.start(from + i), keyWidth);
+      for (let i = 0; i < count; i++)
+        hashes[i] = hashOf(this.segment(from + i), this.start(from + i), keyWidth);
       for (let i = 0; i < count; i++) this.prefetch(hashes[i] as number);
       for (let i = 0; i < count; i++) {
         const hash = hashes[i] as number;

@@ -20,7 +20,7 @@ export function keyOf(value: Value | (() => Value) | undefined): number {
   return (lazy.key ||= lastLazyKey > -(2 ** 30) ? (lastLazyKey -= 2) : uncacheable);
 }
 
-/** The most keys that a result can have. */
+/** The maximum number of keys of a result. */
 export const maxKeys = 6;
 
 const minSlots = 64;
@@ -121,15 +121,4 @@ function hash(a: number, b: number, c: number, d: number, e: number, f: number):
   const first = Math.imul(a, 0x9e3779b1) + Math.imul(b, 0x85ebca6b) + Math.imul(c, 0xc2b2ae35);
   const sum = (first + Math.imul(d, 0x27d4eb2f) + Math.imul(e, 0x165667b1) + Math.imul(f, 0x297a2d39)) | 0;
   return Math.imul(sum ^ (sum >>> 16), 0x2c1b3c6d);
-}
-
-/** Memoizes a built-in operator with up to three operands, for one place in the source. */
-export function memoizeOperator(run: (...operands: unknown[]) => Value, arity: number): typeof run {
-  const cache = new ResultCache(arity);
-  const key = keyOf as (operand: unknown) => number;
-  if (arity === 1) return (a, span) => cache.get(key(a)) ?? cache.set(run(a, span), key(a));
-  if (arity === 2)
-    return (a, b, span) => cache.get(key(a), key(b)) ?? cache.set(run(a, b, span), key(a), key(b));
-  return (a, b, c, span) =>
-    cache.get(key(a), key(b), key(c)) ?? cache.set(run(a, b, c, span), key(a), key(b), key(c));
 }

@@ -1,5 +1,4 @@
 import type { Span } from '../parse/syntax.js';
-import type { ResultCache } from './result-cache.js';
 
 /**
  * A run-time value. Integers and Booleans are JavaScript primitives. Strings, model values, sets and functions are
@@ -84,6 +83,12 @@ export interface SetDescription {
   readonly parts?: readonly Value[];
 }
 
+/** A `ResultCache` whose key is an element. */
+interface MembershipCache {
+  get(key: number): Value | undefined;
+  set(isMember: boolean, key: number): Value;
+}
+
 /** A set that is represented by its membership test. It can be enumerated if it is finite. */
 export class LazySet {
   readonly kind: typeof LAZY_SET = LAZY_SET;
@@ -93,7 +98,7 @@ export class LazySet {
   /** Its cache key, or 0 if none has been assigned. */
   key = 0;
   /** The results of membership tests. */
-  members: ResultCache | undefined = undefined;
+  members: MembershipCache | undefined = undefined;
 
   constructor(description: SetDescription) {
     this.description = description;

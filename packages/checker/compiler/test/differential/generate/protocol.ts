@@ -61,6 +61,7 @@ function numberOf(scope: Scope): string {
     () => guarded('log # <<>>', 'Newest'),
     () => guarded(`${p} # First`, `f[Parent[${p}]]`),
     () => '(Total % 3)',
+    () => 'Cardinality(DOMAIN f)',
     () => '(Cardinality(msgs) % 3)',
     () => `At(LAMBDA y : f[y], ${p})`,
     () => `At(Level, ${p})`,
@@ -140,6 +141,7 @@ function conditionOf(scope: Scope): string {
     () => ofMessages((m, match, within) => `(\\A ${m} \\in msgs : (${match}) => ${conditionOf(within)})`),
     () => ofMessages((m, match) => `Cardinality({${m} \\in msgs : ${match}}) < 2`),
     () => `${numberOf(scope)} \\in Above`,
+    () => `f \\in [S -> 0..${numberOf(deeper(scope))}]`,
     () =>
       rarely(
         scope,
@@ -172,6 +174,8 @@ function actionOf(outer: Scope): string {
     outer,
     () => body(outer, []),
     () => body(outer, [conditionOf(outer)]),
+    () => `(${conditionOf(outer)}) /\\ ((${body(outer, [])}) \\/ (${body(outer, [conditionOf(outer)])}))`,
+    () => `IF ${conditionOf(outer)} THEN ${body(outer, [])} ELSE ${body(outer, [conditionOf(outer)])}`,
     () => withMessage(outer, (m, scope) => `\\E ${m} \\in msgs : ${body(scope, matchOf(m, scope))}`),
     () =>
       withMessage(outer, (m, scope) =>
@@ -246,6 +250,7 @@ Spec == Init /\\ [][Next]_vars /\\ WF_<<f, msgs>>(Next) /\\ \\A p \\in S : ${fai
 Asked(p) == ${conditionOf(inAction)}
 Inv1 == ${conditionOf(top)} \\/ Len(log) < 2
 Inv2 == ${withMessage(top, (m, scope) => `\\A ${m} \\in msgs : (${matchOf(m, scope).join(' /\\ ')}) => ${conditionOf(scope)}`)}
+Inv3 == msgs \\in SUBSET ([type : {"req"}, from : S] \\cup [type : {"ack"}, from : S, val : 0..1])
 Prop1 == ${stepPropertyOf(top)}
 Prop2 == \\A p \\in S : ${stepPropertyOf(inAction)}
 Refines == Abstract!Spec
@@ -253,7 +258,7 @@ Live == (${conditionOf(deeper(top))}) ~> (${conditionOf(deeper(top))})
 ====`;
   const cfg = `CONSTANT S = {s1, s2}
 SPECIFICATION Spec
-INVARIANTS Inv1 Inv2
+INVARIANTS Inv1 Inv2 Inv3
 PROPERTIES Prop1 Prop2 Refines Live`;
   return { modules: { T: root, Counter: abstract }, cfg };
 }

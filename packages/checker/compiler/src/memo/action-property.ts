@@ -1,0 +1,117 @@
+import { getOrCompute } from '../cache.js';
+import type { StepPredicate } from '../engine.js';
+import type { WithTable } from '../values/intern-table.js';
+import type { ConcreteValue } from '../values/types.js';
+import type { Memoizer, ReadSet } from './memoizer.js';
+import { type StateFunction, speculate } from './state-layout.js';
+import { MemoTable } from './table.js';
+
+type StepTest = StepPredicate['holds'];
+
+/** A value on which an action property depends: an expression in the current state, the next state, or both. */
+interface Term {
+  /** Its index, if the term is a variable. */
+  readonly variable?: number;
+  readonly value: StateFunction<ConcreteValue>;
+  readonly reads: ReadSet;
+  readonly now: boolean;
+  readonly next: boolean;
+}
+
+type TermValues = readonly (ConcreteValue | undefined)[];
+
+/** An action property as a function of its terms. The code generator spells out these property names. */
+export interface ActionOverTerms {
+  readonly terms: readonly Term[];
+  /** Evaluates the action, given the values of the terms that are not variables. Absent if all of them are. */
+  readonly holds?: (...operands: [...Parameters<StepTest>, now: TermValues, next: TermValues]) => boolean;
+}
+
+/** The number of a term that cannot be evaluated in a state. */
+const failed = 1;
+
+/**
+ * Memoizes an action property by the values of its terms. Terms are evaluated before the guards that protect them, so
+ * if one fails, the original formula is evaluated.
+ */
+export function memoizeActionProperty(
+  { terms, holds }: ActionOverTerms,
+  step: StepTest,
+  memoizer: Memoizer,
+  withTable: WithTable,
+): StepTest {
+  const { numberers, valueOf } = numberTerms(terms, memoizer, withTable);
+  const [now, next] = (['now', 'next'] as const).map((when) =>
+    [...terms.keys()].filter((index) => terms[index]?.[when]),
+  ) as [number[], number[]];
+  const key = new Int32Array(now.length + next.length);
+  const table = new MemoTable(key.length);
+  for (const word of key.keys()) table.widen(word, -1);
+  const writeKey = (indices: readonly number[], offset: number, states: Int32Array, at: number): void => {
+    for (let i = 0; i < indices.length; i++)
+      key[offset + i] = numberers[indices[i] as number]?.(states, at) as number;
+  };
+  const [nowValues, nextValues] = [terms.map(() => undefined), terms.map(() => undefined)] as [
+    (ConcreteValue | undefined)[],
+    (ConcreteValue | undefined)[],
+  ];
+  /** Reads the values of the terms that are not variables from the key. @returns false if one has failed */
+  const readKey = (
+    indices: readonly number[],
+    offset: number,
+    values: (ConcreteValue | undefined)[],
+  ): boolean =>
+    indices.every(
+      (index, i) =>
+        terms[index]?.variable !== undefined ||
+        (values[index] = valueOf(key[offset + i] as number)) !== undefined,
+    );
+  const evaluate: StepTest = (from, fromAt, to, toAt) => {
+    if (!readKey(now, 0, nowValues) || !readKey(next, now.length, nextValues))
+      return step(from, fromAt, to, toAt);
+    // Only the original formula reports a violation or an error.
+    const isKnown =
+      holds && withTable(() => speculate(() => holds(from, fromAt, to, toAt, nowValues, nextValues)));
+    const result = isKnown === true || step(from, fromAt, to, toAt);
+    if (!table.isDisabled) table.set(key, 0, result ? 1 : 2);
+    return result;
+  };
+  // The steps from one state arrive consecutively, so its half of the key is reused.
+  const last = new Int32Array(memoizer.layout.width);
+  let hasLast = false;
+  return (from, fromAt, to, toAt) => {
+    if (table.isDisabled && holds === undefined) return step(from, fromAt, to, toAt);
+    for (let i = 0; i < last.length; i++) {
+      if (from[fromAt + i] !== last[i]) hasLast = false;
+      last[i] = from[fromAt + i] as number;
+    }
+    if (!hasLast) writeKey(now, 0, from, fromAt);
+    hasLast = true;
+    writeKey(next, now.length, to, toAt);
+    const known = table.isDisabled ? 0 : table.get(key, 0);
+    return known === 0 ? evaluate(from, fromAt, to, toAt) : known === 1;
+  };
+}
+
+/** For each term, a function that identifies its value in a state by a number. A variable that fills one word is identified by that word. */
+function numberTerms(
+  terms: readonly Term[],
+  memoizer: Memoizer,
+  withTable: WithTable,
+): {
+  readonly numberers: readonly StateFunction<number>[];
+  readonly valueOf: (number: number) => ConcreteValue | undefined;
+} {
+  const numbers = new Map<ConcreteValue, number>();
+  const values: (ConcreteValue | undefined)[] = Array.from({ length: failed + 1 }, () => undefined);
+  const numberers = terms.map((term): StateFunction<number> => {
+    const [firstWord, secondWord] = memoizer.layout.words[term.variable ?? -1] ?? [];
+    if (firstWord !== undefined && secondWord === undefined)
+      return (states, at) => states[at + firstWord] as number;
+    return memoizer.part(term.reads, (states, at) => {
+      const value = withTable(() => speculate(() => term.value(states, at)));
+      return value === undefined ? failed : getOrCompute(numbers, value, () => values.push(value) - 1);
+    });
+  });
+  return { numberers, valueOf: (number) => values[number] };
+}
