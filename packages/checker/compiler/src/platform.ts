@@ -8,6 +8,4 @@ export const nodeProcess: NodeJS.Process | undefined =
 /** SharedArrayBuffer, or a substitute for web pages that may not share memory and so run a single thread. */
 export const SharedMemory: SharedArrayBufferConstructor =
   (globalThis as Partial<typeof globalThis>).SharedArrayBuffer ??
-  (class extends ArrayBuffer {
-    grow = (this as { resize?: unknown }).resize;
-  } as unknown as SharedArrayBufferConstructor);
+  (ArrayBuffer as unknown as SharedArrayBufferConstructor);

@@ -31,18 +31,29 @@ Enough == l = Len(Log) => TLCSet("exit", TRUE)
 async function explore(
   events: readonly string[],
   cfg: string,
+  ...flags: readonly string[]
 ): Promise<{ status: number | null; stdout: string }> {
   const log = join(folder, 'door.ndjson');
   writeFileSync(join(folder, 'Door.tla'), module);
   writeFileSync(join(folder, 'Door.cfg'), `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${cfg}`);
   writeFileSync(log, events.map((event) => `${JSON.stringify({ event })}\n`).join(''));
-  return synod(['explore', join(folder, 'Door.tla')], { env: { DOOR_LOG: log } });
+  return synod(['explore', join(folder, 'Door.tla'), ...flags], { env: { DOOR_LOG: log } });
 }
 
 const validLog = ['open', 'knock', 'close', 'open'];
 const invalidLog = ['open', 'knock', 'open', 'close'];
 
 describe('a specification that reads a log', () => {
+  it('is judged in the same way by a depth-first search, which reports no depth', async () => {
+    const matched = await explore(right, 'VIEW View POSTCONDITION Accepted', '--depth-first', '--json');
+    expect(JSON.parse(matched.stdout)).toMatchObject({ distinct: 5, depth: null, longestPath: 5 });
+    expect(matched.status).toBe(0);
+    const { status, stdout } = await explore(wrong, 'PROPERTY Matched', '--depth-first');
+    expect(stdout).toContain('the trace matches up to line 2 of 4: no step matches Log[3]');
+    expect(stdout).toContain('depth-first; a shorter behaviour may exist');
+    expect(status).toBe(1);
+  });
+
   it.each(['PROPERTY Matched', 'VIEW View POSTCONDITION Accepted', 'POSTCONDITION Last'])(
     'passes if the whole log is matched: %s',
     async (cfg) => {

@@ -1,6 +1,6 @@
 import { hashOf } from '../search/seen-set.js';
 
-/** The memory of a {@link SharedTable}, which can be sent to other threads. */
+/** The memory of a shared table, which can be sent to other threads. */
 export interface SharedTableMemory {
   /** The header, followed by the list of elements. */
   readonly memory: SharedArrayBuffer;
@@ -34,6 +34,8 @@ class GrowableWords {
 /** The words of the header. `elements` is read far more often than the others change, so it has its own cache line. */
 const header = { lock: 0, numbers: 1, entriesEnd: 2, slots: 3, elements: 32, end: 64 } as const;
 const spinsBeforeSleep = 200;
+/** More than a minute. A worker that runs out of memory is terminated wherever it is. */
+const maxTries = 2_000_000;
 
 /**
  * Numbers sequences of words, so that equal sequences have the same number in all threads. It also holds one
@@ -158,7 +160,9 @@ export class SharedTable {
 
   /** The lock is held for less time than it takes to wake a thread, so a waiting thread polls it. */
   #lock(): void {
-    for (let spins = 0; Atomics.compareExchange(this.#header, header.lock, 0, 1) !== 0; spins++)
-      if (spins >= spinsBeforeSleep) Atomics.wait(this.#header, header.lock, 1, 0.05);
+    for (let tries = 0; Atomics.compareExchange(this.#header, header.lock, 0, 1) !== 0; tries++) {
+      if (tries === maxTries) throw new Error('a thread ended while it held the lock of the shared values');
+      if (tries >= spinsBeforeSleep) Atomics.wait(this.#header, header.lock, 1, 0.05);
+    }
   }
 }

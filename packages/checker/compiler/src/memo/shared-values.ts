@@ -91,7 +91,8 @@ export class SharedValues {
   /** Adds the elements that other threads have published. Call it before using their states. */
   catchUp(): void {
     const table = this.#table;
-    while (table !== undefined && this.#elements.length < table.elementCount) {
+    if (table === undefined) return;
+    while (this.#elements.length < table.elementCount) {
       const [variable, word] = table.element(this.#elements.length);
       this.#addElement(variable, this.valueOf(word));
     }

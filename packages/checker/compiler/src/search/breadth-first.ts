@@ -8,7 +8,7 @@ import { Scheduler } from './scheduler.js';
 import { GraphRecorder } from './state-graph.js';
 import { hasSharedKeys, reductionsOf } from './state-keys.js';
 import { type SearchEnd, StateSearch } from './state-search.js';
-import { isUsable, stepTarget, type TaskResult } from './tasks.js';
+import { stepTarget, type TaskResult, takeResult } from './tasks.js';
 import type { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions, ThreadOptions } from './types.js';
 import { Pace, WorkerPool } from './worker-pool.js';
@@ -193,9 +193,10 @@ export class BreadthFirstSearch extends StateSearch {
       return end === from ? this.#deferred?.acceptNext() : this.#expandTo(Math.min(end, this.#end));
     }
     this.pool?.await(task, 2 * (task.end - from) * this.#pace.msPerRow);
-    if (!isUsable(task.result)) return this.#expandTo(task.end);
+    const result = takeResult(task);
+    if (result === undefined) return this.#expandTo(task.end);
     this.#next = task.end;
-    return this.#merge(task.result);
+    return this.#merge(result);
   }
 
   #expandTo(end: number): SearchFailure | undefined {

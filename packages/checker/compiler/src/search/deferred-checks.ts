@@ -1,7 +1,7 @@
 import type { Checks } from './checks.js';
 import type { SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
-import { checkRows, isUsable, runAhead, type Task } from './tasks.js';
+import { checkRows, runAhead, type Task, takeResult } from './tasks.js';
 import { type Assignment, Pace, type PoolWorker, type WorkerPool } from './worker-pool.js';
 
 /**
@@ -75,12 +75,12 @@ export class DeferredChecks {
     if (this.#tasks.length === 0) this.checkAhead();
     const task = this.#tasks.shift() as Assignment;
     this.#pool.await(task, 2 * (task.end - task.from) * this.pace.msPerRow);
-    const problem = isUsable(task.result) ? undefined : checkRows(this.#seen, this.#checks, task);
-    if (problem === undefined) this.passed = task.end;
-    else {
+    const problem = takeResult(task) === undefined ? checkRows(this.#seen, this.#checks, task) : undefined;
+    if (problem !== undefined) {
       const generated = this.#generated[problem.row & (this.#generated.length - 1)] as number;
       return { ...problem, counts: { distinct: problem.row + 1, generated } };
     }
+    this.passed = task.end;
     return undefined;
   }
 

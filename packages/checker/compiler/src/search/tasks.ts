@@ -11,10 +11,12 @@ export interface Task {
   readonly end: number;
 }
 
-/** The result of a task that found no failure. */
+/** The result of a task that ran before its turn. */
 export interface TaskResult {
-  /** The source locations of the warnings that it raised. */
-  readonly warnings: readonly string[];
+  /** False if the task failed or printed. The main thread then runs it again in its turn. */
+  readonly isClean: boolean;
+  /** The warnings that it raised, by source location. Running it again might not raise them, because of memoization. */
+  readonly warnings: ReadonlyMap<string, string>;
   /** For an expansion: the number of generated states, including duplicates. */
   readonly generated?: number;
   /** For an expansion: the successors that the worker did not find in the seen set, in the layout of `batchEntry`. */
@@ -41,25 +43,23 @@ export function checkRows(seen: Rows, checks: Checks, { kind, from, end }: Task)
   return undefined;
 }
 
-/**
- * Runs a task before its turn, and holds back its output.
- *
- * @returns undefined if it fails or prints. The main thread then runs it again in its turn, so that results and output
- * match a single-threaded search.
- */
-export function runAhead(work: () => SearchFailure | undefined): TaskResult | undefined {
+/** Runs a task before its turn. Its output is held back, so that it appears as in a single-threaded search. */
+export function runAhead(work: () => SearchFailure | undefined): TaskResult {
   const warnings = new Map<string, string>();
   const printed: string[] = [];
   try {
     const problem = withContext({ print: (text) => void printed.push(text), warnings }, work);
-    return problem === undefined && printed.length === 0 ? { warnings: [...warnings.keys()] } : undefined;
+    return { isClean: problem === undefined && printed.length === 0, warnings };
   } catch {
     // The main thread will hit the same exception.
-    return undefined;
+    return { isClean: false, warnings };
   }
 }
 
-/** Whether the main thread can use a result: the task has no failure, and no output that is still to be reported. */
-export function isUsable(result: TaskResult | undefined): result is TaskResult {
-  return result?.warnings.every((location) => evaluationContext.warnings?.has(location) !== false) === true;
+/** Reports the warnings of a task whose turn has come. @returns its result, unless the main thread must run it */
+export function takeResult({ result }: { readonly result: TaskResult | undefined }): TaskResult | undefined {
+  const { warnings } = evaluationContext;
+  for (const [location, text] of result?.warnings ?? [])
+    if (warnings?.has(location) === false) warnings.set(location, text);
+  return result?.isClean === true ? result : undefined;
 }

@@ -97,9 +97,9 @@ export class WorkerPool {
       const paces = { expanding: new Pace(), checking: new Pace() };
       return { thread, port, tasks: [], ...paces, capacity: seen.capacity, isReady: false };
     });
-    const { once } = process.getBuiltinModule('node:events');
-    this.started = Promise.allSettled(this.#workers.map(({ thread }) => once(thread, 'message'))).then(() =>
-      this.receive(),
+    const events = process.getBuiltinModule('node:events');
+    this.started = Promise.allSettled(this.#workers.map(({ thread }) => events.once(thread, 'message'))).then(
+      () => this.receive(),
     );
   }
 

@@ -46,7 +46,7 @@ const sink: StateSink = {
 };
 const expander = createExpander(engine, seen, keys.write, checks, sink);
 
-function run(task: Task): TaskResult | undefined {
+function run(task: Task): TaskResult {
   const isExpansion = task.kind === 'expand';
   filled = 0;
   steps = isExpansion && search.steps ? new IntList() : undefined;
@@ -54,7 +54,7 @@ function run(task: Task): TaskResult | undefined {
     engine.catchUp?.();
     return isExpansion ? expander.expand(task.from, task.end) : checkRows(seen, checks, task);
   });
-  if (result === undefined || !isExpansion) return result;
+  if (!result.isClean || !isExpansion) return result;
   const entries = unseen.slice(0, filled);
   return { ...result, generated: expander.generated, entries, ...(steps && { steps: steps.toArray() }) };
 }

@@ -73,9 +73,20 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
   return lines;
 }
 
-async function compiled({ modules: texts, cfg }: Protocol, memo: boolean): Promise<Engine> {
+async function compiled(
+  { modules: texts, cfg }: Protocol,
+  memo: boolean,
+  constantsSymmetry = false,
+): Promise<Engine> {
   const modules = await loadModules('T', (name) => Promise.resolve(texts[name]));
-  return compileModel({ modules, root: 'T', config: parseConfig(cfg, 'T.cfg'), labels: true, memo }).engine;
+  return compileModel({
+    modules,
+    root: 'T',
+    config: parseConfig(cfg, 'T.cfg'),
+    labels: true,
+    memo,
+    constantsSymmetry,
+  }).engine;
 }
 
 function firstDifference(plain: readonly string[], memoized: readonly string[]) {
@@ -117,7 +128,11 @@ it('memoization changes no count or counterexample of an exploration', async () 
   let longSearches = 0;
   for (let run = 0; run < runs(12); run++) {
     const spec = protocol(random(39, run));
-    const [plain, memoized] = [await compiled(spec, false), await compiled(spec, true)];
+    const isSymmetric = run % 2 === 1;
+    const [plain, memoized] = [
+      await compiled(spec, false, isSymmetric),
+      await compiled(spec, true, isSymmetric),
+    ];
     for (const isChecked of [true, false]) {
       const expected = await explored(plain, isChecked);
       expect(await explored(memoized, isChecked), spec.modules['T']).toEqual(expected);
