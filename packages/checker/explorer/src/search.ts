@@ -9,6 +9,7 @@ import {
   type ThreadOptions,
 } from '@synod/compiler/explore';
 import type { Job } from './job.js';
+import type { AtomCache } from './liveness/atoms.js';
 import type { LivenessResult } from './liveness/check.js';
 import { rejectOptions } from './options.js';
 
@@ -17,6 +18,8 @@ export interface Search extends EngineExploration {
   readonly walks?: number;
   /** Present if the temporal properties were already decided during the search. */
   readonly liveness?: LivenessResult | undefined;
+  /** Present if temporal properties were checked on a partial graph. */
+  readonly atomCache?: AtomCache | undefined;
 }
 
 type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInterrupt'>;
@@ -55,7 +58,7 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
   });
   const needsGraph = model.unchecked.some(({ name }) => search.judged?.includes(name) !== true);
   if (!needsGraph || keepsGraph || search.ending.type !== 'complete' || search.left !== undefined)
-    return { ...search, liveness: early?.violation() };
+    return { ...search, liveness: early?.violation(), atomCache: early?.atomCache };
   // The unreduced graph may be infinite.
   const graph = await unreducedGraph(model, {
     ...stop,

@@ -51,6 +51,22 @@ describe('temporalChecker', () => {
       expected,
     );
   });
+
+  it('takes a strongly fair action that is enabled on the cycle, but not in its first state', () => {
+    const graph = graphOf(
+      3,
+      [0],
+      [
+        [0, 'A', 1],
+        [1, 'A', 0],
+        [1, 'B', 2],
+        [2, 'C', 0],
+      ],
+    );
+    const given = [fair('weak', A), fair('strong', B)];
+    const verdict = temporalChecker(graph, ringAtoms)({ given, property: eventually(always(Q)) });
+    expect(verdict.holds || verdict.lasso.cycle.map((step) => graph.targets[step])).toEqual([1, 2, 0]);
+  });
 });
 
 // A cycles between 0 and 1. B leads from 1, where P is true, to 2, where Q is true.

@@ -28,65 +28,66 @@ export function splitter(
   allowed: (step: number, from: number) => boolean,
 ): Splitter {
   const { offsets, targets, size } = graph;
-  // DFS preorder index, from 1. It is 0 for an unvisited state.
+  // DFS preorder index, from 1. It is 0 for an unvisited state, and `finished` once the state has been assigned to a component.
   const preorder = new Int32Array(size);
-  // Tarjan's lowlink. It is reset to 0 once the state has been assigned to a component.
-  const lowlink = new Int32Array(size);
-  const nextStep = new Int32Array(size);
+  // The frames of the DFS are indexed by depth and not by state, because cache misses dominate the cost.
   const path = new Int32Array(size);
+  const nextSteps = new Int32Array(size);
+  const lowlinks = new Int32Array(size);
   const stack = new Int32Array(size);
 
   return (states, belongs) => {
     for (let i = 0; i < states.length; i++) preorder[states[i] as number] = 0;
     const result = new Int32Array(states.length);
     const ends = new Int32Array(states.length);
-    let [count, depth, stackSize, assigned, components] = [0, 0, 0, 0, 0];
+    let [count, depth, stackSize, assigned, components] = [0, -1, 0, 0, 0];
 
     const enter = (state: number): void => {
-      preorder[state] = ++count;
-      lowlink[state] = count;
-      nextStep[state] = offsets[state] as number;
-      path[depth++] = state;
+      path[++depth] = state;
+      nextSteps[depth] = offsets[state] as number;
+      lowlinks[depth] = preorder[state] = ++count;
       stack[stackSize++] = state;
     };
     const popComponent = (state: number): void => {
       let member: number;
       do {
         member = stack[--stackSize] as number;
-        lowlink[member] = 0;
+        preorder[member] = finished;
         result[assigned++] = member;
       } while (member !== state);
       ends[components++] = assigned;
     };
+    const isSearching = (): boolean => depth >= 0;
+    /** Follows the steps of the deepest state until one leads to an unvisited state, or else leaves it. */
+    const advance = (): void => {
+      const state = path[depth] as number;
+      const end = offsets[state + 1] as number;
+      let lowlink = lowlinks[depth] as number;
+      for (let step = nextSteps[depth] as number; step < end; step++) {
+        const to = targets[step] as number;
+        if (!belongs(to) || !allowed(step, state)) continue;
+        if (preorder[to] === 0) {
+          nextSteps[depth] = step + 1;
+          lowlinks[depth] = lowlink;
+          return enter(to);
+        }
+        lowlink = Math.min(lowlink, preorder[to] as number);
+      }
+      depth--;
+      if (lowlink === preorder[state]) popComponent(state);
+      else lowlinks[depth] = Math.min(lowlinks[depth] as number, lowlink);
+    };
 
     for (let i = 0; i < states.length; i++) {
-      const root = states[i] as number;
-      if (preorder[root] !== 0) continue;
-      enter(root);
-      while (depth > 0) {
-        const state = path[depth - 1] as number;
-        const step = nextStep[state] as number;
-        if (step < (offsets[state + 1] as number)) {
-          nextStep[state] = step + 1;
-          const to = targets[step] as number;
-          if (!belongs(to) || !allowed(step, state)) continue;
-          if (preorder[to] === 0) enter(to);
-          else updateLowlink(lowlink, state, lowlink[to] as number);
-          continue;
-        }
-        depth--;
-        const lowest = lowlink[state] as number;
-        if (lowest === preorder[state]) popComponent(state);
-        else updateLowlink(lowlink, path[depth - 1] as number, lowest);
-      }
+      if (preorder[states[i] as number] === 0) enter(states[i] as number);
+      while (isSearching()) advance();
     }
     return { states: result, ends: ends.subarray(0, components) };
   };
 }
 
-function updateLowlink(lowlink: Int32Array, state: number, candidate: number): void {
-  if (candidate !== 0 && candidate < (lowlink[state] as number)) lowlink[state] = candidate;
-}
+/** Greater than every preorder index, so that a step into a finished component does not affect a lowlink. */
+const finished = 2 ** 31 - 1;
 
 /** Counts the strongly connected components of a graph. A state that is on no cycle is a component by itself. */
 export function countComponents(graph: StateGraph): number {

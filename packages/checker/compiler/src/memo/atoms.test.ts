@@ -10,31 +10,34 @@ Flip == a' \\in {0, 1}
 Fair == WF_a(Flip)
 ====`;
 
-/** A specification that reaches every combination of the values of f, x and y. */
+/** It reaches every combination of values. A masked model value or set compares without an error, so a missing read would go unnoticed. */
 const specification = (fairness: string): string => `---- MODULE T ----
-EXTENDS Integers, TLC
-VARIABLES f, x, y
-vars == <<f, x, y>>
+EXTENDS Integers
+CONSTANTS a, b
+VARIABLES f, x, y, m, s
+vars == <<f, x, y, m, s>>
 I == INSTANCE Abstract WITH a <- x
-Init == f = [i \\in 1..2 |-> 0] /\\ x = 0 /\\ y = 0
-Set(i, v) == f' = [f EXCEPT ![i] = v] /\\ UNCHANGED <<x, y>>
-SetX(v) == x' = v /\\ UNCHANGED <<f, y>>
-SetY(v) == y' = v /\\ UNCHANGED <<f, x>>
-Next == \\E v \\in 0..2 : Set(1, v) \\/ Set(2, v) \\/ SetX(v) \\/ SetY(v)
+Init == f = [i \\in 1..2 |-> 0] /\\ x = 0 /\\ y = 0 /\\ m = a /\\ s = {}
+Set(i, v) == f' = [f EXCEPT ![i] = v] /\\ UNCHANGED <<x, y, m, s>>
+SetX(v) == x' = v /\\ UNCHANGED <<f, y, m, s>>
+SetY(v) == y' = v /\\ UNCHANGED <<f, x, m, s>>
+SetM(v) == m' = v /\\ UNCHANGED <<f, x, y, s>>
+Add == s' = s \\cup {1} /\\ UNCHANGED <<f, x, y, m>>
+Next == Set(1, 1) \\/ Set(2, 1) \\/ SetX(1) \\/ SetX(2) \\/ SetY(1) \\/ SetM(b) \\/ Add
 Spec == Init /\\ [][Next]_vars /\\ ${fairness}
 Live == <>(x = 1)
 ====`;
 
 /** For each state: ENABLED of the fairness condition, and its action on a stuttering step. */
 function outcomes(engine: Engine): readonly string[] {
-  const { atoms } = (engine.behaviour as () => Behaviour)();
+  const { atoms, fairness } = (engine.behaviour as () => Behaviour)();
+  const atom = Number(/"atom":(\d+)/.exec(JSON.stringify(fairness))?.[1]);
   const states = new Map<string, Int32Array>();
   const add = (): void => void states.set(key(engine.decode(engine.successor, 0)), engine.successor.slice());
   engine.init(add);
   for (const state of states.values()) engine.next(state, 0, add);
-  // Atom 0 is that of the property.
   return [...states].flatMap(([text, state]) =>
-    [() => atoms.enabled(1, state, 0), () => atoms.step(1, state, 0, state, 0)].map((evaluate) => {
+    [() => atoms.enabled(atom, state, 0), () => atoms.step(atom, state, 0, state, 0)].map((evaluate) => {
       try {
         return `${text}: ${evaluate()}`;
       } catch (error) {
@@ -46,12 +49,13 @@ function outcomes(engine: Engine): readonly string[] {
 }
 
 it.each([
-  ['an assignment that may change nothing', 'WF_vars(SetX(0))'],
+  ['an assignment that may change nothing', 'WF_vars(SetM(b))'],
+  ['an addition to a set that may change nothing', 'WF_vars(Add)'],
   ['an update that may change nothing', 'WF_vars(Set(2, 0))'],
-  ['a conditional assignment', "WF_vars(x' = (IF y = 0 THEN x ELSE 1) /\\ UNCHANGED <<f, y>>)"],
+  ['a conditional assignment', "WF_vars(m' = (IF y = 0 THEN m ELSE b) /\\ UNCHANGED <<f, x, y, s>>)"],
   ['a subscript that omits a variable', 'WF_<<f, x>>(SetY(1) \\/ SetX(0))'],
   ['a subscript that may fail', 'WF_<<1 \\div (x - 1)>>(SetX(0))'],
-  ['an unassigned variable', "WF_vars(x = 1 /\\ x' = y)"],
+  ['variables that only an earlier disjunct assigns', "WF_vars(y = 0 /\\ (SetX(0) \\/ x' = 0))"],
   ['a variable of an instance', 'I!Fair'],
   ['a quantified condition', '\\A i \\in {2} : LET v == i - 1 IN WF_vars(Set(i, v))'],
   [
@@ -62,7 +66,7 @@ it.each([
 ])('memoized fairness agrees with the plain evaluator for %s', async (_, fairness) => {
   const texts: Readonly<Record<string, string>> = { T: specification(fairness), Abstract: abstract };
   const modules = await loadModules('T', (name) => Promise.resolve(texts[name]));
-  const config = parseConfig('SPECIFICATION Spec PROPERTY Live');
+  const config = parseConfig('CONSTANTS a = a b = b SPECIFICATION Spec PROPERTY Live');
   const compiled = (memo: boolean): Engine => compileModel({ modules, root: 'T', config, memo }).engine;
   const expected = outcomes(compiled(false));
   expect(expected.some((line) => line.endsWith('true'))).toBe(true);

@@ -30,12 +30,12 @@ export function createAtoms(
   getMemoizer: () => Memoizer,
   withTable: WithTable,
 ): Atoms {
-  const predicates = atoms.map(({ holds, enabled = holds, disjuncts }) =>
-    lazily(() => {
-      const plain: StateFunction<boolean> = (states, at) => enabled(states, at, noState, 0);
-      return disjuncts === undefined ? plain : memoizeDisjunction(disjuncts, plain, getMemoizer(), withTable);
-    }),
-  );
+  const predicates = atoms.map(({ holds, enabled = holds, disjuncts }) => {
+    const plain: StateFunction<boolean> = (states, at) => enabled(states, at, noState, 0);
+    return lazily(() =>
+      disjuncts === undefined ? plain : memoizeDisjunction(disjuncts, plain, getMemoizer(), withTable),
+    );
+  });
   const holdsIn: Atoms['state'] = (atom, states, at) => predicates[atom]?.()(states, at) === true;
   return {
     state: holdsIn,

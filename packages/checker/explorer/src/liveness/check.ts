@@ -10,6 +10,7 @@ import {
 import { type GraphAtoms, type Lasso, temporalChecker, trueAlong } from '@synod/liveness';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from '../job.js';
+import { AtomCache, bindAtoms } from './atoms.js';
 import { explainViolation } from './explain.js';
 
 /** An infinite behaviour that violates a property. */
@@ -42,7 +43,13 @@ export interface LivenessResult {
 /** Checks the temporal properties after the search. Unless the graph is complete, they are reported as undecided. */
 export function checkTemporalProperties(
   { model: { unchecked, engine }, options, deadline }: Job,
-  { ending, graph, judged: alreadyDecided = [], left }: EngineExploration,
+  {
+    ending,
+    graph,
+    judged: alreadyDecided = [],
+    left,
+    atomCache,
+  }: EngineExploration & Partial<Pick<PartialGraphChecker, 'atomCache'>>,
 ): LivenessResult {
   const properties = unchecked.filter(({ name }) => !alreadyDecided.includes(name));
   const undecided = (reason: string): LivenessResult => ({
@@ -60,7 +67,9 @@ export function checkTemporalProperties(
     );
   if (graph === undefined) return undecided('the transitions were not stored');
   try {
-    const done = inTime({ deadline })(() => checkGraph(graph, alreadyDecided, options.explainFairness));
+    const done = inTime({ deadline })(() =>
+      checkGraph(graph, { skip: alreadyDecided, explainFairness: options.explainFairness, atomCache }),
+    );
     return done?.value ?? undecided('timed out');
   } catch (error) {
     if (isModelError(error)) return undecided(formatError(error));
@@ -88,7 +97,7 @@ export function walkChecker({ unchecked }: CompiledModel, depthOption: string): 
   return {
     onWalks(graph) {
       try {
-        ({ violation } = checkGraph(graph, []));
+        ({ violation } = checkGraph(graph));
         if (reason !== undefined && (violation !== undefined || hasFairLasso(graph))) reason = undefined;
         return violation === undefined;
       } catch (error) {
@@ -111,15 +120,22 @@ export interface PartialGraphChecker {
   /** Returns whether the search should continue. */
   readonly onPartialGraph: (graph: FoundGraph) => boolean;
   readonly violation: () => LivenessResult | undefined;
+  /** For the check of the complete graph. */
+  readonly atomCache: AtomCache | undefined;
 }
 
 /** As on random walks, a fair lasso in a partial graph is a behaviour of the model. Finding none proves nothing. */
 export function partialGraphChecker(): PartialGraphChecker {
   let violated: LivenessResult | undefined;
+  let atomCache: AtomCache | undefined;
   return {
+    get atomCache() {
+      return atomCache;
+    },
     onPartialGraph(graph) {
+      atomCache ??= new AtomCache();
       try {
-        const result = checkGraph(graph, []);
+        const result = checkGraph(graph, { atomCache });
         if (result.violation !== undefined) violated = result;
       } catch (error) {
         // The check of the complete graph reports the error.
@@ -153,12 +169,22 @@ interface TemporalGraph {
 
 type Property = Behaviour['liveness'][number];
 
-function checkGraph(graph: FoundGraph, skip: readonly string[], explainFairness = false): LivenessResult {
+interface GraphCheckOptions {
+  /** The names of the properties that are already decided. */
+  readonly skip?: readonly string[];
+  readonly explainFairness?: boolean | undefined;
+  readonly atomCache?: AtomCache | undefined;
+}
+
+function checkGraph(
+  graph: FoundGraph,
+  { skip = [], explainFairness = false, atomCache }: GraphCheckOptions = {},
+): LivenessResult {
   const formulas = graph.engine.behaviour?.();
   if (formulas === undefined)
     throw new InputError('liveness', 'this engine does not support temporal formulas');
   const { fairness, liveness: properties } = formulas;
-  const atoms = bindAtoms(formulas.atoms, graph);
+  const atoms = atomCache?.bind(formulas.atoms, graph) ?? bindAtoms(formulas.atoms, graph);
   const temporal: TemporalGraph = { graph, atoms, fairness, check: temporalChecker(graph, atoms) };
   const isConstrained = graph.offsets.subarray(1).some((_, state) => graph.isCut(state));
   const unfair: UnfairLasso[] = [];
@@ -238,14 +264,4 @@ function findUnfairLasso(temporal: TemporalGraph, property: Property): UnfairLas
 
 function sourceTexts(formulas: readonly Temporal[]): readonly string[] {
   return [...new Set(formulas.map(({ span }) => span.text))];
-}
-
-/** Adapts the engine's predicates, which take encoded states, to the state numbers of a graph. */
-function bindAtoms(atoms: Behaviour['atoms'], graph: FoundGraph): GraphAtoms {
-  return {
-    state: (atom, state) => atoms.state(atom, graph.words(state), graph.at(state)),
-    enabled: (atom, state) => atoms.enabled(atom, graph.words(state), graph.at(state)),
-    step: (atom, from, to) =>
-      atoms.step(atom, graph.words(from), graph.at(from), graph.words(to), graph.at(to)),
-  };
 }

@@ -1,0 +1,48 @@
+import type { Behaviour } from '@synod/compiler';
+import type { FoundGraph } from '@synod/compiler/explore';
+import type { GraphAtoms } from '@synod/liveness';
+import { withRoom } from '@synod/spec';
+
+/** Adapts the engine's predicates, which take encoded states, to the state numbers of a graph. */
+export function bindAtoms(atoms: Behaviour['atoms'], graph: FoundGraph): GraphAtoms {
+  return {
+    state: (atom, state) => atoms.state(atom, graph.words(state), graph.at(state)),
+    enabled: (atom, state) => atoms.enabled(atom, graph.words(state), graph.at(state)),
+    step: (atom, from, to) =>
+      atoms.step(atom, graph.words(from), graph.at(from), graph.words(to), graph.at(to)),
+  };
+}
+
+/**
+ * Carries the values of state predicates and ENABLED from one graph of a search to the next, in which the states keep their numbers.
+ * Otherwise the check of a partial graph could double the work.
+ */
+export class AtomCache {
+  #engine: FoundGraph['engine'] | undefined;
+  /** For each atom, two bits per state: the low bit is the value, and the high bit marks it as known. */
+  #state: Int32Array[] = [];
+  #enabled: Int32Array[] = [];
+
+  bind(atoms: Behaviour['atoms'], graph: FoundGraph): GraphAtoms {
+    // A different engine means that the search has restarted.
+    if (graph.engine !== this.#engine) [this.#engine, this.#state, this.#enabled] = [graph.engine, [], []];
+    const { state, enabled, step } = bindAtoms(atoms, graph);
+    return { state: cached(this.#state, state), enabled: cached(this.#enabled, enabled), step };
+  }
+}
+
+const empty = new Int32Array(0);
+
+function cached(values: Int32Array[], evaluate: GraphAtoms['state']): GraphAtoms['state'] {
+  return (atom, state) => {
+    const word = state >>> 4;
+    const shift = (state & 15) << 1;
+    const words = withRoom(values[atom] ?? empty, word + 1);
+    values[atom] = words;
+    const bits = ((words[word] as number) >>> shift) & 3;
+    if (bits !== 0) return bits === 3;
+    const value = evaluate(atom, state);
+    words[word] = (words[word] as number) | ((value ? 3 : 2) << shift);
+    return value;
+  };
+}
