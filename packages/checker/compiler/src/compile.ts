@@ -31,6 +31,11 @@ export interface CompileOptions {
   /** @deprecated Has no effect: `Engine.operator` finds every operator. */
   readonly operators?: readonly AskedOperator[] | undefined;
   /**
+   * The only operators that `Engine.operator` can find. By default it finds all of them, and the first lookup compiles
+   * all of them.
+   */
+  readonly operatorNames?: ReadonlySet<string> | undefined;
+  /**
    * Enables goal-directed successor generation with `askFor`, which uses known parameter values instead of enumerating
    * their sets. Maps each action to the names of its parameters.
    */
@@ -74,13 +79,14 @@ export function compileModel({
   asked,
   constantsSymmetry = false,
   memo,
+  operatorNames,
 }: CompileOptions): CompiledModel {
   const plain = lower(modules, root, config);
   rejectChangingConstants(plain, modules, config);
   const withSymmetry = constantsSymmetry ? inferSymmetry(plain) : plain;
   const lowered = asked === undefined ? withSymmetry : askable(withSymmetry, asked);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
-  const values = emitProgram(lowered, { labels, memo });
+  const values = emitProgram(lowered, { labels, memo, operatorNames });
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values, packed: undefined };
   const engine = Object.assign(load(programs), { queueProperties: queueProperties(lowered) });

@@ -5,20 +5,18 @@ import type { Program, ProgramData } from './codegen/program.js';
 import { runCode, tableRunner } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
-import type { Behaviour, Engine, EngineOperator, EngineProperty, StatePredicate } from './engine.js';
-import type { LoweredOperator } from './ir/model.js';
+import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
+import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
 import { type MemoizableProgram, memoizeChecks } from './memo/checks.js';
 import { createSearchEngine } from './memo/engine.js';
-import { Memoizer, memoizeWords, type ReadSet } from './memo/memoizer.js';
+import { Memoizer, type ReadSet } from './memo/memoizer.js';
 import type { SharedEncoding } from './memo/shared-values.js';
 import { LayoutOverflow, type StateFunction, type StateLayout } from './memo/state-layout.js';
 import type { Leaf } from './memo/successors.js';
 import { createCanonicalizer } from './search/canonicalizer.js';
 import { fromTla, toTla } from './values/convert.js';
-import { nowhere } from './values/errors.js';
 import { InternTable, valueOf, type WithTable, wordOf } from './values/intern-table.js';
-import { concrete } from './values/primitives.js';
 import type { ConcreteValue, Value } from './values/types.js';
 
 /** A compiled model as plain data, which can be sent to another thread. */
@@ -47,13 +45,6 @@ interface GeneratedEngine
   readonly view?: StateFunction<ConcreteValue>;
   readonly symmetry?: () => Value;
   readonly behaviour: (register: (atom: GeneratedAtom) => number) => Omit<Behaviour, 'atoms'>;
-}
-
-/** A generated operator: its value in a state, and its read set. */
-interface OperatorCode extends Pick<LoweredOperator, 'name' | 'formals'> {
-  readonly value: (states: Int32Array, at: number, values: readonly Value[]) => Value;
-  /** Absent if memoization is off. */
-  readonly reads?: (values: readonly ConcreteValue[]) => ReadSet;
 }
 
 /**
@@ -127,7 +118,13 @@ function createEngine(
       return (leaves ??= withTable(() => splitNext(code)));
     },
   };
-  let operators: readonly OperatorCode[] | undefined;
+  const operators = lazily(() =>
+    createOperators(
+      run(data.operators.code, data.operators.data) as readonly OperatorCode[],
+      getMemoizer,
+      withTable,
+    ),
+  );
   const engine: Engine = {
     ...data.engine,
     ...code,
@@ -152,11 +149,7 @@ function createEngine(
     hasBehaviour: code.leaves !== undefined,
     decode: (states, at) => withTable(() => read.map((readVariable) => toTla(readVariable(states, at)))),
     encode: (values) => withTable(() => encode(values, write)),
-    operator: (operatorName) => {
-      operators ??= run(data.operators.code, data.operators.data) as readonly OperatorCode[];
-      const found = operators.find(({ name }) => name === operatorName);
-      return found && createOperator(found, getMemoizer, withTable);
-    },
+    operator: (operatorName) => operators()(operatorName),
   };
   return { engine, parts };
 }
@@ -210,36 +203,4 @@ function encode(values: readonly TlaValue[], write: StateLayout['write']): boole
     if (error instanceof EvaluationError || error instanceof LayoutOverflow) return false;
     throw error;
   }
-}
-
-function internAll(parameters: readonly TlaValue[]): readonly ConcreteValue[] {
-  return parameters.map((parameter) => fromTla(parameter));
-}
-
-function createOperator(
-  { formals, value, reads }: OperatorCode,
-  getMemoizer: () => Memoizer,
-  withTable: WithTable,
-): EngineOperator {
-  const operator: EngineOperator = {
-    formals,
-    value: (states, at, parameters) => withTable(() => toTla(value(states, at, internAll(parameters)))),
-  };
-  if (reads === undefined) return operator;
-  return {
-    ...operator,
-    bind: (parameters) => {
-      const find = withTable(() => {
-        const requests = parameters.map(internAll).map((tuple) => ({
-          reads: reads(tuple),
-          word: (states: Int32Array, at: number) => wordOf(concrete(value(states, at, tuple), nowhere)),
-        }));
-        return memoizeWords(getMemoizer(), requests);
-      });
-      return {
-        evaluate: (states, at, target, targetAt) => withTable(() => find(states, at, target, targetAt)),
-        value: (number) => withTable(() => toTla(valueOf(number))),
-      };
-    },
-  };
 }

@@ -1,4 +1,4 @@
-import { modelValue, parseConfig } from '@synod/tla';
+import { key, modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { type Random, random } from '../../tla/fuzz/random.js';
 import { compileModel, exploreEngine, loadModules, searching } from '../src/index.js';
@@ -218,3 +218,46 @@ Next ==
   const counts = { distinct: 170 ** 2, generated: 1 + 2 * 170 * 169, depth: 339 };
   expect(await exploreEngine(engine)).toMatchObject(counts);
 });
+
+const conjunctions = `---- MODULE T ----
+EXTENDS Naturals
+VARIABLES x, y
+Init == x \\in 0..2 /\\ y \\in 0..2
+Next == UNCHANGED <<x, y>>
+Positive == x > 0
+Defined == <<TRUE, FALSE>>[x] = TRUE
+Small == y < 2
+Guarded == Positive /\\ Defined
+All == Guarded /\\ Small
+Mixed == Positive /\\ y = 1
+====`;
+
+it.each([
+  ['all operators', undefined],
+  ['only the conjunctions', new Set(['All', 'Mixed'])],
+])(
+  'a conjunction of operators stops at the first FALSE one, if %s are compiled',
+  async (_, operatorNames) => {
+    const modules = await loadModules('T', () => Promise.resolve(conjunctions));
+    const { engine } = compileModel({
+      modules,
+      root: 'T',
+      config: parseConfig('INIT Init NEXT Next'),
+      operatorNames,
+    });
+    expect(engine.operator('Small') === undefined).toBe(operatorNames !== undefined);
+    const statesWhere = (name: string): readonly string[] => {
+      const bound = engine.operator(name)?.bind?.([[]]);
+      const numbers = new Int32Array(1);
+      const found: string[] = [];
+      engine.init(() => {
+        bound?.evaluate(engine.successor, 0, numbers, 0);
+        if (bound?.value(numbers[0] as number) === true)
+          found.push(engine.decode(engine.successor, 0).map(key).join());
+      });
+      return found.toSorted();
+    };
+    expect(statesWhere('All')).toEqual(['1,0', '1,1']);
+    expect(statesWhere('Mixed')).toEqual(['1,1', '2,1']);
+  },
+);

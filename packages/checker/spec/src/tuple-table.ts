@@ -30,7 +30,8 @@ export class TupleTable {
     if (known >= 0) return known;
     const row = this.#size++;
     this.#tuples = withRoom(this.#tuples, (row + 1) * this.width);
-    this.#tuples.set(tuple, row * this.width);
+    // For a few elements, a loop is faster than `set`.
+    for (let i = 0; i < this.width; i++) this.#tuples[row * this.width + i] = tuple[i] as number;
     this.#slots[slot] = row;
     if (this.#size * 2 > this.#slots.length) this.#rehash();
     return row;

@@ -198,8 +198,8 @@ describe('when two sides agree and the third differs', () => {
       change: {
         package: 'conformance',
         file: 'check/operators/evaluate-compiled.js',
-        from: 'decode(number) === true ? 1 : 0',
-        to: 'decode(number) === true ? 0 : 1',
+        from: 'decode(rows.at(row, i)) === true ? 1 : 0',
+        to: 'decode(rows.at(row, i)) === true ? 0 : 1',
       },
       says: [
         /V!ChosenAt has a different value in the compiled specification than in TLC and the TypeScript/,

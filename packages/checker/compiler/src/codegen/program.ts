@@ -2,7 +2,7 @@ import { InputError } from '@synod/tla';
 import { behaviourCode } from '../codegen/temporal.js';
 import type { Engine } from '../engine.js';
 import { StaticAnalysis } from '../ir/analysis.js';
-import type { Formula } from '../ir/formula.js';
+import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { subformulas, subplans } from '../ir/traverse.js';
@@ -54,6 +54,8 @@ export interface EmitOptions {
   readonly labels: boolean;
   /** Whether results are memoized by read set. The default is true. */
   readonly memo?: boolean | undefined;
+  /** The operators that can be looked up by name. The default is all of them. */
+  readonly operatorNames?: ReadonlySet<string> | undefined;
 }
 
 /**
@@ -61,7 +63,7 @@ export interface EmitOptions {
  *
  * @throws InputError `tla-unsupported` if it uses an unsupported construct
  */
-export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptions): Program {
+export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNames }: EmitOptions): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const effects = hasEffects(lowered);
   // Side effects make the result depend on the order of evaluation, so they rule out memoization.
@@ -81,6 +83,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptio
   const { code, data } = write((w) => engineCode(w, lowered, labels, isMemoized, effects));
   const engine = { name, variables, actions, uncounted, checkDeadlock };
   const names = variables.map((variable, index) => `x${index} ${variable}`).join(', ');
+  const named = [...lowered.operators.values()].filter((item) => operatorNames?.has(item.name) ?? true);
   let operators: Code | undefined;
   return {
     tier: 'values',
@@ -95,7 +98,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptio
       functions: applied.map(({ variable }) => variable),
       get operators() {
         return (operators ??= write((w) =>
-          arrayCode([...lowered.operators.values()].flatMap((item) => operatorCode(w, item, isMemoized))),
+          arrayCode(named.flatMap((item) => operatorCode(w, item, isMemoized, named))),
         ));
       },
     } satisfies ProgramData,
@@ -186,11 +189,29 @@ function propertyCode(w: CodeWriter, property: Property, isMemoized: boolean): s
   });
 }
 
+/** For a definition such as `Inv == TypeOK /\ Agreement`, the names of its conjuncts, if all are among these operators. */
+function namedConjuncts(
+  { facts }: CodeWriter,
+  { parameters, body }: Definition,
+  operators: readonly LoweredOperator[],
+): readonly string[] | undefined {
+  if (parameters.length > 0 || body.op !== 'and') return undefined;
+  const names = body.items.map((item) => {
+    if (item.op !== 'call' || item.arguments.length > 0 || item.enters !== undefined) return undefined;
+    const { definition } = item;
+    if (!facts.isTruth(item) || facts.isRecursive(definition)) return undefined;
+    return operators.find(({ name, definition: lower }) => name === definition.name && lower() === definition)
+      ?.name;
+  });
+  return names.every((name) => name !== undefined) ? names : undefined;
+}
+
 /** The code of an operator that can be looked up by name. Empty if the operator is not supported. */
 function operatorCode(
   w: CodeWriter,
   { name, formals, definition: lower }: LoweredOperator,
   isMemoized: boolean,
+  all: readonly LoweredOperator[],
 ): readonly string[] {
   try {
     const formula = callWithArrayArguments(w, lower());
@@ -198,13 +219,16 @@ function operatorCode(
     const parameters = new Set(
       formula.arguments.flatMap((item) => (item.op === 'local' ? [item.local] : [])),
     );
-    const reads = isMemoized && w.function(['v'], (inner) => readSetCode(inner, formula, parameters));
+    const conjuncts = isMemoized ? namedConjuncts(w, formula.definition, all) : undefined;
+    const reads =
+      isMemoized && !conjuncts && w.function(['v'], (inner) => readSetCode(inner, formula, parameters));
     return [
       objectCode({
         name: JSON.stringify(name),
         formals: JSON.stringify(formals),
         value,
         ...(reads && { reads }),
+        ...(conjuncts && { conjuncts: JSON.stringify(conjuncts) }),
       }),
     ];
   } catch (error) {

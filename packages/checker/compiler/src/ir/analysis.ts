@@ -86,10 +86,10 @@ export class StaticAnalysis {
   /** Whether a definition is a constant that is evaluated only once, as it is in TLC. */
   isOnce(definition: Definition): boolean {
     const dependencies = this.#definitionDependencies(definition);
-    const isConstant = ![...dependencies].some(
+    if (definition.parameters.length > 0 || definition.inner) return false;
+    return ![...dependencies].some(
       (dependency) => typeof dependency === 'string' && /^[xp]|^asks/.test(dependency),
     );
-    return definition.parameters.length === 0 && !definition.inner && isConstant;
   }
 
   #dependencies(formula: Formula): Dependencies {
@@ -118,7 +118,10 @@ export class StaticAnalysis {
   }
 
   #find(formula: Formula, of: (part: Formula) => Dependencies): Dependencies {
-    const dependencies = new Set(subformulas(formula).flatMap((part) => [...of(part)]));
+    if (formula.op === 'constant') return none;
+    if (formula.op === 'call') return this.#findCall(formula, of);
+    const dependencies = new Set<Name | string>();
+    for (const part of subformulas(formula)) for (const dependency of of(part)) dependencies.add(dependency);
     for (const name of boundBy(formula)) dependencies.delete(name);
     switch (formula.op) {
       case 'variable':
@@ -149,8 +152,6 @@ export class StaticAnalysis {
         if (operations.get(formula.name)?.hasEffects === true) dependencies.add('effects');
         if (formula.name === 'Assert') dependencies.add('asserts');
         return formula.name.startsWith('TLCGet') ? dependencies.add('asks') : dependencies;
-      case 'call':
-        return this.#findCall(formula, of);
       default:
         return dependencies;
     }

@@ -9,16 +9,23 @@ export type Child = Formula | Plan | Name;
 
 /** Copies a formula or a plan, mapping each of its direct children. */
 export function mapChildren<Node extends Formula | Plan>(node: Node, change: (child: Child) => Child): Node {
-  const changeField = (value: unknown): unknown => {
-    if (typeof value !== 'object' || value === null) return value;
-    if ('op' in value || 'step' in value || 'id' in value) return change(value as Child);
-    return Array.isArray(value) ? value.map(changeField) : changeFields(value);
-  };
-  const changeFields = (fields: object): object =>
-    Object.fromEntries(
-      Object.entries(fields).map(([name, field]) => [name, name === 'span' ? field : changeField(field)]),
-    );
-  return 'op' in node && node.op === 'constant' ? node : (changeFields(node) as Node);
+  return 'op' in node && node.op === 'constant' ? node : (mapFields(node, change) as Node);
+}
+
+function isChild(value: object): value is Child {
+  return 'op' in value || 'step' in value || 'id' in value;
+}
+
+function mapFields(fields: object, change: (child: Child) => Child): object {
+  const copy: Record<string, unknown> = { ...fields };
+  for (const name in copy) if (name !== 'span') copy[name] = mapField(copy[name], change);
+  return copy;
+}
+
+function mapField(value: unknown, change: (child: Child) => Child): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (isChild(value)) return change(value);
+  return Array.isArray(value) ? value.map((item) => mapField(item, change)) : mapFields(value, change);
 }
 
 interface Children {

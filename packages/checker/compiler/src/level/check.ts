@@ -182,8 +182,10 @@ function bind(
   names: readonly string[],
   of?: (index: number) => Operand,
 ): LevelEnvironment {
-  const meanings = names.map((name, index) => [name, of?.(index) ?? constantLevel] as const);
-  return { ...env, names: new Map([...env.names, ...meanings]) };
+  if (names.length === 0) return env;
+  const extended = new Map(env.names);
+  for (const [index, name] of names.entries()) extended.set(name, of?.(index) ?? constantLevel);
+  return { ...env, names: extended };
 }
 
 /** The level of an expression. @throws InputError `tla-level` where SANY reports an error */

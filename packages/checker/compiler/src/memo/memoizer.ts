@@ -178,27 +178,36 @@ export function memoizeWords(
   values: readonly MemoizedValue[],
 ): (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void {
   const groups = memoizer.groupByReadSet(values.map((item, index) => ({ ...item, index })));
-  const found: (readonly number[])[] = [[]];
-  const find = (
-    { items, table }: Group<MemoizedValue>,
-    states: Int32Array,
-    at: number,
-  ): readonly number[] => {
-    const words = (row: Int32Array, from: number): readonly number[] =>
-      items.map(({ word }) => word(row, from));
-    if (table.isDisabled) return words(states, at);
-    const known = table.get(states, at);
-    if (known !== 0) return found[known] as readonly number[];
-    const computed = speculate(() => words(memoizer.masked(table, states, at), 0));
-    if (computed === undefined) return words(states, at);
-    table.set(states, at, found.push(computed) - 1);
-    return computed;
+  /** The words of each table entry, consecutively. Offset 0 is unused, because it marks a missing entry. */
+  const found = [0];
+  const evaluate = ({ items }: Group<MemoizedValue>, states: Int32Array, at: number): number[] =>
+    items.map(({ word }) => word(states, at));
+  /** @returns the offset of the group's words in `found`, or 0 if they cannot be memoized */
+  const add = (group: Group<MemoizedValue>, states: Int32Array, at: number): number => {
+    const words = speculate(() => evaluate(group, memoizer.masked(group.table, states, at), 0));
+    if (words === undefined) return 0;
+    const offset = found.length;
+    for (const word of words) found.push(word);
+    group.table.set(states, at, offset);
+    return offset;
   };
   return (states, at, target, targetAt) => {
-    for (const group of groups) {
-      const words = find(group, states, at);
-      for (let i = 0; i < words.length; i++)
-        target[targetAt + (group.items[i]?.index as number)] = words[i] as number;
+    for (let g = 0; g < groups.length; g++) {
+      const group = groups[g] as (typeof groups)[number];
+      const { items, table } = group;
+      const isMemoized = !table.isDisabled && hasUnreadBits(table, states, at);
+      const offset = isMemoized ? table.get(states, at) || add(group, states, at) : 0;
+      for (let i = 0; i < items.length; i++) {
+        const { index, word } = items[i] as (typeof items)[number];
+        target[targetAt + index] = offset === 0 ? word(states, at) : (found[offset + i] as number);
+      }
     }
   };
+}
+
+/** Operators are evaluated once in each state, so one that reads the whole state would never get a hit. */
+function hasUnreadBits({ mask }: MemoTable, states: Int32Array, at: number): boolean {
+  for (let word = 0; word < mask.length; word++)
+    if (((states[at + word] as number) & ~(mask[word] as number)) !== 0) return true;
+  return false;
 }

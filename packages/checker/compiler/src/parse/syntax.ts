@@ -241,12 +241,17 @@ export function boundBy(expression: Expression): readonly string[] {
 
 /** The direct subexpressions of an expression, in source order. */
 export function subexpressions(expression: object): readonly Expression[] {
-  return Object.values(expression)
-    .filter(mayContainExpressions)
-    .flatMap((part) => {
-      const isExpression = 'type' in part && part.type !== 'definition';
-      return isExpression ? [part as Expression] : subexpressions(part);
-    });
+  const found: Expression[] = [];
+  addSubexpressions(expression, found);
+  return found;
+}
+
+function addSubexpressions(node: object, found: Expression[]): void {
+  for (const part of Object.values(node)) {
+    if (!mayContainExpressions(part)) continue;
+    if ('type' in part && part.type !== 'definition') found.push(part as Expression);
+    else addSubexpressions(part, found);
+  }
 }
 
 /** Whether a field can contain subexpressions. A span cannot, and an INSTANCE in a LET is handled separately. */

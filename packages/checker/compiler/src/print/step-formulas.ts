@@ -90,6 +90,11 @@ export function stepFormulas(
   const text = lazily(() => print(next, printScope));
   const isStateFunction = ({ parameters, body }: Definition): boolean =>
     parameters.length === 0 && facts.reads(body).next.size === 0 && !facts.isTemporal(body);
+  const operators = lazily(() =>
+    [...lowering.names].flatMap(([entity, name]) =>
+      entity.type === 'definition' && isStateFunction(lowerDefinition(entity, lowering)) ? [name] : [],
+    ),
+  );
   return {
     variables: linked.variables,
     constants: linked.constants.filter(({ arity }) => arity === 0).map(({ name }) => name),
@@ -101,9 +106,9 @@ export function stepFormulas(
     },
     nextName,
     actions,
-    operators: [...lowering.names].flatMap(([entity, name]) =>
-      entity.type === 'definition' && isStateFunction(lowerDefinition(entity, lowering)) ? [name] : [],
-    ),
+    get operators() {
+      return operators();
+    },
     occurrences: (action) => {
       if (nextName === action) return [{ arguments: [], step: text }];
       if (!actions.has(action)) return undefined;

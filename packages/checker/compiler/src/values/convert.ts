@@ -1,12 +1,15 @@
 import {
+  hashOfKey,
   isTuple,
+  key,
   mapping,
   modelValue,
   nameOf,
+  type RankedEntry,
+  rankedSetOf,
   TlaFunction,
   TlaSet,
   type TlaValue,
-  set as tlaSet,
 } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 import { fail, nowhere, overflow } from './errors.js';
@@ -49,11 +52,25 @@ export function toTla(value: Value, span: Span = nowhere): TlaValue {
   return (internTable.decoded[stored.id] ??= decode(stored)) as TlaValue;
 }
 
+/** The converted set elements, because the same ones occur in many sets. */
+const entries = new WeakMap<InternedValue, RankedEntry>();
+
+/** Converts a set element, and computes its key and hash. */
+function entryOf(element: ConcreteValue): RankedEntry {
+  const known = typeof element === 'object' ? entries.get(element) : undefined;
+  if (known !== undefined) return known;
+  const value = toTla(element);
+  const text = key(value);
+  const entry = { value, key: text, hash: hashOfKey(text), rank: Number.NaN };
+  if (typeof element === 'object') entries.set(element, entry);
+  return entry;
+}
+
 function decode(item: InternedValue): TlaValue {
   if (isString(item)) return textOf(item);
   if (isModel(item)) return modelValue(textOf(item));
+  if (isEnumerated(item)) return rankedSetOf(item.items.map(entryOf));
   const items = item.items.map((element) => toTla(element));
-  if (isEnumerated(item)) return tlaSet(items);
   const { domain, kind } = item.shape;
   if (kind === 'tuple') return items;
   const pairs = domain.map((argument, index) => [toTla(argument), items[index] as TlaValue] as const);

@@ -2,6 +2,7 @@ import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/s
 import { key } from '@synod/tla';
 import { type StateValues, stateValues } from '../state-values.js';
 import { type InitialDivergence, pathTo, type Side, type Sides, type StepDivergence } from './divergence.js';
+import { identityIds } from './operators/table.js';
 
 /** A graph to compare with the expected one. */
 export interface OtherSide {
@@ -55,7 +56,7 @@ function alignStates(
   expected: StateGraph,
   otherSides: readonly OtherSide[],
 ): { readonly sides: readonly AlignedSide[]; readonly size: number } {
-  const identity = Int32Array.from({ length: expected.size }, (_, state) => state);
+  const identity = identityIds(expected.size);
   const sides: AlignedSide[] = [
     { side: 'expected', graph: expected, expanded: expected.size, numbers: identity, same: identity },
   ];

@@ -45,6 +45,7 @@ export function compareValues(
       const column = operators.columns[indices[i]?.[operator] as number] as OperatorColumn;
       return alignColumn(side, column, expectedColumn, same);
     });
+    if (columns.every((column) => agreesEverywhere(expectedColumn.numbers, column))) return [];
     const mismatches = new Map<string, { readonly state: number; count: number }>();
     for (const state of paths.order) {
       const value = expectedColumn.numbers[state] as number;
@@ -94,6 +95,12 @@ function valueIn({ same, numbers }: AlignedColumn, state: number): number {
 function agrees(value: number, { same, numbers, expectedIds }: AlignedColumn, state: number): boolean {
   const other = same[state] as number;
   return other < 0 || expectedIds[numbers[other] as number] === value;
+}
+
+function agreesEverywhere(values: Int32Array, column: AlignedColumn): boolean {
+  for (let state = 0; state < column.same.length; state++)
+    if (!agrees(values[state] as number, column, state)) return false;
+  return true;
 }
 
 /** A grouping key that describes which sides agree with which. */

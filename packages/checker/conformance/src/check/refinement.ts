@@ -9,6 +9,7 @@ import {
 import { named, stateValues } from '../state-values.js';
 import type { RefinementDivergence } from './divergence.js';
 import { pathTo } from './divergence.js';
+import { lookUpAll } from './operators/table.js';
 import { type ForAllStates, memoizeByReads } from './read-tracking/memoize-by-reads.js';
 import { untrack } from './read-tracking/tracker.js';
 
@@ -53,7 +54,7 @@ export function checkRefinement(
     checkRefinement(
       graph,
       paths,
-      { ...nested, numbers: view.numbers.map((state) => nested.numbers[state] as number) },
+      { ...nested, numbers: lookUpAll(nested.numbers, view.numbers) },
       { prefix: `${prefix}${view.refinement.name}!`, startsAnywhere },
     ),
   );
@@ -165,7 +166,7 @@ export function viewsOf<S>(
       if (id === distinct.length) distinct.push(above.encode?.(values) ?? mapped);
       return id;
     });
-    const numbers = mappedIds.numbers.map((outcome) => mappedIds.outcomes[outcome] as number);
+    const numbers = lookUpAll(Int32Array.from(mappedIds.outcomes), mappedIds.numbers);
     const forAllAbstract = memoizeByReads(above, distinct);
     const further = viewsOf(above, distinct, forAllAbstract);
     return { refinement, numbers, distinct, number, forAllStates: forAllAbstract, further };

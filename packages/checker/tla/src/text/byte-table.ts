@@ -126,7 +126,9 @@ export class ByteTable {
       this.#bytes = larger;
       this.#view = viewOf(larger);
     }
-    this.#bytes.set(bytes.subarray(start, end), from);
+    // A view costs more than copying a short string, such as a node id.
+    if (end - start > 32) this.#bytes.set(bytes.subarray(start, end), from);
+    else for (let i = start; i < end; i++) this.#bytes[from + i - start] = bytes[i] as number;
     const id = this.#size++;
     this.#hashes[id] = hash;
     this.#starts[id + 1] = to;

@@ -87,37 +87,53 @@ function tupleKey(elements: readonly TlaValue[]): string {
 }
 
 function recordKey(record: TlaRecord): string {
-  const { names, plain } = fieldsOf(record);
+  const { names, prefixes } = fieldsOf(record);
   if (names.length === 0) return '<<>>';
-  if (!plain) return mapKey(names.map((name) => [quote(name), key(record[name] as TlaValue)]));
-  let text = '[';
-  for (const name of names) {
-    text += `${text.length === 1 ? '' : ', '}${name} |-> ${key(record[name] as TlaValue)}`;
-  }
+  if (prefixes === undefined)
+    return mapKey(names.map((name) => [quote(name), key(record[name] as TlaValue)]));
+  let text = '';
+  for (let i = 0; i < names.length; i++)
+    text += (prefixes[i] as string) + key(record[names[i] as string] as TlaValue);
   return `${text}]`;
 }
 
 interface Fields {
   /** Sorted. */
   readonly names: readonly string[];
-  /** Whether all names are identifiers, so that record syntax can be used. */
-  readonly plain: boolean;
+  /** The text before each field's value. Undefined unless all names are identifiers, as record syntax requires. */
+  readonly prefixes: readonly string[] | undefined;
+}
+
+/** A node in a trie of field names. */
+interface Shape {
+  fields: Fields | undefined;
+  readonly next: Map<string, Shape>;
 }
 
 /** Caches sorted field names by a record's property order. A specification has few record shapes. */
-const shapeCache = new Map<string, Fields>();
-const maxCachedShapes = 1000;
+const emptyShape: Shape = { fields: undefined, next: new Map() };
+const maxCachedShapes = 5000;
+let shapeCount = 0;
 
 function fieldsOf(record: TlaRecord): Fields {
-  const unsorted = Object.keys(record);
-  const shape = unsorted.join('\0');
-  const cached = shapeCache.get(shape);
-  // Compare the lengths, because a name may itself contain the separator.
-  if (cached !== undefined && cached.names.length === unsorted.length) return cached;
+  const names = Object.keys(record);
+  let shape = emptyShape;
+  for (const name of names) {
+    let next = shape.next.get(name);
+    if (next === undefined) {
+      if (shapeCount === maxCachedShapes || !identifier.test(name)) return sortFields(names);
+      shapeCount++;
+      shape.next.set(name, (next = { fields: undefined, next: new Map() }));
+    }
+    shape = next;
+  }
+  return (shape.fields ??= sortFields(names));
+}
+
+function sortFields(unsorted: readonly string[]): Fields {
   const names = unsorted.toSorted();
-  const fields = { names, plain: names.every((name) => identifier.test(name)) };
-  if (fields.plain && shapeCache.size < maxCachedShapes) shapeCache.set(shape, fields);
-  return fields;
+  if (!names.every((name) => identifier.test(name))) return { names, prefixes: undefined };
+  return { names, prefixes: names.map((name, index) => `${index === 0 ? '[' : ', '}${name} |-> `) };
 }
 
 /** The key of a function, given its sorted domain and its values. Uses tuple or record syntax where possible. */
@@ -225,13 +241,14 @@ function hasTuple(elements: readonly TlaValue[], value: readonly TlaValue[]): bo
 /** Like {@link hasTuple}, for a flat record such as a message. */
 function hasRecord(elements: readonly TlaValue[], value: TlaRecord): boolean | undefined {
   const names = Object.keys(value);
+  const fields = Object.values(value);
   const { length } = names;
-  for (let i = 0; i < length; i++) if (typeof value[names[i] as string] === 'object') return undefined;
+  for (let i = 0; i < length; i++) if (typeof fields[i] === 'object') return undefined;
   for (const element of elements) {
     // A function on strings can equal a record without being a plain object.
     if (typeof element !== 'object' || isTuple(element) || element instanceof Keyed) return undefined;
     let i = 0;
-    while (i < length && element[names[i] as string] === value[names[i] as string]) i++;
+    while (i < length && element[names[i] as string] === fields[i]) i++;
     if (i === length && Object.keys(element).length === length) return true;
   }
   return false;

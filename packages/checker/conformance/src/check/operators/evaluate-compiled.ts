@@ -1,10 +1,11 @@
 import type { BoundOperator, Engine, EngineOperator } from '@synod/compiler';
+import { TupleTable } from '@synod/spec';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { type EngineStates } from '../../engine/state-graph.js';
 import { memoize } from '../../memoize.js';
 import { type OpenedEngine } from '../../model/module.js';
 import { findApplied } from './applied-name.js';
-import { createTruthSetBuilder, type OperatorColumn } from './table.js';
+import { createTruthSetBuilder, identityIds, lookUpAll, type OperatorColumn } from './table.js';
 
 /** The states of an engine, stored contiguously. */
 export interface PackedStates {
@@ -32,9 +33,7 @@ export function compiledColumns(
     count: tuples.length,
     valueIds: new Int32Array(size * tuples.length),
   }));
-  for (let state = 0; state < size; state++)
-    for (const { evaluate, count, valueIds } of bound)
-      evaluate(words, state * width, valueIds, state * count);
+  for (let state = 0; state < size; state++) evaluateIn(bound, words, state * width, state);
   return requests.map(({ operator, tuples }, i) => {
     const { value, valueIds } = bound[i] as (typeof bound)[number];
     const decode = memoize(value);
@@ -44,41 +43,62 @@ export function compiledColumns(
   });
 }
 
+/** A bound operator, with `count` value IDs for each state. */
+type Evaluation = BoundOperator & { readonly count: number; readonly valueIds: Int32Array };
+
+function evaluateIn(all: readonly Evaluation[], words: Int32Array, offset: number, state: number): void {
+  for (let i = 0; i < all.length; i++) {
+    const { evaluate, count, valueIds } = all[i] as Evaluation;
+    evaluate(words, offset, valueIds, state * count);
+  }
+}
+
+/** Few states differ in their row of value IDs, so each distinct row is decoded once. */
 function byTuple(
   valueIds: Int32Array,
   tuples: readonly (readonly TlaValue[])[],
   size: number,
   decode: (number: number) => TlaValue,
 ): OperatorColumn {
-  const sets = createTruthSetBuilder(size);
-  const states = Int32Array.from(valueIds.subarray(0, size), (_, state) => state);
-  const truths = new Uint8Array(size);
-  const { length } = tuples;
-  for (let i = 0; i < length; i++) {
-    let [last, truth] = [-1, 0];
-    for (let state = 0; state < size; state++) {
-      const number = valueIds[state * length + i] as number;
-      if (number !== last) [last, truth] = [number, decode(number) === true ? 1 : 0];
-      truths[state] = truth;
-    }
-    sets.add(states, truths);
-  }
-  return sets.column(tuples);
+  const rows = new TupleTable(tuples.length);
+  const rowIds = internRows(valueIds, size, rows);
+  const sets = createTruthSetBuilder(rows.size);
+  const identity = identityIds(rows.size);
+  for (const i of tuples.keys())
+    sets.add(
+      identity,
+      Uint8Array.from(identity, (row) => (decode(rows.at(row, i)) === true ? 1 : 0)),
+    );
+  const { texts, numbers } = sets.column(tuples);
+  return { texts, numbers: lookUpAll(numbers, rowIds) };
 }
 
 function numberedByKey(valueIds: Int32Array, decode: (number: number) => TlaValue): OperatorColumn {
+  const rows = new TupleTable(1);
+  const rowIds = internRows(valueIds, valueIds.length, rows);
   const keys = new Map<string, number>();
-  const known = new Map<number, number>();
-  const numbers = valueIds.map((word) => {
-    const cached = known.get(word);
-    if (cached !== undefined) return cached;
-    const text = key(decode(word));
-    const number = keys.get(text) ?? keys.size;
-    keys.set(text, number);
-    known.set(word, number);
-    return number;
+  const numbers = Int32Array.from({ length: rows.size }, (_, row) => {
+    const text = key(decode(rows.at(row, 0)));
+    return keys.get(text) ?? keys.set(text, keys.size).size - 1;
   });
-  return { texts: [...keys.keys()], numbers };
+  return { texts: [...keys.keys()], numbers: lookUpAll(numbers, rowIds) };
+}
+
+/** Adds `count` consecutive rows to a table, and returns their IDs. */
+function internRows(cells: Int32Array, count: number, table: TupleTable): Int32Array {
+  const { width } = table;
+  const ids = new Int32Array(count);
+  const row = new Int32Array(width);
+  for (let index = 0; index < count; index++) {
+    let isRepeated = index > 0;
+    for (let i = 0; i < width; i++) {
+      const cell = cells[index * width + i] as number;
+      if (cell !== row[i]) isRepeated = false;
+      row[i] = cell;
+    }
+    ids[index] = isRepeated ? (ids[index - 1] as number) : table.add(row);
+  }
+  return ids;
 }
 
 /** The fallback for engines that evaluate one argument tuple at a time. */

@@ -4,6 +4,7 @@ import { type ForAllStates, memoizeByReads } from '../read-tracking/memoize-by-r
 import { type View, viewsOf } from '../refinement.js';
 import {
   createTruthSetBuilder,
+  lookUpAll,
   type OperatorColumn,
   type OperatorTable,
   operatorTable,
@@ -40,7 +41,7 @@ export function evaluateOperators<S>(
       const table = evaluateOperators(refinement.above, distinct, further, forAllAbstract);
       const columns = table.columns.map(({ texts, numbers: values }) => ({
         texts,
-        numbers: numbers.map((state) => values[state] as number),
+        numbers: lookUpAll(values, numbers),
       }));
       return { counts: table.arguments, columns };
     },
@@ -66,7 +67,7 @@ function evaluateColumn<S>(
   if (operator.formals.length === 0) {
     const { numbers, outcomes } = forAllStates((state) => key(operator.value(state, [])));
     const valueIds = outcomes.map(numberOf);
-    return { numbers: numbers.map((outcome) => valueIds[outcome] as number), texts: [...distinct.keys()] };
+    return { numbers: lookUpAll(Int32Array.from(valueIds), numbers), texts: [...distinct.keys()] };
   }
   const tuples = [...product(operator.formals.map(({ domain }) => domain))];
   const sets = createTruthSetBuilder(states);

@@ -44,6 +44,20 @@ export function operatorTable(
   };
 }
 
+/** Returns 0, 1, 2 and so on. The loop is several times faster than `Int32Array.from`. */
+export function identityIds(count: number): Int32Array {
+  const ids = new Int32Array(count);
+  for (let i = 0; i < count; i++) ids[i] = i;
+  return ids;
+}
+
+/** Returns `table[index]` for each index. The loop is several times faster than `Int32Array.map`. */
+export function lookUpAll(table: Int32Array, indices: Int32Array): Int32Array {
+  const found = new Int32Array(indices.length);
+  for (let i = 0; i < found.length; i++) found[i] = table[indices[i] as number] as number;
+  return found;
+}
+
 /** Builds, one argument tuple at a time, the set of tuples for which an operator is TRUE in each state. */
 export interface TruthSetBuilder {
   /** Adds the next tuple. The operator is TRUE for it in a state if `truths[numbers[state]]` is 1. */

@@ -1,4 +1,5 @@
 import { isTuple, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import { identityIds, lookUpAll } from '../operators/table.js';
 import { createApplicationCache } from './application-cache.js';
 import {
   type Component,
@@ -10,7 +11,7 @@ import {
 /** Indexes a variable, given its value in each state. */
 export function indexVariable(valuesInStates: readonly TlaValue[]): Variable {
   const { numbers, distinct } = intern(valuesInStates);
-  const identity = Int32Array.from(distinct, (_, number) => number);
+  const identity = identityIds(distinct.length);
   const all = createComponent(numbers, identity, distinct, undefined);
   const entries: Component[] = [];
   return {
@@ -37,7 +38,15 @@ function createComponent(
   impliedBy: StateRead | undefined,
 ): Component {
   const valueCount = results.length;
-  const whole = { values, valueCount, results, resultCount: distinct.length, impliedBy, lastEvaluation: 0 };
+  const whole = {
+    values,
+    valueCount,
+    results,
+    compute: undefined,
+    resultCount: distinct.length,
+    impliedBy,
+    lastEvaluation: 0,
+  };
   const applications = createApplicationCache((operator, k, formals) => {
     const truths = new Int32Array(distinct.length).fill(-1);
     const operatorResults = new Int32Array(valueCount).fill(-1);
@@ -116,7 +125,9 @@ const [maxMembershipReads, maxElements, maxSets] = [100, 1000, 10_000];
  * @param whole the read of the entire set, whose results index `sets`
  */
 function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'has' | 'where'> {
-  const membershipReads: { readonly element: TlaValue; readonly read: StateRead }[] = [];
+  const membershipReads = new Map<string, StateRead>();
+  /** The reads for atoms and flat tuples, which can be found without computing a key. */
+  const simpleReads: { readonly element: TlaValue; readonly read: StateRead }[] = [];
   const cache = new Map<string, StateRead>();
   let listed: ElementIndex | undefined;
   const members = (): ElementIndex => (listed ??= indexElements(sets));
@@ -128,11 +139,12 @@ function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'h
     if (read === undefined) {
       beforeFirst?.();
       const { numbers, count } = isAny ? members().any(selected) : members().shared(selected);
-      const results = whole.results.map((set) => numbers[set] as number);
+      const results = lookUpAll(numbers, whole.results);
       read = {
         values: whole.values,
         valueCount: whole.valueCount,
         results,
+        compute: undefined,
         resultCount: count,
         impliedBy: whole,
         lastEvaluation: 0,
@@ -144,14 +156,18 @@ function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'h
 
   return {
     has(element) {
-      for (let i = 0; i < membershipReads.length; i++) {
-        const before = membershipReads[i] as (typeof membershipReads)[number];
-        if (isSame(before.element, element)) return before.read;
-      }
-      if (sets.length > maxSets || membershipReads.length >= maxMembershipReads) return whole;
-      const number = members().numberOf(key(element));
+      const isSimple = isAtom(element) || (isTuple(element) && element.every(isAtom));
+      const simple = isSimple ? simpleReads.find((before) => isSame(before.element, element)) : undefined;
+      if (simple !== undefined) return simple.read;
+      if (sets.length > maxSets) return whole;
+      // An element must keep its read once the limit is reached, or the operator would appear to be nondeterministic.
+      const text = key(element);
+      const known = membershipReads.get(text);
+      if (known !== undefined || membershipReads.size >= maxMembershipReads) return known ?? whole;
+      const number = members().numberOf(text);
       const read = subsetRead(number === undefined ? [] : [number], true);
-      membershipReads.push({ element, read });
+      membershipReads.set(text, read);
+      if (isSimple) simpleReads.push({ element, read });
       return read;
     },
     where(condition, isAny) {
@@ -165,6 +181,10 @@ function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'h
       });
     },
   };
+}
+
+function isAtom(value: TlaValue): boolean {
+  return typeof value !== 'object';
 }
 
 /** A cheap, conservative equality test: identity, or element-wise identity for tuples. */

@@ -1,7 +1,8 @@
 import type { PickStates, TransitionSystem } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import { createDecisionTree } from '../read-tracking/decision-tree.js';
+import { identityIds } from '../operators/table.js';
 import { type ApplicationCache, createApplicationCache } from './application-cache.js';
+import { DecisionTree } from './decision-tree.js';
 import { indexVariable } from './index-variable.js';
 import { NondeterministicOperatorError } from './state-read.js';
 import { createReadTracker, type OperatorTruths, type ReadTracker } from './tracker.js';
@@ -37,29 +38,23 @@ function createMemoizer<S>(
   states: readonly S[],
 ): ForAllStates<S> {
   if (states.length === 0 || encode === undefined) return oneByOne;
-  const values = states.map((state) => decode(state));
-  const fields = Object.keys(encode(values[0] as readonly TlaValue[]) as object);
+  const fields = Object.keys(encode(decode(states[0] as S)) as object);
   if (!names.every((name) => fields.includes(name))) return oneByOne;
-  const variables = names.map((_, variable) => indexVariable(values.map((row) => row[variable] as TlaValue)));
-  const stateIds = Int32Array.from(states, (_, state) => state);
+  const variables = columnsOf(states, decode, names.length).map(indexVariable);
+  const stateIds = identityIds(states.length);
   const tracker: ReadTracker<S> = createReadTracker<S>(names, variables, (...application) =>
     truths.find(...application),
   );
   const truths: ApplicationCache<OperatorTruths> = createApplicationCache((operator, k, formals) =>
-    lazyTruths(
-      stateIds,
-      memoize((state: S) => operator(k, state, ...formals), states, tracker),
-    ),
+    lazyTruths(stateIds, new Memoized((state: S) => operator(k, state, ...formals), states, tracker)),
   );
   let isNondeterministic = false;
 
   return (evaluate) => {
     if (isNondeterministic) return oneByOne(evaluate);
     try {
-      const { outcome, outcomes } = memoize(evaluate, states, tracker);
-      const numbers = new Int32Array(states.length);
-      for (let state = 0; state < numbers.length; state++) numbers[state] = outcome(state);
-      return { numbers, outcomes };
+      const memoized = new Memoized(evaluate, states, tracker);
+      return { numbers: memoized.all(), outcomes: memoized.outcomes };
     } catch (error) {
       if (!(error instanceof NondeterministicOperatorError)) throw error;
       isNondeterministic = true;
@@ -68,8 +63,22 @@ function createMemoizer<S>(
   };
 
   function oneByOne<T>(evaluate: (state: S) => T): Outcomes<T> {
-    return { numbers: Int32Array.from(states, (_, state) => state), outcomes: states.map(evaluate) };
+    return { numbers: identityIds(states.length), outcomes: states.map(evaluate) };
   }
+}
+
+/** The values of each variable, by state. */
+function columnsOf<S>(
+  states: readonly S[],
+  decode: (state: S) => readonly TlaValue[],
+  width: number,
+): readonly (readonly TlaValue[])[] {
+  const columns = Array.from({ length: width }, (): TlaValue[] => []);
+  for (let state = 0; state < states.length; state++) {
+    const values = decode(states[state] as S);
+    for (let i = 0; i < width; i++) columns[i]?.push(values[i] as TlaValue);
+  }
+  return columns;
 }
 
 /** Returns the states that satisfy a predicate, memoizing the predicate by read set. */
@@ -80,9 +89,10 @@ export const pickByReads: PickStates = (system, states, condition) => {
 };
 
 /** An operator's truth value in each state, computed on demand. */
-function lazyTruths(states: Int32Array, { outcome, outcomes }: Memoized<boolean>): OperatorTruths {
+function lazyTruths<S>(states: Int32Array, memoized: Memoized<S, boolean>): OperatorTruths {
   const results = new Int32Array(states.length).fill(-1);
-  const compute = (state: number): number => (results[state] = outcomes[outcome(state)] === true ? 1 : 0);
+  const compute = (state: number): number =>
+    (results[state] = memoized.outcomes[memoized.outcome(state)] === true ? 1 : 0);
   return {
     read: {
       values: states,
@@ -97,46 +107,64 @@ function lazyTruths(states: Int32Array, { outcome, outcomes }: Memoized<boolean>
   };
 }
 
-/** A state function that is memoized by read set. */
-export interface Memoized<T> {
-  /** The results computed so far. */
-  readonly outcomes: readonly T[];
-  /** Returns the index in `outcomes` of the result for a state. */
-  readonly outcome: (state: number) => number;
-}
-
 /**
  * The hit rate is reassessed every `sampleSize` states. Memoization is also suspended if the first `maxInitialMisses`
  * evaluations all read the entire state.
  */
 const [sampleSize, maxInitialMisses] = [1000, 50];
 
-/** @param states the untracked states, used while memoization does not pay off */
-function memoize<S, T>(
-  evaluate: (state: S) => T,
-  states: readonly S[],
-  tracker: ReadTracker<S>,
-): Memoized<T> {
-  const outcomes: T[] = [];
-  const tree = createDecisionTree(states.length);
-  let [count, missesBeforeSample, fullReads, isSuspended] = [0, 0, 0, false];
-  return {
-    outcomes,
-    outcome(state) {
-      if (count++ % sampleSize === 0) {
-        // With a low hit rate, tracking costs more than it saves.
-        isSuspended = outcomes.length - missesBeforeSample > sampleSize / 2;
-        missesBeforeSample = outcomes.length;
-      }
-      const cached = isSuspended ? -1 : tree.find(state);
-      if (cached >= 0) return cached;
-      if (isSuspended) return outcomes.push(evaluate(states[state] as S)) - 1;
-      const { value, reads, readsAll } = tracker.evaluate(state, evaluate);
-      const outcome = outcomes.push(value) - 1;
-      if (!tree.add(state, reads, outcome)) throw new NondeterministicOperatorError();
-      // A function that reads the entire state never hits, which can be detected sooner.
-      if (readsAll) isSuspended = ++fullReads === maxInitialMisses && outcomes.length === fullReads;
-      return outcome;
-    },
-  };
+/** A state function that is memoized by read set. It is a class so that V8 can inline its methods for all functions. */
+class Memoized<S, T> {
+  /** The results computed so far. */
+  readonly outcomes: T[] = [];
+  readonly #evaluate: (state: S) => T;
+  readonly #states: readonly S[];
+  readonly #tracker: ReadTracker<S>;
+  readonly #tree: DecisionTree;
+  #leftInSample = 0;
+  #missesBeforeSample = 0;
+  #fullReads = 0;
+  #isSuspended = false;
+
+  /** @param states the untracked states, used while memoization does not pay off */
+  constructor(evaluate: (state: S) => T, states: readonly S[], tracker: ReadTracker<S>) {
+    this.#evaluate = evaluate;
+    this.#states = states;
+    this.#tracker = tracker;
+    this.#tree = new DecisionTree(states.length);
+  }
+
+  /** Returns the {@link outcome} of every state. */
+  all(): Int32Array {
+    const numbers = new Int32Array(this.#states.length);
+    for (let state = 0; state < numbers.length; state++) numbers[state] = this.outcome(state);
+    return numbers;
+  }
+
+  /** Returns the index in `outcomes` of the result for a state. */
+  outcome(state: number): number {
+    if (this.#leftInSample-- === 0) this.#reassess();
+    const cached = this.#isSuspended ? -1 : this.#tree.find(state);
+    return cached >= 0 ? cached : this.#add(state);
+  }
+
+  #reassess(): void {
+    // With a low hit rate, tracking costs more than it saves.
+    this.#isSuspended = this.outcomes.length - this.#missesBeforeSample > sampleSize / 2;
+    this.#missesBeforeSample = this.outcomes.length;
+    this.#leftInSample = sampleSize - 1;
+  }
+
+  #add(state: number): number {
+    const { outcomes } = this;
+    const evaluate = this.#evaluate;
+    if (this.#isSuspended) return outcomes.push(evaluate(this.#states[state] as S)) - 1;
+    const { value, reads, readsAll } = this.#tracker.evaluate(state, evaluate);
+    const outcome = outcomes.push(value) - 1;
+    if (!this.#tree.add(state, reads, outcome)) throw new NondeterministicOperatorError();
+    // A function that reads the entire state never hits, which can be detected sooner.
+    if (readsAll)
+      this.#isSuspended = ++this.#fullReads === maxInitialMisses && outcomes.length === this.#fullReads;
+    return outcome;
+  }
 }

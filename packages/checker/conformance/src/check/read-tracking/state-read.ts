@@ -12,8 +12,8 @@ export interface StateRead {
   readonly valueCount: number;
   /** For each value ID, the ID of the read's result, or -1 if it has not been computed yet. */
   readonly results: Int32Array;
-  /** Computes and stores a missing result. */
-  readonly compute?: (state: number) => number;
+  /** Computes and stores a missing result. Not optional, because reads are faster if all have the same fields. */
+  readonly compute: ((state: number) => number) | undefined;
   /** The number of distinct results. */
   readonly resultCount: number;
   /** A coarser read whose result determines this one's. */

@@ -175,3 +175,17 @@ it('untracking a value returns the original and counts as reading all of it', ()
   expect(originals).toEqual([0, 16, 32, 48].map((state) => states[state]?.maxBal));
   expect(Array.from(numbers)).toEqual(states.map((_, i) => (i >> 4) & 3));
 });
+
+it('repeated membership tests of a record share one read', () => {
+  const withMessages = states.map((state) => ({
+    ...state,
+    sent: map(state.sent, (bal) => ({ bal })),
+  }));
+  const forAllWithMessages = memoizeByReads(system, withMessages as unknown as readonly State[]);
+  // More tests than the limit on distinct membership reads.
+  for (let round = 0; round < 120; round++) {
+    const { numbers, outcomes } = forAllWithMessages(({ sent }) => sent.has({ bal: 1 }));
+    expect(outcomes).toEqual([false, true]);
+    expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(({ sent }) => sent.has(1)));
+  }
+});

@@ -52,7 +52,8 @@ export function createReadTracker<S>(
   const stateOf = (number: number): S => {
     const state = new TrackedState(number) as unknown as Record<string, TlaValue>;
     for (let i = 0; i < names.length; i++) {
-      const [name, variable] = [names[i] as string, variables[i] as Variable];
+      const name = names[i] as string;
+      const variable = variables[i] as Variable;
       const value = variable.value(number);
       const proxy = track(variable, value, recorder);
       const get = (): TlaValue => {
@@ -67,8 +68,9 @@ export function createReadTracker<S>(
 
   return {
     evaluate: (number, evaluate) =>
-      recorder.during(() => ({
+      recorder.during((reads) => ({
         value: evaluate(stateOf(number)),
+        reads,
         readsAll: variables.every(({ whole }) => recorder.hasRead(whole)),
       })),
   };
@@ -76,8 +78,8 @@ export function createReadTracker<S>(
 
 /** Records the reads of evaluations, which may be nested. */
 interface ReadRecorder extends ReadListener {
-  /** Runs an evaluation, and returns its result with its reads. */
-  during<T>(evaluate: () => T): T & { readonly reads: readonly StateRead[] };
+  /** Runs an evaluation. It receives the list to which its reads are added. */
+  during<T>(evaluate: (reads: readonly StateRead[]) => T): T;
   /** Whether the current evaluation has performed this read. */
   hasRead(read: StateRead): boolean;
 }
@@ -98,7 +100,8 @@ function createReadRecorder(): ReadRecorder {
       reads.push(read);
     },
     tryWithoutReads(condition, element) {
-      const [outer, before] = [mayRead, forbiddenReads];
+      const outer = mayRead;
+      const before = forbiddenReads;
       mayRead = false;
       try {
         const truth = condition(element);
@@ -110,13 +113,14 @@ function createReadRecorder(): ReadRecorder {
       }
     },
     during(evaluate) {
-      const outer = [reads, evaluationId, mayRead] as const;
-      const innerReads: StateRead[] = [];
-      [reads, evaluationId, mayRead] = [innerReads, ++lastEvaluationId, true];
+      const outer = { reads, evaluationId, mayRead };
+      reads = [];
+      evaluationId = ++lastEvaluationId;
+      mayRead = true;
       try {
-        return { ...evaluate(), reads: innerReads };
+        return evaluate(reads);
       } finally {
-        [reads, evaluationId, mayRead] = outer;
+        ({ reads, evaluationId, mayRead } = outer);
         // Restore the marks on the reads of the enclosing evaluation.
         for (const read of reads) read.lastEvaluation = evaluationId;
       }

@@ -26,6 +26,8 @@ import { once } from '../../memoize.js';
 import { extendedModules, type OpenedModule } from '../../model/module.js';
 import { didYouMean } from '../../spelling.js';
 import { type ExplainContext, explainContext } from '../explain/failing-conjuncts.js';
+import { parseAppliedName } from '../operators/applied-name.js';
+import { signatures } from '../operators/evaluate-typescript.js';
 import { pickByReads } from '../read-tracking/memoize-by-reads.js';
 
 /** A parsed TLA+ module with its cfg file. */
@@ -65,7 +67,6 @@ export async function openSides(
   if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file: cfg });
   assertSameModule(specification, spec, file);
   const modules = isMapped ? withMappings(spec.modules) : spec.modules;
-  const compiled = once(() => compileModel({ modules, root, config, labels: true }));
   if (spec.constants === undefined || spec.text === undefined) {
     const message = `cannot evaluate the constants of ${root}`;
     throw new InputError('constants', message, { file: cfg });
@@ -73,6 +74,12 @@ export async function openSides(
   const constants = constantsFor(specification, spec.constants, file);
   const system = instantiate({ ...specification, variables: spec.formulas.variables }, constants);
   const { startsAnywhere, started } = applyInit(system, config);
+  const compared = isMapped ? withMappedVariables(started) : started;
+  const compiled = once(() => {
+    const names = signatures(compared).map(({ name }) => parseAppliedName(name).name);
+    const operatorNames = new Set([...names, ...config.invariants]);
+    return compileModel({ modules, root, config, labels: true, operatorNames });
+  });
   return {
     text: {
       modules: spec.modules,
@@ -87,7 +94,7 @@ export async function openSides(
     },
     constants,
     context: explainContext(spec.modules, spec.text, { specification, constants, source }),
-    system: isMapped ? withMappedVariables(started) : started,
+    system: compared,
     startsAnywhere,
   };
 }

@@ -1,0 +1,87 @@
+import type { TlaValue } from '@synod/tla';
+import { getOrCompute } from './cache.js';
+import type { BoundOperator, Engine, EngineOperator } from './engine.js';
+import type { LoweredOperator } from './ir/model.js';
+import { type Memoizer, memoizeWords, type ReadSet } from './memo/memoizer.js';
+import { fromTla, toTla } from './values/convert.js';
+import { nowhere } from './values/errors.js';
+import { valueOf, type WithTable, wordOf } from './values/intern-table.js';
+import { concrete } from './values/primitives.js';
+import type { ConcreteValue, Value } from './values/types.js';
+
+/** A generated operator: its value in a state, and its read set. */
+export interface OperatorCode extends Pick<LoweredOperator, 'name' | 'formals'> {
+  readonly value: (states: Int32Array, at: number, values: readonly Value[]) => Value;
+  /** Absent if memoization is off, or if it has `conjuncts`. */
+  readonly reads?: (values: readonly ConcreteValue[]) => ReadSet;
+  /** The operators that it is a conjunction of. Each has a smaller read set, and so more hits. */
+  readonly conjuncts?: readonly string[];
+}
+
+function internAll(parameters: readonly TlaValue[]): readonly ConcreteValue[] {
+  return parameters.map((parameter) => fromTla(parameter));
+}
+
+/** Returns the lookup of operators by name. */
+export function createOperators(
+  codes: readonly OperatorCode[],
+  getMemoizer: () => Memoizer,
+  withTable: WithTable,
+): Engine['operator'] {
+  const byName = new Map(codes.map((code) => [code.name, code]));
+  /** An operator without parameters has one memo table, which the conjunctions that contain it share. */
+  const shared = new Map<OperatorCode, BoundOperator['evaluate']>();
+  const sharedWords = (code: OperatorCode): BoundOperator['evaluate'] =>
+    getOrCompute(shared, code, () => memoized(code, [[]]));
+  const memoized = (
+    { value, reads, conjuncts = [] }: OperatorCode,
+    tuples: readonly (readonly ConcreteValue[])[],
+  ): BoundOperator['evaluate'] => {
+    if (reads === undefined) {
+      const parts = conjuncts.map((name) => sharedWords(byName.get(name) as OperatorCode));
+      return conjunctionOf(parts, tuples.length);
+    }
+    const requests = tuples.map((tuple) => ({
+      reads: reads(tuple),
+      word: (states: Int32Array, at: number) => wordOf(concrete(value(states, at, tuple), nowhere)),
+    }));
+    return memoizeWords(getMemoizer(), requests);
+  };
+  return (name) => {
+    const code = byName.get(name);
+    if (code === undefined) return undefined;
+    const { formals, value, reads, conjuncts } = code;
+    const operator: EngineOperator = {
+      formals,
+      value: (states, at, parameters) => withTable(() => toTla(value(states, at, internAll(parameters)))),
+    };
+    if (reads === undefined && conjuncts === undefined) return operator;
+    return {
+      ...operator,
+      bind: (parameters) => {
+        const isShared = formals.length === 0 && parameters.length === 1;
+        const find = withTable(() =>
+          isShared ? sharedWords(code) : memoized(code, parameters.map(internAll)),
+        );
+        return {
+          evaluate: (states, at, target, targetAt) => withTable(() => find(states, at, target, targetAt)),
+          value: (number) => withTable(() => toTla(valueOf(number))),
+        };
+      },
+    };
+  };
+}
+
+/** Evaluates Boolean operators in order, up to the first FALSE one, and writes the result `count` times. */
+function conjunctionOf(
+  parts: readonly BoundOperator['evaluate'][],
+  count: number,
+): BoundOperator['evaluate'] {
+  const trueWord = wordOf(true);
+  const result = new Int32Array(1);
+  return (states, at, target, targetAt) => {
+    result[0] = trueWord;
+    for (let i = 0; i < parts.length && result[0] === trueWord; i++) parts[i]?.(states, at, result, 0);
+    for (let i = 0; i < count; i++) target[targetAt + i] = result[0];
+  };
+}
