@@ -35,7 +35,7 @@ export async function actionTexts(workspace) {
         says: words[`${module}!${name}`],
         typeScript: file.slice(workspace.length + 1),
         rows: addProductionLines(alignRows(spec, code, words), program),
-        program: program.map(({ file, lines }) => ({ file, lines })),
+        program: program.map((part) => ({ file: part.file, lines: part.lines })),
       };
     }),
   );

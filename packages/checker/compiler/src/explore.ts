@@ -10,7 +10,7 @@ export { type CompiledModel, type CompileOptions, compileModel } from './compile
 export type { Engine } from './engine.js';
 export type { Lowered, Unchecked } from './ir/model.js';
 export type { ModelPrograms } from './load-program.js';
-export { refuseUnavailableFigures } from './lower/tlc-get.js';
+export { rejectUnavailableStatistics } from './lower/tlc-get.js';
 export type { Module } from './parse/syntax.js';
 export { loadModules, type Modules, type ModuleText, type ReadModule } from './resolve/load-modules.js';
 export type { CheckOptions, Complaint, Reached } from './search/checks.js';

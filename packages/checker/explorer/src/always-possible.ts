@@ -84,7 +84,7 @@ function isSatisfied({ host }: Job, name: string, value: string): boolean {
   if (value.startsWith('{')) return value !== '{}';
   throw new InputError(
     'always-possible',
-    `${host.spell('alwaysPossible')} requires a definition whose value is a Boolean or a set, but ${name} can be ${value}.`,
+    `${host.optionName('alwaysPossible')} requires a definition whose value is a Boolean or a set, but ${name} can be ${value}.`,
   );
 }
 

@@ -36,7 +36,7 @@ export async function checkModel(spec: string | URL, options: CheckModelOptions 
   return (await runCheck(spec, options, libraryHost)).result;
 }
 
-const libraryHost: Host = { spell: (option) => option, aroundSearch: (search) => search() };
+const libraryHost: Host = { optionName: (option) => option, aroundSearch: (search) => search() };
 
 /** The result of a check, with the additional details that the command line prints. */
 export interface CheckRun {

@@ -1,4 +1,9 @@
-import { type CompiledModel, compileModel, inTime, refuseUnavailableFigures } from '@synod/compiler/explore';
+import {
+  type CompiledModel,
+  compileModel,
+  inTime,
+  rejectUnavailableStatistics,
+} from '@synod/compiler/explore';
 import { type Config, InputError } from '@synod/tla';
 import type { ModelSource } from './load.js';
 import type { CheckModelOptions, Host } from './options.js';
@@ -52,10 +57,10 @@ export function compile(request: Request): Job | undefined {
     compileModel({ modules, root, config, constantsSymmetry, memo: options.memoize }),
   )?.value;
   if (model === undefined) return undefined;
-  refuseUnavailableFigures(model.lowered, config);
+  rejectUnavailableStatistics(model.lowered, config);
   const { until } = options;
   if (until !== undefined && model.engine.operator(until)?.formals.length !== 0) {
-    const message = `${host.spell('until')} requires a definition without parameters, and ${root} has none named ${until}`;
+    const message = `${host.optionName('until')} requires a definition without parameters, and ${root} has none named ${until}`;
     throw new InputError('until', message);
   }
   // The compiler turns the deadlock check off for a module without variables.

@@ -104,8 +104,8 @@ export type OptionName =
 
 /** The parts of a check that differ between the library and the command line. Neither can affect the verdict. */
 export interface Host {
-  /** How messages spell an option: `maxStates` or `--limit`. */
-  readonly spell: (option: OptionName) => string;
+  /** How messages name an option: `maxStates` or `--limit`. */
+  readonly optionName: (option: OptionName) => string;
   /** Wraps the state search. If it passes `onSigint`, SIGINT interrupts a running evaluation and calls that function. */
   readonly aroundSearch: <T>(search: (onSigint?: () => void) => Promise<T>) => Promise<T>;
 }
@@ -143,7 +143,7 @@ const rules: Readonly<Record<keyof CheckModelOptions, Rule>> = {
 };
 
 /** @throws InputError `unknown-option` for an unknown option, `options` for an invalid value or combination */
-export function validateOptions(options: CheckModelOptions, { spell }: Host): void {
+export function validateOptions(options: CheckModelOptions, { optionName }: Host): void {
   if (!isObject(options)) rejectOptions(`the options must be an object, got ${inspect(options)}`);
   validateFields(options, rules);
   const { check, alwaysPossible, simulate, until, maxStates, workers } = options;
@@ -154,30 +154,35 @@ export function validateOptions(options: CheckModelOptions, { spell }: Host): vo
     (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
   ];
   validateFields(alwaysPossible, { name: definition, without }, 'alwaysPossible');
-  const [simulation, walks, depth] = [spell('simulate'), spell('simulate.walks'), spell('simulate.depth')];
+  const [simulation, walks, depth] = [
+    optionName('simulate'),
+    optionName('simulate.walks'),
+    optionName('simulate.depth'),
+  ];
   if (alwaysPossible !== undefined) {
-    const option = spell('alwaysPossible');
+    const option = optionName('alwaysPossible');
     if (!definition[1](alwaysPossible.name)) rejectOptions('alwaysPossible.name is required');
     if (simulate !== undefined)
       rejectOptions(`${option} requires an exhaustive search and cannot be combined with ${simulation}`);
     if (until !== undefined)
-      rejectOptions(`${option} cannot be combined with ${spell('until')}: run them separately`);
+      rejectOptions(`${option} cannot be combined with ${optionName('until')}: run them separately`);
   }
   if (simulate !== undefined) {
     if (maxStates !== undefined)
       rejectOptions(
-        `${spell('maxStates')} applies only to an exhaustive search: use ${walks} and ${depth} to limit ${simulation}`,
+        `${optionName('maxStates')} applies only to an exhaustive search: use ${walks} and ${depth} to limit ${simulation}`,
       );
-    if (workers !== undefined) rejectOptions(`${simulation} is single-threaded: remove ${spell('workers')}`);
+    if (workers !== undefined)
+      rejectOptions(`${simulation} is single-threaded: remove ${optionName('workers')}`);
     if (simulate.walks === 0 || simulate.depth === 0)
       rejectOptions(`${walks} and ${depth} must be at least 1`);
   }
   if (options.depthFirst === true) {
-    const option = spell('depthFirst');
+    const option = optionName('depthFirst');
     if (simulate !== undefined) rejectOptions(`${option} cannot be combined with ${simulation}`);
-    if ((workers ?? 1) > 1) rejectOptions(`${option} is single-threaded: remove ${spell('workers')}`);
+    if ((workers ?? 1) > 1) rejectOptions(`${option} is single-threaded: remove ${optionName('workers')}`);
   }
-  if (workers === 0) rejectOptions(`${spell('workers')} must be at least 1.`);
+  if (workers === 0) rejectOptions(`${optionName('workers')} must be at least 1.`);
 }
 
 function validateFields<Fields extends object>(

@@ -88,7 +88,7 @@ async function walk(job: Job, stop: StopConditions): Promise<Search> {
   const { simulate, onProgress, onPrint } = options;
   requireSimulatable(job);
   const checker = hasTemporalProperties(model)
-    ? (await import('./liveness/check.js')).walkChecker(model, host.spell('simulate.depth'))
+    ? (await import('./liveness/check.js')).walkChecker(model, host.optionName('simulate.depth'))
     : undefined;
   const { states, ...simulation } = await simulateEngine(model.engine, {
     ...stop,
@@ -102,8 +102,13 @@ async function walk(job: Job, stop: StopConditions): Promise<Search> {
 }
 
 /** @throws InputError `options` if the cfg file lists a check that this simulation cannot make */
-function requireSimulatable({ model, config: { postconditions = [] }, options, host: { spell } }: Job): void {
-  const cannotCheck = `${spell('simulate')} cannot check`;
+function requireSimulatable({
+  model,
+  config: { postconditions = [] },
+  options,
+  host: { optionName },
+}: Job): void {
+  const cannotCheck = `${optionName('simulate')} cannot check`;
   if (postconditions.length > 0)
     rejectOptions(
       `${cannotCheck} POSTCONDITION ${postconditions.join(', ')}, which requires an exhaustive search: remove one of the two`,
@@ -111,7 +116,7 @@ function requireSimulatable({ model, config: { postconditions = [] }, options, h
   const actionProperty = model.engine.properties.find(({ step }) => step !== undefined);
   if (options.simulate?.depth === 1 && actionProperty !== undefined)
     rejectOptions(
-      `${cannotCheck} property ${actionProperty.name} with ${spell('simulate.depth')} 1, because it takes no step`,
+      `${cannotCheck} property ${actionProperty.name} with ${optionName('simulate.depth')} 1, because it takes no step`,
     );
 }
 

@@ -56,9 +56,9 @@ export function findUnmatchedLine(
   const line = first === undefined ? 0 : lineOf(first.state, first.level);
   const event = events[line - 1];
   if (event === undefined) return undefined;
-  const reader = { ...config, next: config.next ?? config.specification ?? '', position };
+  const traceSpec = { ...config, next: config.next ?? config.specification ?? '', position };
   const states = candidates.map(({ state, level }) => ({ state: toState(model, state), level }));
-  const { index = 0, conjuncts = [] } = orUndefined(() => spec.explainUnmatched(reader, states)) ?? {};
+  const { index = 0, conjuncts = [] } = orUndefined(() => spec.explainUnmatched(traceSpec, states)) ?? {};
   const matched = candidates[index]?.path() ?? path;
   return {
     unmatched: { log: name, line, lines: events.length, event: key(event) },

@@ -18,12 +18,12 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
   const { ending, search } = findings;
   const violation = violationOf(job, findings);
   const details = await detailsOf(job, findings, violation);
-  const say = (text: string): string => `${details.model}: ${text}`;
+  const withModelName = (text: string): string => `${details.model}: ${text}`;
   if (violation !== undefined) {
     const counterexample = await counterexampleOf(job, findings, violation);
     return {
       verdict: 'violated',
-      message: say(violationMessage(job, violation)),
+      message: withModelName(violationMessage(job, violation)),
       violation,
       counterexample,
       ...details,
@@ -31,7 +31,7 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
   }
   if (ending.type === 'reached') {
     const witness = await traceOf(job, findings);
-    return { verdict: 'holds', message: say(`${ending.name} is reachable`), witness, ...details };
+    return { verdict: 'holds', message: withModelName(`${ending.name} is reachable`), witness, ...details };
   }
   if (ending.type === 'error') {
     const { error } = ending;
@@ -39,7 +39,7 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
     return {
       verdict: 'inconclusive',
       reason: 'error',
-      message: say(formatError(error)),
+      message: withModelName(formatError(error)),
       error,
       errorTrace,
       ...details,
@@ -50,12 +50,12 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
     return {
       verdict: 'inconclusive',
       reason,
-      message: say(inconclusiveMessage(reason, details.unchecked, whyNoStates(job, findings))),
+      message: withModelName(inconclusiveMessage(reason, details.unchecked, whyNoStates(job, findings))),
       ...details,
     };
   return {
     verdict: 'holds',
-    message: say(`no violation in ${thousands(search.distinct)} states`),
+    message: withModelName(`no violation in ${thousands(search.distinct)} states`),
     ...details,
   };
 }

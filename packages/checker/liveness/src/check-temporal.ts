@@ -21,7 +21,7 @@ export interface TemporalClaim {
 }
 
 export type TemporalVerdict = {
-  /** The number of states in which a behaviour could stay to violate the property, before fairness is considered. */
+  /** The number of candidate states for a cycle that violates the property, before fairness is considered. */
   readonly suspects: number;
 } & ({ readonly holds: true } | { readonly holds: false; readonly lasso: Lasso });
 

@@ -44,11 +44,11 @@ const validLog = ['open', 'knock', 'close', 'open'];
 const invalidLog = ['open', 'knock', 'open', 'close'];
 
 describe('a specification that reads a log', () => {
-  it('is judged in the same way by a depth-first search, which reports no depth', async () => {
-    const matched = await explore(right, 'VIEW View POSTCONDITION Accepted', '--depth-first', '--json');
+  it('gets the same verdicts from a depth-first search, which reports no depth', async () => {
+    const matched = await explore(validLog, 'VIEW View POSTCONDITION Accepted', '--depth-first', '--json');
     expect(JSON.parse(matched.stdout)).toMatchObject({ distinct: 5, depth: null, longestPath: 5 });
     expect(matched.status).toBe(0);
-    const { status, stdout } = await explore(wrong, 'PROPERTY Matched', '--depth-first');
+    const { status, stdout } = await explore(invalidLog, 'PROPERTY Matched', '--depth-first');
     expect(stdout).toContain('the trace matches up to line 2 of 4: no step matches Log[3]');
     expect(stdout).toContain('depth-first; a shorter behaviour may exist');
     expect(status).toBe(1);

@@ -86,10 +86,10 @@ export function cachedCall(
   return cachedByOperands(w, formula, operands, (values) => w.call(name, ...values, formula.span));
 }
 
-type Loop = Formula<'forall' | 'exists' | 'choose' | 'filter' | 'map' | 'function'>;
+type Loop = Formula<'choose' | 'filter' | 'map' | 'function'>;
 
 /**
- * Writes a quantifier or a comprehension, cached by the value of its first set and by the other names that it uses. The set's
+ * Writes a comprehension or a CHOOSE, cached by the value of its first set and by the other names that it uses. The set's
  * value is often the same where the variables that it comes from differ.
  */
 export function cachedLoop<Kind extends Loop>(

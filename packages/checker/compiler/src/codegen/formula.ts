@@ -66,8 +66,8 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   builtin: writeBuiltin,
   and: writeJunction,
   or: writeJunction,
-  forall: (w, formula) => cachedLoop(w, formula, writeQuantifier),
-  exists: (w, formula) => cachedLoop(w, formula, writeQuantifier),
+  forall: writeQuantifier,
+  exists: writeQuantifier,
   choose: (w, formula) =>
     formula.body.op === 'constant' ? writeChoose(w, formula) : cachedLoop(w, formula, writeChoose),
   filter: (w, formula) => cachedLoop(w, formula, writeFilter),

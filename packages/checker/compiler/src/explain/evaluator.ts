@@ -70,7 +70,7 @@ export interface EndedRun extends Pick<EngineExploration, 'distinct' | 'depth'> 
 }
 
 /** A trace specification (one that reads a recorded trace), described by the names in its cfg file. */
-export interface LogReader extends Pick<Config, 'constraints' | 'actionConstraints'> {
+export interface TraceSpecification extends Pick<Config, 'constraints' | 'actionConstraints'> {
   /** The name after NEXT or SPECIFICATION. */
   readonly next: string;
   /** The variable that points to the current event; undefined if `TLCGet("level")` does. */
@@ -134,7 +134,7 @@ export interface Evaluator {
    * found.
    */
   explainUnmatched(
-    reader: LogReader,
+    traceSpec: TraceSpecification,
     states: readonly { readonly state: State; readonly level: number }[],
   ): UnmatchedExplanation | undefined;
   /** Why a Boolean operator is TRUE or FALSE in a state. */
@@ -156,7 +156,7 @@ export interface Evaluator {
  * overridden. A value for a definition replaces that definition.
  * @param overrides the substitutions of a cfg file, and its strings, which make CHOOSE agree with TLC. A `Config` can
  * be passed.
- * @param ended the finished search, for evaluating a POSTCONDITION. Without it, `TLCGet` is rejected and nothing is
+ * @param finished the finished search, for evaluating a POSTCONDITION. Without it, `TLCGet` is rejected and nothing is
  * printed.
  * @throws InputError for unknown or duplicate names, wrong numbers of arguments, and constants without a value
  */
@@ -165,7 +165,7 @@ export function evaluator(
   root: string,
   constants: { readonly [name: string]: TlaValue },
   overrides: Pick<Overrides, 'substitutions'> & Pick<Config, 'texts'> = {},
-  ended?: EndedRun,
+  finished?: EndedRun,
 ): Evaluator {
   const config = { ...overrides, constants, texts: overrides.texts ?? stringsIn(constants) };
   const { file } = modules.get(root) ?? { file: `${root}.tla` };
@@ -183,7 +183,7 @@ export function evaluator(
   const find = queryFinder(scope, context);
   const read = stateReader(variables);
   const withTable = tableRunner(new InternTable(texts));
-  const withRun = finishedRunContext(ended);
+  const withRun = finishedRunContext(finished);
 
   /** Makes a function of a compiled query accept an operator name, and `@synod/tla` states and parameters. */
   const lift =
@@ -281,10 +281,10 @@ function eventExplainers(
       });
       return found ?? { ...guards(name, actuals, before), mismatches: mismatches([]) };
     },
-    explainUnmatched: (reader, states) =>
+    explainUnmatched: (traceSpec, states) =>
       withTable(() => {
-        const position = reader.position === undefined ? undefined : variables.indexOf(reader.position);
-        const tree = traceSpecTree(reader, position, scope, context);
+        const position = traceSpec.position === undefined ? undefined : variables.indexOf(traceSpec.position);
+        const tree = traceSpecTree(traceSpec, position, scope, context);
         const starts = states.map(({ state, level }) => ({
           state: read(state),
           parameters: [],
@@ -296,21 +296,21 @@ function eventExplainers(
 }
 
 function traceSpecTree(
-  reader: LogReader,
+  traceSpec: TraceSpecification,
   position: number | undefined,
   scope: Scope,
   context: QueryContext,
 ): ActionTree | undefined {
   const { lowering } = context;
   const named = (name: string): Definition => asDefinition(definitionNamed(name, scope, context), context);
-  const { body } = named(reader.next);
+  const { body } = named(traceSpec.next);
   const next = lowering.facts.isTemporal(body)
-    ? nextStateRelation(splitProperty({ name: reader.next, body }, lowering)).action
+    ? nextStateRelation(splitProperty({ name: traceSpec.next, body }, lowering)).action
     : body;
   const source = {
     action: asDefinition(next, context),
-    actionConstraints: reader.actionConstraints.map(named),
-    constraints: reader.constraints.map(named),
+    actionConstraints: traceSpec.actionConstraints.map(named),
+    constraints: traceSpec.constraints.map(named),
   };
   return compileActionTree({ ...source, position: position ?? 'level' }, context);
 }

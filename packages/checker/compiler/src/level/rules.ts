@@ -126,19 +126,19 @@ export function isOperator(operand: Operand): operand is Operator {
 /**
  * The level signature of a built-in operator.
  *
- * @param takes the number of operands, or the arity of each
+ * @param arity the number of operands, or the arity of each
  * @param maxLevel the highest level allowed for its operands
  * @param minLevel the lowest level of its result
  * @param requirement how an error message describes the allowed operands
  */
 export function builtinOperator(
   name: string,
-  takes: number | readonly number[],
+  arity: number | readonly number[],
   maxLevel: Level = 3,
   minLevel: Level = 0,
   requirement?: string,
 ): Operator {
-  const arities = typeof takes === 'number' ? new Array<number>(takes).fill(0) : takes;
+  const arities = typeof arity === 'number' ? new Array<number>(arity).fill(0) : arity;
   const isUnary = arities.length === 1 && requirement === undefined;
   return {
     arities,
@@ -229,7 +229,7 @@ export function maxLevelOfPart(part: Expression, expression: Expression): readon
   const { type } = expression;
   const step = type === 'opaque' ? expression.fairness : expression;
   if (step !== undefined && 'subscript' in step) {
-    const description = type === 'opaque' ? 'a fairness condition' : 'a step';
+    const description = type === 'opaque' ? 'a fairness condition' : '[A]_v or <<A>>_v';
     return part === step.subscript
       ? [1, `the subscript of ${description}`]
       : [2, `the action of ${description}`];
@@ -261,7 +261,7 @@ function isNonConstant(expression: Expression): boolean {
   return (rule?.minLevel ?? 0) > 0 || subexpressions(expression).some(isNonConstant);
 }
 
-/** `[]` accepts no action but `[A]_v`, `<>` none but `<<A>>_v`, and the other temporal operators none at all. */
+/** An action must have the form `[A]_v` under `[]`, and `<<A>>_v` under `<>`. Other temporal operators do not accept actions. */
 export function checkTemporal(
   { name, arguments: actuals, span }: Application,
   operands: readonly LevelInfo[],

@@ -40,7 +40,7 @@ export function rejectChangingConstants(lowered: Lowered, modules: Modules, conf
  *
  * @throws InputError `tla-unsupported`
  */
-export function refuseUnavailableFigures(lowered: Lowered, { postconditions = [] }: Config): void {
+export function rejectUnavailableStatistics(lowered: Lowered, { postconditions = [] }: Config): void {
   const { facts } = lowered.lowering;
   for (const { name, temporal } of lowered.properties) {
     // A property that reads the queue is checked during the search.

@@ -101,6 +101,7 @@ export interface Context {
 export interface InstanceContext extends Context {
   readonly given: Map<string, DefinitionEntity>;
   readonly instance: Instance;
+  /** The scope in which the INSTANCE is written. */
   readonly around: Scope;
 }
 

@@ -28,7 +28,7 @@ it.each(Array.from({ length: maxKeys }, (_, index) => index + 1))(
   (count) => {
     const rng = random(45, count);
     const cache = new ResultCache(count);
-    const base = Math.ceil(40_000 ** (1 / count));
+    const base = Math.ceil(5000 ** (1 / count));
     const found = { right: 0, wrong: 0 };
     for (let i = 0; i < 100_000; i++) {
       const keys = Array.from({ length: count }, () => rng.below(base)) as Keys;
@@ -73,8 +73,8 @@ it('never stores a result that depends on a thunk or an unassigned variable', ()
 });
 
 it('grows to hold a working set, unless its results are lazy', () => {
-  expect(hitRate(new ResultCache(1), 100_000, (i) => i % 2000)).toBeGreaterThan(0.7);
-  expect(hitRate(new ResultCache(1), 100_000, (i) => i % 2000, lazySet as never)).toBeLessThan(0.1);
+  expect(hitRate(new ResultCache(1), 100_000, (i) => i % 1000)).toBeGreaterThan(0.7);
+  expect(hitRate(new ResultCache(1), 100_000, (i) => i % 1000, lazySet as never)).toBeLessThan(0.2);
 });
 
 it('is disabled for a while after it has only missed', () => {

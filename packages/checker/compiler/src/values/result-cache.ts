@@ -24,7 +24,7 @@ export function keyOf(value: Value | (() => Value) | undefined): number {
 export const maxKeys = 6;
 
 const minSlots = 64;
-const maxSlots = 1 << 14;
+const maxSlots = 1 << 12;
 /** A lazy result can retain any amount of memory, so few of them are kept. */
 const maxSlotsWithLazyResults = 256;
 /** The number of misses for which a cache that does not pay off stays disabled. */
@@ -104,7 +104,7 @@ export class ResultCache {
   #resize(): void {
     const slots = this.#results.length;
     if (slots < this.#maxSlots) this.#allocate(Math.max(minSlots, slots * 4));
-    else if (this.#hits < maxSlots / 4) this.#allocate(0);
+    else if (this.#hits < maxSlots / 2) this.#allocate(0);
     else this.#missesLeft = maxSlots;
     this.#hits = 0;
   }

@@ -88,7 +88,7 @@ export interface WalkChecker {
  * A fair lasso on the walks is a behaviour of the model, because ENABLED is evaluated on the model and not on the walks. If the walks
  * contain no fair lasso, the properties were never tested, and are reported as undecided.
  *
- * @param depthOption how to spell the option that limits the length of a walk
+ * @param depthOption the name of the option that limits the length of a walk
  */
 export function walkChecker({ unchecked }: CompiledModel, depthOption: string): WalkChecker {
   let violation: LivenessViolation | undefined;

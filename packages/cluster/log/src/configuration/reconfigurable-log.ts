@@ -83,11 +83,8 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       // Members that need a long election timeout are also slow to take over.
       const stepTimeoutMs = Math.min(timingOf(context.options).electionTimeoutMs / 2, maxTransferStepMs);
       await waitUntil(() => !isLeader(), Math.max(shutdownTimeoutMs.ballot, stepTimeoutMs));
-      if (!isLeader())
-        await waitUntil(
-          () => hasOtherLeader(member.replica),
-          Math.max(shutdownTimeoutMs.leader, stepTimeoutMs),
-        );
+      const electionMs = Math.max(shutdownTimeoutMs.leader, stepTimeoutMs);
+      if (!isLeader()) await waitUntil(() => hasOtherLeader(member.replica), electionMs);
     },
     async idle() {
       const { member } = state.current;

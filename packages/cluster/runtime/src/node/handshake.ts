@@ -129,13 +129,8 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
     for (const record of records) step({ type: 'written', record });
   };
   const waitsFor = (): readonly NodeId[] => (isStopped ? [] : machine.waitsFor(state));
-  transport.greeting = (to) =>
-    machine.greeting(
-      state,
-      to,
-      messagesCarryPosition ? initial : origin.position,
-      positions.buffered.get(to),
-    );
+  const advertised = (): typeof initial => (messagesCarryPosition ? initial : origin.position);
+  transport.greeting = (to) => machine.greeting(state, to, advertised(), positions.buffered.get(to));
   transport.onGreeting = (from, greeting) =>
     step({ type: 'greeting', from, greeting, position: origin.position });
   return {
@@ -146,9 +141,9 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
       return waitsFor().length === 0 ? {} : { waitsFor: waitsFor().join(', ') };
     },
     withholds(instance, input) {
-      if (isParticipating() || !asksToTakePart(input)) return false;
-      proposals.hold(instance, input);
-      return true;
+      const isWithheld = !isParticipating() && asksToTakePart(input);
+      if (isWithheld) proposals.hold(instance, input);
+      return isWithheld;
     },
     identityOf: (node) => state.known.get(node),
     acceptsFrom: (from) => from === id || machine.listensTo(state, from),

@@ -61,16 +61,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const stepRoles = createStepper(role, { id, log }, (instance, effects) =>
     groupCommit.push(instance, effects),
   );
-  const handshake = createHandshake({
-    id,
-    cluster,
-    ledger,
-    transport,
-    timers,
-    log,
-    fail: shutdown.fail,
-    step,
-  });
+  const { fail } = shutdown;
+  const handshake = createHandshake({ id, cluster, ledger, transport, timers, log, fail, step });
   const instances = restoreInstances(role, ledger.entries);
   const resolved = { ...options, timers, random, log, metrics, reached, limits };
   const context: NodeContext = { ...resolved, traces, instances, handshake, step };

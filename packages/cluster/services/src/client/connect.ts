@@ -157,16 +157,12 @@ export function createServiceClient<Command, Result, Query, Reply>(
   /** The cluster that this client's commands have been sent to, if there were any. */
   let commandContext: ClusterContext | undefined;
   const quorumReader = createQuorumReader(dial);
-  const { query: runQuery, drain } = createQueryRunner(
-    () => currentContext().cluster,
-    quorumReader,
-    timing.timeout,
-  );
+  const currentCluster = (): ClusterConnection => currentContext().cluster;
+  const { query: runQuery, drain } = createQueryRunner(currentCluster, quorumReader, timing.timeout);
   const leases = new Set<ClientSession>();
   const client: ServiceClient<Command, Result, Query, Reply> = {
     async execute(command) {
-      const context = commandContext ?? currentContext();
-      commandContext = context;
+      const context = (commandContext ??= currentContext());
       const { session, cluster } = context;
       try {
         return (await (await session.current()).execute(command)) as Result;
@@ -181,7 +177,7 @@ export function createServiceClient<Command, Result, Query, Reply>(
     readStale: (query) => runQuery('stale', query) as Promise<Reply>,
     subscribe: (query, signal) => {
       const end = signal === undefined ? closing.signal : AbortSignal.any([closing.signal, signal]);
-      return subscribe(currentContext().cluster, query, end) as AsyncIterableIterator<Reply>;
+      return subscribe(currentCluster(), query, end) as AsyncIterableIterator<Reply>;
     },
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     follow: (query, signal) => client.subscribe(query, signal),

@@ -39,7 +39,7 @@ function checkInTerminal(file: string, options: CheckModelOptions): Promise<Chec
     file,
     { ...options, signal: controller.signal, onProgress },
     {
-      spell: (option) => flagNames[option],
+      optionName: (option) => flagNames[option],
       async aroundSearch(search) {
         const removeHandler = await onceSigint(abort);
         try {

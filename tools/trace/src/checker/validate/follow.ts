@@ -87,14 +87,9 @@ async function follow(
     throw new InputError('options', '--follow requires a state graph or a model: specify one');
   const search = searchOptions(options);
   const validateEvent = createEventValidator(header, target, search);
-  const reportNow = (): Report =>
-    // Validate everything read so far, even if the timeout has expired.
-    reportTrace(trace(), target, [file], {
-      ...options,
-      ...search,
-      expired: () => false,
-      engine: choice.engine,
-    });
+  // Validate everything read so far, even if the timeout has expired.
+  const reportOptions = { ...options, ...search, expired: (): boolean => false, engine: choice.engine };
+  const reportNow = (): Report => reportTrace(trace(), target, [file], reportOptions);
   let satisfiesInvariants =
     options.invariants === false ? undefined : createInvariantValidator(header, target, search);
   let validatedEvents = 0;

@@ -62,11 +62,8 @@ export function createStateGraphReader(
       return true;
     },
     state(part, location) {
-      const {
-        state,
-        initial: mark,
-        values: byName,
-      } = fieldsOf(part, 'A state', ['state', 'initial', 'values'], location);
+      const names = ['state', 'initial', 'values'] as const;
+      const { state, initial: mark, values: byName } = fieldsOf(part, 'A state', names, location);
       if (state !== builder.size)
         throw invalidGraph(`Expected state ${builder.size}, got ${formatJson(state)}`, location);
       if (mark !== undefined && mark !== true)
