@@ -15,7 +15,7 @@ export interface Conjunct {
 }
 
 /** Makes a conjunct's file path relative to the working directory. */
-export function located<C extends { readonly file: string }>(conjunct: C): C {
+export function withRelativePath<C extends { readonly file: string }>(conjunct: C): C {
   // A browser has no working directory.
   const host: { readonly process?: Partial<NodeJS.Process> } = globalThis;
   const path = host.process?.getBuiltinModule?.('node:path');

@@ -73,7 +73,7 @@ export {
 } from './check/sides/tlc-export.js';
 export { type LookOptions, lookAtCode } from './check/sides/typescript.js';
 export { variablesOf } from './check/transcription/common-operators.js';
-export { located, shownConjuncts } from './conjunct.js';
+export { shownConjuncts, withRelativePath } from './conjunct.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
 export { rateText } from './coverage/thresholds.js';
 export { openEngine, openModule, openModule as openForeignSpec } from './engine/open.js';

@@ -37,9 +37,12 @@ export function assertNoAlias({ alias, places }: Config): void {
 }
 
 /** Whether a model has constraints, in which case TLC counts transitions that it omits from its graph. */
-export function isConstrained({ constraints, actionConstraints }: Config, printed: boolean): boolean {
-  // Printed transitions come from one action constraint, which does not count.
-  return constraints.length > 0 || actionConstraints.length > (printed ? 1 : 0);
+export function isConstrained(
+  { constraints, actionConstraints }: Config,
+  printsTransitions: boolean,
+): boolean {
+  // If TLC printed the transitions, one ACTION_CONSTRAINT exists only to print them, and excludes nothing.
+  return constraints.length > 0 || actionConstraints.length > (printsTransitions ? 1 : 0);
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Modules } from '@synod/compiler';
 import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
 import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
-import { located } from '../conjunct.js';
+import { withRelativePath } from '../conjunct.js';
 import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
 import { once } from '../memoize.js';
 import { engineInvariants, engineSpace } from '../trace/space/compiled.js';
@@ -102,7 +102,7 @@ export function specSpace({ engine, spec, config, asked }: OpenedEngine): StateS
       unfound &&
       ((state, query) => {
         const reason = unfound(state, query);
-        return { ...reason, outside: reason.outside.map(located) };
+        return { ...reason, outside: reason.outside.map(withRelativePath) };
       }),
   };
 }

@@ -11,7 +11,7 @@ import {
 } from '@synod/compiler';
 import type { Constants } from '@synod/spec';
 import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
-import { located } from '../conjunct.js';
+import { withRelativePath } from '../conjunct.js';
 import { once } from '../memoize.js';
 import { type ExplainGuards, guardsOf } from '../trace/explain/mismatch.js';
 import type { StateSpace } from '../trace/space/state-space.js';
@@ -98,7 +98,7 @@ export function moduleGuards(spec: OpenedModule, space: StateSpace): ExplainGuar
   const guards = once(() => guardsOf(spec.text as Evaluator, space));
   return (...query) => {
     const result = guards()(...query);
-    return result && { ...result, conjuncts: result.conjuncts.map(located) };
+    return result && { ...result, conjuncts: result.conjuncts.map(withRelativePath) };
   };
 }
 

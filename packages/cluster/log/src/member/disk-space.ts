@@ -20,14 +20,14 @@ export interface DiskSpaceMonitor {
   /** Whether this member should stop participating: its disk is full, and the members with free space form a quorum. */
   readonly isPausedForSpace: boolean;
   /**
-   * Whether the members with free space are not a quorum. All then continue on their reserves, for writes that free
-   * space.
+   * Whether the members with free space are not a quorum. All members then keep participating, and use their reserved
+   * disk space for writes that free space.
    */
   readonly isQuorumLowOnSpace: boolean;
 }
 
 /**
- * Hysteresis: a full disk recovers only when it has a quarter more than the reserve, or this much more if that is less.
+ * Hysteresis: a disk counts as full until its free space exceeds the reserve by 25%. This constant caps that margin.
  */
 const maxHysteresisBytes = 67_108_864;
 

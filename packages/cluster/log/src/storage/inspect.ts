@@ -141,7 +141,7 @@ async function readLog(
   const recovered = await recoverLog(logDir, await listLogFiles(logDir));
   if (recovered === undefined) return undefined;
   const { next, segments, records, torn } = recovered;
-  const { cluster, node, configuration, members, identity, position, start: beginning } = next.head;
+  const { cluster, node, configuration, members, identity, position, start: beginning } = next.header;
   const files = checked === undefined ? [] : [{ file: checked.file, length: checked.length }];
   for (const number of segments) {
     const file = join(folder, segmentName(number));

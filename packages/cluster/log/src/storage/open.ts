@@ -103,7 +103,7 @@ async function open(
   const latest = await renameSnapshot(logDir, recovery.snapshot, nextNumber);
   const purger = createPurger(logDir);
   const wal = await startWalReclaimingSpace(logDir, next.records, {
-    head: next.head,
+    firstHeader: next.header,
     logDir,
     acquaintances,
     nextNumber,
@@ -130,7 +130,7 @@ async function open(
     get recovered() {
       return recovered;
     },
-    beginning: next.head.start,
+    beginning: next.header.start,
     origin: wal.origin,
     append: (appended) => wal.append(appended),
     sync: () => wal.sync(),
@@ -191,13 +191,13 @@ function newLog(
   { beginning: start, identity, acquaintances }: Partial<FirstRecords> = {},
 ): RecoveredLog {
   const ownerFields = { segment: segmentVersion, ...owner, identity: identity ?? randomUUID() };
-  const head = { ...ownerFields, position: 0, snapshot: 0, ...(start && { start }) };
+  const header = { ...ownerFields, position: 0, snapshot: 0, ...(start && { start }) };
   return {
     acquaintances: acquaintances ?? [],
     snapshot: undefined,
     records: [],
     torn: undefined,
-    next: { head, records: [] },
+    next: { header, records: [] },
     segments: [],
     needed: [],
   };

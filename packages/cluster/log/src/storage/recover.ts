@@ -7,10 +7,10 @@ import type { SnapshotPlace } from '../store.js';
 import {
   type LogOwner,
   maximaOf,
+  type ParsedSegment,
   type RecordMaxima,
   readSegment,
   type SegmentHeader,
-  type SegmentReading,
   segmentVersion,
 } from './segment.js';
 import { openSnapshotFile } from './snapshot-file.js';
@@ -71,7 +71,7 @@ export interface RecoveredLog {
   /** The offset of a torn write in the last segment, if any. */
   readonly torn: number | undefined;
   /** The start of the next segment. The last write may have failed, so it is rewritten there. */
-  readonly next: { readonly head: SegmentHeader; readonly records: readonly LogRecord[] };
+  readonly next: { readonly header: SegmentHeader; readonly records: readonly LogRecord[] };
   /** The segments that were read, and those still needed in addition to the next one. */
   readonly segments: readonly number[];
   readonly needed: readonly SegmentInfo[];
@@ -95,30 +95,30 @@ export async function recoverLog(
   const read: Segment[] = [];
   for (const number of segments.toReversed()) {
     const after = read[0];
-    if (after?.head.snapshot !== undefined) break;
+    if (after?.header.snapshot !== undefined) break;
     const segment = await readSegmentFile(logDir, number, owner, after);
     if (segment !== undefined) read.unshift(segment);
   }
   const [first, newest] = [read[0], read.at(-1)];
-  if (first?.head.snapshot === undefined || newest === undefined) {
+  if (first?.header.snapshot === undefined || newest === undefined) {
     const file = first?.file ?? join(logDir.folder, snapshotName(last));
     throw corruptionError(file, 0, 'the preceding segment is missing');
   }
   const snapshot = await latestSnapshot(logDir, snapshots, owner);
-  if ((snapshot?.slot ?? 0) < first.head.snapshot) {
-    throw corruptionError(first.file, 0, `the snapshot up to slot ${first.head.snapshot} is missing`);
+  if ((snapshot?.slot ?? 0) < first.header.snapshot) {
+    throw corruptionError(first.file, 0, `the snapshot up to slot ${first.header.snapshot} is missing`);
   }
   return {
     acquaintances: newest.reading.acquaintances,
     snapshot,
     records: read.flatMap(({ records }) => records),
-    torn: newest.reading.rest === 'torn' ? newest.reading.offset : undefined,
+    torn: newest.reading.tail === 'torn' ? newest.reading.offset : undefined,
     ...planNextSegment(newest, read),
   };
 }
 
 function planNextSegment(
-  { reading: { records, synced }, head }: Segment,
+  { reading: { records, synced }, header }: Segment,
   read: readonly Segment[],
 ): Pick<RecoveredLog, 'next' | 'segments' | 'needed'> {
   const segments = read.map(({ number }) => number);
@@ -126,29 +126,29 @@ function planNextSegment(
   // Nothing in the last segment is known to be durable, not even its name, so the next segment replaces it.
   if (synced === 0) {
     return {
-      next: { head, records },
+      next: { header, records },
       segments,
-      needed: head.snapshot === undefined ? needed.slice(0, -1) : [],
+      needed: header.snapshot === undefined ? needed.slice(0, -1) : [],
     };
   }
-  const { snapshot: _, ...continued } = head;
+  const { snapshot: _, ...continued } = header;
   return {
-    next: { head: { ...continued, position: head.position + synced }, records: records.slice(synced) },
+    next: { header: { ...continued, position: header.position + synced }, records: records.slice(synced) },
     segments,
     needed,
   };
 }
 
-function infoOf({ number, head, reading, records }: Segment): SegmentInfo {
-  return { number, position: head.position, size: reading.offset, ...maximaOf(records) };
+function infoOf({ number, header, reading, records }: Segment): SegmentInfo {
+  return { number, position: header.position, size: reading.offset, ...maximaOf(records) };
 }
 
 /** A segment, and its records up to the start of the next one. */
 interface Segment {
   readonly number: number;
   readonly file: string;
-  readonly head: SegmentHeader;
-  readonly reading: SegmentReading;
+  readonly header: SegmentHeader;
+  readonly reading: ParsedSegment;
   readonly records: readonly LogRecord[];
 }
 
@@ -168,17 +168,17 @@ async function readSegmentFile(
   const bytes = await withDiskErrors(file, 'read', () => disk.read(file));
   const reading = readSegment(bytes ?? new Uint8Array());
   const { records, offset, reason } = reading;
-  const head = validateSegment(file, reading, owner, next === undefined);
-  if (next === undefined) return { number, file, head, reading, records };
-  if (head.identity !== next.head.identity)
+  const header = validateSegment(file, reading, owner, next === undefined);
+  if (next === undefined) return { number, file, header, reading, records };
+  if (header.identity !== next.header.identity)
     throw corruptionError(file, 0, `it belongs to a different write-ahead log than ${next.file}`);
-  const count = next.head.position - head.position;
+  const count = next.header.position - header.position;
   if (count <= 0) return undefined;
   if (count > records.length) {
     const end = reason ?? `it ends after ${records.length === 1 ? '1 record' : `${records.length} records`}`;
     throw corruptionError(file, offset, `${end}, but ${next.file} starts after record ${count}`);
   }
-  return { number, file, head, reading, records: records.slice(0, count) };
+  return { number, file, header, reading, records: records.slice(0, count) };
 }
 
 /**
@@ -188,11 +188,11 @@ async function readSegmentFile(
  */
 function validateSegment(
   file: string,
-  { head, rest, offset, reason }: SegmentReading,
+  { header, tail, offset, reason }: ParsedSegment,
   owner: LogOwner | undefined,
   isLast: boolean,
 ): SegmentHeader {
-  if (rest === 'later' && (isLast || head === undefined)) {
+  if (tail === 'newer' && (isLast || header === undefined)) {
     throw new RuntimeError(
       'other-version',
       `${file} was written by a newer version of Synod: ` +
@@ -201,11 +201,11 @@ function validateSegment(
     );
   }
   // A segment is renamed into place only when its header is durable, so no crash leaves one without a header.
-  if (head === undefined || (rest === 'damaged' && isLast)) {
+  if (header === undefined || (tail === 'damaged' && isLast)) {
     throw corruptionError(file, offset, reason ?? 'the header is incomplete');
   }
-  if (owner !== undefined) checkOwner(file, head, owner);
-  return head;
+  if (owner !== undefined) checkOwner(file, header, owner);
+  return header;
 }
 
 function checkOwner(

@@ -25,6 +25,7 @@ export interface LogOwner {
 
 /** The header: the first record of a segment. */
 export interface SegmentHeader extends LogOwner {
+  /** The format version. */
   readonly segment: number;
   /** The unique identity of this write-ahead log. */
   readonly identity: string;
@@ -39,21 +40,21 @@ export interface SegmentHeader extends LogOwner {
   readonly start?: ConfigurationStart;
 }
 
-export interface SegmentReading {
+export interface ParsedSegment {
   /** The header. Undefined if even that is incomplete. */
-  readonly head: SegmentHeader | undefined;
+  readonly header: SegmentHeader | undefined;
   readonly records: readonly LogRecord[];
   readonly acquaintances: readonly AcquaintanceRecord[];
   /** The number of records known to be durable: those before the last write. */
   readonly synced: number;
   /**
-   * What follows the last intact record. `whole`: nothing. `torn`: an unacknowledged write that a crash interrupted.
-   * `later`: data from a newer release. `damaged`: corruption, so records that others rely on may be lost.
+   * What follows the last intact record. `clean`: nothing. `torn`: an unacknowledged write that a crash interrupted.
+   * `newer`: data from a newer release. `damaged`: corruption, so records that others rely on may be lost.
    */
-  readonly rest: 'whole' | 'torn' | 'later' | 'damaged';
+  readonly tail: 'clean' | 'torn' | 'newer' | 'damaged';
   /** The offset of that remainder. */
   readonly offset: number;
-  /** The reason, if `later` or `damaged`. */
+  /** The reason, if `newer` or `damaged`. */
   readonly reason?: string;
 }
 
@@ -77,8 +78,8 @@ export function mergeMaxima(a: RecordMaxima, b: RecordMaxima): RecordMaxima {
 }
 
 /** Encodes a segment's header. Payloads that start with `{` are JSON, and all others are log records. */
-export function encodeSegmentHeader(head: SegmentHeader): Uint8Array {
-  return framedJson(head);
+export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
+  return framedJson(header);
 }
 
 /**
@@ -99,15 +100,15 @@ export function framedJson(value: object): Uint8Array {
 }
 
 /** Reads the intact records of a segment. Commands are views of `bytes`. Never throws. */
-export function readSegment(bytes: Uint8Array): SegmentReading {
+export function readSegment(bytes: Uint8Array): ParsedSegment {
   const written = writtenLength(bytes);
   const records: LogRecord[] = [];
   const acquaintances: AcquaintanceRecord[] = [];
-  let head: SegmentHeader | undefined;
+  let header: SegmentHeader | undefined;
   let synced = 0;
   let offset = 0;
-  const result = (rest: SegmentReading['rest'], reason?: string): SegmentReading => {
-    const read = { head, records, acquaintances, synced, rest, offset };
+  const result = (tail: ParsedSegment['tail'], reason?: string): ParsedSegment => {
+    const read = { header, records, acquaintances, synced, tail, offset };
     return reason === undefined ? read : { ...read, reason };
   };
   /** Parses one payload, and returns the reason if it is invalid. */
@@ -120,7 +121,7 @@ export function readSegment(bytes: Uint8Array): SegmentReading {
     const acquaintance = mark === undefined ? parseAcquaintance(payload) : undefined;
     if (acquaintance !== undefined) acquaintances.push(acquaintance);
     else if (mark === undefined) return 'unknown record type';
-    else if (mark !== (head?.position ?? 0) + records.length) return 'preceding records are missing';
+    else if (mark !== (header?.position ?? 0) + records.length) return 'preceding records are missing';
     else synced = records.length;
     return undefined;
   };
@@ -128,24 +129,24 @@ export function readSegment(bytes: Uint8Array): SegmentReading {
     const parsed = frameAt(bytes, written, offset);
     if (parsed.type === 'torn') return result('torn');
     if (parsed.type === 'damaged') return result('damaged', parsed.reason);
-    if (head === undefined) {
+    if (header === undefined) {
       const { segment: version } = parseJson(parsed.payload);
       if (Number(version) > segmentVersion)
-        return result('later', `the format version is ${String(version)}`);
-      head = parseSegmentHeader(parsed.payload);
-      if (head === undefined) return result('damaged', 'the first record is not a segment header');
+        return result('newer', `the format version is ${String(version)}`);
+      header = parseSegmentHeader(parsed.payload);
+      if (header === undefined) return result('damaged', 'the first record is not a segment header');
     } else {
       try {
         const reason = parsePayload(parsed.payload);
         if (reason !== undefined) return result('damaged', reason);
       } catch (error) {
         if (!(error instanceof CodecError)) throw error;
-        return result(error.code === 'unknown-kind' ? 'later' : 'damaged', error.message);
+        return result(error.code === 'unknown-kind' ? 'newer' : 'damaged', error.message);
       }
     }
     offset = parsed.next;
   }
-  return result(head === undefined ? 'torn' : 'whole');
+  return result(header === undefined ? 'torn' : 'clean');
 }
 
 const openingBrace = 0x7b;

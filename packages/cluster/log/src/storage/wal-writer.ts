@@ -29,7 +29,7 @@ export interface WalWriter {
 
 export interface WalWriterOptions extends Omit<SegmentWriterOptions, 'acquaintances'> {
   /** The header of the first segment to write. */
-  readonly head: SegmentHeader;
+  readonly firstHeader: SegmentHeader;
   readonly acquaintances: readonly AcquaintanceRecord[];
 }
 
@@ -44,23 +44,23 @@ export async function startWalWriter(
   options: WalWriterOptions,
   records: readonly LogRecord[],
 ): Promise<WalWriter> {
-  const { head, segmentBytes } = options;
+  const { firstHeader, segmentBytes } = options;
   const known = new Map<string, AcquaintanceRecord>();
   for (const record of options.acquaintances) retainHandshakeRecord(known, record);
   const segments = createSegmentWriter({ ...options, acquaintances: () => known.values() });
-  await segments.startSegment(head, { chunks: records.map(encodeLogRecord), ...maximaOf(records) });
+  await segments.startSegment(firstHeader, { chunks: records.map(encodeLogRecord), ...maximaOf(records) });
   /** The header fields of the next segment, if the next write starts one. */
   let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
   let queued = maximaOf([]);
   const queue = new WriteQueue({
     file: () => segments.file,
-    position: head.position + records.length,
+    position: firstHeader.position + records.length,
     // The replica bounds the backlog by backpressure. A limit here could only make the member fail.
     maxBytes: Infinity,
     async write(chunks) {
       const [header, encoded] = [nextHeader, { chunks, maxSlot: queued.maxSlot, maxBal: queued.maxBal }];
       [nextHeader, queued] = [undefined, maximaOf([])];
-      if (header !== undefined) await segments.startSegment({ ...head, ...header }, encoded);
+      if (header !== undefined) await segments.startSegment({ ...firstHeader, ...header }, encoded);
       else if (chunks.length > 0) await segments.write(encoded, queue.durable);
     },
     close: () => segments.close(),
@@ -69,7 +69,7 @@ export async function startWalWriter(
     queue.runExclusive(() => segments.dropCovered(snapshot));
   return {
     origin: {
-      identity: head.identity,
+      identity: firstHeader.identity,
       acquaintances: options.acquaintances,
       get position() {
         return queue.durable;

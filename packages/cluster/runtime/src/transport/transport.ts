@@ -15,7 +15,7 @@ export interface Envelope {
 /**
  * Handles a client's request. If it rejects with a RuntimeError, the client receives a `failed` response.
  *
- * @param gone aborted when the client stops waiting
+ * @param signal aborted when the client stops waiting
  */
 export type AnswerRequest = (request: ClientRequest, signal: AbortSignal) => Promise<ClientResponse>;
 
@@ -31,8 +31,8 @@ export interface ClientFlow {
 /**
  * Handles the bytes that a client has sent.
  *
- * @param answer sends bytes to this client, any number of times
- * @param gone aborted when the client's connection closes
+ * @param respond sends bytes to this client, any number of times
+ * @param disconnected aborted when the client's connection closes
  * @param flow undefined if the transport does not limit the memory of clients
  */
 export type AnswerBytes = (

@@ -7,4 +7,4 @@ import { parseConfig } from '@synod/tla';
 const [, , cfg = ''] = process.argv;
 const { constants } = parseConfig(readFileSync(cfg, 'utf8'), cfg);
 const { graph } = explore(instantiate(Paxos, constants));
-console.log(`${graph.size} states, ${graph.targets.length} steps`);
+console.log(`${graph.size} states, ${graph.targets.length} transitions`);

@@ -3,4 +3,4 @@ import { openGraph } from '@synod/conformance';
 
 const [, , file = ''] = process.argv;
 const { graph } = await openGraph(file);
-console.log(`${graph.size} states, ${graph.targets.length} steps`);
+console.log(`${graph.size} states, ${graph.targets.length} transitions`);

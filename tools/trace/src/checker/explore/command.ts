@@ -10,7 +10,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --library <path>          additional directory or jar to search for modules; can be repeated
 --check <what>            comma-separated checks to run: invariants, refinement (properties); or none
 --tier <tier>             deprecated; has no effect (hidden)
---workers <n>             number of threads (default: one, then one per processor unless the search is short)
+--workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
 --depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; for trace specifications that stop at the first match; counterexamples may not be the shortest
 --no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
 --symmetry                treat states that differ only by a permutation of model values as one; SYMMETRY in the cfg file works without this option

@@ -6,8 +6,8 @@ import {
   explainContext,
   explainDivergences,
   guardsOf,
-  located,
   type StateSpace,
+  withRelativePath,
 } from '@synod/conformance/internal';
 import type { ExplainedDivergence } from '@synod/conformance/text';
 import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
@@ -58,7 +58,7 @@ export async function guardsFor(
       return (
         explanation && {
           ...explanation,
-          conjuncts: explanation.conjuncts.map((conjunct) => located(conjunct)),
+          conjuncts: explanation.conjuncts.map((conjunct) => withRelativePath(conjunct)),
         }
       );
     };

@@ -2,7 +2,7 @@ import { type Evaluator, evaluator, type Modules } from '@synod/compiler';
 import type { Constants, Specification, Vocabulary } from '@synod/spec';
 import { isTuple, key, parseValue, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
-import { located, shownConjuncts } from '../../conjunct.js';
+import { shownConjuncts, withRelativePath } from '../../conjunct.js';
 import type { StateValues } from '../../state-values.js';
 import type {
   Divergence,
@@ -40,12 +40,16 @@ export interface TranscribedModel {
  * Creates the context for explaining divergences of a TypeScript specification.
  *
  * @param modules the specification's TLA+ module and its dependencies
- * @param text the evaluator of that module
+ * @param specEvaluator the evaluator of that module
  */
-export function explainContext(modules: Modules, text: Evaluator, model: TranscribedModel): ExplainContext {
+export function explainContext(
+  modules: Modules,
+  specEvaluator: Evaluator,
+  model: TranscribedModel,
+): ExplainContext {
   const { specification, constants, source } = model;
   return {
-    text,
+    text: specEvaluator,
     above: (module) => evaluator(modules, module, abstractConstants(module, model)),
     async guard(path, action, parameters) {
       if (source === undefined) return undefined;
@@ -99,7 +103,7 @@ export async function explainDivergences(
       if (error instanceof SynodError) return [];
       throw error;
     });
-    explained.push({ divergence, conjuncts: conjuncts.map((conjunct) => located(conjunct)) });
+    explained.push({ divergence, conjuncts: conjuncts.map((conjunct) => withRelativePath(conjunct)) });
   }
   return explained;
 }
@@ -135,7 +139,7 @@ export function lastState({ initial, steps }: Path): StateValues {
 
 async function explainStep(
   divergence: StepDivergence,
-  { text, guard }: ExplainContext,
+  { text: specEvaluator, guard }: ExplainContext,
 ): Promise<readonly Conjunct[]> {
   const { label, path, onlyIn, sides, target, actualTargets } = divergence;
   // If only the compiled specification lacks the transition, the evaluator allows it and has nothing to explain.
@@ -148,25 +152,25 @@ async function explainStep(
   // The TypeScript takes the step to a different state. The conjuncts that are false for that state show the
   // difference.
   const conjuncts = targets.flatMap((to) => {
-    const result = text.explainStep(label.action, label.parameters, lastState(path), to);
+    const result = specEvaluator.explainStep(label.action, label.parameters, lastState(path), to);
     return result.holds ? [] : result.conjuncts;
   });
   return shownConjuncts(conjuncts);
 }
 
-function explainOperator(divergence: OperatorDivergence, text: Evaluator): readonly Conjunct[] {
+function explainOperator(divergence: OperatorDivergence, specEvaluator: Evaluator): readonly Conjunct[] {
   const state = lastState(divergence.path);
-  const { name, fixed } = parseAppliedName(divergence.operator);
+  const { name, boundArguments } = parseAppliedName(divergence.operator);
   if (divergence.expected === 'TRUE' || divergence.expected === 'FALSE') {
-    return shownConjuncts(text.explainValue(name, state, fixed).conjuncts);
+    return shownConjuncts(specEvaluator.explainValue(name, state, boundArguments).conjuncts);
   }
   const { expected, actual, compiled = actual } = divergence;
   const other = expected === actual ? compiled : actual;
   const parameters = differingArguments(parseValue(expected), parseValue(other));
   // For an operator with parameters, only Boolean values have conjuncts.
-  if (parameters === undefined || fixed.length > 0) return [];
+  if (parameters === undefined || boundArguments.length > 0) return [];
   try {
-    const { conjuncts } = text.explainValue(name, state, parameters);
+    const { conjuncts } = specEvaluator.explainValue(name, state, parameters);
     const argumentBinding = { 'for the arguments': parameters.map(key).join(', ') };
     return shownConjuncts(conjuncts).map((conjunct) => ({
       ...conjunct,
@@ -189,14 +193,14 @@ function differingArguments(expected: TlaValue, actual: TlaValue): readonly TlaV
 }
 
 function explainRefinement(divergence: RefinementDivergence, context: ExplainContext): readonly Conjunct[] {
-  const text = context.above(divergence.above);
+  const abstractEvaluator = context.above(divergence.above);
   const { mappedFrom, mappedTo, next = 'Next' } = divergence;
-  if (mappedTo === undefined) return falseConjuncts(text, 'Init', mappedFrom);
-  const result = text.explainStep(next, [], mappedFrom, mappedTo);
+  if (mappedTo === undefined) return falseConjuncts(abstractEvaluator, 'Init', mappedFrom);
+  const result = abstractEvaluator.explainStep(next, [], mappedFrom, mappedTo);
   return result.holds ? [] : shownConjuncts(result.conjuncts);
 }
 
-function falseConjuncts(text: Evaluator, operator: string, state: StateValues): readonly Conjunct[] {
-  const { holds, conjuncts } = text.explainValue(operator, state);
+function falseConjuncts(specEvaluator: Evaluator, operator: string, state: StateValues): readonly Conjunct[] {
+  const { holds, conjuncts } = specEvaluator.explainValue(operator, state);
   return holds ? [] : shownConjuncts(conjuncts);
 }

@@ -73,7 +73,7 @@ export function commonOperators<S>(
     sample: T | undefined,
   ): readonly Operator<T>[] {
     if (except.has(name)) return [];
-    const { name: baseName, fixed: boundArguments } = parseAppliedName(name);
+    const { name: baseName, boundArguments } = parseAppliedName(name);
     if (lowered.operators.get(baseName)?.formals.length !== boundArguments.length + operator.formals.length) {
       missing.push(name);
       return [];
