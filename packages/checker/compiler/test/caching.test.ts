@@ -95,3 +95,24 @@ it('tells apart more guards than fit in a word', async () => {
   );
   expect(result).toEqual({ type: 'complete', distinct: 770 });
 });
+
+it.each(['RandomElement(400..1000)', 'CHOOSE n \\in RandomSubset(1, 400..1000) : TRUE'])(
+  'uses one value of the constant %s throughout a search',
+  async (constant) => {
+    const text = `---- MODULE T ----
+EXTENDS Integers, TLC, Randomization
+VARIABLE x
+K == ${constant}
+ASSUME PrintT(K)
+Init == x = 1
+Next == x < K /\\ x' = x + 1
+====`;
+    const modules = await loadModules('T', (name) => Promise.resolve(name === 'T' ? text : undefined));
+    const config = parseConfig('INIT Init NEXT Next CHECK_DEADLOCK FALSE', 'T.cfg');
+    const { engine, threads } = compileModel({ modules, root: 'T', config });
+    const printed: string[] = [];
+    const { distinct } = await exploreEngine(engine, { onPrint: (line) => printed.push(line) });
+    expect(printed).toEqual([String(distinct)]);
+    expect(threads(2).count).toBe(1);
+  },
+);

@@ -1,12 +1,13 @@
 import { InputError } from '@synod/tla';
 import { behaviourCode } from '../codegen/temporal.js';
 import type { Engine } from '../engine.js';
-import { StaticAnalysis } from '../ir/analysis.js';
+import { contains, StaticAnalysis } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { subformulas, subplans } from '../ir/traverse.js';
 import { computeReadSet, growingSets } from '../memo/read-set.js';
+import { nowhere } from '../values/errors.js';
 import { stringOrder } from '../values/intern-table.js';
 import { callWithArrayArguments } from './definitions.js';
 import { createWriter } from './formula.js';
@@ -65,9 +66,13 @@ export interface EmitOptions {
  */
 export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNames }: EmitOptions): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
-  const effects = hasEffects(lowered);
+  const formulas = searchFormulas(lowered);
+  const effects = formulas.some((formula) => lowering.facts.hasEffects(formula));
   // Side effects make the result depend on the order of evaluation, so they rule out memoization.
-  const isMemoized = memo && !effects;
+  const isMemoized =
+    memo &&
+    !effects &&
+    !isNondeterministic({ op: 'and', items: [...formulas, ...lowered.fairness], span: nowhere });
   const sets = isMemoized && next !== undefined ? growingSets([init, next]) : new Set<number>();
   const readSetContext = { lowering, variables, sets, order: stringOrder(texts) };
   const applied = (isMemoized ? lowered.invariants : []).flatMap(
@@ -105,9 +110,18 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
   };
 }
 
-/** Whether anything that the search evaluates has side effects: it prints, or its value varies between evaluations. */
-function hasEffects(lowered: Lowered): boolean {
-  const { facts } = lowered.lowering;
+const nondeterministicOperators: ReadonlySet<string> = new Set(['RandomElement', 'RandomSubset', 'JavaTime']);
+
+/**
+ * Whether two evaluations may give different values. That is no side effect in a constant, which an engine evaluates once. But the
+ * memoizing engine and each worker would evaluate it again, and explore a different model.
+ */
+function isNondeterministic(formula: Formula): boolean {
+  return contains(formula, (part) => part.op === 'builtin' && nondeterministicOperators.has(part.name));
+}
+
+/** The formulas that the search evaluates. */
+function searchFormulas(lowered: Lowered): readonly Formula[] {
   const { init, next, invariants, constraints, actionConstraints, properties, view } = lowered;
   // The generic traversal of plans works on any object that contains formulas.
   const formulasIn = (root: object): readonly Formula[] => [
@@ -116,7 +130,7 @@ function hasEffects(lowered: Lowered): boolean {
   ];
   return [init, next ?? [], invariants, constraints, actionConstraints, properties, view ?? []]
     .flat()
-    .some((root) => formulasIn(root).some((formula) => facts.hasEffects(formula)));
+    .flatMap(formulasIn);
 }
 
 /** The code of the object that the engine is built from. */
