@@ -71,7 +71,7 @@ export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
       engine,
       packable,
       withTable,
-      (getMemoizer) => engineWith(getMemoizer.layout, () => getMemoizer),
+      (memoizer) => engineWith(memoizer.layout, () => memoizer),
       shared,
     );
   };

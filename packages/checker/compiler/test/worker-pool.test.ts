@@ -35,8 +35,8 @@ it('a worker sees the set elements that were found after it started, and only th
     pool.await(task, Number.POSITIVE_INFINITY);
     return task.result;
   };
-  expect(run('always', 0)).toMatchObject({ isClean: true });
-  expect(run('always', 1)).toMatchObject({ isClean: false });
+  expect(run('always', 0)).toMatchObject({ isUsable: true });
+  expect(run('always', 1)).toMatchObject({ isUsable: false });
   // All successors of the initial state have been seen.
   expect(run('expand', 0)).toMatchObject({ generated: 3, entries: new Int32Array() });
 });

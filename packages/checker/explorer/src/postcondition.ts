@@ -31,7 +31,7 @@ export function checkPostconditions(
     generated: uncounted === undefined ? generated : undefined,
     depth,
     // After `TLCSet("exit", TRUE)`, the diameter is the depth that the search reached, in any order.
-    isDiameterUnknown: search.hasDetours === true && (search.left ?? 0) === 0,
+    isDiameterUnknown: search.hasNonMinimalLevels === true && (search.left ?? 0) === 0,
     registers,
     seconds: durationMs / 1000,
   };

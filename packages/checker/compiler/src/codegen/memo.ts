@@ -115,10 +115,10 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
   writeCheck(w, formula, constants, constants.size === 0 ? perArgumentCode(w, formula) : undefined);
 }
 
-function writeCheck(w: CodeWriter, formula: Formula, constants: Constants, finer?: string): void {
+function writeCheck(w: CodeWriter, formula: Formula, constants: Constants, parts?: string): void {
   const test = w.stateFunction((out) => out.boolean(formula));
   w.push(
-    `add(${test}, ${readSetCode(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))}, ${finer});`,
+    `add(${test}, ${readSetCode(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))}, ${parts});`,
   );
 }
 

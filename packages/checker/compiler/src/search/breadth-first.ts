@@ -11,12 +11,12 @@ import { type SearchEnd, StateSearch } from './state-search.js';
 import { stepTarget, type TaskResult, takeResult } from './tasks.js';
 import type { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions, ThreadOptions } from './types.js';
-import { Pace, WorkerPool } from './worker-pool.js';
+import { RowCost, WorkerPool } from './worker-pool.js';
 import { workerStartTimer } from './worker-start.js';
 
 /** The sizes at which the partial graph is offered grow geometrically, so checking them all takes linear time. */
-const firstCheckpoint = 100_000;
-const checkpointGrowth = 8;
+const firstGraphSize = 100_000;
+const graphSizeGrowth = 8;
 
 /** The number of a worker's states that are looked up at a time. */
 const mergeChunkStates = 128;
@@ -32,9 +32,9 @@ export class BreadthFirstSearch extends StateSearch {
   #end = 0;
   /** The first row of each level. */
   readonly #levelStarts: number[] = [0];
-  readonly #pace = new Pace();
-  #checkpoint = firstCheckpoint;
-  readonly #paysToStart = workerStartTimer();
+  readonly #rowCost = new RowCost();
+  #nextGraphSize = firstGraphSize;
+  readonly #shouldStartWorkers = workerStartTimer();
   /** Set once the workers have been started. */
   #scheduler: Scheduler | undefined;
   #deferred: DeferredChecks | undefined;
@@ -107,7 +107,7 @@ export class BreadthFirstSearch extends StateSearch {
     const { worth } = threads;
     if (
       worth === undefined
-        ? this.#paysToStart((elapsedMs) => this.#remainingMs(elapsedMs))
+        ? this.#shouldStartWorkers((elapsedMs) => this.#remainingMs(elapsedMs))
         : this.seen.rows >= worth
     )
       this.#startWorkers(threads);
@@ -138,7 +138,7 @@ export class BreadthFirstSearch extends StateSearch {
     const [previous, start] = [this.#levelStarts.at(-3), this.#levelStarts.at(-2) as number];
     const growth = previous === undefined ? 1 : (this.#end - start) / (start - previous);
     const rows = growth >= 1 ? this.seen.rows : Math.min(this.seen.rows, this.queue / (1 - growth));
-    return Math.max(rows, this.queue) * Math.min(this.#pace.msPerRow, elapsedMs / this.#next);
+    return Math.max(rows, this.queue) * Math.min(this.#rowCost.msPerRow, elapsedMs / this.#next);
   }
 
   #startWorkers(threads: ThreadOptions): void {
@@ -160,7 +160,7 @@ export class BreadthFirstSearch extends StateSearch {
       pool,
       seen,
       this.#deferred,
-      hasSharedKeys(engine) ? this.#pace : undefined,
+      hasSharedKeys(engine) ? this.#rowCost : undefined,
     );
   }
 
@@ -171,9 +171,9 @@ export class BreadthFirstSearch extends StateSearch {
 
   #offerPartialGraph(): SearchEnd | undefined {
     const { seen } = this;
-    if (seen.rows < this.#checkpoint || this.#recorder === undefined || this.tlcRuntime !== undefined)
+    if (seen.rows < this.#nextGraphSize || this.#recorder === undefined || this.tlcRuntime !== undefined)
       return undefined;
-    this.#checkpoint = seen.rows * checkpointGrowth;
+    this.#nextGraphSize = seen.rows * graphSizeGrowth;
     const problem = this.#deferred?.finish();
     if (problem !== undefined) return problem;
     return this.#options.onPartialGraph?.(this.#recorder.graph(this.engine, seen)) === false
@@ -189,10 +189,10 @@ export class BreadthFirstSearch extends StateSearch {
     if (problem !== undefined) return problem;
     const task = this.#scheduler?.takeExpansion(from);
     if (task === undefined) {
-      const end = this.#scheduler?.batchEnd(from, this.#pace) ?? from + this.#pace.batchRows;
+      const end = this.#scheduler?.batchEnd(from, this.#rowCost) ?? from + this.#rowCost.batchRows;
       return end === from ? this.#deferred?.acceptNext() : this.#expandTo(Math.min(end, this.#end));
     }
-    this.pool?.await(task, 2 * (task.end - from) * this.#pace.msPerRow);
+    this.pool?.await(task, 2 * (task.end - from) * this.#rowCost.msPerRow);
     const result = takeResult(task);
     if (result === undefined) return this.#expandTo(task.end);
     this.#next = task.end;
@@ -204,7 +204,7 @@ export class BreadthFirstSearch extends StateSearch {
     const startedAt = performance.now();
     this.#next = end;
     const problem = this.expand(from, end);
-    if (from >= 0) this.#pace.record({ kind: 'expand', from, end }, performance.now() - startedAt);
+    if (from >= 0) this.#rowCost.record({ kind: 'expand', from, end }, performance.now() - startedAt);
     return problem;
   }
 
@@ -213,8 +213,8 @@ export class BreadthFirstSearch extends StateSearch {
     const { seen, limit } = this;
     const width = batchEntry.row + seen.layout.stride;
     this.engine.catchUp?.();
-    const shortage = this.reserve(entries.length / width);
-    if (shortage !== undefined) return shortage;
+    const outOfMemory = this.reserve(entries.length / width);
+    if (outOfMemory !== undefined) return outOfMemory;
     let step = 0;
     for (let at = 0, fetched = 0; at < entries.length; at += width) {
       if (at === fetched)

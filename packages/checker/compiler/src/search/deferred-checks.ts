@@ -1,8 +1,8 @@
 import type { Checks } from './checks.js';
 import type { SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
-import { checkRows, runAhead, type Task, takeResult } from './tasks.js';
-import { type Assignment, Pace, type PoolWorker, type WorkerPool } from './worker-pool.js';
+import { checkRows, runSpeculatively, type Task, takeResult } from './tasks.js';
+import { type Assignment, type PoolWorker, RowCost, type WorkerPool } from './worker-pool.js';
 
 /**
  * The new states of a parallel search that are still to be checked. Checking a state only after its insertion means
@@ -14,8 +14,8 @@ export class DeferredChecks {
   passed: number;
   /** The rows below this one are initial states. */
   initialRows: number = Number.POSITIVE_INFINITY;
-  /** The pace of the main thread. */
-  readonly pace: Pace = new Pace();
+  /** The main thread's time to check a row. */
+  readonly rowCost: RowCost = new RowCost();
   readonly #seen: Rows;
   readonly #checks: Checks;
   readonly #pool: WorkerPool;
@@ -53,11 +53,11 @@ export class DeferredChecks {
   }
 
   /** Checks some of the backlog in this thread. */
-  checkAhead(): void {
-    const task = this.#nextTask(this.pace.batchRows);
+  checkSpeculatively(): void {
+    const task = this.#nextTask(this.rowCost.batchRows);
     const startedAt = performance.now();
-    const result = runAhead(() => checkRows(this.#seen, this.#checks, task));
-    this.pace.record(task, performance.now() - startedAt);
+    const result = runSpeculatively(() => checkRows(this.#seen, this.#checks, task));
+    this.rowCost.record(task, performance.now() - startedAt);
     this.#tasks.push({ ...task, worker: undefined, result });
   }
 
@@ -72,9 +72,9 @@ export class DeferredChecks {
 
   /** Advances `passed`. If the next result is late, this thread runs the task itself. */
   acceptNext(): SearchFailure | undefined {
-    if (this.#tasks.length === 0) this.checkAhead();
+    if (this.#tasks.length === 0) this.checkSpeculatively();
     const task = this.#tasks.shift() as Assignment;
-    this.#pool.await(task, 2 * (task.end - task.from) * this.pace.msPerRow);
+    this.#pool.await(task, 2 * (task.end - task.from) * this.rowCost.msPerRow);
     const problem = takeResult(task) === undefined ? checkRows(this.#seen, this.#checks, task) : undefined;
     if (problem !== undefined) {
       const generated = this.#generated[problem.row & (this.#generated.length - 1)] as number;

@@ -16,7 +16,7 @@ export class DepthFirstSearch extends StateSearch {
   readonly #levels = new IntList();
   #deepest = -1;
   /** A state that was reached again by a shorter path. As long as there is none, the levels are breadth-first levels. */
-  #detour: { readonly row: number; readonly level: number } | undefined;
+  #shorterPath: { readonly row: number; readonly level: number } | undefined;
 
   get queue(): number {
     return this.#stack.length;
@@ -43,7 +43,7 @@ export class DepthFirstSearch extends StateSearch {
       this.#parents.push(entries[at + batchEntry.parent] as number);
       this.#levels.push(level);
       if (this.#deepest < 0 || level >= this.levelOf(this.#deepest)) this.#deepest = row;
-    } else if (level < this.levelOf(~row)) this.#detour ??= { row: ~row, level };
+    } else if (level < this.levelOf(~row)) this.#shorterPath ??= { row: ~row, level };
     return row;
   }
 
@@ -53,7 +53,7 @@ export class DepthFirstSearch extends StateSearch {
     return {
       ...super.result(end),
       ...(this.#deepest >= 0 && { depth: this.levelOf(this.#deepest) }),
-      ...(this.#detour && { hasDetours: true }),
+      ...(this.#shorterPath && { hasNonMinimalLevels: true }),
     };
   }
 
@@ -76,8 +76,8 @@ export class DepthFirstSearch extends StateSearch {
    * to bound it, a shorter path may have successors that the search has missed, so it must not pass.
    */
   #levelError(): SearchEnd | undefined {
-    if (this.#detour === undefined || this.tlcRuntime?.hasReadLevel !== true) return undefined;
-    const { row, level } = this.#detour;
+    if (this.#shorterPath === undefined || this.tlcRuntime?.hasReadLevel !== true) return undefined;
+    const { row, level } = this.#shorterPath;
     const error = new EvaluationError(
       `the depth-first search may have missed states: the specification reads its level with TLCGet, and a state that was explored at level ${this.levelOf(row)} is also reachable at level ${level}. Add TLCGet("level") to the VIEW, or search breadth-first`,
     );

@@ -13,7 +13,7 @@ export type InsertAndCheck = (entries: Int32Array, end: number) => SearchFailure
 
 /** Where generated states go. */
 export interface StateSink {
-  /** Whether the sink sees to it that new states are checked. Otherwise they are checked as they are added. */
+  /** Whether new states are checked later. Otherwise they are checked as they are added. */
   readonly defersChecks: boolean;
   /** The maximum number of states. */
   readonly limit: number;
@@ -54,8 +54,8 @@ export function createInserter(seen: Rows, checks: Checks, sink: StateSink): Ins
     return undefined;
   };
   return (entries, end) => {
-    const shortage = sink.reserve(end / width);
-    if (shortage !== undefined) return shortage;
+    const outOfMemory = sink.reserve(end / width);
+    if (outOfMemory !== undefined) return outOfMemory;
     for (let i = 0; i < end; i += width) seen.prefetch(entries[i] as number);
     const { defersChecks, limit } = sink;
     let at = 0;

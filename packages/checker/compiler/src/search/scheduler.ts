@@ -1,7 +1,7 @@
 import type { DeferredChecks } from './deferred-checks.js';
 import type { SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
-import type { Assignment, Pace, PoolWorker, WorkerPool } from './worker-pool.js';
+import type { Assignment, PoolWorker, RowCost, WorkerPool } from './worker-pool.js';
 
 /** A worker's tasks last for a few milliseconds, so that it stays busy while the main thread is. */
 const tasksPerWorker = 6;
@@ -23,23 +23,28 @@ export class Scheduler {
   readonly #expansions: Assignment[] = [];
   #assignedRows = 0;
   readonly #seen: Rows;
-  readonly #mainPace: Pace | undefined;
+  readonly #mainCost: RowCost | undefined;
 
-  /** @param mainPace the pace at which the main thread expands rows; undefined if workers cannot expand them */
-  constructor(pool: WorkerPool, seen: Rows, checks: DeferredChecks | undefined, mainPace: Pace | undefined) {
+  /** @param mainCost the main thread's time to expand a row; undefined if workers cannot expand them */
+  constructor(
+    pool: WorkerPool,
+    seen: Rows,
+    checks: DeferredChecks | undefined,
+    mainCost: RowCost | undefined,
+  ) {
     this.pool = pool;
     this.#checks = checks;
     this.#seen = seen;
-    this.#mainPace = mainPace;
+    this.#mainCost = mainCost;
   }
 
-  /** The rows below this one may be expanded. A state that violates an invariant may have no end of successors. */
+  /** The rows below this one may be expanded. A state that violates an invariant may have unboundedly many successors. */
   get #expandable(): number {
     return this.#checks?.passed ?? this.#seen.rows;
   }
 
   /** The end of the main thread's next batch. It is `next` itself if that row is unchecked or belongs to a worker. */
-  batchEnd(next: number, { batchRows }: Pace): number {
+  batchEnd(next: number, { batchRows }: RowCost): number {
     // With a short queue, the workers need new tasks more often.
     const rows = Math.min(batchRows, Math.max((this.#seen.rows - next) >> 4, Math.ceil(batchRows / 8)));
     return Math.min(next + rows, this.#expansions[0]?.from ?? this.#expandable);
@@ -75,14 +80,14 @@ export class Scheduler {
         )
           break;
       if (checks === undefined) return undefined;
-      if (checks.backlog <= Math.min(queue / 4, leadBatches * checks.pace.batchRows)) return undefined;
-      checks.checkAhead();
+      if (checks.backlog <= Math.min(queue / 4, leadBatches * checks.rowCost.batchRows)) return undefined;
+      checks.checkSpeculatively();
     }
   }
 
   /** @returns whether there was a task */
   #assign(worker: PoolWorker, next: number, levelEnd: number): boolean {
-    const [checks, expansions, mainPace] = [this.#checks, this.#expansions, this.#mainPace];
+    const [checks, expansions, mainCost] = [this.#checks, this.#expansions, this.#mainCost];
     const workers = this.pool.ready.length;
     const queue = this.#seen.rows - next;
     // A short queue is divided finely enough for all the tasks to fit into it.
@@ -92,10 +97,10 @@ export class Scheduler {
       checks.assign(worker, rows);
       return true;
     }
-    if (mainPace === undefined || next < 0 || !isWorthSending(mainPace, share)) return false;
+    if (mainCost === undefined || next < 0 || !isWorthSending(mainCost, share)) return false;
     // If merging is the bottleneck, results must not pile up.
     if (expansions.length >= 4 * leadBatches * workers) return false;
-    const lead = Math.min(leadBatches * mainPace.batchRows, Math.ceil(queue / (2 + 2 * workers)));
+    const lead = Math.min(leadBatches * mainCost.batchRows, Math.ceil(queue / (2 + 2 * workers)));
     const from = Math.max(expansions.at(-1)?.end ?? next, next + this.#assignedRows + lead);
     // The next level is known to end only when the main thread has reached the end of this one.
     const boundary = from < levelEnd ? Math.min(levelEnd, this.#expandable) : this.#expandable;
@@ -107,6 +112,6 @@ export class Scheduler {
   }
 }
 
-function isWorthSending({ msPerRow }: Pace, rows: number): boolean {
+function isWorthSending({ msPerRow }: RowCost, rows: number): boolean {
   return rows * msPerRow >= minTaskMs;
 }

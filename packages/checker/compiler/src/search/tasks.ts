@@ -14,7 +14,7 @@ export interface Task {
 /** The result of a task that ran before its turn. */
 export interface TaskResult {
   /** False if the task failed or printed. The main thread then runs it again in its turn. */
-  readonly isClean: boolean;
+  readonly isUsable: boolean;
   /** The warnings that it raised, by source location. Running it again might not raise them, because of memoization. */
   readonly warnings: ReadonlyMap<string, string>;
   /** For an expansion: the number of generated states, including duplicates. */
@@ -44,15 +44,15 @@ export function checkRows(seen: Rows, checks: Checks, { kind, from, end }: Task)
 }
 
 /** Runs a task before its turn. Its output is held back, so that it appears as in a single-threaded search. */
-export function runAhead(work: () => SearchFailure | undefined): TaskResult {
+export function runSpeculatively(work: () => SearchFailure | undefined): TaskResult {
   const warnings = new Map<string, string>();
   const printed: string[] = [];
   try {
     const problem = withContext({ print: (text) => void printed.push(text), warnings }, work);
-    return { isClean: problem === undefined && printed.length === 0, warnings };
+    return { isUsable: problem === undefined && printed.length === 0, warnings };
   } catch {
     // The main thread will hit the same exception.
-    return { isClean: false, warnings };
+    return { isUsable: false, warnings };
   }
 }
 
@@ -61,5 +61,5 @@ export function takeResult({ result }: { readonly result: TaskResult | undefined
   const { warnings } = evaluationContext;
   for (const [location, text] of result?.warnings ?? [])
     if (warnings?.has(location) === false) warnings.set(location, text);
-  return result?.isClean === true ? result : undefined;
+  return result?.isUsable === true ? result : undefined;
 }

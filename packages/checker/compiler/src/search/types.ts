@@ -21,7 +21,7 @@ export interface EngineExploration {
    */
   readonly depth: number;
   /** With `depthFirst`: present if some state has a shorter path than the one that found it, so `depth` may not be the diameter. */
-  readonly hasDetours?: true;
+  readonly hasNonMinimalLevels?: true;
   /** The maximum number of threads in use. */
   readonly threads: number;
   /** The memory that the seen set occupies, in bytes. */

@@ -40,7 +40,7 @@ export interface Assignment extends Task {
 }
 
 /** Estimates the time that a thread takes for one row. */
-export class Pace {
+export class RowCost {
   msPerRow = 0.1;
 
   /** The rows that take about a millisecond, which is long enough to outweigh the cost of a message. */
@@ -60,8 +60,8 @@ export interface PoolWorker {
   readonly port: MessagePort;
   /** Its tasks, of which the first is running. */
   readonly tasks: Assignment[];
-  readonly expanding: Pace;
-  readonly checking: Pace;
+  readonly expanding: RowCost;
+  readonly checking: RowCost;
   /** The capacity of the seen set that it is attached to. */
   capacity: number;
   isReady: boolean;
@@ -94,8 +94,8 @@ export class WorkerPool {
       thread.on('error', (error) => {
         this.failure ??= { error };
       });
-      const paces = { expanding: new Pace(), checking: new Pace() };
-      return { thread, port, tasks: [], ...paces, capacity: seen.capacity, isReady: false };
+      const costs = { expanding: new RowCost(), checking: new RowCost() };
+      return { thread, port, tasks: [], ...costs, capacity: seen.capacity, isReady: false };
     });
     const events = process.getBuiltinModule('node:events');
     this.started = Promise.allSettled(this.#workers.map(({ thread }) => events.once(thread, 'message'))).then(

@@ -5,7 +5,7 @@ import { createExpander } from './expand.js';
 import { batchEntry, type StateSink } from './insert.js';
 import { SeenSet } from './seen-set.js';
 import { stateKeys, withReductionsOf } from './state-keys.js';
-import { checkRows, runAhead, stepTarget, type Task, type TaskResult } from './tasks.js';
+import { checkRows, runSpeculatively, stepTarget, type Task, type TaskResult } from './tasks.js';
 import type { LoadEngine } from './types.js';
 import { signal, type WorkerData, type WorkerReply, type WorkerRequest } from './worker-pool.js';
 
@@ -50,11 +50,11 @@ function run(task: Task): TaskResult {
   const isExpansion = task.kind === 'expand';
   filled = 0;
   steps = isExpansion && search.steps ? new IntList() : undefined;
-  const result = runAhead(() => {
+  const result = runSpeculatively(() => {
     engine.catchUp?.();
     return isExpansion ? expander.expand(task.from, task.end) : checkRows(seen, checks, task);
   });
-  if (!result.isClean || !isExpansion) return result;
+  if (!result.isUsable || !isExpansion) return result;
   const entries = unseen.slice(0, filled);
   return { ...result, generated: expander.generated, entries, ...(steps && { steps: steps.toArray() }) };
 }

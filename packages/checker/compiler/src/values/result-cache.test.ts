@@ -28,7 +28,7 @@ it.each(Array.from({ length: maxKeys }, (_, index) => index + 1))(
   (count) => {
     const rng = random(45, count);
     const cache = new ResultCache(count);
-    const base = Math.ceil(5000 ** (1 / count));
+    const base = Math.round(5000 ** (1 / count));
     const found = { right: 0, wrong: 0 };
     for (let i = 0; i < 100_000; i++) {
       const keys = Array.from({ length: count }, () => rng.below(base)) as Keys;
