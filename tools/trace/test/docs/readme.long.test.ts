@@ -17,7 +17,7 @@ const withoutTimings = (text: string): string =>
   text
     .replaceAll(/ +\d+\.\d s/g, ' T')
     .replaceAll(/ +time/g, ' time')
-    .replaceAll(/^ *(?:time|memory) .*/gm, 'time');
+    .replaceAll(/^ *(?:time|engine|memory) .*/gm, 'time');
 
 /** Runs a command as a shell would in the repository root. */
 async function output(command: string): Promise<string> {

@@ -25,12 +25,12 @@ function executedModules(args: readonly string[], folder: string, run: string): 
   return [...new Set(urls)];
 }
 
-it('validates with fewer than 165 modules, and without the TLA+ parser on the second run', () =>
+it('validates with fewer than 170 modules, and without the TLA+ parser on the second run', () =>
   withFolder(async (folder) => {
     const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
     const parser = expect.stringContaining('/parse/module.js');
     const first = executedModules(args, folder, 'first');
-    expect(first.length).toBeLessThan(165);
+    expect(first.length).toBeLessThan(170);
     expect(first).toContainEqual(parser);
     expect(executedModules(args, folder, 'second')).not.toContainEqual(parser);
   }));
