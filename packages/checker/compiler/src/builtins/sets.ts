@@ -1,4 +1,3 @@
-import { randomNumbers } from '@synod/spec';
 import { effectful, type Operations, predicate, pure } from '../builtins/operation.js';
 import { getOrCompute, lazily } from '../cache.js';
 import type { Span } from '../parse/syntax.js';
@@ -26,6 +25,7 @@ import {
   setOf,
   sizeOf,
 } from '../values/primitives.js';
+import { randomBelow } from '../values/random.js';
 import {
   type ConcreteValue,
   type InternedValue,
@@ -265,13 +265,6 @@ export function recordSet(names: readonly InternedValue[], values: readonly Valu
   const name = (): string =>
     `[${names.map((field, index) => `${textOf(field)} : ${show(sets[index])}`).join(', ')}]`;
   return functionsInto(name, 'record', () => ({ domain: sortedSet(names), sets }), span);
-}
-
-/** The seed is fixed, so that results are reproducible. */
-const random = randomNumbers(1);
-
-function randomBelow(end: number): number {
-  return Math.floor(random() * end);
 }
 
 /** The sampler of a set that is too large to enumerate, if it has one. */

@@ -1,3 +1,4 @@
+import { isNondeterministic } from '../ir/analysis.js';
 import { builtin, constant, type Formula, type FormulaBound, splitBounds } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
 import { cachedByOperands } from './caching.js';
@@ -112,7 +113,12 @@ export function writeEnumeration(w: CodeWriter, formula: Formula<'set' | 'tuple'
 /** `{x \in S : P}` */
 export function writeFilter(w: CodeWriter, { bound, body, span }: Formula<'filter'>): string {
   const test = elementFunction(w, [bound], (inner) => inner.boolean(body));
-  return w.call('filterOf', w.value(bound.set), test, span);
+  return w.call('filterOf', w.value(bound.set), seededIfRandom(w, body, test), span);
+}
+
+/** A filter or a function may be evaluated lazily, so its random values must not depend on when that happens. */
+function seededIfRandom(w: CodeWriter, body: Formula, code: string): string {
+  return w.facts.hasEffects(body) && isNondeterministic(body) ? w.call('seededByArgument', code) : code;
 }
 
 /** `{e : x \in S}` */
@@ -162,7 +168,8 @@ export function writeFunction(w: CodeWriter, formula: Formula<'function'>): stri
     (inner) => (isLazy ? asValue : asConcrete)(inner, body),
     isTuple,
   );
-  w.push(`const ${name} = ${w.call(isLazy ? 'lazyFunction' : 'functionFrom', domain, compute, span)};`);
+  const seeded = seededIfRandom(w, body, compute);
+  w.push(`const ${name} = ${w.call(isLazy ? 'lazyFunction' : 'functionFrom', domain, seeded, span)};`);
   return name;
 }
 

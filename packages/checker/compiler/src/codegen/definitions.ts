@@ -1,3 +1,4 @@
+import { hashOfKey } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
 import { call, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
@@ -142,12 +143,22 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
   if (w.facts.isRecursive(definition)) w.recursions.set(name, definition.body.span);
   const variables = variableArguments(w, definition);
   const parameters = [...bindParameters(w, definition).map((parameter) => parameter.name), ...variables];
-  const write = (inner: CodeWriter): string => inner.value(definition.body);
+  const write = (inner: CodeWriter): string => writeDefinitionBody(inner, definition);
   const cached = (): Body =>
     parameters.length === 0 ? constantBody(w, definition.body, write) : cachedByParameters(parameters, write);
   const body = w.body(shouldCache(w, definition, parameters.length) ? cached() : write);
   w.top.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
   return name;
+}
+
+/**
+ * A check compiles its specification several times: for the search, the counterexample, ALIAS and POSTCONDITION. A random constant is
+ * seeded by its name, so that it has the same value in all of them.
+ */
+function writeDefinitionBody(w: CodeWriter, definition: Definition): string {
+  const { name, body } = definition;
+  if (!w.facts.isOnce(definition) || !w.facts.hasEffects(body)) return w.value(body);
+  return w.call('withSeed', String(hashOfKey(name)), w.thunk(body));
 }
 
 export function writeLet(w: CodeWriter, { definitions, body }: Formula<'let'>, render: Render): string {

@@ -1,7 +1,7 @@
 import { InputError } from '@synod/tla';
 import { behaviourCode } from '../codegen/temporal.js';
 import type { Engine } from '../engine.js';
-import { contains, StaticAnalysis } from '../ir/analysis.js';
+import { isNondeterministic, StaticAnalysis } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
@@ -68,7 +68,8 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const formulas = searchFormulas(lowered);
   const effects = formulas.some((formula) => lowering.facts.hasEffects(formula));
-  // Side effects make the result depend on the order of evaluation, so they rule out memoization.
+  // Side effects make the result depend on the order of evaluation, so they rule out memoization. So does a nondeterministic
+  // constant, such as `JavaTime`: the memoizing engine and each worker would evaluate it again.
   const isMemoized =
     memo &&
     !effects &&
@@ -108,16 +109,6 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
       },
     } satisfies ProgramData,
   };
-}
-
-const nondeterministicOperators: ReadonlySet<string> = new Set(['RandomElement', 'RandomSubset', 'JavaTime']);
-
-/**
- * Whether two evaluations may give different values. That is no side effect in a constant, which an engine evaluates once. But the
- * memoizing engine and each worker would evaluate it again, and explore a different model.
- */
-function isNondeterministic(formula: Formula): boolean {
-  return contains(formula, (part) => part.op === 'builtin' && nondeterministicOperators.has(part.name));
 }
 
 /** The formulas that the search evaluates. */

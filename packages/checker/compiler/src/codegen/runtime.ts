@@ -28,6 +28,7 @@ import { fail } from '../values/errors.js';
 import { show } from '../values/format.js';
 import { internFunction, shapeOn, sortedSet, tupleOf, wordOf } from '../values/intern-table.js';
 import { concrete, elementsOf, equal, isIn, setOf, sizeOf } from '../values/primitives.js';
+import { seededByArgument, withSeed } from '../values/random.js';
 import { keyOf, ResultCache } from '../values/result-cache.js';
 import {
   type ConcreteValue,
@@ -84,6 +85,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   recordSet,
   removeElement,
   recordWithLazyFields,
+  seededByArgument,
   setOf,
   shapeOn,
   sizeOf,
@@ -92,6 +94,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   tupleOf,
   updatable,
   withItem,
+  withSeed,
   wordOf,
   run: Object.fromEntries(Array.from(operations, ([name, operation]) => [name, operation.run])),
   truth,

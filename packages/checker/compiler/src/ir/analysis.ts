@@ -335,6 +335,13 @@ export function strictOperands(formula: Formula): readonly Formula[] {
   return formula.arguments.filter((_, index) => takes?.[index] === 0);
 }
 
+const nondeterministicOperators: ReadonlySet<string> = new Set(['RandomElement', 'RandomSubset', 'JavaTime']);
+
+/** Whether two evaluations may give different values. Unlike `hasEffects`, it looks inside constant definitions too. */
+export function isNondeterministic(formula: Formula): boolean {
+  return contains(formula, (part) => part.op === 'builtin' && nondeterministicOperators.has(part.name));
+}
+
 /** Whether a formula, or a definition that it uses, has a subformula that satisfies the predicate. */
 export function contains(formula: Formula, test: (part: Formula) => boolean): boolean {
   const visit = (part: Formula): boolean => test(part) || subformulas(part).some(visit);

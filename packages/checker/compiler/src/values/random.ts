@@ -1,0 +1,28 @@
+import { randomNumbers } from '@synod/spec';
+import { hashOfKey } from '@synod/tla';
+import { formatValue } from './format.js';
+import type { ConcreteValue } from './types.js';
+
+/** The seed is fixed, so that results are reproducible. */
+let random = randomNumbers(1);
+
+export function randomBelow(end: number): number {
+  return Math.floor(random() * end);
+}
+
+/** Runs a function with a separate generator, so that its random numbers do not depend on what was evaluated before. */
+export function withSeed<Result>(seed: number, evaluate: () => Result): Result {
+  const outer = random;
+  random = randomNumbers(seed);
+  try {
+    return evaluate();
+  } finally {
+    random = outer;
+  }
+}
+
+/** Draws a seed now, so that the random numbers of a later call depend only on its argument. */
+export function seededByArgument<Result>(compute: (argument: ConcreteValue) => Result): typeof compute {
+  const seed = randomBelow(2 ** 32);
+  return (argument) => withSeed(seed ^ hashOfKey(formatValue(argument)), () => compute(argument));
+}
