@@ -8,18 +8,40 @@
 export type { MemoryNetwork, TlsFiles } from '@synod/runtime';
 export type { EntriesOptions, LogEntry } from './apply/stream.js';
 export { connectLog, type LogClient, type LogClientOptions } from './client/connect.js';
-export { programRequest } from './client/wire.js';
-export type { Configuration, MemberChange, MemberPlace } from './configuration/configuration.js';
+export { applicationRequestTag } from './client/wire.js';
+export type {
+  Configuration,
+  MemberChange,
+  MemberInfo as MemberPlace,
+} from './configuration/configuration.js';
+export * from './deprecated.js';
 export { LogError, type LogErrorCode } from './errors.js';
 export { type MemoryLogDisk, memoryLogDisk } from './memory-store.js';
 export { openLog, type ReplicatedLog } from './open-log.js';
 export type { LogOptions, RotatingTraceOptions } from './options.js';
-export { type Chunks, type PacedOptions, paced } from './snapshots/chunks.js';
-export type { LogMetrics, LogStanding, LogStatus } from './status.js';
-export * from './storage/backup.js';
-export { type FoundOptions, forceLog, foundLog, type Survivor, skippedNumbers } from './storage/bootstrap.js';
-export { type LogIn, type LogsIn, readLogIn, readLogsIn } from './storage/inspect.js';
-export { folderOf } from './storage/member-disk.js';
+export { type Chunks, type ThrottleOptions as PacedOptions, throttleChunks } from './snapshots/chunks.js';
+export type { BallotPosition, LogMetrics, LogStatus } from './status.js';
+export {
+  type Backup,
+  type BackupHeader as BackupHead,
+  createBackup,
+  openBackup,
+  streamBackup,
+} from './storage/backup.js';
+export {
+  type BootstrapOptions as FoundOptions,
+  bootstrapLog,
+  type ForcedRecovery,
+  forceNewCluster,
+  recoveryIndexGap,
+} from './storage/bootstrap.js';
+export {
+  inspectLog as readLogIn,
+  inspectLogs,
+  type StoredLog,
+  type StoredLogs as LogsIn,
+} from './storage/inspect.js';
+export { logDirectoryOf } from './storage/member-disk.js';
 export { type LogStorage, type LogStorageOptions, openLogStorage } from './storage/open.js';
-export type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from './store.js';
+export type { LogStore, SnapshotMeta as SnapshotPlace, SnapshotWriter, StoredSnapshot } from './store.js';
 export { memoryNetwork } from './transport.js';

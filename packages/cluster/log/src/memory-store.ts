@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import type { LogRecord } from '@synod/replica';
-import type { AcquaintanceRecord } from '@synod/roles';
+import type { HandshakeRecord } from '@synod/roles';
 import type { ConfigurationStart } from './configuration/configuration.js';
-import type { FirstRecords } from './storage/open.js';
-import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from './store.js';
+import type { InitialRecords } from './storage/open.js';
+import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from './store.js';
 
 /** An in-memory disk for one member. It outlives the member, which can therefore be restarted within one process. */
 export interface MemoryLogDisk {
@@ -13,11 +13,12 @@ export interface MemoryLogDisk {
    * Returns the disk of the next configuration, and creates it if `first` is given. Without this method, the membership
    * cannot change.
    */
-  later?(first?: FirstRecords): MemoryLogDisk | undefined;
+  later?(initial?: InitialRecords): MemoryLogDisk | undefined;
+  /** Where this disk's log continues an earlier configuration, if it does. */
   readonly beginning?: ConfigurationStart | undefined;
 }
 
-interface Snapshot extends SnapshotPlace {
+interface Snapshot extends SnapshotMeta {
   readonly bytes: Uint8Array;
 }
 
@@ -28,51 +29,51 @@ export function memoryLogDisk(): MemoryLogDisk {
 
 function createDisk({
   identity,
-  beginning,
-  ...first
-}: Omit<FirstRecords, 'beginning'> & Partial<FirstRecords>): MemoryLogDisk {
-  const acquaintances: AcquaintanceRecord[] = [...first.acquaintances];
+  beginning: logStart,
+  ...initial
+}: Omit<InitialRecords, 'beginning'> & Partial<InitialRecords>): MemoryLogDisk {
+  const handshakeRecords: HandshakeRecord[] = [...initial.acquaintances];
   let next: MemoryLogDisk | undefined;
   let records: LogRecord[] = [];
   let position = 0;
   let latest: Snapshot | undefined;
   let incarnations = 0;
   const open = (): LogStore => {
-    let addedHandshakeRecords: AcquaintanceRecord[] = [];
-    let added: LogRecord[] = [];
+    let addedHandshakeRecords: HandshakeRecord[] = [];
+    let addedRecords: LogRecord[] = [];
     let isNewSegment = false;
     incarnations += 1;
     const incarnation = incarnations;
     return {
-      beginning,
+      beginning: logStart,
       recovered: { snapshot: latest && { slot: latest.slot, index: latest.index }, records: [...records] },
       origin: {
         identity,
-        acquaintances: [...acquaintances],
+        acquaintances: [...handshakeRecords],
         get position() {
           return position;
         },
         remember: (record) => void addedHandshakeRecords.push(record),
       },
       append(appended) {
-        for (const record of appended) added.push(record);
+        for (const record of appended) addedRecords.push(record);
       },
       async sync() {
-        const writing = { handshakeRecords: addedHandshakeRecords, added, isNewSegment };
-        [addedHandshakeRecords, added, isNewSegment] = [[], [], false];
+        const writing = { handshakeRecords: addedHandshakeRecords, added: addedRecords, isNewSegment };
+        [addedHandshakeRecords, addedRecords, isNewSegment] = [[], [], false];
         // A real sync is asynchronous too.
         await new Promise((resolve) => {
           setImmediate(resolve);
         });
         // A sync that a crash interrupted is lost.
         if (incarnation !== incarnations) return;
-        acquaintances.push(...writing.handshakeRecords);
+        handshakeRecords.push(...writing.handshakeRecords);
         position += writing.added.length;
         if (writing.isNewSegment) records = writing.added;
         else for (const record of writing.added) records.push(record);
       },
-      checkpoint(all) {
-        added = [...all];
+      checkpoint(superseding) {
+        addedRecords = [...superseding];
         isNewSegment = true;
       },
       writeSnapshot: async (meta) =>
@@ -85,7 +86,7 @@ function createDisk({
   };
   return {
     open,
-    beginning,
+    beginning: logStart,
     later(firstRecords) {
       if (firstRecords !== undefined) next = createDisk(firstRecords);
       return next;

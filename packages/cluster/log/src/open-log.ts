@@ -1,14 +1,14 @@
 import { createShutdown, namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { ApplyStream, type EntriesOptions, type LogEntry } from './apply/stream.js';
 import { handleClientRequest } from './client/handle-request.js';
-import { programRequest } from './client/wire.js';
+import { applicationRequestTag } from './client/wire.js';
 import type { Configuration, ConfigurationStart, MemberChange } from './configuration/configuration.js';
 import { waitToJoin } from './configuration/join.js';
 import { openReconfigurableLog, type ReconfigurableLog } from './configuration/reconfigurable-log.js';
 import { barrierError, lengthError, outcomeError } from './errors.js';
 import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
-import type { LogStanding, LogStatus } from './status.js';
+import type { BallotPosition, LogStatus } from './status.js';
 import { type MemberDisk, memoryMemberDisk, openMemberDisk } from './storage/member-disk.js';
 import { createTcpTransport, suppressExpectedMismatches } from './transport.js';
 
@@ -44,7 +44,7 @@ export interface ReplicatedLog {
   takeSnapshot(): void;
   status(): LogStatus;
   /** This member's configuration and ballot, or undefined if it does not participate. Cheaper than `status`. */
-  standing(): LogStanding | undefined;
+  standing(): BallotPosition | undefined;
   /**
    * Changes the membership while the log stays available. Only the leader accepts this call.
    *
@@ -80,17 +80,17 @@ const defaultUnreadBytes = 67_108_864;
  */
 export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   checkLogOptions(options);
-  const { unread = defaultUnreadBytes } = options;
+  const { unread: maxUnreadBytes = defaultUnreadBytes } = options;
   // Undefined while the node waits to be added.
-  let replicated: ReconfigurableLog | undefined;
+  let replicatedLog: ReconfigurableLog | undefined;
   const log = suppressExpectedMismatches(
     options.log ?? (() => {}),
-    () => replicated?.status.configuration === 1,
+    () => replicatedLog?.status.configuration === 1,
   );
   const disk = openDisk(options);
   const stored = await disk.latest();
   const members = parseMembers(
-    stored?.beginning === undefined ? options : { ...options, ...storedMembers(stored.beginning, options) },
+    stored?.logStart === undefined ? options : { ...options, ...storedMembers(stored.logStart, options) },
   );
   // The warning names the member, so it comes after `parseMembers` has rejected a missing or unknown ID.
   warnIfNoStorage(options);
@@ -98,12 +98,12 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
   options.metrics?.connections(transport.statistics);
-  const applyStream = new ApplyStream(unread);
+  const applyStream = new ApplyStream(maxUnreadBytes);
   const shutdown = createShutdown({
-    idle: async () => replicated?.idle(),
+    idle: async () => replicatedLog?.idle(),
     async close(isFailure) {
       const reason = isFailure ? { error: failure } : undefined;
-      await replicated?.stop(reason);
+      await replicatedLog?.stop(reason);
       applyStream.end(reason);
     },
   });
@@ -115,27 +115,27 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
     shutdown.fail(error);
   };
   try {
-    replicated = await openReconfigurableLog({
+    replicatedLog = await openReconfigurableLog({
       options,
       members,
       transport,
       disk,
-      beginning: joined?.beginning ?? stored?.beginning,
+      logStart: joined?.logStart ?? stored?.logStart,
       applyStream,
       log,
       fail,
       onRequest(request, respond, disconnected, flow) {
-        if (replicated === undefined) return;
-        if (request[0] === programRequest) options.onRequest?.(request, respond, disconnected, flow);
-        else handleClientRequest(replicated, request, respond, flow, shutdown.hasStarted);
+        if (replicatedLog === undefined) return;
+        if (request[0] === applicationRequestTag) options.onRequest?.(request, respond, disconnected, flow);
+        else handleClientRequest(replicatedLog, request, respond, flow, shutdown.hasStarted);
       },
     });
     await joined?.close();
   } catch (error) {
     fail(error);
-    await shutdown.ended;
+    await shutdown.stopped;
   }
-  return createLogApi(replicated as ReconfigurableLog, applyStream, shutdown, options.maxCommandBytes);
+  return createLogApi(replicatedLog as ReconfigurableLog, applyStream, shutdown, options.maxCommandBytes);
 }
 
 /**
@@ -175,20 +175,20 @@ function openDisk({ data, id, cluster = 'log' }: LogOptions): MemberDisk {
 }
 
 function createLogApi(
-  replicated: ReconfigurableLog,
+  replicatedLog: ReconfigurableLog,
   applyStream: ApplyStream,
   shutdown: ReturnType<typeof createShutdown>,
   maxCommandBytes: number | undefined,
 ): ReplicatedLog {
   const submit = (command?: Uint8Array): Promise<number> =>
     new Promise((resolve, reject) => {
-      const tooLong = command && lengthError(command, maxCommandBytes);
+      const sizeError = command && lengthError(command, maxCommandBytes);
       const errorFor = command === undefined ? barrierError : outcomeError;
-      if (shutdown.hasStarted || tooLong !== undefined)
-        return reject(tooLong ?? errorFor(replicated.status.member, 'not-executed'));
-      replicated.submit(command, (outcome) => {
+      if (shutdown.hasStarted || sizeError !== undefined)
+        return reject(sizeError ?? errorFor(replicatedLog.status.member, 'not-executed'));
+      replicatedLog.submit(command, (outcome) => {
         if (outcome.type === 'executed') resolve(outcome.index);
-        else reject(errorFor(replicated.status.member, outcome.type));
+        else reject(errorFor(replicatedLog.status.member, outcome.type));
       });
     });
   let stopping: Promise<void> | undefined;
@@ -203,18 +203,18 @@ function createLogApi(
     },
     applied: (index) => applyStream.applied(index),
     takeSnapshot: () => applyStream.takeSnapshot(),
-    status: () => replicated.status,
-    standing: () => replicated.standing,
-    changeMembers: (change) => replicated.changeMembers(change),
-    transferLeadership: (to) => replicated.transferLeadership(to),
+    status: () => replicatedLog.status,
+    standing: () => replicatedLog.ballotPosition,
+    changeMembers: (change) => replicatedLog.changeMembers(change),
+    transferLeadership: (to) => replicatedLog.transferLeadership(to),
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-    handOver: (to) => replicated.transferLeadership(to),
+    handOver: (to) => replicatedLog.transferLeadership(to),
     stop() {
       stopping ??= shutdown.hasStarted
         ? shutdown.stop()
-        : replicated.transferLeadership().then(() => shutdown.stop());
+        : replicatedLog.transferLeadership().then(() => shutdown.stop());
       return stopping;
     },
-    stopped: shutdown.ended,
+    stopped: shutdown.stopped,
   };
 }

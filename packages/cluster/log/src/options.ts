@@ -2,7 +2,7 @@ import { defaultReplicaLimits, type ReplicaLimits, type TimingOptions } from '@s
 import { type Cluster, clusterOf, validateCluster } from '@synod/roles';
 import {
   type Address,
-  type AnswerBytes,
+  type ByteRequestHandler,
   type NodeLog,
   parseAddress,
   RuntimeError,
@@ -59,9 +59,9 @@ export interface LogOptions {
   readonly snapshotAside?: boolean;
   /**
    * Handles requests from the application's own clients, which share the member's port. These requests, and their
-   * responses, start with the byte `programRequest`.
+   * responses, start with the byte `applicationRequestTag`.
    */
-  readonly onRequest?: AnswerBytes;
+  readonly onRequest?: ByteRequestHandler;
   /**
    * The bytes of commands after which a snapshot is taken (default 16 MiB), or a third of the last snapshot's size if
    * that is more. Members stagger their snapshots: the last of three waits for five thirds of this amount.

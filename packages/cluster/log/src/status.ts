@@ -1,6 +1,6 @@
 import type { ReplicaStatus } from '@synod/replica';
 import type { Statistics } from '@synod/runtime';
-import type { MemberPlace } from './configuration/configuration.js';
+import type { MemberInfo } from './configuration/configuration.js';
 import type { LogStore } from './store.js';
 
 /** The status of a member in one configuration. */
@@ -43,7 +43,7 @@ export interface MemberStatus {
 }
 
 /** The highest ballot that a member has promised. Ballots start over in each configuration. */
-export interface LogStanding {
+export interface BallotPosition {
   readonly configuration: number;
   readonly ballot: number;
   /**
@@ -61,7 +61,7 @@ export interface LogStatus extends MemberStatus {
   /** The identity of the cluster, once all members have completed the handshake. */
   readonly identity?: string;
   /** All members of the configuration. `disk` is empty while it is unknown. */
-  readonly members?: Readonly<Record<string, MemberPlace>>;
+  readonly members?: Readonly<Record<string, MemberInfo>>;
 }
 
 /** Receives a member's measurements. */

@@ -3,13 +3,13 @@ import type { LedgerOrigin } from '@synod/runtime';
 import type { ConfigurationStart } from './configuration/configuration.js';
 
 /** The part of the log that a snapshot covers: its last slot and its last command index. */
-export interface SnapshotPlace {
+export interface SnapshotMeta {
   readonly slot: number;
   readonly index: number;
 }
 
 /** An open snapshot. It stays readable when a newer one replaces it. */
-export interface StoredSnapshot extends SnapshotPlace {
+export interface StoredSnapshot extends SnapshotMeta {
   /** The size in bytes. */
   readonly size: number;
   /** Reads `length` bytes at offset `from`, or fewer at the end. */
@@ -33,7 +33,7 @@ export interface SnapshotWriter {
 export interface LogStore {
   /** What the disk contained when it was opened. The records are released at the first checkpoint. */
   readonly recovered: {
-    readonly snapshot: SnapshotPlace | undefined;
+    readonly snapshot: SnapshotMeta | undefined;
     readonly records: readonly LogRecord[];
   };
   /** Where this log continues an earlier configuration. Undefined in a cluster's first configuration. */
@@ -50,7 +50,7 @@ export interface LogStore {
    */
   checkpoint(records: readonly LogRecord[]): void;
   /** Starts writing a new snapshot. The latest one stays valid until it is committed. */
-  writeSnapshot(meta: SnapshotPlace): Promise<SnapshotWriter>;
+  writeSnapshot(meta: SnapshotMeta): Promise<SnapshotWriter>;
   /** Opens the latest snapshot, or returns undefined if there is none. */
   readSnapshot(): Promise<StoredSnapshot | undefined>;
   close(): Promise<void>;

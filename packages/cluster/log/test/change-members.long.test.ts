@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
   connectLog,
-  forceLog,
+  forceNewCluster,
   type LogOptions,
   type MemberChange,
   openLog,
@@ -134,13 +134,13 @@ test('a lost disk is replaced with an empty one; then a majority is lost, and on
     cluster: 'log',
     address: cluster.members['a1'] ?? '',
   };
-  const { known, voted, configuration } = await forceLog(survivor, true);
+  const { known, voted, configuration } = await forceNewCluster(survivor, true);
   expect({ commands: known + voted, number: configuration.number }).toEqual({ commands: 2, number: 3 });
-  await forceLog(survivor);
-  const alone = await cluster.start('a1');
-  await alone.propose('z');
+  await forceNewCluster(survivor);
+  const soleMember = await cluster.start('a1');
+  await soleMember.propose('z');
   await cluster.has('a1', 'xyz');
-  expect(Object.keys(alone.status().members ?? {})).toEqual(['a1']);
+  expect(Object.keys(soleMember.status().members ?? {})).toEqual(['a1']);
 });
 
 test('a node that started with an empty directory while no peer was up also waits to be added', async () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { caughtUp, type TestMember, testMembers } from './members.js';
 
 /** Proposes `count` commands sequentially at each member. Some may fail during an election. */
-async function fill(members: readonly TestMember[], count: number, name: string): Promise<void> {
+async function proposeMany(members: readonly TestMember[], count: number, name: string): Promise<void> {
   const proposeAt = async ({ log }: TestMember, i: number): Promise<void> => {
     for (let number = 0; number < count; number += 1)
       await log.propose(`${name}${i}.${number}`).catch(() => {});
@@ -15,9 +15,9 @@ test('a restarted member recovers from its disk, and installs a snapshot for com
   const [a1, a2, a3] = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
   if (a1 === undefined || a2 === undefined || a3 === undefined)
     throw new Error('expected three running members');
-  await fill([a1, a2, a3], 5, 'x');
+  await proposeMany([a1, a2, a3], 5, 'x');
   await a3.log.stop();
-  await fill([a1, a2], 10, 'y');
+  await proposeMany([a1, a2], 10, 'y');
   const restarted = await cluster.start('a3');
   await Promise.all([a1, a2, restarted].map(caughtUp));
   expect(restarted.commands).toEqual(a1.commands);
@@ -59,7 +59,7 @@ test('a member pauses while its application reads nothing, and resumes when it r
     cluster.start('a2'),
     cluster.start('a3', { unread: 2000 }, false),
   ]);
-  while (a3.log.status().paused !== true) await fill([a1, a2], 1, 'x');
+  while (a3.log.status().paused !== true) await proposeMany([a1, a2], 1, 'x');
   await expect(a3.log.propose('y')).rejects.toMatchObject({ code: 'not-executed' });
   await caughtUp(a1);
   const received: string[] = [];

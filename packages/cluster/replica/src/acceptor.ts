@@ -1,19 +1,23 @@
-import { isFar } from '@synod/roles';
+import { exceedsMaxJump } from '@synod/roles';
 import { maxUnexecutedBytes } from './backpressure.js';
 import { advanceChosen } from './catch-up.js';
 import { becomeFollower, follow, setLeader } from './follower.js';
-import { batchName, bytesOf, isSameBatch, type LogMessage, type NodeId } from './message.js';
+import { batchId, bytesOf, isSameBatch, type LogMessage, type NodeId } from './message.js';
 import { chosenFrom } from './replication.js';
 import { type Core, persist, send, sendDurably, setVote } from './state.js';
 
 /** Phase 1b: promises not to vote in a lower ballot, and reports this member's votes. */
-export function promise(core: Core, from: NodeId, { bal, from: first }: LogMessage & { type: '1a' }): void {
+export function promise(
+  core: Core,
+  from: NodeId,
+  { bal, from: firstSlot }: LogMessage & { type: '1a' },
+): void {
   const { id, state } = core;
   if (rejectBallot(core, from, bal)) return;
   if (bal > state.maxBal) {
     // Send the candidate what is already chosen, so that it need not propose those slots again.
-    if (state.role.type === 'leading' && first > state.compactedThrough && first <= state.executed)
-      send(core, from, { type: 'chosen', from: first, batches: chosenFrom(core, first) });
+    if (state.role.type === 'leading' && firstSlot > state.compactedThrough && firstSlot <= state.executed)
+      send(core, from, { type: 'chosen', from: firstSlot, batches: chosenFrom(core, firstSlot) });
     becomeFollower(core, from, bal);
     setLeader(core, undefined);
     state.maxBal = bal;
@@ -23,13 +27,13 @@ export function promise(core: Core, from: NodeId, { bal, from: first }: LogMessa
     core.afterSync.push({ type: 'action', action: 'Phase1b', params: { a: id, b: bal } });
   }
   // If this member has voted in the ballot, its leader already has a quorum of promises and needs no reply.
-  if (state.promised === bal) sendDurably(core, from, promiseMessage(core, bal, first));
+  if (state.promised === bal) sendDurably(core, from, promiseMessage(core, bal, firstSlot));
 }
 
-/** Builds the 1b message. It omits slots before `first`, which the candidate has executed. */
-export function promiseMessage({ state }: Core, bal: number, first: number): LogMessage & { type: '1b' } {
+/** Builds the 1b message. It omits slots before `firstSlot`, which the candidate has executed. */
+export function promiseMessage({ state }: Core, bal: number, firstSlot: number): LogMessage & { type: '1b' } {
   const votes = [...state.votes].flatMap(([slot, lastVote]) =>
-    slot >= first ? [{ slot, ...lastVote }] : [],
+    slot >= firstSlot ? [{ slot, ...lastVote }] : [],
   );
   return { type: '1b', bal, base: state.base, votes };
 }
@@ -56,7 +60,7 @@ export function vote(core: Core, from: NodeId, message: LogMessage & { type: '2a
     if (slot > state.executed + 1 && isFull) return;
     setVote(state, slot, { bal, batch });
     persist(core, { type: 'vote', bal, slot, batch, chosen: state.executed });
-    const params = { a: id, b: bal, s: slot, v: batchName(batch) };
+    const params = { a: id, b: bal, s: slot, v: batchId(batch) };
     core.afterSync.push({ type: 'action', action: 'Phase2b', params });
   }
   sendDurably(core, from, { type: '2b', bal, slot });
@@ -82,7 +86,7 @@ export function handleHeartbeat(core: Core, from: NodeId, message: LogMessage & 
 function rejectBallot(core: Core, from: NodeId, bal: number): boolean {
   const { maxBal: promised, contender } = core.state;
   const maxBal = Math.max(promised, contender?.bal ?? -1);
-  if (bal >= maxBal && !isFar(bal, maxBal)) return false;
+  if (bal >= maxBal && !exceedsMaxJump(bal, maxBal)) return false;
   send(core, from, { type: 'rejected', bal, maxBal });
   return true;
 }

@@ -32,7 +32,7 @@ export function fetchChosen(core: Core, from: NodeId): void {
 /** Responds to `fetch` with chosen batches, or with a snapshot if they have been compacted. */
 export function handleFetch(core: Core, to: NodeId, { from }: LogMessage & { readonly type: 'fetch' }): void {
   const { state, timing } = core;
-  if (from <= state.compactedThrough) return void core.atOnce.push({ type: 'send-snapshot', to });
+  if (from <= state.compactedThrough) return void core.immediate.push({ type: 'send-snapshot', to });
   // The requester retries without knowing how large the response is.
   const last = state.largeResponses.get(to);
   if (last?.from === from && state.now < last.until) return;
@@ -53,11 +53,11 @@ export function handleChosen(
   if (isResponse) state.fetching = undefined;
   // Do not buffer batches after a gap: they cannot be executed yet and would only use memory.
   if (message.from > state.executed + 1) return fetchChosen(core, sender);
-  const before = state.executed;
+  const executedBefore = state.executed;
   for (const [offset, batch] of message.batches.entries()) {
     const slot = message.from + offset;
     if (slot > state.executed) state.decided.set(slot, batch);
   }
   execute(core);
-  if (isResponse && state.executed > before) fetchChosen(core, sender);
+  if (isResponse && state.executed > executedBefore) fetchChosen(core, sender);
 }

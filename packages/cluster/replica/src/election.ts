@@ -1,4 +1,4 @@
-import { isFar, longestLeap, nextBallot, quorumAmong } from '@synod/roles';
+import { exceedsMaxJump, maxBallotJump, nextBallot, quorumAmong } from '@synod/roles';
 import { promiseMessage } from './acceptor.js';
 import { isDiskStalled } from './backpressure.js';
 import { fetchChosen } from './catch-up.js';
@@ -20,7 +20,7 @@ export function tickElection(core: Core, random: number): void {
     state.electionElapsed + (min + Math.floor(random * (max - min + 1))) * electionBackoff(core);
   state.electionElapsed += 1;
   // After the stop command, the log needs no leader: members that missed it fetch it from those that have it.
-  if (state.hasEnded) return;
+  if (state.isSealed) return;
   switch (role.type) {
     case 'follower':
       if (state.electionElapsed >= state.electionTimeout && !isDiskStalled(core))
@@ -65,11 +65,11 @@ function abandonElection(core: Core): void {
 }
 
 /** Starts a pre-vote. Starting phase 1 directly would depose a healthy leader that only this member cannot reach. */
-function becomePreCandidate(core: Core, highest: number): void {
+function becomePreCandidate(core: Core, highestBallot: number): void {
   const { id, state } = core;
   stepDown(core);
   setLeader(core, undefined);
-  state.role = { type: 'asking', preVotes: new Map([[id, 0]]), highestBallot: highest, elapsed: 0 };
+  state.role = { type: 'asking', preVotes: new Map([[id, 0]]), highestBallot, elapsed: 0 };
   requestPreVotes(core);
 }
 
@@ -99,12 +99,12 @@ export function handlePreVoteResponse(
 ): void {
   const { state } = core;
   const { role } = state;
-  const { yes, maxBal, executed } = message;
+  const { yes: isGranted, maxBal, executed } = message;
   if (executed > state.executed) fetchChosen(core, from);
   if (role.type !== 'asking') return;
-  if (yes) role.preVotes.set(from, executed);
+  if (isGranted) role.preVotes.set(from, executed);
   else role.preVotes.delete(from);
-  if (!isFar(maxBal, state.maxBal)) role.highestBallot = Math.max(role.highestBallot, maxBal);
+  if (!exceedsMaxJump(maxBal, state.maxBal)) role.highestBallot = Math.max(role.highestBallot, maxBal);
   maybeStartPhase1(core);
 }
 
@@ -136,16 +136,16 @@ export function campaignWithoutPreVote(
 ): void {
   const { state } = core;
   const { leader } = state;
-  if (state.hasEnded || isDiskStalled(core) || leader?.id !== from?.id || leader?.bal !== from?.bal) return;
+  if (state.isSealed || isDiskStalled(core) || leader?.id !== from?.id || leader?.bal !== from?.bal) return;
   stepDown(core);
   setLeader(core, undefined);
   startPhase1(core, state.maxBal, from?.id);
 }
 
 /** Phase 1a, for all slots at once. The candidate's own promise is durable before any other member sees the ballot. */
-function startPhase1(core: Core, highest: number, previousLeader?: NodeId): void {
+function startPhase1(core: Core, highestBallot: number, previousLeader?: NodeId): void {
   const { id, state, cluster } = core;
-  const bal = nextBallot(cluster, id, Math.max(highest, state.maxBal, state.contender?.bal ?? -1));
+  const bal = nextBallot(cluster, id, Math.max(highestBallot, state.maxBal, state.contender?.bal ?? -1));
   if (bal === undefined) return;
   state.role = { type: 'preparing', bal, promises: new Map(), elapsed: 0, previousLeader };
   state.contender = { id, bal };
@@ -213,15 +213,15 @@ export function handleRejection(core: Core, from: NodeId, message: LogMessage & 
     if (role.type === 'leading' && state.now - role.transferStartedAt < 2 * timing.electionTimeout.max)
       return;
     // An implausibly high ballot must not depose this member.
-    if (isFar(message.maxBal, role.bal)) return;
+    if (exceedsMaxJump(message.maxBal, role.bal)) return;
     if (role.type === 'leading') return becomePreCandidate(core, message.maxBal);
     const rival = cluster.proposers[message.maxBal % cluster.proposers.length] ?? from;
     becomeFollower(core, rival, message.maxBal);
     return;
   }
-  const lowerBound = Math.max(message.maxBal, 0) + longestLeap - cluster.proposers.length;
+  const lowerBound = Math.max(message.maxBal, 0) + maxBallotJump - cluster.proposers.length;
   const intermediate = nextBallot(cluster, id, lowerBound);
   if (intermediate === undefined || intermediate >= role.bal) return;
-  core.atOnce.push({ type: 'action', action: 'Phase1a', params: { b: intermediate } });
+  core.immediate.push({ type: 'action', action: 'Phase1a', params: { b: intermediate } });
   send(core, from, { type: '1a', bal: intermediate, from: state.executed + 1 });
 }

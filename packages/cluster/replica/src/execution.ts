@@ -1,5 +1,5 @@
 import { stepDown } from './follower.js';
-import { type Batch, batchName, bytesOf, isSameBatch } from './message.js';
+import { type Batch, batchId, bytesOf, isSameBatch } from './message.js';
 import { sendToFollowers } from './replication.js';
 import { completeProposal, respond } from './responses.js';
 import { type Core, persist } from './state.js';
@@ -7,7 +7,7 @@ import { type Core, persist } from './state.js';
 /** Executes chosen slots in order, up to the first gap. */
 export function execute(core: Core): void {
   const { id, state } = core;
-  while (!state.hasEnded) {
+  while (!state.isSealed) {
     const slot = state.executed + 1;
     const batch = state.decided.get(slot);
     if (batch === undefined) return;
@@ -18,24 +18,27 @@ export function execute(core: Core): void {
     if (vote !== undefined) state.unexecutedBytes -= bytesOf(vote.batch);
     if (slot > state.traced) {
       state.traced = slot;
-      const params = { a: id, s: slot, v: batchName(batch) };
-      core.atOnce.push({ type: 'action', action: 'Execute', params });
+      const params = { a: id, s: slot, v: batchId(batch) };
+      core.immediate.push({ type: 'action', action: 'Execute', params });
     }
     state.executed = slot;
-    if (batch.ends) return endLog(core, slot, batch);
+    if (batch.ends) return sealLog(core, slot, batch);
     const index = state.index + 1;
-    core.atOnce.push({ type: 'execute', slot, index, batch });
+    core.immediate.push({ type: 'execute', slot, index, batch });
     state.index += batch.commands.length;
     completeProposal(core, slot, batch, index);
     clearInflight(core, slot, batch);
   }
 }
 
-/** Ends this configuration's log. Queued requests and proposals for later slots will never be executed in it. */
-function endLog(core: Core, slot: number, batch: Batch): void {
+/**
+ * Seals this configuration's log on its stop command. Queued requests and proposals for later slots will never be
+ * executed in it.
+ */
+function sealLog(core: Core, slot: number, batch: Batch): void {
   const { state } = core;
-  state.hasEnded = true;
-  core.atOnce.push({ type: 'end', slot, index: state.index, next: batch.commands[0] as Uint8Array });
+  state.isSealed = true;
+  core.immediate.push({ type: 'end', slot, index: state.index, next: batch.commands[0] as Uint8Array });
   completeProposal(core, slot, batch, state.index);
   clearInflight(core, slot, batch);
   const { role, proposals } = state;

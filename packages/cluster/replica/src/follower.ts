@@ -40,7 +40,7 @@ export function setLeader(core: Core, leader: ReplicaState['leader']): void {
   const { state } = core;
   if (state.leader?.bal === leader?.bal) return;
   state.leader = leader;
-  core.atOnce.push({ type: 'leader', leader: leader?.id, bal: leader?.bal ?? state.maxBal });
+  core.immediate.push({ type: 'leader', leader: leader?.id, bal: leader?.bal ?? state.maxBal });
 }
 
 /** Stops leading or campaigning. Batches already proposed may still be chosen, and queued commands stay queued. */

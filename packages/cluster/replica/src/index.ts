@@ -6,9 +6,16 @@
 
 export { CodecError } from './codec/bytes.js';
 export { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec/codec.js';
-export { type Batch, batchName, type LogMessage, noop, type Outcome, type Vote } from './message.js';
+export * from './deprecated.js';
+export { type Batch, batchId, type LogMessage, noop, type Outcome, type Vote } from './message.js';
 export * from './options.js';
-export { asksToTakePartInLog, openReplica, type Replica, type ReplicaStatus } from './replica.js';
+export { openReplica, type Replica, type ReplicaStatus, requiresLogVoter } from './replica.js';
 export type { LogAction, LogEffect, LogInput, LogRecord, LogStep } from './step.js';
 export * from './timing.js';
-export { actionsOf, followLogTrail, type LogTrail, newLogTrail, swallowedActions } from './trace-summary.js';
+export {
+  actionsOf,
+  createTraceSummary,
+  type ReplicaTraceSummary,
+  untracedActions,
+  updateTraceSummary,
+} from './trace-summary.js';

@@ -2,7 +2,7 @@ import { isDiskStalled, isThrottled, maxUnexecutedBytes } from './backpressure.j
 import { fetchChosen } from './catch-up.js';
 import { execute } from './execution.js';
 import { onLeaderKnown, stepDown } from './follower.js';
-import { type Batch, batchName, bytesOf, type LogMessage, type NodeId, noop, type Vote } from './message.js';
+import { type Batch, batchId, bytesOf, type LogMessage, type NodeId, noop, type Vote } from './message.js';
 import { completeReads, enqueueRead } from './read-index.js';
 import { resendFactor, sendToFollowers } from './replication.js';
 import { abandonProposal, requestBytes } from './responses.js';
@@ -67,7 +67,7 @@ export function becomeLeader(
     round: 0,
     roundStartedAtCheck: 0,
     pendingReads: [],
-    isEnding: [...highestVotes.values()].some(({ batch }) => batch.ends),
+    isStopProposed: [...highestVotes.values()].some(({ batch }) => batch.ends),
     transferStartedAt: -Infinity,
     lastRequestIds: new Map(),
   };
@@ -88,9 +88,9 @@ export function becomeLeader(
 function propose(core: Core, leader: LeaderState, slot: number, batch: Batch): void {
   const { id, state } = core;
   const { bal, inflight } = leader;
-  const v = batchName(batch);
+  const v = batchId(batch);
   inflight.set(slot, { batch, voters: new Set(), age: 0, proposedAtCheck: leader.slowPeerChecks });
-  core.atOnce.push({ type: 'action', action: 'Phase2a', params: { b: bal, s: slot, v } });
+  core.immediate.push({ type: 'action', action: 'Phase2a', params: { b: bal, s: slot, v } });
   sendToFollowers(core, phase2Targets(core, leader, core.limits.spare), {
     type: '2a',
     bal,
@@ -109,7 +109,7 @@ export function proposeQueued(core: Core): void {
   const { state, limits } = core;
   const { role } = state;
   if (role.type !== 'leading') return;
-  while (state.queue.length > 0 && role.inflight.size < limits.inFlight && !role.isEnding) {
+  while (state.queue.length > 0 && role.inflight.size < limits.inFlight && !role.isStopProposed) {
     if (isThrottled(core) || (role.inflight.size > 0 && state.unexecutedBytes > maxUnexecutedBytes.leader))
       return;
     const requests: Request[] = [];
@@ -120,7 +120,7 @@ export function proposeQueued(core: Core): void {
       const size = requestBytes(request);
       if (count > 0 && bytes + size > limits.batchBytes) break;
       // A stop command gets a separate batch.
-      if (request.ends && commands.length > 0) break;
+      if (request.isStop && commands.length > 0) break;
       count += 1;
       bytes += size;
       if (request.command === undefined) {
@@ -129,8 +129,8 @@ export function proposeQueued(core: Core): void {
       }
       requests.push(request);
       commands.push(request.command);
-      if (request.ends) {
-        role.isEnding = true;
+      if (request.isStop) {
+        role.isStopProposed = true;
         break;
       }
     }
@@ -138,7 +138,7 @@ export function proposeQueued(core: Core): void {
     state.queuedBytes -= bytes;
     if (commands.length === 0) continue;
     const slot = role.nextSlot;
-    const batch: Batch = { bal: role.bal, slot, commands, ...(role.isEnding && { ends: true }) };
+    const batch: Batch = { bal: role.bal, slot, commands, ...(role.isStopProposed && { ends: true }) };
     role.nextSlot += 1;
     // This member may have used the slot in an earlier ballot, with no vote for it in the phase 1 quorum.
     abandonProposal(core, slot);

@@ -7,8 +7,8 @@ export interface Batch {
   readonly slot: number;
   readonly commands: readonly Uint8Array[];
   /**
-   * Set on the last batch of a configuration: no later slot is executed. Its only command describes the next
-   * configuration.
+   * Marks a stop command, the last batch of a configuration: no later slot is executed. Its only command describes the
+   * next configuration.
    */
   readonly ends?: true;
 }
@@ -17,7 +17,7 @@ export interface Batch {
 export const noop: Batch = { bal: 0, slot: 0, commands: [] };
 
 /** The ID of a batch in traces: `3.17` (ballot and slot), or `noop`. */
-export function batchName({ bal, slot }: Batch): string {
+export function batchId({ bal, slot }: Batch): string {
   return slot === 0 ? 'noop' : `${bal}.${slot}`;
 }
 

@@ -55,7 +55,7 @@ export interface ReplicaOptions {
 }
 
 /** The state that a member recovered from disk at startup. */
-export interface Recovered {
+export interface RecoveredState {
   /** The latest snapshot: the last slot and the last command index that it covers. */
   readonly snapshot?: { readonly slot: number; readonly index: number } | undefined;
   /**

@@ -32,9 +32,9 @@ export function completeReads(core: Core, leader: LeaderState): void {
   // Slots recovered in phase 1 may have been acknowledged by an earlier leader, so they must be executed first.
   if (state.role !== leader || leader.pendingReads.length === 0 || state.executed < leader.recoveredThrough)
     return;
-  if (leader.isEnding) return;
-  const last = quorumConfirmedRound(core, leader);
-  const confirmedReads = takeWhile(leader.pendingReads, ({ round }) => round <= last);
+  if (leader.isStopProposed) return;
+  const lastConfirmedRound = quorumConfirmedRound(core, leader);
+  const confirmedReads = takeWhile(leader.pendingReads, ({ round }) => round <= lastConfirmedRound);
   for (const { request } of confirmedReads) respond(core, request, { type: 'executed', index: state.index });
 }
 

@@ -1,6 +1,6 @@
 import { execute } from './execution.js';
 import { type Batch, isSameBatch } from './message.js';
-import type { Recovered } from './options.js';
+import type { RecoveredState } from './options.js';
 import { traceSnapshot } from './snapshots.js';
 import { type Core, setVote } from './state.js';
 import type { LogRecord } from './step.js';
@@ -9,17 +9,17 @@ import type { LogRecord } from './step.js';
  * Rebuilds a member's state from its snapshot and WAL, and executes the slots that it knows to be chosen. It learns the
  * most recently chosen slots again from the leader.
  */
-export function recover(core: Core, recovered: Recovered): void {
+export function recover(core: Core, recovered: RecoveredState): void {
   const { state } = core;
-  const { snapshot, records, traced = 0, tracedBase = 0, before = 0 } = recovered;
-  state.index = before;
+  const { snapshot, records, traced = 0, tracedBase = 0, before: priorCommands = 0 } = recovered;
+  state.index = priorCommands;
   if (core.hasPredecessor && snapshot === undefined && recovered.before === undefined) state.executed = -1;
   state.traced = traced;
   state.tracedBase = tracedBase;
   if (snapshot !== undefined) {
     const { slot, index } = snapshot;
     traceSnapshot(core, slot);
-    core.atOnce.push({ type: 'restore', slot, index });
+    core.immediate.push({ type: 'restore', slot, index });
     state.base = slot;
     state.compactedThrough = slot;
     state.executed = slot;
@@ -27,10 +27,10 @@ export function recover(core: Core, recovered: Recovered): void {
   }
   const learned = new Map<number, Batch>();
   let chosenThrough = state.base;
-  let highest = 0;
+  let maxChosen = 0;
   /** Replays the fact that all slots up to `chosen` were chosen when a record was written. */
   const markChosen = (chosen: number): void => {
-    highest = Math.max(highest, chosen);
+    maxChosen = Math.max(maxChosen, chosen);
     for (; chosenThrough < chosen; chosenThrough += 1) {
       const batch = learned.get(chosenThrough + 1) ?? state.votes.get(chosenThrough + 1)?.batch;
       if (batch === undefined) return;
@@ -51,7 +51,7 @@ export function recover(core: Core, recovered: Recovered): void {
     }
   }
   // A checkpoint lists votes in any order, and a vote's `chosen` can cover batches that are replayed after it.
-  markChosen(highest);
+  markChosen(maxChosen);
   execute(core);
   // These records are already in the WAL.
   core.records = [];

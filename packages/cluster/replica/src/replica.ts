@@ -17,7 +17,7 @@ import {
   transferLeadership,
 } from './leader.js';
 import type { LogMessage, NodeId } from './message.js';
-import type { Recovered, ReplicaOptions } from './options.js';
+import type { RecoveredState, ReplicaOptions } from './options.js';
 import { confirmLeadership } from './read-index.js';
 import { checkpoint, recover } from './recovery.js';
 import { handleClientRequest, handleForwardedRequest, handleForwardedResponse } from './requests.js';
@@ -78,7 +78,7 @@ export interface ReplicaStatus {
  */
 export function openReplica(
   options: ReplicaOptions,
-  recovered: Recovered = { records: [] },
+  recovered: RecoveredState = { records: [] },
 ): { readonly replica: Replica; readonly start: LogStep } {
   const core = createCore(options);
   recover(core, recovered);
@@ -108,8 +108,8 @@ function statusOf(state: ReplicaState): ReplicaStatus {
     role: role.type,
     leader: leader?.id,
     ballot: maxBal,
-    isCurrent: isLeading && executed >= role.recoveredThrough && !role.isEnding,
-    hasEnded: state.hasEnded,
+    isCurrent: isLeading && executed >= role.recoveredThrough && !role.isStopProposed,
+    hasEnded: state.isSealed,
     slot: executed,
     index,
     base,
@@ -133,11 +133,11 @@ function statusOf(state: ReplicaState): ReplicaStatus {
 }
 
 function takeOutput(core: Core): LogStep {
-  const { atOnce, records, afterSync } = core;
-  core.atOnce = [];
+  const { immediate, records, afterSync } = core;
+  core.immediate = [];
   core.records = [];
   core.afterSync = [];
-  return { atOnce, records, afterSync };
+  return { atOnce: immediate, records, afterSync };
 }
 
 function handleInput(core: Core, input: LogInput): void {
@@ -149,7 +149,7 @@ function handleInput(core: Core, input: LogInput): void {
     case 'reminded':
       return onSlowPeerTimer(core);
     case 'propose':
-      return handleClientRequest(core, { id: input.id, command: input.command, ends: input.ends });
+      return handleClientRequest(core, { id: input.id, command: input.command, isStop: input.ends });
     case 'barrier':
       return handleClientRequest(core, { id: input.id, command: undefined });
     case 'snapshot':
@@ -220,9 +220,9 @@ function handleMessage(core: Core, from: NodeId, message: LogMessage): void {
 /**
  * Whether an input requires a voting member: it could make the member promise, vote, lead or confirm a leader. A member
  * that has lost its promises could confirm a deposed leader, which would then serve stale reads. The host withholds
- * these inputs until the identity handshake (`acquaintance` in `@synod/roles`) has admitted the node.
+ * these inputs until the identity handshake (`identityHandshake` in `@synod/roles`) has admitted the node.
  */
-export function asksToTakePartInLog(input: LogInput): boolean {
+export function requiresLogVoter(input: LogInput): boolean {
   if (input.type === 'message') return ['1a', '2a', 'heartbeat', 'lead'].includes(input.message.type);
   return ['tick', 'propose', 'barrier', 'lead'].includes(input.type);
 }

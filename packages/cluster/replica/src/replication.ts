@@ -2,7 +2,7 @@ import { type Batch, bytesOf, type LogMessage, type NodeId } from './message.js'
 import { type Core, type Progress, send } from './state.js';
 
 /** A follower, with the leader's record of its progress. */
-export type Follower = readonly [id: NodeId, member: Progress];
+export type Follower = readonly [id: NodeId, progress: Progress];
 
 /** Sends followers a 2a or a heartbeat, preceded by any earlier chosen batches that they lack. */
 export function sendToFollowers(
@@ -47,8 +47,8 @@ const mebibyte = 1_048_576;
 const maxResendFactor = 8;
 
 /**
- * The number of resend intervals to wait for these batches: one for each MiB of those with 2 MiB or more. Retransmitting a
- * large batch while it is still in transit would delay it further.
+ * The number of resend intervals to wait for these batches: one per MiB, counting only batches of 2 MiB or more.
+ * Retransmitting a large batch while it is still in transit would delay it further.
  */
 export function resendFactor(batches: readonly Batch[]): number {
   const sizes = batches.map((batch) => Math.floor(bytesOf(batch) / mebibyte)).filter((size) => size >= 2);

@@ -6,9 +6,10 @@ import type { Core, Request } from './state.js';
 
 /** Handles a local client's request: forwards it if another member is the leader, and otherwise queues it. */
 export function handleClientRequest(core: Core, request: Request): void {
-  const { role, leader, hasEnded } = core.state;
+  const { role, leader, isSealed } = core.state;
   // Only the leader accepts a membership change, because only it knows the health of the other members.
-  if (hasEnded || (request.ends && role.type !== 'leading')) respond(core, request, { type: 'not-executed' });
+  if (isSealed || (request.isStop && role.type !== 'leading'))
+    respond(core, request, { type: 'not-executed' });
   else if (role.type !== 'leading' && leader !== undefined) forwardToLeader(core, request);
   else enqueue(core, request);
 }
@@ -32,8 +33,8 @@ export function handleForwardedRequest(
   message: LogMessage & { type: 'request' },
 ): void {
   const { role } = core.state;
-  const { bal, life, id, command } = message;
-  const request = { id, command, origin: { node: from, life } };
+  const { bal, life: incarnation, id, command } = message;
+  const request = { id, command, origin: { node: from, incarnation } };
   if (role.type !== 'leading' || role.bal !== bal) {
     // This may be a duplicate of a request that this member accepted while it led that ballot, possibly before a
     // restart.
@@ -46,16 +47,16 @@ export function handleForwardedRequest(
     role.lastRequestIds.set(from, lastIds);
   }
   // A reordered request is indistinguishable from a duplicate. It is dropped, and its client times out.
-  if (id <= (lastIds.get(life) ?? -1)) return;
-  lastIds.set(life, id);
-  if (core.state.hasEnded) respond(core, request, { type: 'not-executed' });
+  if (id <= (lastIds.get(incarnation) ?? -1)) return;
+  lastIds.set(incarnation, id);
+  if (core.state.isSealed) respond(core, request, { type: 'not-executed' });
   else enqueue(core, request);
 }
 
 /** Relays the leader's response to the local client. */
 export function handleForwardedResponse(
   core: Core,
-  { life, id, outcome }: LogMessage & { type: 'answer' },
+  { life: incarnation, id, outcome }: LogMessage & { type: 'answer' },
 ): void {
-  if (life === core.incarnation && core.state.forwarded.delete(id)) respondLocally(core, id, outcome);
+  if (incarnation === core.incarnation && core.state.forwarded.delete(id)) respondLocally(core, id, outcome);
 }

@@ -5,7 +5,11 @@ import { type Core, type Request, send } from './state.js';
 /** Responds to a local client, or to the member that forwarded the request. */
 export function respond(core: Core, { id, origin }: Request, outcome: Outcome): void {
   if (origin === undefined) respondLocally(core, id, outcome);
-  else core.responses.push({ to: origin.node, message: { type: 'answer', life: origin.life, id, outcome } });
+  else
+    core.responses.push({
+      to: origin.node,
+      message: { type: 'answer', life: origin.incarnation, id, outcome },
+    });
 }
 
 /**
@@ -25,7 +29,7 @@ export function flushResponses(core: Core): void {
 }
 
 export function respondLocally(core: Core, id: number, outcome: Outcome): void {
-  core.atOnce.push({ type: 'answer', id, outcome });
+  core.immediate.push({ type: 'answer', id, outcome });
 }
 
 /** The outcome of a request whose response is lost. A read has no effect, so it is always safe to retry. */

@@ -11,13 +11,13 @@ export function compact(core: Core, slot: number): void {
   traceSnapshot(core, slot);
   compactVotes(core, slot);
   let bytes = 0;
-  let last = slot;
-  for (; last > state.compactedThrough && slot - last < limits.kept; last -= 1) {
-    const batch = state.decided.get(last);
+  let lastSlot = slot;
+  for (; lastSlot > state.compactedThrough && slot - lastSlot < limits.kept; lastSlot -= 1) {
+    const batch = state.decided.get(lastSlot);
     bytes += batch === undefined ? 0 : bytesOf(batch);
     if (bytes > limits.keptBytes) break;
   }
-  compactBatches(core, last);
+  compactBatches(core, lastSlot);
 }
 
 /** Installs a durable snapshot received from another member, if it is ahead of this member. */
@@ -26,7 +26,7 @@ export function installSnapshot(core: Core, slot: number, index: number): void {
   state.fetching = undefined;
   if (slot <= state.executed) return compact(core, slot);
   traceSnapshot(core, slot);
-  core.atOnce.push({ type: 'restore', slot, index });
+  core.immediate.push({ type: 'restore', slot, index });
   // A snapshot does not reveal which commands it contains, or in which ballots they were chosen.
   stepDown(core);
   for (const pendingSlot of state.proposals.keys())
@@ -41,21 +41,21 @@ export function installSnapshot(core: Core, slot: number, index: number): void {
 }
 
 /** Emits the `Snapshot` or `Install` action, unless it was already traced before a crash. */
-export function traceSnapshot({ id, state, atOnce }: Core, slot: number): void {
+export function traceSnapshot({ id, state, immediate }: Core, slot: number): void {
   if (slot <= state.tracedBase) return;
   // After a crash, the trace may show more executed slots than the member has recovered.
   const action = slot > state.traced ? 'Install' : 'Snapshot';
-  atOnce.push({ type: 'action', action, params: { a: id, s: slot } });
+  immediate.push({ type: 'action', action, params: { a: id, s: slot } });
   state.tracedBase = slot;
   state.traced = Math.max(state.traced, slot);
 }
 
-function compactVotes({ state }: Core, last: number): void {
-  for (const slot of state.votes.keys()) if (slot <= last) state.votes.delete(slot);
-  state.base = last;
+function compactVotes({ state }: Core, lastSlot: number): void {
+  for (const slot of state.votes.keys()) if (slot <= lastSlot) state.votes.delete(slot);
+  state.base = lastSlot;
 }
 
-function compactBatches({ state }: Core, last: number): void {
-  for (const slot of state.decided.keys()) if (slot <= last) state.decided.delete(slot);
-  state.compactedThrough = Math.max(state.compactedThrough, last);
+function compactBatches({ state }: Core, lastSlot: number): void {
+  for (const slot of state.decided.keys()) if (slot <= lastSlot) state.decided.delete(slot);
+  state.compactedThrough = Math.max(state.compactedThrough, lastSlot);
 }

@@ -8,9 +8,9 @@ import { type ResolvedTiming, resolveTiming } from './timing.js';
 export interface Request {
   readonly id: number;
   readonly command: Uint8Array | undefined;
-  readonly origin?: { readonly node: NodeId; readonly life: number } | undefined;
+  readonly origin?: { readonly node: NodeId; readonly incarnation: number } | undefined;
   /** Whether the command is a stop command. */
-  readonly ends?: true | undefined;
+  readonly isStop?: true | undefined;
 }
 
 /** A slot for which the leader is collecting votes. */
@@ -65,7 +65,7 @@ export interface LeaderState {
   readonly progress: ReadonlyMap<NodeId, Progress>;
   /** The members that receive proposals and read confirmations, or undefined for all. See `phase2Targets`. */
   preferredQuorum: ReadonlySet<NodeId> | undefined;
-  /** How often the slow-peer timer has fired, and the tick at which the pending timer was armed. */
+  /** How many times the slow-peer timer has fired, and the tick at which the pending timer was armed. */
   slowPeerChecks: number;
   timerArmedAt: number;
   /** The bytes of batches chosen since the last heartbeat to all followers. */
@@ -79,7 +79,7 @@ export interface LeaderState {
    * Whether a stop command has been proposed. Reads are then withheld: the next configuration may already
    * accept writes.
    */
-  isEnding: boolean;
+  isStopProposed: boolean;
   /** The tick of the last leadership transfer. */
   transferStartedAt: number;
   /** The last request ID accepted in this ballot, by forwarding member and incarnation. */
@@ -105,8 +105,8 @@ export class ReplicaState {
   /** The last executed slot (Raft's applied index), and the number of executed commands. */
   executed = 0;
   index = 0;
-  /** Whether the stop command has been executed. */
-  hasEnded = false;
+  /** Whether the log is sealed: its stop command has been executed. */
+  isSealed = false;
   /** The last slot whose execution is in the trace. */
   traced = 0;
   /** The slot of the last `Snapshot` or `Install` in the trace. */
@@ -116,7 +116,10 @@ export class ReplicaState {
   leader: { readonly id: NodeId; readonly bal: number } | undefined;
   /** The most recently seen leader or candidate. */
   contender: { readonly id: NodeId; readonly bal: number } | undefined;
-  /** Ticks since the last contact with it, and the randomized timeout, which is drawn at the next tick if undefined. */
+  /**
+   * Ticks since the last contact with the contender, and the randomized timeout, which is drawn at the next tick if
+   * undefined.
+   */
   electionElapsed = 0;
   electionTimeout: number | undefined;
   /** The number of ballots promised since this member last knew of an established leader. */
@@ -162,25 +165,32 @@ export interface Core {
   readonly limits: ReplicaLimits;
   readonly hasPredecessor: boolean;
   readonly state: ReplicaState;
-  atOnce: LogEffect[];
+  immediate: LogEffect[];
   records: LogRecord[];
   afterSync: LogEffect[];
   /** Responses to forwarded requests. `flushResponses` sends them at the end of the step. */
   responses: { readonly to: NodeId; readonly message: LogMessage & { readonly type: 'answer' } }[];
 }
 
-export function createCore({ id, life, cluster, timing, limits, isLater = false }: ReplicaOptions): Core {
+export function createCore({
+  id,
+  life: incarnation,
+  cluster,
+  timing,
+  limits,
+  isLater: hasPredecessor = false,
+}: ReplicaOptions): Core {
   return {
     id,
-    incarnation: life,
+    incarnation,
     cluster,
     peers: cluster.acceptors.filter((other) => other !== id),
     quorums: quorumSystem(cluster.quorums, cluster.acceptors),
     timing: resolveTiming(timing),
     limits: { ...defaultReplicaLimits, ...limits },
-    hasPredecessor: isLater,
+    hasPredecessor,
     state: new ReplicaState(),
-    atOnce: [],
+    immediate: [],
     records: [],
     afterSync: [],
     responses: [],
@@ -189,7 +199,7 @@ export function createCore({ id, life, cluster, timing, limits, isLater = false 
 
 /** Sends a message immediately. It must not depend on state that a crash could lose. */
 export function send(core: Core, to: NodeId, message: LogMessage): void {
-  core.atOnce.push({ type: 'send', to, message });
+  core.immediate.push({ type: 'send', to, message });
 }
 
 /** Sends a message once all records written so far are durable. */

@@ -37,11 +37,11 @@ export function preferConfirmed(core: Core, leader: LeaderState): void {
 }
 
 /** Asks the host for the `reminded` input. Only one timer is pending at a time; after two ticks it counts as lost. */
-function armSlowPeerTimer({ state, atOnce }: Core): void {
+function armSlowPeerTimer({ state, immediate }: Core): void {
   const { role, now } = state;
   if (role.type !== 'leading' || now - role.timerArmedAt < 2) return;
   role.timerArmedAt = now;
-  atOnce.push({ type: 'remind' });
+  immediate.push({ type: 'remind' });
 }
 
 /**

@@ -1,11 +1,11 @@
 import type { Cluster } from '@synod/roles';
-import { batchName, type NodeId } from './message.js';
+import { batchId, type NodeId } from './message.js';
 import type { LogAction, LogRecord } from './step.js';
 
 /**
  * A summary of a member's trace: the state that the recorded actions imply, and that other members may have observed.
  */
-export interface LogTrail {
+export interface ReplicaTraceSummary {
   /** The last executed slot, and the last compacted one. */
   executed: number;
   base: number;
@@ -14,12 +14,12 @@ export interface LogTrail {
   readonly votes: Map<number, { readonly bal: number; readonly v: string }>;
 }
 
-export function newLogTrail(): LogTrail {
+export function createTraceSummary(): ReplicaTraceSummary {
   return { executed: 0, base: 0, maxBal: -1, votes: new Map() };
 }
 
 /** Updates the summary with the next action of the trace. */
-export function followLogTrail(summary: LogTrail, step: LogAction): void {
+export function updateTraceSummary(summary: ReplicaTraceSummary, step: LogAction): void {
   switch (step.action) {
     case 'Phase1b':
       summary.maxBal = step.params.b;
@@ -52,8 +52,8 @@ export function followLogTrail(summary: LogTrail, step: LogAction): void {
  *
  * @param records the WAL records, in order
  */
-export function swallowedActions(
-  summary: LogTrail,
+export function untracedActions(
+  summary: ReplicaTraceSummary,
   records: readonly LogRecord[],
   id: NodeId,
   cluster: Cluster,
@@ -62,13 +62,13 @@ export function swallowedActions(
   return records.flatMap((record) => {
     if (record.type === 'learned' || !isUntraced(current, record)) return [];
     const steps = actionsOf(record, id, cluster);
-    for (const step of steps) followLogTrail(current, step);
+    for (const step of steps) updateTraceSummary(current, step);
     return steps;
   });
 }
 
 function isUntraced(
-  { maxBal, base, votes }: LogTrail,
+  { maxBal, base, votes }: ReplicaTraceSummary,
   record: LogRecord & { type: 'promise' | 'vote' },
 ): boolean {
   const { bal } = record;
@@ -81,7 +81,7 @@ export function actionsOf(record: LogRecord, a: NodeId, { proposers }: Cluster):
   if (record.type === 'learned') return [];
   const { bal: b } = record;
   if (record.type === 'vote')
-    return [{ action: 'Phase2b', params: { a, b, s: record.slot, v: batchName(record.batch) } }];
+    return [{ action: 'Phase2b', params: { a, b, s: record.slot, v: batchId(record.batch) } }];
   const ownsBallot = proposers[b % proposers.length] === a;
   return [
     ...(ownsBallot ? [{ action: 'Phase1a', params: { b } } as const] : []),

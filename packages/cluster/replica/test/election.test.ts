@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { createMember, elect, propose, type TestedMember } from './member.js';
+import { createMember, elect, propose, type TestMember } from './member.js';
 
 /** Makes a1 a candidate. @returns its ballot */
-function campaign(a1: TestedMember): number {
+function campaign(a1: TestMember): number {
   a1.tick(20, 'ask');
   a1.receive('a2', { type: 'consent', yes: true, maxBal: -1, executed: 0 });
   return a1.sent('1a')[0]?.bal ?? a1.replica.status.ballot;
 }
 
-function grantsPreVote(a1: TestedMember, to: string): boolean | undefined {
+function grantsPreVote(a1: TestMember, to: string): boolean | undefined {
   a1.receive(to, { type: 'ask' });
   return a1.sent('consent')[0]?.yes;
 }

@@ -1,5 +1,5 @@
-import { asksToTakePartInLog } from '@synod/replica';
-import { longestLeap } from '@synod/roles';
+import { requiresLogVoter } from '@synod/replica';
+import { maxBallotJump } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import { batch, createMember, elect, propose } from './member.js';
 
@@ -96,15 +96,15 @@ describe('a follower', () => {
 
   it('rejects an implausibly high ballot, and is raised by intermediate ones', () => {
     const a1 = createMember();
-    const bal = 4 * longestLeap + 1;
+    const bal = 4 * maxBallotJump + 1;
     a1.receive('a2', { type: '1a', bal, from: 1 });
     expect(a1.sent('rejected')).toMatchObject([{ to: 'a2', bal, maxBal: -1 }]);
-    const far = createMember({}, { records: [{ type: 'promise', bal }] });
-    const ownBallot = elect(far);
-    far.receive('a3', { type: 'rejected', bal: ownBallot, maxBal: -1 });
-    const between = far.sent('1a')[0]?.bal ?? 0;
-    a1.receive('a2', { type: '1a', bal: between, from: 1 });
-    expect(a1.sent('1b')).toMatchObject([{ bal: between }]);
+    const advancedMember = createMember({}, { records: [{ type: 'promise', bal }] });
+    const ownBallot = elect(advancedMember);
+    advancedMember.receive('a3', { type: 'rejected', bal: ownBallot, maxBal: -1 });
+    const intermediate = advancedMember.sent('1a')[0]?.bal ?? 0;
+    a1.receive('a2', { type: '1a', bal: intermediate, from: 1 });
+    expect(a1.sent('1b')).toMatchObject([{ bal: intermediate }]);
   });
 
   it('forwards requests, and fails them when the leader changes', () => {
@@ -127,8 +127,8 @@ describe('a follower', () => {
 
   it('must not confirm a leader before the identity handshake has admitted it', () => {
     const input = { type: 'message', from: 'a2', message: heartbeat } as const;
-    expect(asksToTakePartInLog(input)).toBe(true);
-    expect(asksToTakePartInLog({ ...input, message: { type: 'fetch', from: 1 } })).toBe(false);
+    expect(requiresLogVoter(input)).toBe(true);
+    expect(requiresLogVoter({ ...input, message: { type: 'fetch', from: 1 } })).toBe(false);
   });
 });
 

@@ -1,16 +1,16 @@
 import {
-  followLogTrail,
+  createTraceSummary,
   type LogAction,
   type LogEffect,
   type LogInput,
   type LogRecord,
   type LogStep,
-  type LogTrail,
-  newLogTrail,
   openReplica,
   type Replica,
   type ReplicaOptions,
-  swallowedActions,
+  type ReplicaTraceSummary,
+  untracedActions,
+  updateTraceSummary,
 } from '@synod/replica';
 
 /** A snapshot: the commands of the first slots. */
@@ -44,7 +44,7 @@ export class Host {
   private written = 0;
   private durable = 0;
   private waiting: { readonly requiredRecords: number; readonly effect: LogEffect }[] = [];
-  private readonly summary: LogTrail = newLogTrail();
+  private readonly summary: ReplicaTraceSummary = createTraceSummary();
   readonly id: string;
   private readonly environment: Environment;
 
@@ -56,7 +56,7 @@ export class Host {
   start(incarnation: number): void {
     const { id, wal: records, snapshot, summary } = this;
     const { options } = this.environment;
-    for (const step of swallowedActions(summary, records, id, options.cluster)) this.trace(step);
+    for (const step of untracedActions(summary, records, id, options.cluster)) this.trace(step);
     this.commands = [];
     const recovered = { snapshot, records, traced: summary.executed, tracedBase: summary.base };
     const { replica, start } = openReplica({ ...options, id, life: incarnation }, recovered);
@@ -115,7 +115,7 @@ export class Host {
 
   private trace({ action, params }: LogAction): void {
     const step = { action, params } as LogAction;
-    followLogTrail(this.summary, step);
+    updateTraceSummary(this.summary, step);
     this.environment.trace(step);
   }
 

@@ -40,10 +40,11 @@ describe('a leader', () => {
   it('does not count a follower as active before the first contact', () => {
     const a1 = createMember();
     const bal = elect(a1);
-    const silent = (): readonly boolean[] => a1.replica.status.members.map(({ silence }) => silence > 3);
-    expect(silent()).toEqual([false, true]);
+    const inactiveFlags = (): readonly boolean[] =>
+      a1.replica.status.members.map(({ silence }) => silence > 3);
+    expect(inactiveFlags()).toEqual([false, true]);
     a1.receive('a3', { type: 'alive', bal, round: 1, executed: 0 });
-    expect(silent()).toEqual([false, false]);
+    expect(inactiveFlags()).toEqual([false, false]);
   });
 
   it('steps down when it learns that another batch was chosen for its slot', () => {

@@ -5,7 +5,7 @@ import {
   type LogMessage,
   type LogRecord,
   openReplica,
-  type Recovered,
+  type RecoveredState,
   type Replica,
   type ReplicaOptions,
 } from '@synod/replica';
@@ -14,7 +14,7 @@ import { clusterOf } from '@synod/roles';
 type MessageOfType<T extends LogMessage['type']> = LogMessage & { readonly type: T };
 
 /** Member `a1` of three. The test plays the other two members and the disk. */
-export interface TestedMember {
+export interface TestMember {
   readonly replica: Replica;
   readonly records: LogRecord[];
   /** The effects since they were last cleared. */
@@ -31,17 +31,17 @@ export interface TestedMember {
   outcomes(): Readonly<Record<number, string>>;
 }
 
-export function createMember(options: Partial<ReplicaOptions> = {}, recovered?: Recovered): TestedMember {
+export function createMember(options: Partial<ReplicaOptions> = {}, recovered?: RecoveredState): TestMember {
   const cluster = clusterOf(['a1', 'a2', 'a3']);
   const { replica, start } = openReplica({ id: 'a1', cluster, life: 1, ...options }, recovered);
   let waiting: LogEffect[] = [];
   const runEffects = (effects: readonly LogEffect[]): void => {
     for (const effect of effects) {
-      if (effect.type !== 'send' || effect.to !== 'a1') tested.effects.push(effect);
-      else tested.step({ type: 'message', from: 'a1', message: effect.message });
+      if (effect.type !== 'send' || effect.to !== 'a1') member.effects.push(effect);
+      else member.step({ type: 'message', from: 'a1', message: effect.message });
     }
   };
-  const tested: TestedMember = {
+  const member: TestMember = {
     replica,
     records: [],
     effects: [...start.atOnce],
@@ -49,20 +49,20 @@ export function createMember(options: Partial<ReplicaOptions> = {}, recovered?: 
     step(...inputs) {
       const { atOnce, records, afterSync } = replica.step(...inputs);
       runEffects(atOnce);
-      tested.records.push(...records);
+      member.records.push(...records);
       waiting.push(...afterSync);
-      if (tested.diskStalled) return;
+      if (member.diskStalled) return;
       const durable = waiting;
       waiting = [];
       runEffects(durable);
     },
     receive(from, ...messages) {
-      for (const message of messages) tested.step({ type: 'message', from, message });
+      for (const message of messages) member.step({ type: 'message', from, message });
     },
     tick(ticks, until) {
       for (let count = 1; count <= ticks; count += 1) {
-        tested.step({ type: 'tick', chance: 0.5 });
-        const isSent = tested.effects.some(
+        member.step({ type: 'tick', chance: 0.5 });
+        const isSent = member.effects.some(
           (effect) => effect.type === 'send' && effect.message.type === until,
         );
         if (isSent) return count;
@@ -70,31 +70,31 @@ export function createMember(options: Partial<ReplicaOptions> = {}, recovered?: 
       return ticks;
     },
     sent(type) {
-      const matches = tested.effects.flatMap((effect) =>
+      const matches = member.effects.flatMap((effect) =>
         effect.type === 'send' && effect.message.type === type
           ? [{ ...(effect.message as MessageOfType<typeof type>), to: effect.to }]
           : [],
       );
-      tested.effects = [];
+      member.effects = [];
       return matches;
     },
     outcomes() {
-      const matches = tested.effects.flatMap((effect) =>
+      const matches = member.effects.flatMap((effect) =>
         effect.type === 'answer' ? [[effect.id, effect.outcome.type] as const] : [],
       );
       return Object.fromEntries(matches);
     },
   };
-  return tested;
+  return member;
 }
 
 /** Makes the member leader of its next ballot: `a2` grants the pre-vote and reports these votes. Returns the ballot. */
-export function elect(tested: TestedMember, votes: MessageOfType<'1b'>['votes'] = [], base = 0): number {
-  tested.tick(20, 'ask');
-  const { slot: executed } = tested.replica.status;
-  tested.receive('a2', { type: 'consent', yes: true, maxBal: -1, executed });
-  const bal = tested.sent('1a')[0]?.bal ?? -1;
-  tested.receive('a2', { type: '1b', bal, base, votes });
+export function elect(member: TestMember, votes: MessageOfType<'1b'>['votes'] = [], base = 0): number {
+  member.tick(20, 'ask');
+  const { slot: executed } = member.replica.status;
+  member.receive('a2', { type: 'consent', yes: true, maxBal: -1, executed });
+  const bal = member.sent('1a')[0]?.bal ?? -1;
+  member.receive('a2', { type: '1b', bal, base, votes });
   return bal;
 }
 

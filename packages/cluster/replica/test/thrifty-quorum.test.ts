@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { createMember, elect, propose, type TestedMember } from './member.js';
+import { createMember, elect, propose, type TestMember } from './member.js';
 
 /** Returns and clears the messages sent so far, as type and recipient: `2a a2`. */
-function takeSent(tested: TestedMember): readonly string[] {
-  const all = tested.effects.flatMap((effect) =>
+function takeSent(member: TestMember): readonly string[] {
+  const all = member.effects.flatMap((effect) =>
     effect.type === 'send' ? [`${effect.message.type} ${effect.to}`] : [],
   );
-  tested.effects = [];
+  member.effects = [];
   return all;
 }
 
 /** A leader of three whose preferred quorum is itself and a3, which voted for its first batch. */
-function leaderPreferringA3(spare = 0): { readonly a1: TestedMember; readonly bal: number } {
+function leaderPreferringA3(spare = 0): { readonly a1: TestMember; readonly bal: number } {
   const a1 = createMember({ limits: { spare } });
   const bal = elect(a1);
   a1.step(propose(1));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { formatEffects, from, runInputs } from '../test/inputs.js';
 import { acceptor, newAcceptor } from './acceptor.js';
-import { longestLeap } from './ballot.js';
-import { clusterOf, type Learning } from './cluster.js';
+import { maxBallotJump } from './ballot.js';
+import { clusterOf, type LearningMode } from './cluster.js';
 
 const cluster = clusterOf(['a1', 'a2', 'a3'], { learners: ['l1', 'l2'] });
 const a1 = acceptor('a1', cluster);
@@ -77,7 +77,7 @@ describe('an acceptor that receives a 2a', () => {
     ]);
   });
 
-  it.each<[Learning, readonly string[]]>([
+  it.each<[LearningMode, readonly string[]]>([
     [{ type: 'all' }, ['to l1: 2b a1 0 A', 'to l2: 2b a1 0 A', 'to l3: 2b a1 0 A']],
     [{ type: 'distinguished', learner: 'l2' }, ['to l2: 2b a1 0 A']],
     [{ type: 'set', learners: ['l3', 'l1'] }, ['to l3: 2b a1 0 A', 'to l1: 2b a1 0 A']],
@@ -89,16 +89,16 @@ describe('an acceptor that receives a 2a', () => {
 
 describe('an acceptor that receives an implausibly high ballot', () => {
   it.each([prepare, accept])('rejects it, so that no single message can exhaust the ballots', (request) => {
-    for (const far of [2 ** 53 - 1, 2 ** 40, 5 + longestLeap]) {
-      const { state, effects } = runInputs(a1, prepare(4), request(far));
+    for (const implausible of [2 ** 53 - 1, 2 ** 40, 5 + maxBallotJump]) {
+      const { state, effects } = runInputs(a1, prepare(4), request(implausible));
       expect(state).toEqual({ ...newAcceptor, maxBal: 4 });
-      expect(formatEffects(effects)).toEqual([`to p: rejected ${far} 4`]);
+      expect(formatEffects(effects)).toEqual([`to p: rejected ${implausible} 4`]);
     }
     // A new acceptor reports ballot 0, the lowest one.
     expect(formatEffects(runInputs(a1, request(2 ** 53 - 1)).effects)).toEqual([
       `to p: rejected ${2 ** 53 - 1} 0`,
     ]);
-    expect(runInputs(a1, prepare(4), request(4 + longestLeap)).state.maxBal).toBe(4 + longestLeap);
+    expect(runInputs(a1, prepare(4), request(4 + maxBallotJump)).state.maxBal).toBe(4 + maxBallotJump);
   });
 });
 

@@ -1,4 +1,4 @@
-import { isFar } from './ballot.js';
+import { exceedsMaxJump } from './ballot.js';
 import type { Cluster } from './cluster.js';
 import type { Message1a, Message1b, Message2a, Message2b, NodeId } from './message.js';
 import { type Input, type LedgerRecord, type Role, type Step, sendTo } from './role.js';
@@ -61,7 +61,7 @@ function promise(
   { bal }: Message1a,
   proposer: NodeId,
 ): Step<AcceptorState> {
-  if (bal < state.maxBal || isFar(bal, state.maxBal)) return reject(state, bal, proposer); // m.bal > maxBal[a]
+  if (bal < state.maxBal || exceedsMaxJump(bal, state.maxBal)) return reject(state, bal, proposer); // m.bal > maxBal[a]
   const reply: Message1b = { type: '1b', acc, bal, mbal: state.maxVBal, mval: state.maxVal }; // Send([type |-> "1b", acc |-> a, bal |-> m.bal,
   const send = { type: 'send', to: proposer, message: reply } as const;
   if (bal === state.maxBal) {
@@ -90,7 +90,7 @@ function vote(
   proposer: NodeId,
   learners: readonly NodeId[],
 ): Step<AcceptorState> {
-  if (bal < state.maxBal || isFar(bal, state.maxBal)) return reject(state, bal, proposer); // m.bal >= maxBal[a]
+  if (bal < state.maxBal || exceedsMaxJump(bal, state.maxBal)) return reject(state, bal, proposer); // m.bal >= maxBal[a]
   // For a retransmitted 2a, the acceptor repeats its vote.
   const isDuplicate = bal === state.maxVBal;
   const message: Message2b = { type: '2b', acc, bal, val: isDuplicate ? (state.maxVal ?? val) : val }; // Send([type |-> "2b", acc |-> a, bal |-> m.bal, val |-> m.val])

@@ -28,9 +28,9 @@ describe('nextBallot', () => {
     fc.assert(
       fc.property(cases, ({ count, slice, above }) => {
         const proposers = Array.from({ length: count }, (_, i) => `p${i}`);
-        const own = slice % count;
-        const ballot = nextBallot(clusterOf(proposers), `p${own}`, above) ?? -1;
-        expect(ballot % count).toBe(own);
+        const proposerIndex = slice % count;
+        const ballot = nextBallot(clusterOf(proposers), `p${proposerIndex}`, above) ?? -1;
+        expect(ballot % count).toBe(proposerIndex);
         expect(ballot).toBeGreaterThan(above);
         expect(ballot - count).toBeLessThanOrEqual(above);
       }),

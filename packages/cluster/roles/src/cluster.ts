@@ -2,7 +2,7 @@ import type { NodeId } from './message.js';
 import type { Quorums } from './quorums.js';
 
 /** How votes reach the learners. */
-export type Learning =
+export type LearningMode =
   /** Every acceptor sends its vote to every learner. This saves a message delay, at one message per pair. */
   | { readonly type: 'all' }
   /** Acceptors send their votes to one learner, which notifies the others. While it is down, the others query. */
@@ -15,9 +15,9 @@ export interface Timing {
   /** The interval at which a proposer or learner retransmits an unanswered request. */
   readonly retry: number;
   /**
-   * How often a proposer sends a request in its first ballot before it abandons the ballot, and how often a learner
-   * queries before it asks a proposer to run a ballot. A proposer makes twice as many attempts in its second ballot,
-   * three times as many in its third, and so on, because replies may be slower than expected.
+   * How many times a proposer sends a request in its first ballot before it abandons the ballot, and how many times a
+   * learner queries before it asks a proposer to run a ballot. A proposer makes twice as many attempts in its second
+   * ballot, three times as many in its third, and so on, because replies may be slower than expected.
    */
   readonly tries: number;
   /**
@@ -36,7 +36,7 @@ export interface Cluster {
   readonly proposers: readonly NodeId[];
   readonly learners: readonly NodeId[];
   readonly quorums: Quorums;
-  readonly learning: Learning;
+  readonly learning: LearningMode;
   readonly timing: Timing;
   /** The last ballot that proposers may start (default: no limit). Used to bound a model. */
   readonly lastBallot?: number;

@@ -1,7 +1,7 @@
 import type { Effect, LedgerRecord } from './role.js';
 
 /** An effect that is ready to run, and the Paxos instance that it belongs to. */
-export interface Released<C> {
+export interface ReadyEffect<C> {
   readonly of: C;
   readonly effect: Exclude<Effect, { readonly type: 'persist' }>;
 }
@@ -15,7 +15,7 @@ export interface EffectQueue<C> {
    *
    * @param durable how many of the records passed to `append` are durable
    */
-  release(durable: number): readonly Released<C>[];
+  release(durable: number): readonly ReadyEffect<C>[];
   /** The number of pending effects. */
   readonly size: number;
 }
@@ -29,7 +29,7 @@ export interface EffectQueue<C> {
  */
 export function effectQueue<C>(append: (instance: C, record: LedgerRecord) => void): EffectQueue<C> {
   // The pending effects, each with the number of records that must be durable first.
-  let waiting: { readonly requiredRecords: number; readonly released: Released<C> }[] = [];
+  let waiting: { readonly requiredRecords: number; readonly released: ReadyEffect<C> }[] = [];
   let appended = 0;
   return {
     push(instance, effects) {
@@ -46,7 +46,7 @@ export function effectQueue<C>(append: (instance: C, record: LedgerRecord) => vo
       const first = waiting.findIndex(({ requiredRecords }) => requiredRecords > durable);
       const ready = first === -1 ? waiting : waiting.slice(0, first);
       waiting = first === -1 ? [] : waiting.slice(first);
-      return ready.map(({ released }) => released);
+      return ready.map(({ released: readyEffect }) => readyEffect);
     },
     get size() {
       return waiting.length;

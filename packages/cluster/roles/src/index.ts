@@ -5,44 +5,66 @@
  */
 
 export { type AcceptorState, acceptor, newAcceptor } from './acceptor.js';
-export { isFar, longestLeap, nextBallot } from './ballot.js';
-export { type Cluster, clusterOf, defaultTiming, type Learning, type Timing } from './cluster.js';
-export { type EffectQueue, effectQueue, type Released } from './effect-queue.js';
-export * from './identity/handshake.js';
-export type { AcquaintanceRecord, AcquaintanceState } from './identity/state.js';
-export { type Greeting, type Outcast, ownLedger, saysTheSame } from './identity/state.js';
-export { helperOf, type LearnerState, learner, newLearner, type Votes } from './learner.js';
+export { exceedsMaxJump, maxBallotJump, nextBallot } from './ballot.js';
+export { type Cluster, clusterOf, defaultTiming, type LearningMode, type Timing } from './cluster.js';
+export * from './deprecated.js';
+export { type EffectQueue, effectQueue, type ReadyEffect } from './effect-queue.js';
 export {
-  type FoundFrame,
+  type HandshakeEffect,
+  type HandshakeInput,
+  type HandshakeStep as AcquaintanceStep,
+  type IdentityHandshake,
+  identityHandshake,
+  requiresVoter,
+} from './identity/handshake.js';
+export type { HandshakeRecord, HandshakeState } from './identity/state.js';
+export {
+  customLedgerIdentity,
+  type IdentityGreeting,
+  isSameGreeting,
+  type StateLoss,
+} from './identity/state.js';
+export { type LearnerState, learner, newLearner, selectRecoveryProposer, type Votes } from './learner.js';
+export {
+  type FrameResult as FoundFrame,
   frame,
   frameAt,
   frameHeaderLength,
-  frameWithin,
-  longestPayload,
-  writtenLength,
+  frameInPlace,
+  lengthWithoutTrailingZeros,
+  maxPayloadBytes as longestPayload,
 } from './ledger/frame.js';
 export * from './ledger/read.js';
 export {
-  encodeAcquaintance,
   encodeEntry,
-  encodeHead,
-  type LedgerHead,
-  type LedgerLife,
+  encodeHandshakeRecord,
+  encodeLedgerHeader,
+  type LedgerHeader,
+  type LedgerIdentityFields as LedgerLife,
   ledgerVersion,
-  parseAcquaintance,
+  parseHandshakeRecord,
   type StoredEntry,
 } from './ledger/records.js';
 export * from './ledger/rewrite.js';
-export type * from './message.js';
+export type {
+  ChosenMessage as Chosen,
+  FinishMessage as Request,
+  Message,
+  Message1a,
+  Message1b,
+  Message2a,
+  Message2b,
+  NodeId,
+  NothingChosenMessage as Nothing,
+  PaxosMessage,
+  QueryMessage as Question,
+  Rejection,
+} from './message.js';
 export { type NodeState, node } from './node.js';
 export { backoffDelay } from './proposer/ballots.js';
 export { proposer, safeValue } from './proposer/proposer.js';
-export { newProposer, type Phase, type ProposerState, type Reported } from './proposer/state.js';
+export { newProposer, type Phase, type ProposerState, type ReportedVote } from './proposer/state.js';
 export { type QuorumSystem, type Quorums, quorumAmong, quorumSystem } from './quorums.js';
 export * from './refinement.js';
 export type { Action, Effect, Input, LedgerRecord, Role, Step, Timer } from './role.js';
-export {
-  validateCluster,
-  /** @deprecated Use `validateCluster`. */
-  validateCluster as clusterProblems,
-} from './validate-cluster.js';
+export { validateCluster } from './validate-cluster.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatEffects, from, propose, runInputs, timeout } from '../test/inputs.js';
-import { clusterOf, type Learning } from './cluster.js';
+import { clusterOf, type LearningMode } from './cluster.js';
 import { learner } from './learner.js';
 import type { Input } from './role.js';
 
@@ -48,7 +48,7 @@ describe('a learner that receives votes', () => {
     expect(runInputs(l, vote('a1', 2), vote('a1', 3)).effects).toEqual([]);
   });
 
-  it.each<[Learning, readonly string[]]>([
+  it.each<[LearningMode, readonly string[]]>([
     [{ type: 'all' }, []],
     [{ type: 'distinguished', learner: 'l' }, ['to p1: chosen 2 A', 'to p2: chosen 2 A']],
     [{ type: 'set', learners: ['l', 'p1'] }, ['to p1: chosen 2 A', 'to p2: chosen 2 A']],

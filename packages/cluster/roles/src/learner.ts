@@ -1,4 +1,4 @@
-import { isFar } from './ballot.js';
+import { exceedsMaxJump } from './ballot.js';
 import type { Cluster } from './cluster.js';
 import type { Message, Message2b, NodeId } from './message.js';
 import { type QuorumSystem, quorumSystem } from './quorums.js';
@@ -106,16 +106,17 @@ function countVote(
 /**
  * Records and reports the chosen value.
  *
- * @param counted whether this learner counted the votes itself; if so, it notifies the learners that receive no votes
+ * @param hasCounted whether this learner counted the votes itself; if so, it notifies the learners that receive no
+ * votes
  */
 function learn(
   { id, cluster: { learners, learning } }: LearnerContext,
   state: LearnerState,
   bal: number,
   val: string,
-  counted: boolean,
+  hasCounted: boolean,
 ): Step<LearnerState> {
-  const recipients = counted && learning.type !== 'all' ? learners.filter((other) => other !== id) : [];
+  const recipients = hasCounted && learning.type !== 'all' ? learners.filter((other) => other !== id) : [];
   const message = { type: 'chosen', bal, val } as const;
   return {
     state: { ...state, votes: new Map(), chosen: { bal, val }, waiting: false },
@@ -132,7 +133,8 @@ function handleNothingChosen(state: LearnerState, bal: number): Step<LearnerStat
   // No query is pending.
   if (!state.waiting) return { state, effects: [] };
   const keepsWaiting =
-    state.proposing || [...state.votes.keys()].some((ballot) => ballot >= bal && !isFar(ballot, bal));
+    state.proposing ||
+    [...state.votes.keys()].some((ballot) => ballot >= bal && !exceedsMaxJump(ballot, bal));
   return { state: { ...state, waiting: keepsWaiting, asked: 0 }, effects: [{ type: 'undecided', bal }] };
 }
 
@@ -151,7 +153,7 @@ function startQuery(context: LearnerContext, state: LearnerState): Step<LearnerS
 /** Repeats the query after a timeout. After several attempts, it also asks a random proposer to run a ballot. */
 function retryQuery(context: LearnerContext, state: LearnerState, random: number): Step<LearnerState> {
   const next = { ...state, asked: state.asked + 1 };
-  const to = helperOf(context.cluster, next, random);
+  const to = selectRecoveryProposer(context.cluster, next, random);
   const finish: readonly Effect[] =
     to === undefined ? [] : [{ type: 'send', to, message: { type: 'finish' } }];
   return withRetryTimer(context, next, [...broadcastQuery(context), ...finish]);
@@ -165,12 +167,12 @@ function retryQuery(context: LearnerContext, state: LearnerState, random: number
  *
  * The last two do not apply if the cluster has a last ballot: another proposer may have one left.
  */
-export function helperOf(
+export function selectRecoveryProposer(
   { proposers, timing, lastBallot }: Cluster,
-  { asked, proposing, votes }: LearnerState,
+  { asked: queryCount, proposing, votes }: LearnerState,
   random: number,
 ): NodeId | undefined {
-  if (asked <= timing.tries) return undefined;
+  if (queryCount <= timing.tries) return undefined;
   if (lastBallot === undefined && (proposing || votes.size === 0)) return undefined;
   return proposers[Math.floor(random * proposers.length)];
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { missingActions, nothingTraced, type Traced, traced } from './refinement.js';
+import { missingActions, noTracedBallots, type TracedBallots, updateTracedBallots } from './refinement.js';
 import type { Action, LedgerRecord } from './role.js';
 
 const ledger: readonly LedgerRecord[] = [
@@ -24,11 +24,12 @@ const steps: readonly Action[] = [
   { action: 'Phase2b', params: { a: 'n' }, sent: { type: '2b', acc: 'n', bal: 7, val: 'K' } },
 ];
 
-const after = (count: number): Traced => steps.slice(0, count).reduce(traced, nothingTraced);
+const summaryAfter = (count: number): TracedBallots =>
+  steps.slice(0, count).reduce(updateTracedBallots, noTracedBallots);
 
 describe('missingActions', () => {
   it.each([0, 1, 2, 3, 4, 5, 6])('returns the rest when the trace has %i actions', (count) => {
-    expect(missingActions('n', ledger, after(count))).toEqual(steps.slice(count));
+    expect(missingActions('n', ledger, summaryAfter(count))).toEqual(steps.slice(count));
   });
 
   it('ignores Phase2a, which has no ledger record', () => {
@@ -37,6 +38,6 @@ describe('missingActions', () => {
       params: { b: 9, v: 'M' },
       sent: { type: '2a', bal: 9, val: 'M' },
     };
-    expect(traced(after(3), proposal)).toEqual(after(3));
+    expect(updateTracedBallots(summaryAfter(3), proposal)).toEqual(summaryAfter(3));
   });
 });

@@ -13,10 +13,10 @@ const vote = (acc: string): Input => from(acc, { type: '2b', acc, bal: 0, val: '
 describe('a node', () => {
   it('has the roles that the cluster assigns to it', () => {
     expect(Object.keys(a1.initial)).toEqual(['acceptor', 'proposer', 'learner']);
-    const others = clusterOf(['a1', 'a2'], { proposers: ['p'], learners: ['p', 'l'] });
-    expect(Object.keys(node('a1', others).initial)).toEqual(['acceptor']);
-    expect(Object.keys(node('p', others).initial)).toEqual(['proposer', 'learner']);
-    expect(node('x', others).initial).toEqual({});
+    const splitRoles = clusterOf(['a1', 'a2'], { proposers: ['p'], learners: ['p', 'l'] });
+    expect(Object.keys(node('a1', splitRoles).initial)).toEqual(['acceptor']);
+    expect(Object.keys(node('p', splitRoles).initial)).toEqual(['proposer', 'learner']);
+    expect(node('x', splitRoles).initial).toEqual({});
   });
 
   it('passes a proposal to its proposer and its learner', () => {

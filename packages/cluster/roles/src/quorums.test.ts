@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { type Quorums, quorumAmong, quorumSystem } from './quorums.js';
 import { validateQuorums } from './validate-cluster.js';
 
-const four = ['a', 'b', 'c', 'd'];
+const fourAcceptors = ['a', 'b', 'c', 'd'];
 
-const smallest = (quorums: Quorums, acceptors = four): readonly string[] =>
+const smallest = (quorums: Quorums, acceptors = fourAcceptors): readonly string[] =>
   quorumSystem(quorums, acceptors)
     .smallest()
     .map((quorum) => quorum.join(''));
@@ -39,12 +39,12 @@ describe('the minimal quorums', () => {
       'ab bd',
     ],
   ])('of %j', (quorums, expected) => {
-    expect(validateQuorums(quorums, four)).toEqual([]);
+    expect(validateQuorums(quorums, fourAcceptors)).toEqual([]);
     expect(smallest(quorums).toSorted().join(' ')).toBe(expected);
   });
 
   it('need more than half, not exactly half', () => {
-    const system = quorumSystem({ type: 'majority' }, four);
+    const system = quorumSystem({ type: 'majority' }, fourAcceptors);
     expect(
       [
         ['a', 'b'],
@@ -71,7 +71,7 @@ describe('the minimal quorums', () => {
 
 const names = Array.from({ length: 6 }, (_, i) => `a${i}`);
 const subset = fc.uniqueArray(fc.constantFrom(...names), { minLength: 1 });
-const anything: fc.Arbitrary<Quorums> = fc.oneof(
+const anyQuorums: fc.Arbitrary<Quorums> = fc.oneof(
   fc.constant<Quorums>({ type: 'majority' }),
   fc.array(fc.nat(5), { minLength: 6, maxLength: 6 }).map(
     (weights): Quorums => ({
@@ -85,7 +85,7 @@ const anything: fc.Arbitrary<Quorums> = fc.oneof(
   ),
   fc.array(subset, { maxLength: 4 }).map((quorums): Quorums => ({ type: 'explicit', quorums })),
 );
-const valid = anything.filter((quorums) => validateQuorums(quorums, names).length === 0);
+const valid = anyQuorums.filter((quorums) => validateQuorums(quorums, names).length === 0);
 
 describe('in every valid quorum system', () => {
   it('any two quorums intersect', () => {

@@ -90,10 +90,10 @@ function minimalSets(
   for (const set of subsets(nodes)) {
     const satisfies = predicate(new Set(set));
     const isReducible =
-      satisfies && set.some((one) => predicate(new Set(set.filter((other) => other !== one))));
+      satisfies && set.some((node) => predicate(new Set(set.filter((other) => other !== node))));
     if (satisfies && !isReducible) minimal.push(set);
   }
-  return minimal.toSorted((one, other) => one.length - other.length);
+  return minimal.toSorted((a, b) => a.length - b.length);
 }
 
 function* subsets(nodes: readonly NodeId[]): Iterable<NodeId[]> {

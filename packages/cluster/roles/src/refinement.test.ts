@@ -4,11 +4,11 @@ import { clusterOf } from './cluster.js';
 import type { PaxosMessage } from './message.js';
 import {
   actionEvent,
-  type Ghost,
+  addSentMessage,
   learnedEvent,
   noMessages,
   paxosState,
-  sent,
+  type SentMessages,
   traceHeader,
 } from './refinement.js';
 
@@ -54,7 +54,10 @@ it('a learned value is an event without an action', () => {
 
 describe('the refinement mapping', () => {
   it('maps a missing value to None, and lists each message once', () => {
-    const sentTwice: Ghost = sent(sent(noMessages, Phase1b), { ...Phase1b, sent: { ...promise } });
+    const sentTwice: SentMessages = addSentMessage(addSentMessage(noMessages, Phase1b), {
+      ...Phase1b,
+      sent: { ...promise },
+    });
     const acceptors = new Map([
       ['a1', { ...newAcceptor, maxBal: 4 }],
       ['a2', { maxBal: 3, maxVBal: 2, maxVal: 'A' }],
@@ -68,8 +71,8 @@ describe('the refinement mapping', () => {
   });
 
   it('does not modify the earlier set of messages', () => {
-    const before = sent(noMessages, Phase1b);
-    expect(sent(before, Phase1b)).toBe(before);
+    const before = addSentMessage(noMessages, Phase1b);
+    expect(addSentMessage(before, Phase1b)).toBe(before);
     expect(noMessages.size).toBe(0);
   });
 });

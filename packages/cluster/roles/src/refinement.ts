@@ -1,7 +1,7 @@
 import type { AcceptorState } from './acceptor.js';
 import type { Cluster } from './cluster.js';
 import type { NodeId, PaxosMessage } from './message.js';
-import type { Reported } from './proposer/state.js';
+import type { ReportedVote } from './proposer/state.js';
 import { quorumSystem } from './quorums.js';
 import type { Action, LedgerRecord } from './role.js';
 
@@ -26,7 +26,7 @@ export const none = 'None';
  * The refinement mapping: maps the durable states of all acceptors to a state of Paxos.tla. Proposers and learners have
  * no variables there; only their messages count.
  */
-export function paxosState(acceptors: ReadonlyMap<NodeId, AcceptorState>, msgs: Ghost): PaxosState {
+export function paxosState(acceptors: ReadonlyMap<NodeId, AcceptorState>, msgs: SentMessages): PaxosState {
   const byAcceptor = <T>(select: (state: AcceptorState) => T): Record<NodeId, T> =>
     Object.fromEntries(Array.from(acceptors, ([id, state]) => [id, select(state)]));
   return {
@@ -46,15 +46,15 @@ export function traceMessage(message: PaxosMessage): TraceMessage {
  * The ghost variable `msgs`: the set of all specification messages ever sent. No node stores it, and the network may
  * have lost some of them. A message counts as sent once its record is durable.
  */
-export type Ghost = ReadonlyMap<string, PaxosMessage>;
+export type SentMessages = ReadonlyMap<string, PaxosMessage>;
 
 /** Paxos!Init. */
-export const noMessages: Ghost = new Map();
+export const noMessages: SentMessages = new Map();
 
 /** Paxos!Send. */
-export function sent(ghost: Ghost, { sent: message }: Action): Ghost {
+export function addSentMessage(msgs: SentMessages, { sent: message }: Action): SentMessages {
   const key = JSON.stringify(message);
-  return ghost.has(key) ? ghost : new Map(ghost).set(key, message);
+  return msgs.has(key) ? msgs : new Map(msgs).set(key, message);
 }
 
 /** The header line of a cluster's trace. `Value` contains all values that clients have proposed. */
@@ -124,7 +124,7 @@ export function learnedEvent(val: string): TraceEvent {
 }
 
 /** A summary of a node's trace: its highest ballots, or -1. */
-export interface Traced {
+export interface TracedBallots {
   /** The highest ballot of a Phase1a. */
   readonly ballot: number;
   /** The highest ballot of a Phase1b or a Phase2b. */
@@ -133,15 +133,15 @@ export interface Traced {
   readonly maxVBal: number;
 }
 
-export const nothingTraced: Traced = { ballot: -1, maxBal: -1, maxVBal: -1 };
+export const noTracedBallots: TracedBallots = { ballot: -1, maxBal: -1, maxVBal: -1 };
 
 /** Adds an action to a trace summary. */
-export function traced(before: Traced, { sent: message }: Action): Traced {
+export function updateTracedBallots(summary: TracedBallots, { sent: message }: Action): TracedBallots {
   const { bal, type } = message;
-  if (type === '1a') return { ...before, ballot: Math.max(before.ballot, bal) };
-  if (type === '1b') return { ...before, maxBal: Math.max(before.maxBal, bal) };
-  if (type === '2a') return before;
-  return { ...before, maxBal: Math.max(before.maxBal, bal), maxVBal: Math.max(before.maxVBal, bal) };
+  if (type === '1a') return { ...summary, ballot: Math.max(summary.ballot, bal) };
+  if (type === '1b') return { ...summary, maxBal: Math.max(summary.maxBal, bal) };
+  if (type === '2a') return summary;
+  return { ...summary, maxBal: Math.max(summary.maxBal, bal), maxVBal: Math.max(summary.maxVBal, bal) };
 }
 
 /**
@@ -153,10 +153,10 @@ export function traced(before: Traced, { sent: message }: Action): Traced {
 export function missingActions(
   id: NodeId,
   records: Iterable<LedgerRecord>,
-  trace: Traced,
+  trace: TracedBallots,
 ): readonly Action[] {
   const missing: Action[] = [];
-  let vote: Reported = { mbal: -1, mval: undefined };
+  let vote: ReportedVote = { mbal: -1, mval: undefined };
   for (const record of records) {
     if (record.type === 'ballot' && record.bal > trace.ballot) missing.push(phase1a(record.bal));
     if (record.type === 'promise' && record.bal > trace.maxBal) missing.push(phase1b(id, record.bal, vote));
@@ -172,7 +172,7 @@ function phase1a(bal: number): Action {
   return { action: 'Phase1a', params: { b: bal }, sent: { type: '1a', bal } };
 }
 
-function phase1b(a: NodeId, bal: number, { mbal, mval }: Reported): Action {
+function phase1b(a: NodeId, bal: number, { mbal, mval }: ReportedVote): Action {
   return { action: 'Phase1b', params: { a }, sent: { type: '1b', acc: a, bal, mbal, mval } };
 }
 

@@ -3,7 +3,7 @@ import { type Cluster, clusterOf, defaultTiming } from './cluster.js';
 import type { Quorums } from './quorums.js';
 import { validateCluster } from './validate-cluster.js';
 
-const three = ['a', 'b', 'c'];
+const threeAcceptors = ['a', 'b', 'c'];
 
 describe('a configuration is valid', () => {
   it.each<[string, Partial<Cluster>]>([
@@ -14,7 +14,7 @@ describe('a configuration is valid', () => {
     ['with a grid', { quorums: { type: 'grid', rows: [['a'], ['b'], ['c']] } }],
     ['with one proposer', { proposers: ['p'], learners: ['p'] }],
   ])('%s', (_, options) => {
-    expect(validateCluster(clusterOf(three, options))).toEqual([]);
+    expect(validateCluster(clusterOf(threeAcceptors, options))).toEqual([]);
   });
 });
 
@@ -49,7 +49,7 @@ describe('an invalid configuration is reported', () => {
       { timing: { ...defaultTiming, backoff: { least: 10, most: 5 } } },
     ],
   ])('%s', (message, options) => {
-    expect(validateCluster(clusterOf(three, options))).toContain(message);
+    expect(validateCluster(clusterOf(threeAcceptors, options))).toContain(message);
   });
 
   it.each<[string, Quorums]>([
@@ -91,7 +91,7 @@ describe('an invalid configuration is reported', () => {
       { type: 'explicit', quorums: [[]] },
     ],
   ])('%s', (message, quorums) => {
-    expect(validateCluster(clusterOf(three, { quorums }))).toEqual([message]);
+    expect(validateCluster(clusterOf(threeAcceptors, { quorums }))).toEqual([message]);
   });
 
   it('for an empty cluster', () => {

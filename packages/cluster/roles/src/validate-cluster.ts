@@ -27,8 +27,8 @@ export function validateCluster(cluster: Cluster): readonly string[] {
   );
   const recipients =
     learning.type === 'all' ? [] : learning.type === 'set' ? learning.learners : [learning.learner];
-  const unknown = recipients.find((node) => !learners.includes(node));
-  reportIf(unknown !== undefined, `${unknown} is configured to receive votes, but is not a learner.`);
+  const unknownNode = recipients.find((node) => !learners.includes(node));
+  reportIf(unknownNode !== undefined, `${unknownNode} is configured to receive votes, but is not a learner.`);
   reportIf(learning.type === 'set' && recipients.length === 0, 'no learner is configured to receive votes.');
   reportIf(
     acceptors.length > maxAcceptors,
@@ -63,8 +63,8 @@ function validateWeights(
   weights: Readonly<Record<NodeId, number>>,
   acceptors: readonly NodeId[],
 ): readonly string[] {
-  const unknown = Object.keys(weights).find((node) => !acceptors.includes(node));
-  if (unknown !== undefined) return [`${unknown} has a weight, but is not an acceptor.`];
+  const unknownNode = Object.keys(weights).find((node) => !acceptors.includes(node));
+  if (unknownNode !== undefined) return [`${unknownNode} has a weight, but is not an acceptor.`];
   const invalid = acceptors.find((node) => !Number.isInteger(weights[node]) || (weights[node] ?? -1) < 0);
   if (invalid !== undefined) return [`the weight of ${invalid} must be a non-negative integer.`];
   // The sum must be exact: with rounding, two halves could each exceed half of the total.

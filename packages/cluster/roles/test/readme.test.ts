@@ -15,6 +15,6 @@ test('the example prints what the README shows', () => {
 });
 
 test('one of two proposed values is chosen, and every node learns it', () => {
-  const known = choose({ a1: 'A', a3: 'K' }).filter((line) => line.endsWith('is chosen'));
-  expect(new Set(known)).toEqual(new Set(['a1: K is chosen', 'a2: K is chosen', 'a3: K is chosen']));
+  const chosenLines = choose({ a1: 'A', a3: 'K' }).filter((line) => line.endsWith('is chosen'));
+  expect(new Set(chosenLines)).toEqual(new Set(['a1: K is chosen', 'a2: K is chosen', 'a3: K is chosen']));
 });

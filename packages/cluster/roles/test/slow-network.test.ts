@@ -18,10 +18,10 @@ interface ScheduledInput {
  * @returns the time at which a learner learns the value, or undefined if none does within 20,000 steps
  */
 function decidedAt(delay: number): number | undefined {
-  let drawn = 1;
+  let randomState = 1;
   const chance = (): number => {
-    drawn = (drawn * 48_271) % 2_147_483_647;
-    return drawn / 2_147_483_647;
+    randomState = (randomState * 48_271) % 2_147_483_647;
+    return randomState / 2_147_483_647;
   };
   const states = new Map<NodeId, NodeState>();
   const queue: ScheduledInput[] = [{ time: 0, node: 'n1', input: propose('A') }];

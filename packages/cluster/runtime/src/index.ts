@@ -5,17 +5,31 @@
  * @packageDocumentation
  */
 
-export type { Answer, Client, ClientRequest, ClientResponse, NodeStatus } from './client/client.js';
+export type {
+  Client,
+  ClientRequest,
+  ClientResponse,
+  NodeStatus,
+  QueryResult as Answer,
+} from './client/client.js';
 export * from './client/connect.js';
 export type { Configuration } from './config/configuration.js';
 export { parseConfiguration, readConfiguration } from './config/configuration.js';
 export { shortDigest } from './config/digest.js';
+export * from './deprecated.js';
 export { RuntimeError } from './error.js';
-export { type LogLevel, logText, type NodeLog, type NodeLogLine, pinoLog, textLog } from './node/logger.js';
+export {
+  formatLogLine,
+  type LogLevel,
+  type NodeLog,
+  type NodeLogLine,
+  pinoLog,
+  textLog,
+} from './node/logger.js';
 export { type NodeMetrics, noMetrics, type Prometheus, prometheus } from './node/metrics.js';
 export {
+  type CrashPoint,
   defaultNodeLimits,
-  type Moment,
   type NodeLimits,
   type NodeOptions,
   systemTimers,
@@ -28,8 +42,8 @@ export type { DiskLedger } from './storage/disk-ledger.js';
 export type { Ledger, LedgerEntry, LedgerOrigin } from './storage/ledger.js';
 export * from './storage/memory-disk.js';
 export { makeFolder, nodeDisk } from './storage/node-disk.js';
-export { type LedgerOptions, ledgerFile, openLedger, readLedgerIn } from './storage/open-ledger.js';
-export { type Address, addressText, parseAddress } from './transport/address.js';
+export { inspectLedger, type LedgerOptions, ledgerFile, openLedger } from './storage/open-ledger.js';
+export { type Address, formatAddress, parseAddress } from './transport/address.js';
 export { defaultLimits, type Limits } from './transport/limits.js';
 export type { Log, LogLine } from './transport/logging.js';
 export * from './transport/memory-network.js';
@@ -38,10 +52,10 @@ export type { TcpOptions } from './transport/tcp/context.js';
 export { type TcpTransport, tcpTransport } from './transport/tcp/transport.js';
 export type { TlsFiles } from './transport/tls/credentials.js';
 export type {
-  AnswerBytes,
-  AnswerRequest,
   ByteChannel,
-  ClientFlow,
+  ByteRequestHandler,
+  ClientFlowControl,
+  ClientRequestHandler as AnswerRequest,
   Envelope,
   NextMembers,
   Transport,

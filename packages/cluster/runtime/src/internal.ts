@@ -13,7 +13,7 @@ export { createHandshake, type Handshake, type HandshakeOptions } from './node/h
 export { createShutdown, type Shutdown, type ShutdownOptions } from './node/shutdown.js';
 export { withDiskErrors } from './storage/disk.js';
 export { type AtomicFilePaths, replaceFile, writeDurably } from './storage/durable-write.js';
-export { diskSpaceOf, type Space } from './storage/free-space.js';
+export { type DiskSpace, diskSpaceOf } from './storage/free-space.js';
 export { createSerialQueue, type SerialQueue } from './storage/serial-queue.js';
 export { encodeAll, totalLength, WriteQueue } from './storage/write-queue.js';
 export { connectionLimiter, type GuardedPort } from './transport/connection-limiter.js';

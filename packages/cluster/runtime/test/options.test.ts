@@ -9,10 +9,10 @@ import {
   tcpTransport,
 } from '@synod/runtime';
 import { expect, test } from 'vitest';
-import { fakeDisk, fakeTransport, ledgerOn, three } from './node/doubles.js';
+import { fakeDisk, fakeTransport, ledgerOn, threeNodes } from './node/doubles.js';
 
 const localAddress = { host: '127.0.0.1', port: 1 };
-const node = { id: 'a1', cluster: three, ledger: ledgerOn(fakeDisk()), transport: fakeTransport() };
+const node = { id: 'a1', cluster: threeNodes, ledger: ledgerOn(fakeDisk()), transport: fakeTransport() };
 const tcp = { id: 'a1', cluster: clusterOf(['a1']), addresses: { a1: localAddress } };
 const ledger = { cluster: 'synod', node: 'a1', disk: memoryDisk() };
 const tls = { ca: 'ca.pem', cert: 'a1.pem', key: 'a1.key', crt: 'a1.pem' };

@@ -14,13 +14,13 @@ async function start(id: string): Promise<RunningNode> {
 /** Proposes two values concurrently, restarts a node, and queries it. */
 export async function chosen(): Promise<readonly string[]> {
   const [a1, a2, a3] = await Promise.all([start('a1'), start('a2'), start('a3')]);
-  const answers = await Promise.all([
+  const results = await Promise.all([
     network.client('a1').propose('law', 'olives'),
     network.client('a2').propose('law', 'cheese'),
   ]);
   await a3.stop();
   const restarted = await start('a3');
-  const known = await network.client('a3').query('law');
+  const queried = await network.client('a3').query('law');
   await Promise.all([a1.stop(), a2.stop(), restarted.stop()]);
-  return [...answers, known].map((answer) => (answer.type === 'chosen' ? answer.val : 'unknown'));
+  return [...results, queried].map((result) => (result.type === 'chosen' ? result.val : 'unknown'));
 }

@@ -1,6 +1,6 @@
 import type { LogEffect } from '@synod/replica';
 import { RuntimeError } from '@synod/runtime';
-import type { SnapshotPlace, StoredSnapshot } from '../store.js';
+import type { SnapshotMeta, StoredSnapshot } from '../store.js';
 
 /** The log that an item comes from. Each configuration has its own, with slots starting at 1. */
 export interface LogSource {
@@ -11,14 +11,14 @@ export interface LogSource {
    * @param bytes the size of the commands since the last snapshot
    * @returns whether there is a new snapshot
    */
-  readonly onSlotApplied: (meta: SnapshotPlace, bytes: number) => Promise<boolean>;
+  readonly onSlotApplied: (meta: SnapshotMeta, bytes: number) => Promise<boolean>;
 }
 
 /** The commands of a slot, a snapshot to restore, or the start of the next configuration's log. */
 export type ApplyItem = { readonly source: LogSource; readonly size: number } & (
   | (LogEffect & { readonly type: 'execute' })
-  | ({ readonly type: 'restore' } & SnapshotPlace)
-  | ({ readonly type: 'begin'; readonly skipped: number } & SnapshotPlace)
+  | ({ readonly type: 'restore' } & SnapshotMeta)
+  | ({ readonly type: 'begin'; readonly skipped: number } & SnapshotMeta)
 );
 
 /**
@@ -35,7 +35,7 @@ export interface ApplyQueue {
    */
   begin(source: LogSource, index: number, skipped?: number): void;
   /** Replaces all queued items with a snapshot, which covers them. */
-  replace(snapshot: SnapshotPlace, source: LogSource): void;
+  replace(snapshot: SnapshotMeta, source: LogSource): void;
   readonly first: ApplyItem | undefined;
   /** Removes the first item, unless a snapshot has replaced it. */
   remove(item: ApplyItem): void;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SnapshotPlace } from '../store.js';
+import type { SnapshotMeta } from '../store.js';
 import type { LogSource } from './queue.js';
 import { ApplyStream, type LogEntry } from './stream.js';
 
@@ -12,9 +12,9 @@ function setup(
 ): {
   readonly stream: ApplyStream;
   readonly source: LogSource;
-  readonly boundaries: SnapshotPlace[];
+  readonly boundaries: SnapshotMeta[];
 } {
-  const boundaries: SnapshotPlace[] = [];
+  const boundaries: SnapshotMeta[] = [];
   const stream = new ApplyStream(unread);
   const source: LogSource = {
     open: async () => ({
@@ -85,21 +85,21 @@ test('a snapshot replaces all queued entries, and commands continue after it', a
 test('in the next configuration, slots start over and a snapshot is requested', async () => {
   const { stream } = setup(['ab']);
   const requested: (readonly number[])[] = [];
-  const later: LogSource = {
+  const nextSource: LogSource = {
     open: async () => undefined,
     async onSlotApplied({ slot, index }, size) {
       requested.push([slot, index, size]);
       return true;
     },
   };
-  stream.begin(later, 2);
+  stream.begin(nextSource, 2);
   stream.execute(
     { type: 'execute', slot: 1, index: 3, batch: { bal: 0, slot: 1, commands: [bytes('c')] } },
-    later,
+    nextSource,
   );
   stream.execute(
     { type: 'execute', slot: 2, index: 4, batch: { bal: 0, slot: 2, commands: [bytes('d')] } },
-    later,
+    nextSource,
   );
   expect(await read(stream, 4)).toEqual(['1a', '2b', '3c', '4d']);
   expect(requested).toEqual([
@@ -108,13 +108,13 @@ test('in the next configuration, slots start over and a snapshot is requested', 
   ]);
 });
 
-test('late commands of an ended log are ignored after a snapshot of the next one', async () => {
+test('late commands of a sealed log are ignored after a snapshot of the next one', async () => {
   const { stream, source } = setup(['ab']);
-  const later = { ...source };
-  stream.restore({ slot: 3, index: 5 }, later);
+  const nextSource = { ...source };
+  stream.restore({ slot: 3, index: 5 }, nextSource);
   const batch = { bal: 0, slot: 4, commands: [bytes('f')] };
   stream.execute({ type: 'execute', slot: 2, index: 3, batch }, source);
-  stream.execute({ type: 'execute', slot: 4, index: 6, batch }, later);
+  stream.execute({ type: 'execute', slot: 4, index: 6, batch }, nextSource);
   expect(await read(stream, 2)).toEqual(['5:', '6f']);
 });
 

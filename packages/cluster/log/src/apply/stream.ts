@@ -1,6 +1,6 @@
 import type { LogEffect } from '@synod/replica';
 import { RuntimeError } from '@synod/runtime';
-import type { SnapshotPlace, StoredSnapshot } from '../store.js';
+import type { SnapshotMeta, StoredSnapshot } from '../store.js';
 import { type ApplyItem, type ApplyQueue, createApplyQueue, type LogSource } from './queue.js';
 
 /** An entry that the application receives, in log order. */
@@ -41,13 +41,13 @@ export class ApplyStream {
   /** The index of the last applied command. */
   #appliedIndex = 0;
   /** The last fully applied slot. */
-  #appliedSlot: SnapshotPlace = { slot: 0, index: 0 };
+  #appliedSlot: SnapshotMeta = { slot: 0, index: 0 };
   /** The bytes of commands since the last snapshot, or Infinity if a snapshot has been requested. */
   #bytesSinceSnapshot = 0;
   /** The callers of `applied`, keyed by index because there may be thousands. */
   readonly #waiters = new Map<number, Waiter[]>();
   /** Set when there will be no more entries. */
-  #ended: Failure | undefined;
+  #termination: Failure | undefined;
 
   /** @param maxUnreadBytes the maximum bytes of commands waiting to be applied */
   constructor(maxUnreadBytes: number) {
@@ -58,7 +58,7 @@ export class ApplyStream {
     this.#queue.add(effect, source);
   }
 
-  restore(meta: SnapshotPlace, source: LogSource): void {
+  restore(meta: SnapshotMeta, source: LogSource): void {
     this.#queue.replace(meta, source);
   }
 
@@ -80,7 +80,7 @@ export class ApplyStream {
         else if (item.type === 'begin') this.#skip(item, skipped);
         else if (item.slot > this.#appliedSlot.slot) yield* this.#deliverSnapshot(item);
         this.#queue.remove(item);
-        if (this.#ended === undefined) await this.#maybeSnapshot();
+        if (this.#termination === undefined) await this.#maybeSnapshot();
       }
     } finally {
       this.#hasReader = false;
@@ -90,7 +90,7 @@ export class ApplyStream {
   /** Resolves when the application has applied this command, which it signals by requesting the next entry. */
   applied(index: number): Promise<void> {
     return new Promise((resolve, reject) => {
-      if (this.#ended !== undefined) reject(this.#ended.error ?? stoppedError());
+      if (this.#termination !== undefined) reject(this.#termination.error ?? stoppedError());
       else if (index <= this.#appliedIndex) resolve();
       else this.#waiters.set(index, [...(this.#waiters.get(index) ?? []), { resolve, reject }]);
     });
@@ -114,20 +114,20 @@ export class ApplyStream {
 
   /** Ends the stream, either normally or with the error that made the member fail. */
   end(failure: Failure = {}): void {
-    if (this.#ended !== undefined) return;
-    this.#ended = failure;
+    if (this.#termination !== undefined) return;
+    this.#termination = failure;
     for (const { reject } of [...this.#waiters.values()].flat()) reject(failure.error ?? stoppedError());
     this.#queue.wake();
   }
 
   async #next(): Promise<ApplyItem | undefined> {
-    while (this.#ended === undefined) {
+    while (this.#termination === undefined) {
       const item = this.#queue.first;
       if (item !== undefined) return item;
       if (this.#bytesSinceSnapshot === Infinity) await this.#maybeSnapshot();
       await this.#queue.changed();
     }
-    if ('error' in this.#ended) throw this.#ended.error;
+    if ('error' in this.#termination) throw this.#termination.error;
     return undefined;
   }
 

@@ -7,7 +7,7 @@ import {
   parseAddress,
   RuntimeError,
 } from '@synod/runtime';
-import { checkOptions, type Kinds } from '@synod/runtime/internal';
+import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import type { Configuration, MemberChange } from '../configuration/configuration.js';
 import { barrierError, LogError, lengthError, outcomeError } from '../errors.js';
 import type { LogStatus } from '../status.js';
@@ -22,7 +22,7 @@ import {
 /** Options for connecting to a member of a log. Times are in milliseconds. */
 export type LogClientOptions = ConnectOptions;
 
-const optionKinds: Kinds<LogClientOptions> = {
+const optionKinds: OptionKinds<LogClientOptions> = {
   cluster: 'text',
   connectTimeout: 'time',
   requestTimeout: 'time',

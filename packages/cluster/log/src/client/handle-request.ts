@@ -1,4 +1,4 @@
-import { type ClientFlow, RuntimeError } from '@synod/runtime';
+import { type ClientFlowControl, RuntimeError } from '@synod/runtime';
 import type { MemberChange } from '../configuration/configuration.js';
 import type { ReconfigurableLog } from '../configuration/reconfigurable-log.js';
 import { LogError, lengthError } from '../errors.js';
@@ -9,10 +9,10 @@ const maxChangeLength = 65_536;
 
 /** Handles a client's request over TCP. A member that is stopping accepts no new work. */
 export function handleClientRequest(
-  replicated: ReconfigurableLog,
+  replicatedLog: ReconfigurableLog,
   bytes: Uint8Array,
   respond: (bytes: Uint8Array) => void,
-  flow: ClientFlow | undefined,
+  flow: ClientFlowControl | undefined,
   isStopping: boolean,
 ): void {
   const request = decodeRequest(bytes);
@@ -20,7 +20,7 @@ export function handleClientRequest(
   const { id, type } = request;
   const isRejected = isStopping || (type === 'propose' && lengthError(request.command) !== undefined);
   if (type === 'status')
-    return respond(encodeResponse({ id, type, status: JSON.stringify(replicated.status) }));
+    return respond(encodeResponse({ id, type, status: JSON.stringify(replicatedLog.status) }));
   const { length } = bytes;
   if (isRejected || flow?.reserve(length) === false)
     return respond(encodeResponse({ id, type: 'not-executed' }));
@@ -29,17 +29,17 @@ export function handleClientRequest(
     respond(encodeResponse(result));
   };
   if (type === 'members')
-    void handleMemberChange(replicated, request.change).then((result) =>
+    void handleMemberChange(replicatedLog, request.change).then((result) =>
       finish({ id, type, result: JSON.stringify(result) }),
     );
   else
-    replicated.submit(type === 'propose' ? request.command : undefined, (outcome) =>
+    replicatedLog.submit(type === 'propose' ? request.command : undefined, (outcome) =>
       finish({ id, ...outcome }),
     );
 }
 
 /** Runs a client's membership change. */
-async function handleMemberChange(replicated: ReconfigurableLog, change: string): Promise<ChangeResult> {
+async function handleMemberChange(replicatedLog: ReconfigurableLog, change: string): Promise<ChangeResult> {
   if (change.length > maxChangeLength)
     return {
       refused: {
@@ -48,7 +48,7 @@ async function handleMemberChange(replicated: ReconfigurableLog, change: string)
       },
     };
   try {
-    return { configuration: await replicated.changeMembers(JSON.parse(change) as MemberChange) };
+    return { configuration: await replicatedLog.changeMembers(JSON.parse(change) as MemberChange) };
   } catch (error) {
     const code = error instanceof RuntimeError || error instanceof LogError ? error.code : 'members';
     return { refused: { code, message: error instanceof Error ? error.message : String(error) } };

@@ -27,7 +27,7 @@ const requestTags = { propose: 1, barrier: 2, status: 3, members: 4 } as const;
 const responseTags = { executed: 1, 'not-executed': 2, unknown: 3, status: 4, members: 5 } as const;
 
 /** The first byte of application-defined requests and responses (see `LogOptions.onRequest`). */
-export const programRequest = 16;
+export const applicationRequestTag = 16;
 
 export function encodeRequest(request: ClientRequest): Uint8Array {
   return packNumbers([requestTags[request.type]], [request.id], bodyOf(request));

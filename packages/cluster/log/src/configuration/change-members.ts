@@ -11,8 +11,8 @@ import { currentConfiguration, type ReconfigurationState } from './state.js';
 import { nextConfiguration } from './validate-change.js';
 
 /**
- * Proposes a stop command, which ends this configuration's log and names the next configuration. Only the leader does
- * this, because only it knows the health of all members.
+ * Proposes a stop command, which seals this configuration's log and specifies the next configuration. Only the leader
+ * does this, because only it knows the health of all members.
  *
  * @param getStatus fetches the status of the joining node
  * @throws RuntimeError `members` if the change is rejected, LogError if it may not have been applied
@@ -87,11 +87,11 @@ function chooseFirstLeader(
   current: Configuration,
   reachable: readonly NodeId[],
 ): NodeId {
-  const stays = (id: NodeId): boolean => {
+  const isRetained = (id: NodeId): boolean => {
     const member = next.members[id];
     return member !== undefined && member.disk === current.members[id]?.disk;
   };
-  return reachable.find(stays) ?? (Object.keys(next.members)[0] as NodeId);
+  return reachable.find(isRetained) ?? (Object.keys(next.members)[0] as NodeId);
 }
 
 function proposeStop(

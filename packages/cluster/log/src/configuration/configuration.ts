@@ -1,7 +1,7 @@
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
 
 /** A member's entry in a configuration. */
-export interface MemberPlace {
+export interface MemberInfo {
   /** The `HOST:PORT` at which peers and clients reach it. Empty if the transport needs no address. */
   readonly address: string;
   /** The identity of its disk. A node that has lost that disk has lost its promises, and is no longer a member. */
@@ -14,7 +14,7 @@ export interface Configuration {
   readonly number: number;
   /** The unique identity of the cluster. A cluster restored from a backup gets a new one. */
   readonly identity: string;
-  readonly members: Readonly<Record<NodeId, MemberPlace>>;
+  readonly members: Readonly<Record<NodeId, MemberInfo>>;
   /** The first leader, which starts its election without waiting for a timeout. */
   readonly first?: NodeId;
   /** The number of command indexes skipped before this configuration, because lost members may have used them. */
@@ -34,8 +34,8 @@ export interface ConfigurationStart {
 }
 
 /** The number of indexes skipped at the start of a configuration. */
-export function skippedBefore(beginning: ConfigurationStart | undefined): number {
-  return beginning?.configuration.skipped ?? 0;
+export function skippedBefore(logStart: ConfigurationStart | undefined): number {
+  return logStart?.configuration.skipped ?? 0;
 }
 
 /** The `Cluster` for a configuration. Members are sorted, because their order assigns the ballots. */
@@ -63,10 +63,10 @@ export function parseConfiguration(value: unknown): Configuration | undefined {
 /** @returns undefined if the value is not the start of a configuration */
 export function parseConfigurationStart(value: unknown): ConfigurationStart | undefined {
   if (!isObject(value)) return undefined;
-  const { configuration: raw, index, earlier } = value;
+  const { configuration: raw, index, earlier: previousNumber } = value;
   const configuration = parseConfiguration(raw);
   if (configuration === undefined || !Number.isSafeInteger(index)) return undefined;
-  if (earlier !== undefined && !Number.isSafeInteger(earlier)) return undefined;
+  if (previousNumber !== undefined && !Number.isSafeInteger(previousNumber)) return undefined;
   return value as unknown as ConfigurationStart;
 }
 

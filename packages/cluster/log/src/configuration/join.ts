@@ -10,7 +10,7 @@ import { logWaitingToJoin, waitingStatus } from './state.js';
 
 /** A node that has been added, and the transport on which it waited. */
 export interface JoinResult {
-  readonly beginning: ConfigurationStart;
+  readonly logStart: ConfigurationStart;
   readonly transport: Transport;
   /** Stops that transport. Call it once the node runs as a member. */
   readonly close: () => Promise<void>;
@@ -75,10 +75,10 @@ export async function waitToJoin(
       if (address !== ownAddress) peerAddresses.add(address);
   }
   const { reportedBy: _, ...configuration } = latest;
-  return { beginning: { configuration, index: 0 }, transport, close: () => transport.stop() };
+  return { logStart: { configuration, index: 0 }, transport, close: () => transport.stop() };
 }
 
-/** The pauses between polls. `hurry` ends the current pause and shortens the following ones. */
+/** The pauses between polls. `speedUp` ends the current pause and shortens the following ones. */
 function createPollTimer(): { readonly next: () => Promise<void>; readonly speedUp: () => void } {
   let fastUntil = 0;
   let wake: (() => void) | undefined;

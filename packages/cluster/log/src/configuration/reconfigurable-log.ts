@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outcome } from '@synod/replica';
-import type { LogStanding, LogStatus } from '../status.js';
+import type { BallotPosition, LogStatus } from '../status.js';
 import { timingOf } from '../timing.js';
 import { changeMembers } from './change-members.js';
 import type { Configuration, MemberChange } from './configuration.js';
@@ -20,7 +20,7 @@ export interface ReconfigurableLog {
   /** @throws RuntimeError `members` if the change is rejected, LogError if it may not have been applied */
   changeMembers(change: MemberChange): Promise<Configuration>;
   readonly status: LogStatus;
-  readonly standing: LogStanding | undefined;
+  readonly ballotPosition: BallotPosition | undefined;
   /** Transfers leadership if this member is the leader. Resolves when there is a new leader, or after a timeout. */
   transferLeadership(to?: string): Promise<void>;
   /** Resolves when the new leader has answered all pending requests, or after a timeout, and all writes are durable. */
@@ -39,7 +39,7 @@ const maxTransferStepMs = 4000;
 
 /** Starts in the latest configuration on disk. */
 export async function openReconfigurableLog(context: ReconfigurableLogOptions): Promise<ReconfigurableLog> {
-  const { beginning } = context;
+  const { logStart } = context;
   const initial: Omit<ReconfigurationState, 'current'> = {
     ...context,
     retiring: [],
@@ -54,9 +54,9 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     isWaiting: false,
   };
   const state = initial as ReconfigurationState;
-  state.current = await (beginning === undefined
+  state.current = await (logStart === undefined
     ? startFirstConfiguration(state)
-    : startLaterConfiguration(state, beginning, false));
+    : startLaterConfiguration(state, logStart, false));
   let isChecking = false;
   const timer = setInterval(() => {
     if (isChecking) return;
@@ -73,8 +73,8 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     get status() {
       return statusOf(state);
     },
-    get standing() {
-      return state.current.member.standing;
+    get ballotPosition() {
+      return state.current.member.ballotPosition;
     },
     async transferLeadership(to) {
       const { member } = state.current;
@@ -102,7 +102,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       for (const run of runs) run.resolveNext(undefined);
       // One failed disk operation must not keep the other runs open.
       const stopped = await Promise.allSettled(runs.map((run) => run.stop(failure)));
-      for (const ended of state.replayed) await ended.close();
+      for (const sealedLog of state.replayed) await sealedLog.close();
       for (const result of stopped) if (result.status === 'rejected') throw result.reason;
     },
   };

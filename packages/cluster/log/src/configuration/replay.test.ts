@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { ApplyStream } from '../apply/stream.js';
 import { memoryLogDisk } from '../memory-store.js';
 import { memoryMemberDisk } from '../storage/member-disk.js';
-import { replayEndedLog } from './replay.js';
+import { replaySealedLog } from './replay.js';
 
 test('replaying the previous log starts at its snapshot, if it has one', async () => {
   const cluster = clusterOf(['a1'], { name: 'log' });
   const first = memoryLogDisk();
   const configuration = { number: 2, identity: 'one', members: { a1: { address: 'h:1', disk: 'd1' } } };
-  const beginning = { configuration, index: 5, earlier: 1 };
-  const store = first.later?.({ beginning, identity: 'd1', acquaintances: [] })?.open();
+  const logStart = { configuration, index: 5, earlier: 1 };
+  const store = first.later?.({ beginning: logStart, identity: 'd1', acquaintances: [] })?.open();
   const writer = await store?.writeSnapshot({ slot: 2, index: 7 });
   await writer?.write(Buffer.from('state'));
   await writer?.commit();
@@ -20,7 +20,7 @@ test('replaying the previous log starts at its snapshot, if it has one', async (
   ]);
   await store?.sync();
   const stream = new ApplyStream(1000);
-  const read = await replayEndedLog(memoryMemberDisk(first), 2, { id: 'a1', cluster, applyStream: stream });
+  const read = await replaySealedLog(memoryMemberDisk(first), 2, { id: 'a1', cluster, applyStream: stream });
   expect(read.map(({ number }) => number)).toEqual([2]);
   // The next configuration's log continues after all of these entries.
   stream.begin({ open: async () => undefined, onSlotApplied: async () => false }, 8);

@@ -11,35 +11,35 @@ export interface ReplayOptions {
   readonly applyStream: ApplyStream;
 }
 
-/** The log of an earlier configuration, on this node's disk. */
-export interface EndedLog {
+/** The log of an earlier configuration on this node's disk, sealed by its stop command. */
+export interface SealedLog {
   readonly number: number;
   close(): Promise<void>;
 }
 
 /**
- * Replays an ended log to the application. This is needed after a restart, until the current configuration has a
+ * Replays a sealed log to the application. This is needed after a restart, until the current configuration has a
  * snapshot.
  *
  * @returns the replayed logs, which stay open for the application to read
  */
-export async function replayEndedLog(
+export async function replaySealedLog(
   disk: MemberDisk,
   number: number,
   { id, cluster, applyStream }: ReplayOptions,
-): Promise<readonly EndedLog[]> {
-  const store = await disk.openEnded(number);
-  const { recovered, beginning } = store;
-  const previous = recovered.snapshot === undefined ? beginning?.earlier : undefined;
+): Promise<readonly SealedLog[]> {
+  const store = await disk.openSealed(number);
+  const { recovered, beginning: logStart } = store;
+  const previous = recovered.snapshot === undefined ? logStart?.earlier : undefined;
   const earlierLogs =
-    previous === undefined ? [] : await replayEndedLog(disk, previous, { id, cluster, applyStream });
+    previous === undefined ? [] : await replaySealedLog(disk, previous, { id, cluster, applyStream });
   const source: LogSource = { open: () => store.readSnapshot(), onSlotApplied: async () => false };
   // Otherwise the application's first entry is the snapshot.
   if (recovered.snapshot === undefined)
-    applyStream.begin(source, beginning?.index ?? 0, skippedBefore(beginning));
+    applyStream.begin(source, logStart?.index ?? 0, skippedBefore(logStart));
   const { start } = openReplica(
-    { id, cluster, life: 0, isLater: beginning !== undefined },
-    { ...recovered, before: beginning?.index },
+    { id, cluster, life: 0, isLater: logStart !== undefined },
+    { ...recovered, before: logStart?.index },
   );
   for (const effect of start.atOnce) {
     if (effect.type === 'execute') applyStream.execute(effect, source);

@@ -1,5 +1,5 @@
 import type { Cluster } from '@synod/roles';
-import { type AnswerBytes, RuntimeError, systemTimers, type Transport } from '@synod/runtime';
+import { type ByteRequestHandler, RuntimeError, systemTimers, type Transport } from '@synod/runtime';
 import { createHandshake, type Handshake } from '@synod/runtime/internal';
 import { type Member, startMember } from '../member/member.js';
 import type { MemberOptions } from '../member/options.js';
@@ -11,7 +11,7 @@ export interface RunOptions extends Omit<MemberOptions, 'channel' | 'handshake'>
   readonly transport: Transport;
   /** Whether the store was just created. */
   readonly isNew: boolean;
-  readonly onRequest: AnswerBytes;
+  readonly onRequest: ByteRequestHandler;
 }
 
 /** This node as a member of one configuration. */

@@ -1,12 +1,12 @@
 import type { NodeId } from '@synod/roles';
-import { type AnswerBytes, type NodeLog, RuntimeError, type Transport } from '@synod/runtime';
+import { type ByteRequestHandler, type NodeLog, RuntimeError, type Transport } from '@synod/runtime';
 import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStatus } from '../status.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import type { Configuration, ConfigurationStart } from './configuration.js';
 import { clusterIdentity } from './probe-peers.js';
-import type { EndedLog } from './replay.js';
+import type { SealedLog } from './replay.js';
 import type { RunningMember } from './run.js';
 
 export interface ReconfigurableLogOptions {
@@ -15,10 +15,10 @@ export interface ReconfigurableLogOptions {
   /** The transport for the first configuration. It is never started if the node begins in a later one. */
   readonly transport: Transport;
   readonly disk: MemberDisk;
-  readonly beginning: ConfigurationStart | undefined;
+  readonly logStart: ConfigurationStart | undefined;
   readonly applyStream: ApplyStream;
   readonly log: NodeLog;
-  readonly onRequest: AnswerBytes;
+  readonly onRequest: ByteRequestHandler;
   readonly fail: (error: unknown) => void;
 }
 
@@ -33,11 +33,11 @@ export interface ReconfigurationState extends ReconfigurableLogOptions {
   current: ConfigurationRun;
   /** Earlier runs, kept while other members may still need them. */
   retiring: ConfigurationRun[];
-  /** Ended logs that were replayed from disk. They are needed until the current configuration has a snapshot. */
-  replayed: EndedLog[];
+  /** Sealed logs that were replayed from disk. They are needed until the current configuration has a snapshot. */
+  replayed: SealedLog[];
   /** Settles when the last configuration switch has finished. Switches run one at a time. */
   pendingSwitch: Promise<void>;
-  /** The number of periodic checks since the current run started, and of consecutive ones without a leader. */
+  /** The number of periodic checks since the current run started, and of consecutive checks without a leader. */
   checks: number;
   leaderlessChecks: number;
   /** Whether the logs of earlier configurations have been removed. */
@@ -59,14 +59,18 @@ export function currentConfiguration({
 }: ReconfigurationState): Configuration {
   if (store.beginning !== undefined) return store.beginning.configuration;
   const configured = options.members;
-  const all = Object.fromEntries(
+  const entries = Object.fromEntries(
     members.cluster.acceptors.map((id) => {
       const disk = id === options.id ? store.origin.identity : (handshake.identityOf(id) ?? '');
       const address = Array.isArray(configured) ? '' : (configured as Readonly<Record<string, string>>)[id];
       return [id, { address: address ?? '', disk }];
     }),
   );
-  return { number: 1, identity: clusterIdentity(Object.values(all).map(({ disk }) => disk)), members: all };
+  return {
+    number: 1,
+    identity: clusterIdentity(Object.values(entries).map(({ disk }) => disk)),
+    members: entries,
+  };
 }
 
 export function statusOf(state: ReconfigurationState): LogStatus {

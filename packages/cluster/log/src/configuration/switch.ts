@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AcquaintanceRecord, Cluster, NodeId } from '@synod/roles';
+import type { Cluster, HandshakeRecord, NodeId } from '@synod/roles';
 import { type Address, RuntimeError, type Transport } from '@synod/runtime';
 import { createDeferred } from '@synod/runtime/internal';
 import { parseMemberAddress } from '../options.js';
@@ -11,7 +11,7 @@ import {
   toCluster,
 } from './configuration.js';
 import { probeLatestConfiguration } from './probe-peers.js';
-import { replayEndedLog } from './replay.js';
+import { replaySealedLog } from './replay.js';
 import { runConfiguration } from './run.js';
 import { type ConfigurationRun, type ReconfigurationState, removedError, statusOf } from './state.js';
 
@@ -58,7 +58,7 @@ async function findMissedConfiguration(
     await sleep(250);
     latest = await probeLatestConfiguration(Object.values(peers), options);
   }
-  const store = await disk.openEnded(1);
+  const store = await disk.openSealed(1);
   await store.close();
   if (latest === undefined || latest.number === 1) return undefined;
   const { reportedBy: __, ...configuration } = latest;
@@ -74,13 +74,13 @@ async function startRun(
     ...state,
     ...next,
     configuration: number,
-    freeBytes: () => state.disk.free(),
+    freeBytes: () => state.disk.freeBytes(),
     fail: (error) => {
       if (!isRejectedEmptyNode(state, next.store, error)) state.fail(error);
     },
     // The stop command may execute during recovery, before `run` is assigned.
-    onEnded: (index, bytes) =>
-      void setImmediate(() => void onLogEnded(state, run, index, bytes).catch(state.fail)),
+    onStopExecuted: (index, bytes) =>
+      void setImmediate(() => void handleStopCommand(state, run, index, bytes).catch(state.fail)),
     onSuccessorActive: () => {
       if (state.isRemoved) state.fail(removedError(state, statusOf(state).configuration + 1));
     },
@@ -95,12 +95,12 @@ async function startRun(
  */
 function isRejectedEmptyNode(
   { options }: ReconfigurationState,
-  { beginning, recovered }: RunSetup['store'],
+  { beginning: logStart, recovered }: RunSetup['store'],
   error: unknown,
 ): boolean {
   const isRejected = error instanceof RuntimeError && error.code === 'lost-ledger';
   const isEmpty =
-    beginning === undefined && recovered.snapshot === undefined && recovered.records.length === 0;
+    logStart === undefined && recovered.snapshot === undefined && recovered.records.length === 0;
   return isRejected && isEmpty && options.transport === undefined;
 }
 
@@ -111,12 +111,12 @@ function isRejectedEmptyNode(
  */
 export async function startLaterConfiguration(
   state: ReconfigurationState,
-  beginning: ConfigurationStart,
+  logStart: ConfigurationStart,
   isNew: boolean,
   identity?: string,
 ): Promise<ConfigurationRun> {
   const { options, transport, disk, applyStream } = state;
-  const { configuration, earlier } = beginning;
+  const { configuration, earlier: previousNumber } = logStart;
   const { number, members } = configuration;
   const cluster = toCluster(configuration, state.members.cluster.name);
   if (transport.next === undefined)
@@ -127,15 +127,21 @@ export async function startLaterConfiguration(
     logConfiguration: `${number} ${configuration.identity}`,
   });
   const ownIdentity = identity ?? members[options.id]?.disk ?? '';
-  const acquaintances: AcquaintanceRecord[] = [
-    ...Object.entries(members).flatMap(([node, { disk: known }]) =>
-      node === options.id ? [] : [{ type: 'known', node, identity: known } as const],
+  const handshakeRecords: HandshakeRecord[] = [
+    ...Object.entries(members).flatMap(([node, { disk: peerIdentity }]) =>
+      node === options.id ? [] : [{ type: 'known', node, identity: peerIdentity } as const],
     ),
     { type: 'met' },
   ];
-  const store = await disk.open(number, cluster, { beginning, identity: ownIdentity, acquaintances });
-  if (!isNew && earlier !== undefined && store.recovered.snapshot === undefined)
-    state.replayed = [...(await replayEndedLog(disk, earlier, { id: options.id, cluster, applyStream }))];
+  const store = await disk.open(number, cluster, {
+    beginning: logStart,
+    identity: ownIdentity,
+    acquaintances: handshakeRecords,
+  });
+  if (!isNew && previousNumber !== undefined && store.recovered.snapshot === undefined)
+    state.replayed = [
+      ...(await replaySealedLog(disk, previousNumber, { id: options.id, cluster, applyStream })),
+    ];
   return startRun(state, { cluster, number, transport: next, store, isNew });
 }
 
@@ -145,9 +151,9 @@ function addressesOf(members: Configuration['members']): Readonly<Record<NodeId,
 }
 
 /** Handles the execution of a configuration's stop command. */
-async function onLogEnded(
+async function handleStopCommand(
   state: ReconfigurationState,
-  ended: ConfigurationRun,
+  sealedRun: ConfigurationRun,
   index: number,
   bytes: Uint8Array,
 ): Promise<void> {
@@ -158,16 +164,20 @@ async function onLogEnded(
       'The log ends with a membership configuration that this version cannot read.',
     );
   // The stop command must be durable before the switch.
-  await ended.member.idle();
-  if (state.isStopped || state.current !== ended) return;
+  await sealedRun.member.idle();
+  if (state.isStopped || state.current !== sealedRun) return;
   const ownEntry = configuration.members[state.options.id];
-  if (ownEntry?.disk !== ended.store.origin.identity) {
+  if (ownEntry?.disk !== sealedRun.store.origin.identity) {
     state.isRemoved = true;
-    ended.resolveNext(undefined);
+    sealedRun.resolveNext(undefined);
     return;
   }
   const { first = Object.keys(configuration.members).toSorted()[0], skipped = 0 } = configuration;
-  await switchConfiguration(state, { configuration, index: index + skipped, earlier: ended.configuration });
+  await switchConfiguration(state, {
+    configuration,
+    index: index + skipped,
+    earlier: sealedRun.configuration,
+  });
   if (first === state.options.id && state.current.configuration === configuration.number)
     state.current.member.campaign();
 }
@@ -175,26 +185,26 @@ async function onLogEnded(
 /** Switches to a later configuration, unless this node has already reached it. */
 export function switchConfiguration(
   state: ReconfigurationState,
-  beginning: ConfigurationStart,
+  logStart: ConfigurationStart,
 ): Promise<void> {
-  const switched = switchAfter(state.pendingSwitch, state, beginning);
+  const switched = switchAfter(state.pendingSwitch, state, logStart);
   state.pendingSwitch = switched.catch(() => {});
   return switched;
 }
 
 async function switchAfter(
-  last: Promise<void>,
+  previousSwitch: Promise<void>,
   state: ReconfigurationState,
-  beginning: ConfigurationStart,
+  logStart: ConfigurationStart,
 ): Promise<void> {
-  await last;
+  await previousSwitch;
   const { current, log } = state;
-  const { number, members } = beginning.configuration;
+  const { number, members } = logStart.configuration;
   if (state.isStopped || number <= current.configuration) return;
   // A node that did not execute the stop command may be running on a stale copy of its data and may have voted in the
   // next configuration, so it first waits for the identity handshake with its peers.
-  const isNew = beginning.earlier !== undefined;
-  const next = await startLaterConfiguration(state, beginning, isNew, current.store.origin.identity);
+  const isNew = logStart.earlier !== undefined;
+  const next = await startLaterConfiguration(state, logStart, isNew, current.store.origin.identity);
   state.retiring.push(current);
   state.current = next;
   state.checks = 0;

@@ -44,8 +44,8 @@ async function removeOldLogs(state: ReconfigurationState): Promise<void> {
 }
 
 /**
- * The membership may have changed while this node was down, so that its peers no longer respond. Or they do not know
- * its disk yet.
+ * Probes the peers for a newer configuration. They may have stopped responding because the membership changed while
+ * this node was down, or because they do not know its disk yet.
  */
 async function checkForNewerConfiguration(
   state: ReconfigurationState,
@@ -53,9 +53,9 @@ async function checkForNewerConfiguration(
 ): Promise<void> {
   const { options, current, log } = state;
   if (options.transport !== undefined) return;
-  const { number, members, ...known } = currentConfiguration(state);
+  const { number, members, identity: localIdentity } = currentConfiguration(state);
   // A node with a new disk derives a different cluster identity, so it must accept any.
-  const identity = isEmpty(state) ? '' : known.identity;
+  const identity = isEmpty(state) ? '' : localIdentity;
   const peerAddresses = Object.entries(members).flatMap(([id, { address }]) =>
     id === options.id ? [] : [address],
   );

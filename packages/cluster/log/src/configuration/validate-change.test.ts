@@ -10,21 +10,21 @@ const membersOf = (ids: string): Configuration['members'] =>
  *
  * @param live the reachable members
  */
-function after(
+function resultOf(
   ids: string,
   live: string,
   change: MemberChange,
   overrides: Partial<ChangeContext> = {},
 ): string {
   const configuration = { number: 4, identity: 'one', members: membersOf(ids) };
-  const situation = {
+  const context = {
     configuration,
     live: new Set(live.split('').map((id) => `a${id}`)),
     outdated: [],
     ...overrides,
   };
   try {
-    const { number, identity, members } = nextConfiguration(situation, change);
+    const { number, identity, members } = nextConfiguration(context, change);
     expect({ number, identity }).toEqual({ number: 5, identity: 'one' });
     return Object.entries(members)
       .map(([id, { address, disk }]) => `${id} ${address} ${disk}`)
@@ -41,40 +41,40 @@ const joining = (member: string): Partial<ChangeContext> => ({
 });
 
 test('members change one at a time, and only to nodes that are waiting to join', () => {
-  expect(after('123', '123', add, joining('a4'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 d3, a4 h4 new');
-  expect(after('123', '12', replace, joining('a3'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 new');
-  expect(after('123', '123', { type: 'remove', id: 'a1' })).toBe('a2 h2 d2, a3 h3 d3');
+  expect(resultOf('123', '123', add, joining('a4'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 d3, a4 h4 new');
+  expect(resultOf('123', '12', replace, joining('a3'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 new');
+  expect(resultOf('123', '123', { type: 'remove', id: 'a1' })).toBe('a2 h2 d2, a3 h3 d3');
   const moved = { member: 'a3', disk: 'd3', isWaiting: false };
-  expect(after('123', '123', { ...replace, address: 'h9' }, { node: moved })).toContain('a3 h9 d3');
+  expect(resultOf('123', '123', { ...replace, address: 'h9' }, { node: moved })).toContain('a3 h9 d3');
   // The second member of a cluster is needed for the quorum immediately.
-  expect(after('1', '1', { ...add, id: 'a2' }, joining('a2'))).toContain('a2 h4 new');
+  expect(resultOf('1', '1', { ...add, id: 'a2' }, joining('a2'))).toContain('a2 h4 new');
 });
 
 test.each([
-  ['too few would have the state', after('123', '12', add, joining('a4')), 'Start or remove a3 first'],
-  ['too few would remain', after('123', '12', { type: 'remove', id: 'a2' }), 'only 1 of 2 members'],
-  ['it is the last member', after('1', '1', { type: 'remove', id: 'a1' }), 'a1 is the only member'],
-  ['the node is unreachable', after('123', '123', add), 'h4 is unreachable. Start a4 there first'],
-  ['another node has that address', after('123', '123', add, joining('a7')), 'h4 is a7, not a4'],
-  ['it is already a member', after('1234', '1234', add, joining('a4')), /synod member replace a4$/],
+  ['too few would have the state', resultOf('123', '12', add, joining('a4')), 'Start or remove a3 first'],
+  ['too few would remain', resultOf('123', '12', { type: 'remove', id: 'a2' }), 'only 1 of 2 members'],
+  ['it is the last member', resultOf('1', '1', { type: 'remove', id: 'a1' }), 'a1 is the only member'],
+  ['the node is unreachable', resultOf('123', '123', add), 'h4 is unreachable. Start a4 there first'],
+  ['another node has that address', resultOf('123', '123', add, joining('a7')), 'h4 is a7, not a4'],
+  ['it is already a member', resultOf('1234', '1234', add, joining('a4')), /synod member replace a4$/],
   [
     'it is a member at another address',
-    after('1234', '1234', { ...add, address: 'h9' }, joining('a4')),
+    resultOf('1234', '1234', { ...add, address: 'h9' }, joining('a4')),
     'synod member replace a4 h9',
   ],
   [
     'it is not a member',
-    after('12', '12', replace, joining('a3')),
+    resultOf('12', '12', replace, joining('a3')),
     'a3 is not a member. The members are a1, a2',
   ],
   [
     'its disk is intact',
-    after('123', '123', replace, { node: { member: 'a3', disk: 'd3', isWaiting: false } }),
+    resultOf('123', '123', replace, { node: { member: 'a3', disk: 'd3', isWaiting: false } }),
     'with its original disk',
   ],
   [
     'a member runs an outdated release',
-    after('123', '123', add, { ...joining('a4'), outdated: ['a2'] }),
+    resultOf('123', '123', add, { ...joining('a4'), outdated: ['a2'] }),
     'Upgrade it first',
   ],
 ])('a change is rejected with a reason: %s', (_, message, reason) => {

@@ -1,6 +1,6 @@
 import type { NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
-import type { Configuration, MemberChange, MemberPlace } from './configuration.js';
+import type { Configuration, MemberChange, MemberInfo } from './configuration.js';
 
 /** What the leader must know to validate a membership change. */
 export interface ChangeContext {
@@ -25,8 +25,9 @@ export interface ChangeContext {
 export function nextConfiguration(context: ChangeContext, change: MemberChange): Configuration {
   const { configuration, outdated } = context;
   const { number, identity, members } = configuration;
-  const unknown = Object.keys(members).find((id) => members[id]?.disk === '');
-  if (unknown !== undefined) throw changeRejected(`${unknown} has never been started. Start it first.`);
+  const neverStarted = Object.keys(members).find((id) => members[id]?.disk === '');
+  if (neverStarted !== undefined)
+    throw changeRejected(`${neverStarted} has never been started. Start it first.`);
   if (outdated.length > 0) {
     const name = outdated.join(' and ');
     throw changeRejected(
@@ -63,9 +64,9 @@ function applyChange(
 
 function joiningMember(
   { id, address = '' }: MemberChange & { readonly address?: string },
-  existing: MemberPlace | undefined,
+  existing: MemberInfo | undefined,
   node: ChangeContext['node'],
-): MemberPlace {
+): MemberInfo {
   const target = address === '' ? (existing?.address ?? '') : address;
   if (node === undefined)
     throw changeRejected(`${target} is unreachable. Start ${id} there first, with an empty data directory.`);
@@ -89,13 +90,13 @@ function checkQuorumRemains({ live, configuration }: ChangeContext, { members }:
   const ids = Object.keys(members);
   const available = ids.filter((id) => live.has(id) && members[id]?.disk === configuration.members[id]?.disk);
   const joining = ids.filter((id) => members[id]?.disk !== configuration.members[id]?.disk);
-  const needed = Math.floor(ids.length / 2) + 1;
-  if (available.length >= needed || available.length + joining.length === ids.length) return;
+  const quorumSize = Math.floor(ids.length / 2) + 1;
+  if (available.length >= quorumSize || available.length + joining.length === ids.length) return;
   const missing = ids.filter((id) => !available.includes(id) && !joining.includes(id));
   // The etcd API of this and earlier versions recognizes this error by the words "members would answer".
   throw changeRejected(
     `after the change, only ${available.length} of ${ids.length} members would answer requests and have ` +
-      `a copy of the state, but a quorum requires ${needed}. ` +
+      `a copy of the state, but a quorum requires ${quorumSize}. ` +
       `Start or remove ${missing.join(' or ')} first.`,
   );
 }

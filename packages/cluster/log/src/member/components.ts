@@ -5,7 +5,7 @@ import type { LogSource } from '../apply/queue.js';
 import { skippedBefore } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';
 import { SnapshotManager } from '../snapshots/manager.js';
-import { folderOf } from '../storage/member-disk.js';
+import { logDirectoryOf } from '../storage/member-disk.js';
 import type { LogStore } from '../store.js';
 import { type MemberTrace, RotatingTrace } from '../trace/rotating-trace.js';
 import { createDiskSpaceMonitor, type DiskSpaceMonitor } from './disk-space.js';
@@ -38,9 +38,9 @@ export function hasState({ replica }: Pick<Components, 'replica'>): boolean {
 }
 
 /** The number of commands before this log, if it continues an earlier one whose state this member has. */
-function commandsBefore({ beginning }: LogStore): number | undefined {
+function commandsBefore({ beginning: logStart }: LogStore): number | undefined {
   // Without the previous log, the member has no state until it gets a snapshot.
-  return beginning?.earlier === undefined ? undefined : beginning.index;
+  return logStart?.earlier === undefined ? undefined : logStart.index;
 }
 
 /** Resumes the application and the replica from the recovered state. */
@@ -64,41 +64,47 @@ function recoverReplica({
   log,
 }: MemberOptions): Pick<Components, 'recorder'> & ReturnType<typeof openReplica> {
   const { id, trace, rotatingTrace, limits, timing } = options;
-  const { recovered, beginning } = store;
-  const before = commandsBefore(store);
+  const { recovered, beginning: logStart } = store;
+  const priorCommands = commandsBefore(store);
   const base = recovered.snapshot?.slot ?? 0;
   // A rotating trace starts from a checkpoint at the snapshot, and records the slots after it again.
   const { recorder, ...traced }: OpenedTrace =
     trace === undefined
       ? { recorder: noTrace, traced: base, tracedBase: base }
-      : openTrace(folderOf(trace, configuration), { id, cluster, configuration, before, recovered });
+      : openTrace(logDirectoryOf(trace, configuration), {
+          id,
+          cluster,
+          configuration,
+          priorCommands,
+          recovered,
+        });
   const incarnation = randomInt(2 ** 48 - 1);
   const opened = openReplica(
     {
       id,
       cluster,
       life: incarnation,
-      isLater: beginning !== undefined,
+      isLater: logStart !== undefined,
       ...(timing && { timing }),
       ...(limits && { limits }),
     },
-    { ...recovered, ...traced, before },
+    { ...recovered, ...traced, before: priorCommands },
   );
   if (rotatingTrace === undefined) return { recorder, ...opened };
   const { replica } = opened;
   const disk = store.origin.identity;
   const diskOf = (member: string): string => (member === id ? disk : (handshake.identityOf(member) ?? ''));
-  const isEmpty = beginning === undefined && replica.status.ballot < 0 && replica.status.slot === 0;
+  const isEmpty = logStart === undefined && replica.status.ballot < 0 && replica.status.slot === 0;
   const state = {
     disk,
-    identity: () => beginning?.configuration.identity ?? clusterIdentity(cluster.acceptors.map(diskOf)),
+    identity: () => logStart?.configuration.identity ?? clusterIdentity(cluster.acceptors.map(diskOf)),
     isMember: () => !isEmpty || handshake.isParticipating,
     base,
     executed: replica.status.slot,
     maxBal: replica.status.ballot,
     records: replica.checkpoint(),
   };
-  const context = { id, cluster, configuration, before, log, ...state };
+  const context = { id, cluster, configuration, priorCommands, log, ...state };
   return { recorder: new RotatingTrace(rotatingTrace, context), ...opened };
 }
 
@@ -108,9 +114,9 @@ function monitorDiskSpace(
 ): DiskSpaceMonitor {
   return createDiskSpaceMonitor({
     id: options.id,
-    free: freeBytes,
+    freeBytes: freeBytes,
     // The next snapshot is written while the last one still exists.
-    reserve: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
+    reserveBytes: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
     peerDisks: () => versions.disks,
     isQuorum: (members) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(members),
     log,
@@ -147,7 +153,7 @@ export function createComponents(
   const snapshots = new SnapshotManager({
     store,
     host,
-    state: snapshot,
+    serialize: snapshot,
     isConcurrent: options.snapshotAside === true,
     thresholdBytes: snapshotEvery,
     maxLeadBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 4,

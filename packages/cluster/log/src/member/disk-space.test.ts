@@ -10,8 +10,8 @@ it('a full member is paused while the others form a quorum with free space, and 
   const events: string[] = [];
   const disk = createDiskSpaceMonitor({
     id: 'a1',
-    free: async () => free,
-    reserve: () => 100,
+    freeBytes: async () => free,
+    reserveBytes: () => 100,
     peerDisks: () => peers,
     isQuorum: ({ size }) => size >= 2,
     log: ({ event }) => events.push(event),

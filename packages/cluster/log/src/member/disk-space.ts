@@ -4,8 +4,8 @@ import type { NodeLog } from '@synod/runtime';
 interface DiskSpaceOptions {
   readonly id: NodeId;
   /** The free space on this member's disk, or undefined if it is unknown. */
-  readonly free: () => Promise<number | undefined>;
-  readonly reserve: () => number;
+  readonly freeBytes: () => Promise<number | undefined>;
+  readonly reserveBytes: () => number;
   /** The recently active peers, and whether each one's disk is nearly full. */
   readonly peerDisks: () => ReadonlyMap<NodeId, boolean>;
   readonly isQuorum: (members: ReadonlySet<NodeId>) => boolean;
@@ -33,8 +33,8 @@ const maxHysteresisBytes = 67_108_864;
 
 export function createDiskSpaceMonitor({
   id,
-  free,
-  reserve,
+  freeBytes,
+  reserveBytes,
   peerDisks,
   isQuorum,
   log,
@@ -47,14 +47,14 @@ export function createDiskSpaceMonitor({
   return {
     async check() {
       // A failing disk is detected by the next write.
-      const bytes = await free().catch(() => undefined);
+      const bytes = await freeBytes().catch(() => undefined);
       if (bytes === undefined) return;
-      const needed = reserve();
-      const enough = needed + Math.min(needed / 4, maxHysteresisBytes);
-      const isFullNow = bytes < (isFull ? enough : needed);
+      const minFreeBytes = reserveBytes();
+      const resumeThreshold = minFreeBytes + Math.min(minFreeBytes / 4, maxHysteresisBytes);
+      const isFullNow = bytes < (isFull ? resumeThreshold : minFreeBytes);
       if (isFullNow === isFull) return;
       isFull = isFullNow;
-      const [freeMib, neededMib] = [bytes, enough].map((size) => Math.round(size / 2 ** 20));
+      const [freeMib, neededMib] = [bytes, resumeThreshold].map((size) => Math.round(size / 2 ** 20));
       const fields = { node: id, free: bytes };
       if (isFull) {
         const message = `${id} is low on disk space: ${freeMib} MiB free, but ${neededMib} MiB required to participate`;

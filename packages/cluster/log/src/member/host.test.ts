@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Host } from './host.js';
 import { toMemberTrace } from './trace.js';
 
-const act = (b: number): LogEffect => ({ type: 'action', action: 'Phase1a', params: { b } });
+const phase1a = (b: number): LogEffect => ({ type: 'action', action: 'Phase1a', params: { b } });
 const send = (bal: number): LogEffect => ({ type: 'send', to: 'a2', message: { type: '2b', bal, slot: 1 } });
 const step = (parts: Partial<LogStep>): LogStep => ({ atOnce: [], records: [], afterSync: [], ...parts });
 
@@ -52,7 +52,7 @@ const settled = (): Promise<void> =>
 const input: LogInput = { type: 'tick', chance: 0 };
 const vote = { type: 'promise', bal: 1 } as const;
 
-test('the leader sends proposals while its disk writes, and holds back what depends on the write', async () => {
+test('the leader sends proposals while its disk writes, and holds back the effects that depend on the write', async () => {
   const { host, events, write } = setup([
     step({ atOnce: [send(1)], records: [vote], afterSync: [send(2)] }),
     step({ atOnce: [send(3)], records: [vote], afterSync: [send(4)] }),
@@ -109,7 +109,7 @@ test('effects keep their order around a snapshot, even if more records arrive in
 });
 
 test('no effect runs after the host has stopped', async () => {
-  const { host, events } = setup([step({ atOnce: [act(1), send(1)] }), step({ atOnce: [send(2)] })]);
+  const { host, events } = setup([step({ atOnce: [phase1a(1), send(1)] }), step({ atOnce: [send(2)] })]);
   host.step(input);
   host.stop();
   await settled();

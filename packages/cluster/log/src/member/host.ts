@@ -23,9 +23,9 @@ export interface HostOptions {
 /** An effect of the replica, or a callback that is ordered among the effects. */
 type Task = LogEffect | { readonly type: 'call'; readonly call: () => void };
 
-/** Effects that run once `after` records are durable. */
+/** Effects that run once `requiredRecords` records are durable. */
 interface WaitingGroup {
-  readonly after: number;
+  readonly requiredRecords: number;
   readonly effects: Task[];
 }
 
@@ -70,12 +70,12 @@ export class Host {
    * Processes an input whose effects run after all earlier ones, so that votes are traced before the action that
    * compacts them.
    *
-   * @param then called when its effects have run
+   * @param onDone called when its effects have run
    */
-  stepInOrder(input: LogInput, then: () => void): void {
+  stepInOrder(input: LogInput, onDone: () => void): void {
     this.#guard(() => {
       this.#processInputs();
-      this.#apply(this.#options.replica.step(input), then);
+      this.#apply(this.#options.replica.step(input), onDone);
     });
   }
 
@@ -95,7 +95,7 @@ export class Host {
   flush(): Promise<void> {
     // More records may arrive while the disk writes. This call does not wait for those.
     const done = new Promise<void>((resolve) => {
-      this.#waiting.push({ after: this.#appended, effects: [{ type: 'call', call: resolve }] });
+      this.#waiting.push({ requiredRecords: this.#appended, effects: [{ type: 'call', call: resolve }] });
     });
     this.#run();
     return Promise.race([done, this.#synced]);
@@ -117,19 +117,20 @@ export class Host {
     }
   }
 
-  #apply({ atOnce, records, afterSync }: LogStep, then?: () => void): void {
-    if (then !== undefined && this.#waiting.length > 0) {
-      this.#fence = { after: this.#appended, effects: [] };
+  #apply({ atOnce, records, afterSync }: LogStep, onDone?: () => void): void {
+    if (onDone !== undefined && this.#waiting.length > 0) {
+      this.#fence = { requiredRecords: this.#appended, effects: [] };
       this.#waiting.push(this.#fence);
     }
     const immediate = this.#fence?.effects ?? this.#ready;
     for (const effect of atOnce) immediate.push(effect);
-    if (then !== undefined) immediate.push({ type: 'call', call: then });
+    if (onDone !== undefined) immediate.push({ type: 'call', call: onDone });
     if (records.length > 0) {
       this.#options.store.append(records);
       this.#appended += records.length;
     }
-    if (afterSync.length > 0) this.#waiting.push({ after: this.#appended, effects: [...afterSync] });
+    if (afterSync.length > 0)
+      this.#waiting.push({ requiredRecords: this.#appended, effects: [...afterSync] });
     this.#schedule();
   }
 
@@ -158,9 +159,9 @@ export class Host {
         let next = 0;
         for (const effect of effects) {
           next += 1;
-          const following = effects[next];
+          const nextEffect = effects[next];
           if (effect.type !== 'call')
-            this.#options.recorder.observe(effect, following?.type === 'call' ? undefined : following);
+            this.#options.recorder.observe(effect, nextEffect?.type === 'call' ? undefined : nextEffect);
         }
         for (const effect of effects) this.#perform(effect);
         this.#processInputs();
@@ -210,10 +211,10 @@ export class Host {
   /** Moves the effects whose records are durable to the ready queue. */
   #release(): void {
     const waiting = this.#waiting;
-    const firstBlocked = waiting.findIndex(({ after }) => after > this.#durable);
-    for (const released of waiting.splice(0, firstBlocked < 0 ? waiting.length : firstBlocked)) {
-      if (released === this.#fence) this.#fence = undefined;
-      for (const effect of released.effects) this.#ready.push(effect);
+    const firstBlocked = waiting.findIndex(({ requiredRecords }) => requiredRecords > this.#durable);
+    for (const group of waiting.splice(0, firstBlocked < 0 ? waiting.length : firstBlocked)) {
+      if (group === this.#fence) this.#fence = undefined;
+      for (const effect of group.effects) this.#ready.push(effect);
     }
   }
 }

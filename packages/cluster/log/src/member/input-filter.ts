@@ -1,4 +1,4 @@
-import { asksToTakePartInLog, type LogInput, resolveTiming } from '@synod/replica';
+import { type LogInput, requiresLogVoter, resolveTiming } from '@synod/replica';
 import type { Host } from './host.js';
 import type { MemberOptions } from './options.js';
 import type { PendingRequests } from './requests.js';
@@ -49,7 +49,7 @@ export function createInputFilter(
     const isClient = input.type === 'propose' || input.type === 'barrier';
     if (isPaused) {
       if (isClient) clients.complete(input.id, { type: 'not-executed' });
-    } else if (isReady && (handshake.isParticipating || !asksToTakePartInLog(input))) host.step(input);
+    } else if (isReady && (handshake.isParticipating || !requiresLogVoter(input))) host.step(input);
     else if (isClient) held.push({ input, since: now });
   };
   const releaseHeld = (): void => {

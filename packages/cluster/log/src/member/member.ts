@@ -1,6 +1,6 @@
 import type { ReplicaStatus } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
-import type { LogStanding, MemberStatus } from '../status.js';
+import type { BallotPosition, MemberStatus } from '../status.js';
 import { timingOf } from '../timing.js';
 import { type Components, createComponents, hasState, resume } from './components.js';
 import type { ExternalEffect } from './host.js';
@@ -13,9 +13,9 @@ export interface Member {
   /**
    * Proposes a command, or requests a read barrier if there is none.
    *
-   * @param ends whether the command is a stop command
+   * @param isStop whether the command is a stop command
    */
-  submit(command: Uint8Array | undefined, settle: OutcomeCallback, ends?: true): void;
+  submit(command: Uint8Array | undefined, settle: OutcomeCallback, isStop?: true): void;
   /** Starts an election immediately, in a log that has never had a leader. */
   campaign(): void;
   /**
@@ -35,7 +35,7 @@ export interface Member {
   /** Handles a message from a peer. */
   receive(from: NodeId, bytes: Uint8Array): void;
   readonly status: MemberStatus;
-  readonly standing: LogStanding | undefined;
+  readonly ballotPosition: BallotPosition | undefined;
   /** Resolves when all work in progress is finished and durable. */
   idle(): Promise<void>;
   /**
@@ -80,10 +80,10 @@ export function startMember(context: MemberOptions): Member {
     }
   }, tickMs);
   return {
-    submit(command, settle, ends) {
+    submit(command, settle, isStop) {
       const request = clients.add(settle);
       if (command === undefined) filter.step({ type: 'barrier', id: request });
-      else filter.step({ type: 'propose', id: request, command, ...(ends && { ends }) });
+      else filter.step({ type: 'propose', id: request, command, ...(isStop && { ends: isStop }) });
     },
     campaign: () => filter.step({ type: 'lead' }),
     transferLeadership: (to) => transferLeadership(components, reachableTicks, to),
@@ -107,8 +107,8 @@ export function startMember(context: MemberOptions): Member {
     get status() {
       return statusOf(context, components);
     },
-    get standing() {
-      return standingOf(context, components);
+    get ballotPosition() {
+      return ballotPositionOf(context, components);
     },
     idle: () => host.flush(),
     async stop(failure) {
@@ -128,8 +128,8 @@ function transferLeadership(
 ): boolean {
   const { disks } = versions;
   const candidates = replica.status.members.filter(
-    ({ id, silence }) =>
-      silence < reachableTicks && versions.versionsOf(id).wire > 1 && disks.get(id) !== true,
+    ({ id, silence: ticksSinceContact }) =>
+      ticksSinceContact < reachableTicks && versions.versionsOf(id).wire > 1 && disks.get(id) !== true,
   );
   const next = candidates
     .toSorted((a, b) => a.silence - b.silence || b.executed - a.executed)
@@ -165,7 +165,7 @@ function handlePeerMessage(
 }
 
 function runEffect(
-  { options, log, applyStream, onEnded }: MemberOptions,
+  { options, log, applyStream, onStopExecuted }: MemberOptions,
   { recorder, peers, clients, source, snapshots }: Components,
   effect: ExternalEffect,
 ): void {
@@ -184,7 +184,7 @@ function runEffect(
       clients.complete(effect.id, effect.outcome);
       return;
     case 'end':
-      return onEnded(effect.index, effect.next);
+      return onStopExecuted(effect.index, effect.next);
     case 'leader': {
       const { leader = 'nobody', bal: ballot } = effect;
       log({ level: 'info', event: 'leader', fields: { leader, ballot } });
@@ -193,10 +193,10 @@ function runEffect(
   }
 }
 
-function standingOf(
+function ballotPositionOf(
   { cluster, configuration, applyStream, handshake }: MemberOptions,
   components: Components,
-): LogStanding | undefined {
+): BallotPosition | undefined {
   const { ballot, index, isCurrent } = components.replica.status;
   // Until the identity handshake completes, this member may have lost a promise.
   if (!handshake.isParticipating || !hasState(components) || ballot < 0) return undefined;

@@ -17,7 +17,7 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly log: NodeLog;
   readonly fail: (error: unknown) => void;
   /** Called when the stop command is executed, after `index` commands. `next` describes the next configuration. */
-  readonly onEnded: (index: number, next: Uint8Array) => void;
+  readonly onStopExecuted: (index: number, next: Uint8Array) => void;
   /** Called when a peer reports that the next configuration has chosen something. */
   readonly onSuccessorActive: () => void;
 }

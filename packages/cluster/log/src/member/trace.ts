@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { noRecorder, openRecorder, type RecordedHeader, type Recorder } from '@synod/recorder';
 import {
-  followLogTrail,
+  createTraceSummary,
   type LogAction,
   type LogEffect,
   type LogRecord,
-  newLogTrail,
-  swallowedActions,
+  untracedActions,
+  updateTraceSummary,
 } from '@synod/replica';
 import { type Cluster, traceHeader } from '@synod/roles';
 import { makeFolder, RuntimeError } from '@synod/runtime';
@@ -18,17 +18,21 @@ interface TraceOptions {
   readonly cluster: Cluster;
   readonly configuration: number;
   /** The number of commands before this log, if it continues one that this member has executed. */
-  readonly before?: number | undefined;
+  readonly priorCommands?: number | undefined;
   readonly recovered: LogStore['recovered'];
 }
 
-function logTraceHeader(cluster: Cluster, { configuration, before }: TraceOptions): RecordedHeader {
+function logTraceHeader(cluster: Cluster, { configuration, priorCommands }: TraceOptions): RecordedHeader {
   const { trace, constants } = traceHeader(cluster);
   return {
     trace,
     spec: 'ReplicatedLog',
     constants: { ...constants, Noop: 'noop' },
-    meta: { cluster: cluster.name, configuration, ...(before !== undefined && { before }) },
+    meta: {
+      cluster: cluster.name,
+      configuration,
+      ...(priorCommands !== undefined && { before: priorCommands }),
+    },
   };
 }
 
@@ -49,15 +53,15 @@ export interface OpenedTrace {
 export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
   const { id, cluster, recovered } = options;
   makeFolder(folder);
-  const summary = newLogTrail();
+  const summary = createTraceSummary();
   const { recorder } = openRecorder(join(folder, `${id}.ndjson`), {
     process: id,
     header: logTraceHeader(cluster, options),
-    onEvent: ({ action, params }) => followLogTrail(summary, { action, params } as LogAction),
+    onEvent: ({ action, params }) => updateTraceSummary(summary, { action, params } as LogAction),
   });
   checkNoDataLoss(id, summary.maxBal, recovered.records);
   if (ranUntraced(summary, recovered)) recorder.markGap?.();
-  for (const { action, params } of swallowedActions(summary, recovered.records, id, cluster))
+  for (const { action, params } of untracedActions(summary, recovered.records, id, cluster))
     recorder.record({ action, params });
   recorder.flush();
   return { recorder: toMemberTrace(recorder), traced: summary.executed, tracedBase: summary.base };
@@ -68,7 +72,7 @@ export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
  * before it was sent, so a crash rarely leaves this state. The proposals of that ballot cannot be restored from the disk.
  */
 function ranUntraced(
-  { maxBal, executed }: ReturnType<typeof newLogTrail>,
+  { maxBal, executed }: ReturnType<typeof createTraceSummary>,
   { records, snapshot }: LogStore['recovered'],
 ): boolean {
   const isSnapshotAhead = (snapshot?.slot ?? 0) > executed;
@@ -79,16 +83,16 @@ function ranUntraced(
 }
 
 /** Refuses to start a member that has lost state that others rely on. */
-function checkNoDataLoss(id: string, traced: number, records: readonly LogRecord[]): void {
-  const highest = records.reduce(
+function checkNoDataLoss(id: string, tracedBallot: number, records: readonly LogRecord[]): void {
+  const storedBallot = records.reduce(
     (max, record) => (record.type === 'learned' ? max : Math.max(max, record.bal)),
     -1,
   );
-  if (traced <= highest) return;
+  if (tracedBallot <= storedBallot) return;
   throw new RuntimeError(
     'lost-data',
-    `data loss detected: ${id}'s trace contains ballot ${traced}, ` +
-      `but the highest ballot on its disk is ${highest}, so it could break its promises. ` +
+    `data loss detected: ${id}'s trace contains ballot ${tracedBallot}, ` +
+      `but the highest ballot on its disk is ${storedBallot}, so it could break its promises. ` +
       'Restore its data directory, or keep it out of the cluster.',
   );
 }

@@ -15,9 +15,10 @@ export interface VersionTracker {
   /** The versions that a member supports, or version 1 if it has not reported them recently. */
   versionsOf(member: NodeId): Versions;
   /**
-   * The highest record version that all members support. An unreachable member may return with the release that it had,
-   * and ignore what that release cannot read. No member of a later configuration is limited to version 1. Version 3 and
-   * above require every member to be reachable now, because nothing on an absent member's disk prevents a downgrade.
+   * The highest record version that all members support. An unreachable member may restart on its old release, which
+   * would ignore the records that it cannot read. No member of a later configuration is limited to version 1. Version 3
+   * and above require every member to be reachable now, because nothing on an absent member's disk prevents a
+   * downgrade.
    */
   commonRecordVersion(
     members: readonly { readonly id: NodeId; readonly isReachable: boolean }[],

@@ -1,16 +1,16 @@
 import type { SnapshotWriter } from '../store.js';
 
 /**
- * The bytes by which the log may grow for each byte of the snapshot: before the snapshot stops pausing, and before
- * the log has to wait for it.
+ * The bytes by which the log may grow for each byte of the snapshot: above `urgent` the snapshot runs without
+ * pauses, and above `max` the log has to wait for it.
  */
-const logPerSnapshotByte = { relaxed: 1 / 16, max: 1 / 4 };
+const logPerSnapshotByte = { urgent: 1 / 16, max: 1 / 4 };
 
 /**
- * Keeps a snapshot in pace with the log that grows while it is written. That log stays in memory, and so do the parts of
- * the state that it overwrites.
+ * Makes a snapshot keep pace with the log that grows while it is written. That log stays in memory, and so do the parts
+ * of the state that it overwrites.
  */
-export class SnapshotPace {
+export class SnapshotBackpressure {
   readonly #maxLeadBytes: number;
   readonly #throttle: (isOn: boolean) => void;
   #logBytes = 0;
@@ -18,7 +18,7 @@ export class SnapshotPace {
   #isThrottling = false;
 
   /**
-   * @param maxLeadBytes how far the log may be ahead of its share
+   * @param maxLeadBytes the bytes by which the log may grow beyond that ratio
    * @param throttle called when the log must start or stop waiting, and again for each chunk that is written while it waits
    */
   constructor(maxLeadBytes: number, throttle: (isOn: boolean) => void) {
@@ -28,7 +28,7 @@ export class SnapshotPace {
 
   /** Whether the snapshot should take all the processor time and disk bandwidth that it can get. */
   get isUrgent(): boolean {
-    return this.#logBytes > this.#maxLeadBytes / 2 + logPerSnapshotByte.relaxed * this.#snapshotBytes;
+    return this.#logBytes > this.#maxLeadBytes / 2 + logPerSnapshotByte.urgent * this.#snapshotBytes;
   }
 
   addLog(bytes: number): void {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { paced } from './chunks.js';
+import { throttleChunks } from './chunks.js';
 
 /** Reuses the buffer of the previous chunk if it is handed back. */
 async function* chunks(): AsyncGenerator<Uint8Array, void, unknown> {
@@ -12,12 +12,12 @@ async function* chunks(): AsyncGenerator<Uint8Array, void, unknown> {
 
 test('chunks stay intact for a consumer that retains them', async () => {
   const received: unknown[] = [];
-  for await (const chunk of paced(chunks())) received.push(chunk);
+  for await (const chunk of throttleChunks(chunks())) received.push(chunk);
   expect(received).toEqual([1, 2, 3].map((value) => Uint8Array.of(value)));
 });
 
 test('buffers are reused for a consumer that copies each chunk', async () => {
   const received = new Set<unknown>();
-  for await (const chunk of paced(chunks(), { areCopied: true })) received.add(chunk);
+  for await (const chunk of throttleChunks(chunks(), { areCopied: true })) received.add(chunk);
   expect(received.size).toBe(1);
 });

@@ -9,7 +9,7 @@ export type Chunks = Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | 
 const timeSliceMs = 4;
 const maxPauseMs = 20;
 
-export interface PacedOptions {
+export interface ThrottleOptions {
   /**
    * Whether the consumer has copied a chunk by the time it requests the next. If so, the chunk is passed back to the
    * producer, which may reuse its memory (default: false).
@@ -23,15 +23,15 @@ export interface PacedOptions {
  * Throttles the iteration of a state's chunks, leaving half of the time to other work. The busier the machine, the
  * longer it takes.
  */
-export async function* paced(
+export async function* throttleChunks(
   chunks: Chunks,
-  options: PacedOptions = {},
+  options: ThrottleOptions = {},
 ): AsyncGenerator<Uint8Array | string, void, undefined> {
   const { areCopied = false, isUrgent = () => false } = options;
   rejectUnknownOptions(
     options,
-    { areCopied: true, isUrgent: true } satisfies Record<keyof PacedOptions, true>,
-    'paced',
+    { areCopied: true, isUrgent: true } satisfies Record<keyof ThrottleOptions, true>,
+    'throttleChunks',
   );
   const iterator =
     Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();

@@ -27,7 +27,7 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
       step: () => {},
       checkpoint: () => {},
     },
-    state,
+    serialize: state,
     isConcurrent: true,
     thresholdBytes: 10,
     maxLeadBytes: 100,
@@ -56,7 +56,7 @@ function gatedChunks(...parts: readonly string[]): { readonly chunks: Chunks; re
   return { chunks: chunks(), release };
 }
 
-const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
+const nextTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
 test('the application continues during a snapshot, and no second snapshot starts', async () => {
   const { chunks, release } = gatedChunks('last');
@@ -70,7 +70,7 @@ test('the application continues during a snapshot, and no second snapshot starts
   expect(await manager.maybeSnapshot({ slot: 2, index: 2 }, 10)).toBe(false);
   expect([calls, reported]).toEqual([1, []]);
   release();
-  while (reported.length === 0) await turn();
+  while (reported.length === 0) await nextTurn();
   expect(reported).toEqual([1]);
   const stored = await store.readSnapshot();
   expect(Buffer.from((await stored?.read(0, 99)) ?? []).toString()).toBe('first last');
@@ -83,7 +83,7 @@ test('the application gets each chunk back once it is copied, to reuse its memor
     for (const chunk of parts) returned.push(yield chunk as Uint8Array);
   });
   await manager.maybeSnapshot({ slot: 1, index: 1 }, 10);
-  while (reported.length === 0) await turn();
+  while (reported.length === 0) await nextTurn();
   expect(returned.map((chunk) => parts.indexOf(chunk))).toEqual([0, 1]);
 });
 
@@ -113,7 +113,7 @@ test('a snapshot from another member is pulled only when it fits on the disk', a
   });
   const offer = async (): Promise<void> => {
     manager.transfers.receive('a2', { type: 'offer', slot: 20, index: 20, size: 1000 });
-    await turn();
+    await nextTurn();
   };
   await offer();
   expect([sent, manager.nextSize]).toEqual([[], 1000]);
@@ -125,11 +125,11 @@ test('a snapshot from another member is pulled only when it fits on the disk', a
 test('a failing snapshot stops the member', async () => {
   const { manager, failures, store } = setup(async function* () {
     yield 'half';
-    await turn();
+    await nextTurn();
     throw new Error('no state');
   });
   expect(await manager.maybeSnapshot({ slot: 1, index: 1 }, 10)).toBe(true);
-  while (failures.length === 0) await turn();
+  while (failures.length === 0) await nextTurn();
   expect(failures).toEqual([new Error('no state')]);
   expect(await store.readSnapshot()).toBeUndefined();
 });
@@ -138,14 +138,14 @@ test('stopping waits until the snapshot in progress is discarded', async () => {
   const { chunks, release } = gatedChunks('last');
   const { manager, reported, failures, store } = setup(() => chunks);
   await manager.maybeSnapshot({ slot: 1, index: 1 }, 10);
-  for (let count = 0; count < 5; count += 1) await turn();
+  for (let count = 0; count < 5; count += 1) await nextTurn();
   let hasEnded = false;
   const end = async (): Promise<void> => {
     await manager.stop();
     hasEnded = true;
   };
   const ending = end();
-  for (let count = 0; count < 5; count += 1) await turn();
+  for (let count = 0; count < 5; count += 1) await nextTurn();
   expect(hasEnded).toBe(false);
   release();
   await ending;

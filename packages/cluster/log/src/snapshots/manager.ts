@@ -2,16 +2,16 @@ import type { Batch } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { Host } from '../member/host.js';
 import type { PeerMessage } from '../member/wire.js';
-import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../store.js';
-import { SnapshotPace } from './backpressure.js';
-import { type Chunks, paced, writeChunks } from './chunks.js';
+import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
+import { SnapshotBackpressure } from './backpressure.js';
+import { type Chunks, throttleChunks, writeChunks } from './chunks.js';
 import { createTransfers, type Transfers } from './transfers.js';
 
 export interface SnapshotOptions {
   readonly store: LogStore;
   readonly host: Pick<Host, 'step' | 'stepInOrder' | 'checkpoint'>;
   /** Serializes the application's state. Without it, this member takes no snapshots. */
-  readonly state: (() => Chunks) | undefined;
+  readonly serialize: (() => Chunks) | undefined;
   /** Whether the application continues while its state is written. */
   readonly isConcurrent: boolean;
   /** The bytes of commands after which a snapshot is taken. The threshold is higher if the last snapshot was large. */
@@ -40,9 +40,9 @@ export class SnapshotManager {
   readonly transfers: Transfers;
   readonly #options: SnapshotOptions;
   /** The last slot of the latest snapshot, and of the latest one that may be offered to peers. */
-  #latest: number;
-  #offered: number;
-  #size = 0;
+  #latestSlot: number;
+  #offeredSlot: number;
+  #lastSize = 0;
   /** The bytes of commands since the last snapshot started. */
   #logBytes = 0;
   /** The members that are waiting for the first snapshot. */
@@ -51,21 +51,21 @@ export class SnapshotManager {
   #lastCommit: Promise<unknown> = Promise.resolve();
   /** The snapshot in progress. */
   #inProgress: Promise<boolean> | undefined;
-  #pace: SnapshotPace | undefined;
+  #backpressure: SnapshotBackpressure | undefined;
   #isStopped = false;
 
   constructor(options: SnapshotOptions) {
     const { store } = options;
     this.#options = options;
     // A log that continues an earlier configuration can also have a snapshot at slot 0.
-    this.#latest = store.recovered.snapshot?.slot ?? (store.beginning === undefined ? 0 : -1);
-    this.#offered = this.#latest;
+    this.#latestSlot = store.recovered.snapshot?.slot ?? (store.beginning === undefined ? 0 : -1);
+    this.#offeredSlot = this.#latestSlot;
     this.transfers = createTransfers({
       ...options,
-      offered: () => this.#offered,
-      accepts: (size) => {
+      offeredSlot: () => this.#offeredSlot,
+      canAccept: (size) => {
         // If it does not fit, the member reports a full disk until it does.
-        this.#size = Math.max(this.#size, size);
+        this.#lastSize = Math.max(this.#lastSize, size);
         return options.hasSpaceFor(size);
       },
       install: async (meta, writer) => void (await this.#commit('install', meta, writer)),
@@ -74,23 +74,23 @@ export class SnapshotManager {
 
   /** Offers the latest snapshot to a peer. If there is none yet, offers the first one when it is complete. */
   offer(to: NodeId): void {
-    if (this.#offered >= 0) this.transfers.offer(to);
+    if (this.#offeredSlot >= 0) this.transfers.offer(to);
     else this.#waitingPeers.add(to);
   }
 
   /** Whether there is a snapshot, possibly of the state before the first slot. */
   get hasSnapshot(): boolean {
-    return this.#latest >= 0;
+    return this.#latestSlot >= 0;
   }
 
   /** An estimate of the size of the next snapshot. The state may have grown by every command since the last. */
   get nextSize(): number {
-    return this.#size + (this.#options.state === undefined ? 0 : this.#logBytes);
+    return this.#lastSize + (this.#options.serialize === undefined ? 0 : this.#logBytes);
   }
 
   async open(): Promise<StoredSnapshot | undefined> {
     const stored = await this.#options.store.readSnapshot();
-    this.#size = Math.max(this.#size, stored?.size ?? 0);
+    this.#lastSize = Math.max(this.#lastSize, stored?.size ?? 0);
     return stored;
   }
 
@@ -101,15 +101,17 @@ export class SnapshotManager {
    * @returns whether there is or will be a new snapshot. If it then fails, the member stops
    * @throws any error of the application's snapshot function
    */
-  async maybeSnapshot(meta: SnapshotPlace, bytes: number): Promise<boolean> {
-    const { state, isConcurrent, staggerFactor, thresholdBytes, fail } = this.#options;
-    if (state === undefined || this.#inProgress !== undefined || this.#isStopped) return false;
-    // Large states are staggered less, because the later member pays for it in memory.
-    if (bytes < Math.max(staggerFactor * thresholdBytes, Math.sqrt(staggerFactor) * logShare * this.#size))
+  async maybeSnapshot(meta: SnapshotMeta, bytes: number): Promise<boolean> {
+    const { serialize, isConcurrent, staggerFactor, thresholdBytes, fail } = this.#options;
+    if (serialize === undefined || this.#inProgress !== undefined || this.#isStopped) return false;
+    // Large states are staggered less, because a delayed snapshot keeps more of the log in memory.
+    if (
+      bytes < Math.max(staggerFactor * thresholdBytes, Math.sqrt(staggerFactor) * logShare * this.#lastSize)
+    )
       return false;
     // A snapshot was requested, but the latest one is up to date.
-    if (meta.slot <= this.#latest) return true;
-    const chunks = state();
+    if (meta.slot <= this.#latestSlot) return true;
+    const chunks = serialize();
     this.#logBytes = 0;
     this.#inProgress = (
       isConcurrent ? this.#takeConcurrently(meta, chunks) : this.#take(meta, chunks)
@@ -125,7 +127,7 @@ export class SnapshotManager {
   onExecute({ commands }: Batch): void {
     const bytes = commands.reduce((sum, { length }) => sum + length, 0);
     this.#logBytes += bytes;
-    this.#pace?.addLog(bytes);
+    this.#backpressure?.addLog(bytes);
   }
 
   /** Abandons the snapshots that are being written. */
@@ -135,46 +137,52 @@ export class SnapshotManager {
     await this.transfers.stop();
   }
 
-  async #takeConcurrently(meta: SnapshotPlace, chunks: Chunks): Promise<boolean> {
+  async #takeConcurrently(meta: SnapshotMeta, chunks: Chunks): Promise<boolean> {
     const { host, maxLeadBytes } = this.#options;
-    const pace = new SnapshotPace(maxLeadBytes, (isOn) => host.step({ type: 'throttle', isOn }));
-    this.#pace = pace;
+    const backpressure = new SnapshotBackpressure(maxLeadBytes, (isOn) =>
+      host.step({ type: 'throttle', isOn }),
+    );
+    this.#backpressure = backpressure;
     try {
-      return await this.#take(meta, paced(chunks, { areCopied: true, isUrgent: () => pace.isUrgent }), pace);
+      return await this.#take(
+        meta,
+        throttleChunks(chunks, { areCopied: true, isUrgent: () => backpressure.isUrgent }),
+        backpressure,
+      );
     } finally {
-      this.#pace = undefined;
-      pace.end();
+      this.#backpressure = undefined;
+      backpressure.end();
     }
   }
 
   /** Writes a snapshot, and returns whether it is now the latest one. */
-  async #take(meta: SnapshotPlace, chunks: Chunks, pace?: SnapshotPace): Promise<boolean> {
+  async #take(meta: SnapshotMeta, chunks: Chunks, backpressure?: SnapshotBackpressure): Promise<boolean> {
     const writer = await this.#options.store.writeSnapshot(meta);
     // A snapshot from another member may have overtaken this one.
-    const isObsolete = (): boolean => this.#isStopped || meta.slot <= this.#latest;
-    const size = await writeChunks(pace?.track(writer) ?? writer, chunks, isObsolete);
+    const isObsolete = (): boolean => this.#isStopped || meta.slot <= this.#latestSlot;
+    const size = await writeChunks(backpressure?.track(writer) ?? writer, chunks, isObsolete);
     if (isObsolete()) {
       await writer.discard();
       return false;
     }
-    this.#size = size;
+    this.#lastSize = size;
     return this.#commit('snapshot', meta, writer);
   }
 
   /** Commits a snapshot and reports it to the replica, unless a later one has been committed. */
-  #commit(type: 'snapshot' | 'install', meta: SnapshotPlace, writer: SnapshotWriter): Promise<boolean> {
+  #commit(type: 'snapshot' | 'install', meta: SnapshotMeta, writer: SnapshotWriter): Promise<boolean> {
     const { host, flushTrace } = this.#options;
     const committed = this.#lastCommit.then(async () => {
-      if (meta.slot <= this.#latest) {
+      if (meta.slot <= this.#latestSlot) {
         await writer.discard();
         return false;
       }
       // The trace must contain the actions that led to this snapshot.
       flushTrace();
       await writer.commit();
-      this.#latest = meta.slot;
+      this.#latestSlot = meta.slot;
       host.stepInOrder({ type, ...meta }, () => {
-        this.#offered = meta.slot;
+        this.#offeredSlot = meta.slot;
         for (const to of this.#waitingPeers) this.transfers.offer(to);
         this.#waitingPeers.clear();
       });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PeerMessage } from '../member/wire.js';
 import { memoryLogDisk } from '../memory-store.js';
-import type { LogStore, SnapshotPlace } from '../store.js';
+import type { LogStore, SnapshotMeta } from '../store.js';
 import { createTransfers, type Transfers } from './transfers.js';
 
 type Transfer = Exclude<PeerMessage, { readonly type: 'log' }>;
@@ -22,12 +22,12 @@ async function pair(shouldDrop: (message: Transfer, count: number) => boolean): 
   readonly a2: Transfers;
   readonly from: LogStore;
   /** The installed snapshots, and whether each is intact. */
-  readonly installed: { readonly meta: SnapshotPlace; readonly isIntact: boolean }[];
+  readonly installed: { readonly meta: SnapshotMeta; readonly isIntact: boolean }[];
   readonly maxChunkBytes: () => number;
 }> {
   const from = await store(7, state);
   const to = memoryLogDisk().open();
-  const installed: { readonly meta: SnapshotPlace; readonly isIntact: boolean }[] = [];
+  const installed: { readonly meta: SnapshotMeta; readonly isIntact: boolean }[] = [];
   let count = 0;
   let maxChunkBytes = 0;
   const wire = (sender: string, receiver: () => Transfers) => (_: string, message: PeerMessage) => {
@@ -38,8 +38,8 @@ async function pair(shouldDrop: (message: Transfer, count: number) => boolean): 
     setImmediate(() => receiver().receive(sender, message));
   };
   const common = {
-    offered: () => 9,
-    accepts: async () => true,
+    offeredSlot: () => 9,
+    canAccept: async () => true,
     fail: (error: unknown) => {
       throw error;
     },
@@ -65,13 +65,13 @@ async function pair(shouldDrop: (message: Transfer, count: number) => boolean): 
   return { a1, a2, from, installed, maxChunkBytes: () => maxChunkBytes };
 }
 
-const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
+const nextTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
 test('a snapshot arrives intact, in small chunks, despite message loss', async () => {
   const { a1, a2, installed, maxChunkBytes } = await pair((_, count) => count % 3 === 2);
   a1.offer('a2');
   while (installed.length === 0) {
-    await turn();
+    await nextTurn();
     a2.tick();
   }
   expect(installed).toEqual([{ meta: { slot: 7, index: 14 }, isIntact: true }]);
@@ -85,7 +85,7 @@ test('a transfer completes even if a newer snapshot replaces its source', async 
     return false;
   });
   a1.offer('a2');
-  while (installed.length === 0) await turn();
+  while (installed.length === 0) await nextTurn();
   await newer;
   expect(installed).toEqual([{ meta: { slot: 7, index: 14 }, isIntact: true }]);
 });
@@ -98,7 +98,7 @@ test('a snapshot that is not ahead of the receiver is not requested', async () =
   });
   a2.receive('a1', { type: 'offer', slot: 3, index: 6, size: 10 });
   a1.receive('a2', { type: 'piece', slot: 3, from: 0, bytes: Buffer.from('x') });
-  for (let count = 0; count < 5; count += 1) await turn();
+  for (let count = 0; count < 5; count += 1) await nextTurn();
   expect(sent).toEqual([]);
 });
 
@@ -120,8 +120,8 @@ test('files that are opened during shutdown are closed, and nothing is sent', as
       },
     },
     send: (_, { type }) => sent.push(type),
-    offered: () => 9,
-    accepts: async () => true,
+    offeredSlot: () => 9,
+    canAccept: async () => true,
     executed: () => 7,
     install: async () => {},
     fail: (error) => {
@@ -134,6 +134,6 @@ test('files that are opened during shutdown are closed, and nothing is sent', as
   expect([...open, ...sent]).toEqual([]);
   subject.offer('a2');
   subject.receive('a3', { type: 'offer', slot: 9, index: 9, size: 10 });
-  for (let count = 0; count < 5; count += 1) await turn();
+  for (let count = 0; count < 5; count += 1) await nextTurn();
   expect([...open, ...sent]).toEqual([]);
 });

@@ -1,17 +1,17 @@
 import type { NodeId } from '@synod/roles';
 import type { PeerMessage } from '../member/wire.js';
-import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../store.js';
+import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
 
 export interface TransferOptions {
   readonly store: Pick<LogStore, 'readSnapshot' | 'writeSnapshot'>;
   readonly send: (to: NodeId, message: PeerMessage) => void;
   /** The last slot of the latest snapshot that may be offered: its action is in the trace. */
-  readonly offered: () => number;
+  readonly offeredSlot: () => number;
   readonly executed: () => number;
   /** Whether to receive a snapshot of this size now. The sender offers it again later. */
-  readonly accepts: (size: number) => Promise<boolean>;
+  readonly canAccept: (size: number) => Promise<boolean>;
   /** Commits a received snapshot and installs it in the replica. */
-  readonly install: (meta: SnapshotPlace, writer: SnapshotWriter) => Promise<void>;
+  readonly install: (meta: SnapshotMeta, writer: SnapshotWriter) => Promise<void>;
   readonly fail: (error: unknown) => void;
 }
 
@@ -48,7 +48,7 @@ interface OutgoingTransfer {
   idleTicks: number;
 }
 
-interface IncomingTransfer extends SnapshotPlace {
+interface IncomingTransfer extends SnapshotMeta {
   readonly from: NodeId;
   readonly size: number;
   readonly writer: SnapshotWriter;
@@ -100,30 +100,30 @@ export function createTransfers(options: TransferOptions): Transfers {
   };
 }
 
-function createSender({ store, send, offered }: TransferOptions): {
+function createSender({ store, send, offeredSlot }: TransferOptions): {
   readonly offer: (to: NodeId) => Promise<void>;
   readonly handlePull: (to: NodeId, message: PeerMessage & { readonly type: 'pull' }) => Promise<void>;
   readonly tick: () => Promise<void>;
   readonly stop: () => Promise<void>;
 } {
   // A snapshot stays open for a peer that has started reading it, even if newer ones replace it.
-  const open = new Map<NodeId, OutgoingTransfer>();
+  const transfersByPeer = new Map<NodeId, OutgoingTransfer>();
   const opening = new Set<NodeId>();
   const close = async (to: NodeId): Promise<void> => {
-    const sending = open.get(to);
-    open.delete(to);
-    await sending?.stored.close();
+    const outgoing = transfersByPeer.get(to);
+    transfersByPeer.delete(to);
+    await outgoing?.stored.close();
   };
   const offer = async (to: NodeId): Promise<void> => {
     if (opening.has(to)) return;
-    let stored = open.get(to)?.stored;
+    let stored = transfersByPeer.get(to)?.stored;
     if (stored === undefined) {
       opening.add(to);
       stored = await store.readSnapshot();
       opening.delete(to);
       if (stored === undefined) return;
-      if (stored.slot > offered()) return await stored.close();
-      open.set(to, { stored, chunkBytes: chunkBytes.min, isReading: false, idleTicks: 0 });
+      if (stored.slot > offeredSlot()) return await stored.close();
+      transfersByPeer.set(to, { stored, chunkBytes: chunkBytes.min, isReading: false, idleTicks: 0 });
     }
     const { slot, index, size } = stored;
     send(to, { type: 'offer', slot, index, size });
@@ -131,73 +131,73 @@ function createSender({ store, send, offered }: TransferOptions): {
   return {
     offer,
     async handlePull(to, { slot, from }) {
-      const sending = open.get(to);
-      if (sending?.stored.slot !== slot) {
+      const outgoing = transfersByPeer.get(to);
+      if (outgoing?.stored.slot !== slot) {
         // This member has restarted, or has abandoned the transfer.
         await offer(to);
         return;
       }
       // A slow disk must not accumulate a read for each retransmitted request.
-      if (sending.isReading) return;
-      const scaled = sending.chunkBytes * (from > 0 && sending.idleTicks <= targetTicks ? 2 : 1 / 2);
-      sending.chunkBytes = Math.min(Math.max(scaled, chunkBytes.min), chunkBytes.max);
-      sending.idleTicks = 0;
-      sending.isReading = true;
-      const bytes = await sending.stored.read(from, sending.chunkBytes);
-      sending.isReading = false;
+      if (outgoing.isReading) return;
+      const scaled = outgoing.chunkBytes * (from > 0 && outgoing.idleTicks <= targetTicks ? 2 : 1 / 2);
+      outgoing.chunkBytes = Math.min(Math.max(scaled, chunkBytes.min), chunkBytes.max);
+      outgoing.idleTicks = 0;
+      outgoing.isReading = true;
+      const bytes = await outgoing.stored.read(from, outgoing.chunkBytes);
+      outgoing.isReading = false;
       send(to, { type: 'piece', slot, from, bytes });
     },
     async tick() {
-      for (const [to, sending] of open) {
-        sending.idleTicks += 1;
-        if (sending.idleTicks >= timeoutTicks.abandon && !sending.isReading) await close(to);
+      for (const [to, outgoing] of transfersByPeer) {
+        outgoing.idleTicks += 1;
+        if (outgoing.idleTicks >= timeoutTicks.abandon && !outgoing.isReading) await close(to);
       }
     },
     async stop() {
-      await Promise.all([...open.keys()].map(close));
+      await Promise.all([...transfersByPeer.keys()].map(close));
     },
   };
 }
 
-function createReceiver({ store, send, executed, accepts, install }: TransferOptions): {
+function createReceiver({ store, send, executed, canAccept, install }: TransferOptions): {
   readonly handleOffer: (from: NodeId, message: PeerMessage & { readonly type: 'offer' }) => Promise<void>;
   readonly handleChunk: (from: NodeId, message: PeerMessage & { readonly type: 'piece' }) => Promise<void>;
   readonly tick: () => Promise<void>;
   readonly stop: () => Promise<void>;
   readonly incoming: () => Transfers['incoming'];
 } {
-  let receiving: IncomingTransfer | undefined;
+  let incoming: IncomingTransfer | undefined;
   let isStarting = false;
   const pull = ({ from, slot, offset }: IncomingTransfer): void =>
     send(from, { type: 'pull', slot, from: offset });
   const stop = async (): Promise<void> => {
-    const abandoned = receiving;
-    receiving = undefined;
+    const abandoned = incoming;
+    incoming = undefined;
     await abandoned?.writer.discard();
   };
   /** Requests the next chunk, or finishes the transfer. */
   const advance = async (transfer: IncomingTransfer): Promise<void> => {
     if (transfer.offset < transfer.size) return pull(transfer);
     if (executed() >= transfer.slot) return await stop();
-    receiving = undefined;
+    incoming = undefined;
     await install({ slot: transfer.slot, index: transfer.index }, transfer.writer);
   };
   return {
     stop,
-    incoming: () => receiving && { size: receiving.size, here: receiving.offset },
+    incoming: () => incoming && { size: incoming.size, here: incoming.offset },
     async handleOffer(from, { slot, index, size }) {
       // A restarted sender may offer a different snapshot.
-      if (receiving !== undefined && receiving.from === from && receiving.slot !== slot) await stop();
-      if (isStarting || receiving !== undefined || slot <= executed()) return;
+      if (incoming !== undefined && incoming.from === from && incoming.slot !== slot) await stop();
+      if (isStarting || incoming !== undefined || slot <= executed()) return;
       isStarting = true;
-      const writer = (await accepts(size)) ? await store.writeSnapshot({ slot, index }) : undefined;
+      const writer = (await canAccept(size)) ? await store.writeSnapshot({ slot, index }) : undefined;
       isStarting = false;
       if (writer === undefined) return;
-      receiving = { from, slot, index, size, writer, offset: 0, busy: false, idleTicks: 0 };
-      await advance(receiving);
+      incoming = { from, slot, index, size, writer, offset: 0, busy: false, idleTicks: 0 };
+      await advance(incoming);
     },
     async handleChunk(from, { slot, from: chunkOffset, bytes }) {
-      const transfer = receiving;
+      const transfer = incoming;
       if (
         transfer === undefined ||
         transfer.from !== from ||
@@ -212,13 +212,13 @@ function createReceiver({ store, send, executed, accepts, install }: TransferOpt
       transfer.busy = false;
       transfer.offset += bytes.length;
       transfer.idleTicks = 0;
-      if (receiving === transfer) await advance(transfer);
+      if (incoming === transfer) await advance(transfer);
     },
     async tick() {
-      if (receiving === undefined || receiving.busy) return;
-      receiving.idleTicks += 1;
-      if (receiving.idleTicks >= timeoutTicks.abandon) await stop();
-      else if (receiving.idleTicks % timeoutTicks.retry === 0) pull(receiving);
+      if (incoming === undefined || incoming.busy) return;
+      incoming.idleTicks += 1;
+      if (incoming.idleTicks >= timeoutTicks.abandon) await stop();
+      else if (incoming.idleTicks % timeoutTicks.retry === 0) pull(incoming);
     },
   };
 }

@@ -1,20 +1,20 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
-import { writtenLength } from '@synod/roles';
+import { lengthWithoutTrailingZeros } from '@synod/roles';
 import { type DiskReader, type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import type { SnapshotWriter, StoredSnapshot } from '../store.js';
 import type { LogOwner } from './segment.js';
 import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';
 
 /** The header of a backup: the position of its state, and the member that it was taken from. */
-export interface BackupHead extends Pick<LogOwner, 'cluster' | 'node' | 'configuration'> {
+export interface BackupHeader extends Pick<LogOwner, 'cluster' | 'node' | 'configuration'> {
   /** The index of the last command that the state includes. */
   readonly index: number;
   /** The time at which it was taken, in ISO 8601. */
   readonly taken?: string;
 }
 
-export interface Backup extends BackupHead, Pick<StoredSnapshot, 'size' | 'read' | 'close'> {
+export interface Backup extends BackupHeader, Pick<StoredSnapshot, 'size' | 'read' | 'close'> {
   /** The file size in bytes. */
   readonly length: number;
 }
@@ -27,7 +27,7 @@ export interface Backup extends BackupHead, Pick<StoredSnapshot, 'size' | 'read'
  */
 export async function createBackup(
   file: string,
-  head: BackupHead,
+  metadata: BackupHeader,
   disk: LogDisk = nodeDisk,
 ): Promise<SnapshotWriter> {
   // A unique name, because another process may be writing a backup to the same file.
@@ -35,7 +35,7 @@ export async function createBackup(
   const guarded = <T>(work: () => Promise<T>): Promise<T> => withBackupErrors(file, work);
   await removeAbandoned(file, disk).catch(() => {});
   const writer = await guarded(() =>
-    createSnapshotFile(disk, tempFile, { snapshot: snapshotVersion, members: '', slot: 0, ...head }),
+    createSnapshotFile(disk, tempFile, { snapshot: snapshotVersion, members: '', slot: 0, ...metadata }),
   );
   return {
     write: (chunk) => guarded(() => writer.write(chunk)),
@@ -65,7 +65,7 @@ const digestLength = 32;
  * @param write receives the next bytes, and must not retain them
  */
 export async function streamBackup(
-  head: BackupHead,
+  metadata: BackupHeader,
   write: (bytes: Uint8Array) => Promise<void>,
 ): Promise<Pick<SnapshotWriter, 'write' | 'commit'>> {
   const hash = createHash('sha256');
@@ -81,7 +81,7 @@ export async function streamBackup(
     sync: noop,
     close: noop,
   };
-  const header = { snapshot: snapshotVersion, members: '', slot: 0, ...head };
+  const header = { snapshot: snapshotVersion, members: '', slot: 0, ...metadata };
   const writer = await createSnapshotFile({ create: async () => file }, 'the backup', header);
   return {
     write: (chunk) => writer.write(chunk),
@@ -103,7 +103,7 @@ async function withoutDigest(reader: DiskReader | undefined): Promise<DiskReader
   const last = await reader.read(from, sectorBytes);
   if (last.at(-1) !== 0) return reader;
   return {
-    size: from + writtenLength(last),
+    size: from + lengthWithoutTrailingZeros(last),
     read: (...args) => reader.read(...args),
     close: () => reader.close(),
   };
@@ -137,9 +137,9 @@ export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promis
     throw new RuntimeError('not-a-backup', `${file} is not a backup: it has no backup header.`);
   });
   if (snapshotFile === undefined) throw new RuntimeError('no-file', `${file} does not exist.`);
-  const { snapshot: _, slot: __, members: ___, ...head } = snapshotFile.head;
+  const { snapshot: _, slot: __, members: ___, ...metadata } = snapshotFile.header;
   return {
-    ...head,
+    ...metadata,
     size: snapshotFile.size,
     length: snapshotFile.length,
     read: (from, length) => snapshotFile.read(from, length).catch(rethrowForBackup),
@@ -150,9 +150,9 @@ export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promis
 /** Whether a file that cannot be opened is a corrupt snapshot: one bad byte leaves most of its header readable. */
 async function isSnapshot(disk: LogDisk, file: string): Promise<boolean> {
   const reader = await disk.openToRead(file).catch(() => undefined);
-  const head = Buffer.from((await reader?.read(0, maxHeaderBytes).catch(() => undefined)) ?? []).toString();
+  const prefix = Buffer.from((await reader?.read(0, maxHeaderBytes).catch(() => undefined)) ?? []).toString();
   await reader?.close();
-  return ['"snapshot"', '"cluster"', '"slot"'].filter((field) => head.includes(field)).length > 1;
+  return ['"snapshot"', '"cluster"', '"slot"'].filter((field) => prefix.includes(field)).length > 1;
 }
 
 const maxHeaderBytes = 1024;
@@ -172,12 +172,12 @@ async function withBackupErrors<T>(file: string, work: () => Promise<T>): Promis
     const cause = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
     const { code = cause.message } = cause;
     const isFull = code === 'ENOSPC' || code === 'EDQUOT';
-    const [reason, help] = isFull
+    const [reason, advice] = isFull
       ? ['the disk is full', 'Free up space, or write to another disk']
       : code === 'ENOENT'
         ? [`directory ${dirname(file)} does not exist`, 'Create it, or choose another directory']
         : [code, 'Choose a writable path'];
-    const message = `cannot write the backup to ${file}: ${reason}. ${help}.`;
+    const message = `cannot write the backup to ${file}: ${reason}. ${advice}.`;
     throw new RuntimeError(isFull ? 'disk-full' : 'disk-failed', message, { cause });
   }
 }

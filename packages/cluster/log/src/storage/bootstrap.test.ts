@@ -3,7 +3,7 @@ import { clusterOf } from '@synod/roles';
 import { memoryDisk } from '@synod/runtime';
 import { expect, it } from 'vitest';
 import { encodeConfiguration } from '../configuration/configuration.js';
-import { forceLog, foundLog, type Survivor } from './bootstrap.js';
+import { bootstrapLog, type ForcedRecovery, forceNewCluster } from './bootstrap.js';
 import { openLogStorage } from './open.js';
 
 const a1 = { folder: 'd', node: 'a1', cluster: 'log', address: 'h:1' };
@@ -21,20 +21,20 @@ const members = { a1: { address: 'h:1', disk: 'd1' }, a2: { address: 'h:2', disk
 const stop = encodeConfiguration({ number: 2, identity: 'one', members });
 
 /** Forces a new cluster from a member that has these records. */
-async function forced(...records: readonly LogRecord[]): Promise<Survivor> {
+async function forceFrom(...records: readonly LogRecord[]): Promise<ForcedRecovery> {
   const disk = memoryDisk();
   const cluster = clusterOf(['a1', 'a2', 'a3'], { name: 'log' });
   const store = await openLogStorage({ folder: 'd', node: 'a1', cluster, disk });
   store.append(records);
   await store.close();
-  return forceLog({ ...a1, disk });
+  return forceNewCluster({ ...a1, disk });
 }
 
 it('a survivor forms a single-member cluster, and ignores a stop command that may not have been chosen', async () => {
   const singleMember = { configuration: { number: 2, members: { a1: {} } }, known: 1, voted: 1 };
-  expect(await forced(vote(1, 0), vote(2, 1), vote(3, 1, stop))).toMatchObject(singleMember);
+  expect(await forceFrom(vote(1, 0), vote(2, 1), vote(3, 1, stop))).toMatchObject(singleMember);
   const learned = { ...vote(3, 2, stop), type: 'learned' } as LogRecord;
-  await expect(forced(vote(1, 0), vote(2, 1), vote(3, 1, stop), learned)).rejects.toMatchObject({
+  await expect(forceFrom(vote(1, 0), vote(2, 1), vote(3, 1, stop), learned)).rejects.toMatchObject({
     code: 'changing',
   });
 });
@@ -53,6 +53,8 @@ it('a state that fails while it is read leaves no file open', async () => {
       return { ...(await disk.create(path)), close: async () => void open.delete(path) };
     },
   };
-  await expect(foundLog({ ...a1, disk: counting }, { index: 1, state: state() })).rejects.toThrow('no state');
+  await expect(bootstrapLog({ ...a1, disk: counting }, { index: 1, state: state() })).rejects.toThrow(
+    'no state',
+  );
   expect([...open]).toEqual([]);
 });

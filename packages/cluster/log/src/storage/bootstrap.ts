@@ -5,10 +5,10 @@ import { type LogDisk, RuntimeError } from '@synod/runtime';
 import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { type Configuration, encodeConfiguration, toCluster } from '../configuration/configuration.js';
 import { type Chunks, writeChunks } from '../snapshots/chunks.js';
-import { folderOf, openMemberDisk } from './member-disk.js';
+import { logDirectoryOf, openMemberDisk } from './member-disk.js';
 import { openLogStorage } from './open.js';
 
-export interface FoundOptions {
+export interface BootstrapOptions {
   /** The member's data directory. */
   readonly folder: string;
   readonly node: NodeId;
@@ -19,13 +19,13 @@ export interface FoundOptions {
   readonly disk?: LogDisk;
 }
 
-const optionNames = namesOf<FoundOptions>()('folder node cluster address disk');
+const optionNames = namesOf<BootstrapOptions>()('folder node cluster address disk');
 
 /**
  * The gap that a recovered cluster leaves in command indexes and in numbers that the application issues, so that it
  * reuses none that the original cluster may have issued since. It covers a day at more than 10,000 commands per second.
  */
-export const skippedNumbers = 1_000_000_000;
+export const recoveryIndexGap = 1_000_000_000;
 
 /**
  * Bootstraps a single-member cluster from a state. Add further members once it runs. It gets a new identity, so no node
@@ -34,11 +34,11 @@ export const skippedNumbers = 1_000_000_000;
  * @param state the application's snapshot after `index` commands
  * @throws RuntimeError `not-empty` if the directory already contains a log
  */
-export async function foundLog(
-  options: FoundOptions,
+export async function bootstrapLog(
+  options: BootstrapOptions,
   { index, state }: { readonly index: number; readonly state: Chunks },
 ): Promise<Configuration> {
-  rejectUnknownOptions(options, optionNames, 'foundLog');
+  rejectUnknownOptions(options, optionNames, 'bootstrapLog');
   const { folder, node, cluster: name, disk } = options;
   const memberDisk = openMemberDisk(folder, node, name, disk);
   if ((await memberDisk.latest()) !== undefined)
@@ -63,8 +63,8 @@ export async function foundLog(
   return configuration;
 }
 
-/** What a forced recovery keeps. */
-export interface Survivor {
+/** The result of a forced recovery: the new configuration, and the commands that it keeps. */
+export interface ForcedRecovery {
   readonly configuration: Configuration;
   /**
    * The number of commands known to be chosen, and of later ones that the member only voted for, which may or may not
@@ -77,19 +77,19 @@ export interface Survivor {
 /**
  * Forces a new single-member cluster from one survivor, after a majority is permanently lost. It keeps the commands
  * known to be chosen, and the later ones that it voted for, because those may have been acknowledged. Later indexes are
- * `skippedNumbers` higher, because the lost members may have used some. The member must be stopped.
+ * `recoveryIndexGap` higher, because the lost members may have used some. The member must be stopped.
  *
  * @param dryRun only reports the result, without changing the log
  * @throws RuntimeError `no-log`, `no-state` or `changing`, or the errors of `openLogStorage`
  */
-export async function forceLog(options: FoundOptions, dryRun = false): Promise<Survivor> {
-  rejectUnknownOptions(options, optionNames, 'forceLog');
+export async function forceNewCluster(options: BootstrapOptions, dryRun = false): Promise<ForcedRecovery> {
+  rejectUnknownOptions(options, optionNames, 'forceNewCluster');
   const { folder, node, cluster: name, disk } = options;
   const latest = await openMemberDisk(folder, node, name, disk).latest();
   if (latest === undefined) throw new RuntimeError('no-log', `${folder} does not contain a log.`);
-  const number = latest.beginning?.configuration.number ?? 1;
+  const number = latest.logStart?.configuration.number ?? 1;
   const store = await openLogStorage({
-    folder: folderOf(folder, number),
+    folder: logDirectoryOf(folder, number),
     node,
     cluster: clusterOf([node], { name }),
     configuration: number,
@@ -98,42 +98,46 @@ export async function forceLog(options: FoundOptions, dryRun = false): Promise<S
   });
   try {
     const { snapshot, records } = store.recovered;
-    if (snapshot === undefined && latest.beginning !== undefined && latest.beginning.earlier === undefined)
+    if (snapshot === undefined && latest.logStart !== undefined && latest.logStart.earlier === undefined)
       throw new RuntimeError(
         'no-state',
         `${node} had only just joined and has no state yet. Use another surviving member or a backup.`,
       );
-    const { chosen, voted, highest, hasEnded } = survivingBatches(records, snapshot?.slot ?? 0);
-    if (hasEnded)
+    const { chosen, voted, highestBallot, isSealed } = survivingBatches(records, snapshot?.slot ?? 0);
+    if (isSealed)
       throw new RuntimeError(
         'changing',
         `${node} stopped during a membership change. ` +
           `Start ${node} briefly so that it completes the change, then retry.`,
       );
-    const before = snapshot?.index ?? latest.beginning?.index ?? 0;
-    const alone = singleMemberConfiguration(options, store.origin.identity, number + 1);
-    const configuration = { ...alone, skipped: skippedNumbers };
-    const survivor = { configuration, known: before + countCommands(chosen), voted: countCommands(voted) };
-    if (dryRun) return survivor;
+    const priorCommands = snapshot?.index ?? latest.logStart?.index ?? 0;
+    const singleMember = singleMemberConfiguration(options, store.origin.identity, number + 1);
+    const configuration = { ...singleMember, skipped: recoveryIndexGap };
+    const recovery = {
+      configuration,
+      known: priorCommands + countCommands(chosen),
+      voted: countCommands(voted),
+    };
+    if (dryRun) return recovery;
     const last = (snapshot?.slot ?? 0) + chosen.length;
     const learned = voted.map((batch, i): LogRecord => ({ type: 'learned', slot: last + i + 1, batch }));
     const slot = last + voted.length + 1;
     const batch: Batch = {
-      bal: highest + 1,
+      bal: highestBallot + 1,
       slot,
       commands: [encodeConfiguration(configuration)],
       ends: true,
     };
     store.append([...learned, { type: 'learned', slot, batch }]);
     await store.sync();
-    return survivor;
+    return recovery;
   } finally {
     await store.close();
   }
 }
 
 function singleMemberConfiguration(
-  { node, address }: FoundOptions,
+  { node, address }: BootstrapOptions,
   disk: string,
   number: number,
 ): Configuration {
@@ -154,32 +158,37 @@ function survivingBatches(
 ): {
   readonly chosen: readonly Batch[];
   readonly voted: readonly Batch[];
-  readonly highest: number;
-  /** Whether the log is known to have ended. */
-  readonly hasEnded: boolean;
+  readonly highestBallot: number;
+  /** Whether a stop command is known to be chosen. */
+  readonly isSealed: boolean;
 } {
   const votes = new Map<number, Batch>();
   const learned = new Map<number, Batch>();
-  let known = from;
-  let highest = -1;
+  let chosenThrough = from;
+  let highestBallot = -1;
   for (const record of records) {
     if (record.type === 'learned') {
       learned.set(record.slot, record.batch);
-      known = Math.max(known, record.slot);
+      chosenThrough = Math.max(chosenThrough, record.slot);
       continue;
     }
-    highest = Math.max(highest, record.bal);
+    highestBallot = Math.max(highestBallot, record.bal);
     if (record.type !== 'vote') continue;
     votes.set(record.slot, record.batch);
-    known = Math.max(known, record.chosen);
+    chosenThrough = Math.max(chosenThrough, record.chosen);
   }
-  const all: Batch[] = [];
+  const batches: Batch[] = [];
   let next = learned.get(from + 1) ?? votes.get(from + 1);
   while (next !== undefined && next.ends !== true) {
-    all.push(next);
-    const slot = from + all.length + 1;
+    batches.push(next);
+    const slot = from + batches.length + 1;
     next = learned.get(slot) ?? votes.get(slot);
   }
-  const hasEnded = next !== undefined && from + all.length < known;
-  return { chosen: all.slice(0, known - from), voted: all.slice(known - from), highest, hasEnded };
+  const isSealed = next !== undefined && from + batches.length < chosenThrough;
+  return {
+    chosen: batches.slice(0, chosenThrough - from),
+    voted: batches.slice(chosenThrough - from),
+    highestBallot,
+    isSealed,
+  };
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { clusterOf } from '@synod/roles';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Configuration, encodeConfiguration } from '../configuration/configuration.js';
-import { readLogsIn } from './inspect.js';
+import { inspectLogs } from './inspect.js';
 import { openMemberDisk } from './member-disk.js';
 import { openLogStorage } from './open.js';
 
@@ -36,12 +36,12 @@ async function writeTwoConfigurations(index = 3): Promise<void> {
 }
 
 async function corruptionIn(folder: string): Promise<readonly string[]> {
-  return (await readLogsIn(folder)).damage.map(({ message }) => message.replace(`${folder}/`, ''));
+  return (await inspectLogs(folder)).damage.map(({ message }) => message.replace(`${folder}/`, ''));
 }
 
-it('after a membership change both logs are reported, and the second starts where the first ended', async () => {
+it('after a membership change both logs are reported, and the second starts at the stop command of the first', async () => {
   await writeTwoConfigurations();
-  const { logs, damage } = await readLogsIn(data);
+  const { logs, damage } = await inspectLogs(data);
   expect(damage).toEqual([]);
   expect(logs).toMatchObject([
     { configuration: 1, executed: { slot: 2, index: 3 }, hasEnded: true },

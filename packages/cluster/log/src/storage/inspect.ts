@@ -4,38 +4,38 @@ import { clusterOf } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
 import { type ConfigurationStart, skippedBefore } from '../configuration/configuration.js';
-import type { SnapshotPlace } from '../store.js';
-import { folderOf, listConfigurations, readSegmentHeader } from './member-disk.js';
+import type { SnapshotMeta } from '../store.js';
+import { listConfigurations, logDirectoryOf, readSegmentHeader } from './member-disk.js';
 import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
 import type { LogOwner } from './segment.js';
 import { openSnapshotFile } from './snapshot-file.js';
 
 /** A member's log as stored on disk: everything that the member would recover. */
-export interface LogIn extends LogOwner {
+export interface StoredLog extends LogOwner {
   /** Unique among all logs that the member has had. */
   readonly identity: string;
   /** The files that the member needs, snapshot first, with their sizes in bytes. */
   readonly files: readonly { readonly file: string; readonly length: number }[];
   /** The latest snapshot, with the size of its state in bytes. */
-  readonly snapshot: (SnapshotPlace & { readonly size: number }) | undefined;
+  readonly snapshot: (SnapshotMeta & { readonly size: number }) | undefined;
   readonly records: readonly LogRecord[];
   /** The offset of a torn write in the last file, if any. The member will discard it. */
   readonly torn?: number;
   /** The number of records ever written, up to the last of these. */
   readonly position: number;
   /** The last slot and command that the member knows to be chosen. Undefined if it is waiting for a peer's snapshot. */
-  readonly executed: SnapshotPlace | undefined;
+  readonly executed: SnapshotMeta | undefined;
   /** Where this log continues an earlier configuration, unless it is the cluster's first. */
   readonly beginning?: ConfigurationStart;
-  /** Set if a later configuration continues this log. */
+  /** Set if the log is sealed, and a later configuration continues it. */
   readonly hasEnded?: true;
 }
 
 /** All logs in a member's data directory: one for each configuration that it still needs. */
-export interface LogsIn {
+export interface StoredLogs {
   /** The intact logs, oldest first. */
-  readonly logs: readonly LogIn[];
-  /** All corruption found. Each error names the file and the byte offset. */
+  readonly logs: readonly StoredLog[];
+  /** The detected corruption. Each error names the file and the byte offset. */
   readonly damage: readonly RuntimeError[];
 }
 
@@ -48,25 +48,25 @@ const chunkBytes = 1024 ** 2;
  * @returns undefined if the directory has no log
  * @throws RuntimeError `damaged-ledger`, `damaged-snapshot`, `other-version`, `disk-failed`, `read-only`
  */
-export async function readLogIn(folder: string, disk: LogDisk = nodeDisk): Promise<LogIn | undefined> {
-  const { logs, damage } = await readLogsIn(folder, disk);
-  if (damage[0] !== undefined) throw damage[0];
+export async function inspectLog(folder: string, disk: LogDisk = nodeDisk): Promise<StoredLog | undefined> {
+  const { logs, damage: corruptionErrors } = await inspectLogs(folder, disk);
+  if (corruptionErrors[0] !== undefined) throw corruptionErrors[0];
   return logs.at(-1);
 }
 
 /**
- * Inspects all logs of a member, like `readLogIn`. Corruption is returned instead of thrown, and the rest is still
+ * Inspects all logs of a member, like `inspectLog`. Corruption is returned instead of thrown, and the rest is still
  * read.
  *
  * @throws RuntimeError `other-version`, `disk-failed`, `read-only`
  */
-export async function readLogsIn(data: string, disk: LogDisk = nodeDisk): Promise<LogsIn> {
+export async function inspectLogs(dataDir: string, disk: LogDisk = nodeDisk): Promise<StoredLogs> {
   for (let attempts = 1; ; attempts += 1) {
-    const before = await listAllFiles(data, disk);
-    const result = await readOnce(data, disk);
+    const before = await listAllFiles(dataDir, disk);
+    const result = await readOnce(dataDir, disk);
     if (result.damage.length === 0 || attempts === maxAttempts) return result;
     // A file that a running member removes during the inspection looks like corruption.
-    const remaining = new Set(await listAllFiles(data, disk));
+    const remaining = new Set(await listAllFiles(dataDir, disk));
     if (before.every((file) => remaining.has(file))) return result;
   }
 }
@@ -74,41 +74,41 @@ export async function readLogsIn(data: string, disk: LogDisk = nodeDisk): Promis
 /** A running member takes a snapshot at most every few seconds, so a few attempts are enough. */
 const maxAttempts = 5;
 
-async function listAllFiles(data: string, disk: LogDisk): Promise<readonly string[]> {
-  const folders = await withDiskErrors(data, 'read', () => listConfigurations(data, disk));
+async function listAllFiles(dataDir: string, disk: LogDisk): Promise<readonly string[]> {
+  const folders = await withDiskErrors(dataDir, 'read', () => listConfigurations(dataDir, disk));
   const files = folders.map(async (number) => {
-    const folder = folderOf(data, number);
+    const folder = logDirectoryOf(dataDir, number);
     const { segments, snapshots } = await listLogFiles({ disk, folder });
     return [...segments.map(segmentName), ...snapshots.map(snapshotName)].map((name) => join(folder, name));
   });
   return (await Promise.all(files)).flat();
 }
 
-async function readOnce(data: string, disk: LogDisk): Promise<LogsIn> {
-  const logs: LogIn[] = [];
-  const damage: RuntimeError[] = [];
+async function readOnce(dataDir: string, disk: LogDisk): Promise<StoredLogs> {
+  const logs: StoredLog[] = [];
+  const corruptionErrors: RuntimeError[] = [];
   const collectCorruption = async <T>(work: () => Promise<T>): Promise<T | undefined> => {
     try {
       return await work();
     } catch (error) {
       if (!(error instanceof RuntimeError) || !error.code.startsWith('damaged-')) throw error;
       // A snapshot's header is read twice, so skip duplicate errors.
-      if (damage.every(({ message }) => message !== error.message)) damage.push(error);
+      if (corruptionErrors.every(({ message }) => message !== error.message)) corruptionErrors.push(error);
       return undefined;
     }
   };
-  for (const number of await withDiskErrors(data, 'read', () => listConfigurations(data, disk))) {
-    const logDir = { disk, folder: folderOf(data, number) };
+  for (const number of await withDiskErrors(dataDir, 'read', () => listConfigurations(dataDir, disk))) {
+    const logDir = { disk, folder: logDirectoryOf(dataDir, number) };
     if (number === 1 && (await hasOnlyDowngradeGuard(logDir))) continue;
-    const before = damage.length;
+    const before = corruptionErrors.length;
     const snapshot = await collectCorruption(() => checkSnapshot(logDir));
     const log = await collectCorruption(() => readLog(logDir, snapshot));
     if (log !== undefined) logs.push(log);
     // With a snapshot, the member needs no earlier log. It may have crashed while removing them.
-    if (log?.snapshot !== undefined && damage.length === before) damage.length = 0;
+    if (log?.snapshot !== undefined && corruptionErrors.length === before) corruptionErrors.length = 0;
   }
-  if (damage.length === 0) await collectCorruption(async () => checkPredecessors(data, logs));
-  return { logs, damage };
+  if (corruptionErrors.length === 0) await collectCorruption(async () => checkPredecessors(dataDir, logs));
+  return { logs, damage: corruptionErrors };
 }
 
 interface CheckedSnapshot {
@@ -135,14 +135,15 @@ async function checkSnapshot({ disk, folder }: LogDirectory): Promise<CheckedSna
 
 async function readLog(
   logDir: LogDirectory,
-  checked: CheckedSnapshot | undefined,
-): Promise<LogIn | undefined> {
+  verifiedSnapshot: CheckedSnapshot | undefined,
+): Promise<StoredLog | undefined> {
   const { disk, folder } = logDir;
   const recovered = await recoverLog(logDir, await listLogFiles(logDir));
   if (recovered === undefined) return undefined;
   const { next, segments, records, torn } = recovered;
-  const { cluster, node, configuration, members, identity, position, start: beginning } = next.header;
-  const files = checked === undefined ? [] : [{ file: checked.file, length: checked.length }];
+  const { cluster, node, configuration, members, identity, position, start: logStart } = next.header;
+  const files =
+    verifiedSnapshot === undefined ? [] : [{ file: verifiedSnapshot.file, length: verifiedSnapshot.length }];
   for (const number of segments) {
     const file = join(folder, segmentName(number));
     const reader = await withDiskErrors(file, 'read', () => disk.openToRead(file));
@@ -151,8 +152,8 @@ async function readLog(
   }
   const snapshot = recovered.snapshot && { slot: recovered.snapshot.slot, index: recovered.snapshot.index };
   const { status } = openReplica(
-    { id: node, cluster: clusterOf([node]), life: 0, isLater: beginning !== undefined },
-    { snapshot, records, before: beginning?.earlier === undefined ? undefined : beginning.index },
+    { id: node, cluster: clusterOf([node]), life: 0, isLater: logStart !== undefined },
+    { snapshot, records, before: logStart?.earlier === undefined ? undefined : logStart.index },
   ).replica;
   return {
     cluster,
@@ -161,12 +162,12 @@ async function readLog(
     members,
     identity,
     files,
-    snapshot: snapshot && { ...snapshot, size: checked?.size ?? 0 },
+    snapshot: snapshot && { ...snapshot, size: verifiedSnapshot?.size ?? 0 },
     records,
     ...(torn !== undefined && { torn }),
     position: position + next.records.length,
     executed: status.slot < 0 ? undefined : { slot: status.slot, index: status.index },
-    ...(beginning && { beginning }),
+    ...(logStart && { beginning: logStart }),
     ...(status.hasEnded && { hasEnded: true }),
   };
 }
@@ -178,18 +179,18 @@ async function hasOnlyDowngradeGuard(logDir: LogDirectory): Promise<boolean> {
 }
 
 /** A log without a snapshot continues an earlier one, which must exist and end at the right index. */
-function checkPredecessors(data: string, logs: readonly LogIn[]): void {
+function checkPredecessors(dataDir: string, logs: readonly StoredLog[]): void {
   for (let log = logs.at(-1); log !== undefined && log.snapshot === undefined; ) {
-    const { configuration, beginning } = log;
-    if (beginning?.earlier === undefined) return;
-    const { earlier } = beginning;
-    const index = beginning.index - skippedBefore(beginning);
-    log = logs.find((candidate) => candidate.configuration === earlier);
+    const { configuration, beginning: logStart } = log;
+    if (logStart?.earlier === undefined) return;
+    const { earlier: previousNumber } = logStart;
+    const index = logStart.index - skippedBefore(logStart);
+    log = logs.find((candidate) => candidate.configuration === previousNumber);
     if (log?.hasEnded === true && log.executed?.index === index) continue;
     const reason = log === undefined ? 'is missing' : 'does not end at that command';
     throw new RuntimeError(
       'damaged-ledger',
-      `${folderOf(data, configuration)} continues after command ${index} of configuration ${earlier}, ` +
+      `${logDirectoryOf(dataDir, configuration)} continues after command ${index} of configuration ${previousNumber}, ` +
         `whose log ${reason}. Executed commands may have been lost. ` +
         "Restore the member's data directory, or keep the member out of the cluster.",
     );

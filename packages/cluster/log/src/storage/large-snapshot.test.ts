@@ -1,7 +1,7 @@
 import { clusterOf } from '@synod/roles';
 import { type DiskOperation, type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { expect, it } from 'vitest';
-import { readLogIn } from './inspect.js';
+import { inspectLog } from './inspect.js';
 import { type LogStorage, openLogStorage } from './open.js';
 
 const openOn = (disk: MemoryDisk): Promise<LogStorage> =>
@@ -79,21 +79,21 @@ it('an inspection that loses a large snapshot to compaction reads the next one',
       return reader && { ...reader, size: mebibyte };
     },
   };
-  expect(await readLogIn('data', other)).toMatchObject({ snapshot: { slot: 2, size: 1 } });
+  expect(await inspectLog('data', other)).toMatchObject({ snapshot: { slot: 2, size: 1 } });
   expect(isRunning).toBe(true);
   await storage.close();
 });
 
 it('a crash at any step of replacing a large snapshot leaves the old or the new one intact', async () => {
-  const crashes: (readonly [when: string, acknowledged: number, left: MemoryDisk])[] = [];
+  const crashes: (readonly [operation: string, acknowledged: number, left: MemoryDisk])[] = [];
   let acknowledged = 0;
   const disk: MemoryDisk = memoryDisk({
     fault({ type, path }) {
       // Reads change nothing, and the other operations cover the writes well enough.
       if (acknowledged === 0 || ['open', 'list', 'write'].includes(type)) return undefined;
-      const when = `${type} ${path}`;
+      const operation = `${type} ${path}`;
       for (const options of [{}, { kept: Infinity }, { renamed: true }, { renamed: true, kept: Infinity }])
-        crashes.push([`${when} ${JSON.stringify(options)}`, acknowledged, disk.crashed(options)]);
+        crashes.push([`${operation} ${JSON.stringify(options)}`, acknowledged, disk.crashed(options)]);
       return undefined;
     },
   });
@@ -104,16 +104,16 @@ it('a crash at any step of replacing a large snapshot leaves the old or the new 
     acknowledged += 1;
   }
   await expect.poll(() => disk.list('data')).toEqual(['segment.1', 'snapshot.5']);
-  for (const [when, minSlot, left] of crashes) {
+  for (const [operation, minSlot, left] of crashes) {
     const restarted = await openOn(left);
     const stored = await restarted.readSnapshot();
     const slot = stored?.slot ?? 0;
     const state = await stored?.read(0, 5 * mebibyte);
     expect([
-      when,
+      operation,
       slot >= minSlot,
       Buffer.compare(state ?? Buffer.alloc(0), states[slot - 1] ?? Buffer.alloc(1)),
-    ]).toEqual([when, true, 0]);
+    ]).toEqual([operation, true, 0]);
   }
   expect(crashes.length).toBeGreaterThan(30);
   await storage.close();

@@ -1,7 +1,7 @@
 import { clusterOf } from '@synod/roles';
 import { type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { expect, test } from 'vitest';
-import { readLogsIn } from './inspect.js';
+import { inspectLogs } from './inspect.js';
 import { openMemberDisk } from './member-disk.js';
 
 const large = new Uint8Array(9 * 1024 ** 2).fill(7);
@@ -13,10 +13,10 @@ test('a snapshot of an earlier configuration stays readable while its log is rem
   const writer = await earlier.writeSnapshot({ slot: 1, index: 1 });
   await writer.write(large);
   await writer.commit();
-  const reading = await earlier.readSnapshot();
+  const reader = await earlier.readSnapshot();
   await earlier.close();
   await memberDisk.removeLogsBefore(2);
-  expect(Buffer.compare((await reading?.read(0, large.length)) ?? Buffer.alloc(0), large)).toBe(0);
+  expect(Buffer.compare((await reader?.read(0, large.length)) ?? Buffer.alloc(0), large)).toBe(0);
 });
 
 /**
@@ -26,12 +26,12 @@ test('a snapshot of an earlier configuration stays readable while its log is rem
 async function crashDuringRemoval(
   steps: number,
 ): Promise<{ readonly disk: MemoryDisk; readonly isDone: boolean }> {
-  let left = Infinity;
+  let remaining = Infinity;
   const disk = memoryDisk({
     fault({ type }) {
       if (!['remove', 'rename', 'truncate', 'write'].includes(type)) return undefined;
-      left -= 1;
-      if (left < 0) throw new Error('killed');
+      remaining -= 1;
+      if (remaining < 0) throw new Error('killed');
       return undefined;
     },
   });
@@ -49,12 +49,12 @@ async function crashDuringRemoval(
     }
     await store.close();
   }
-  left = steps;
+  remaining = steps;
   const isDone = await memberDisk.removeLogsBefore(3).then(
     () => true,
     () => false,
   );
-  left = Infinity;
+  remaining = Infinity;
   return { disk, isDone };
 }
 
@@ -69,9 +69,9 @@ function withDirectories(disk: MemoryDisk): MemoryDisk {
 
 test('a crash while earlier logs are removed leaves nothing that looks corrupt', async () => {
   for (let steps = 0, isDone = false; !isDone; steps += 1) {
-    const left = await crashDuringRemoval(steps);
-    isDone = left.isDone;
-    const { logs, damage } = await readLogsIn('data', withDirectories(left.disk));
+    const remaining = await crashDuringRemoval(steps);
+    isDone = remaining.isDone;
+    const { logs, damage } = await inspectLogs('data', withDirectories(remaining.disk));
     expect([steps, damage.map(({ message }) => message)]).toEqual([steps, []]);
     expect(logs.at(-1)).toMatchObject({ configuration: 3, snapshot: { slot: 2 } });
   }

@@ -5,7 +5,7 @@ import type { LogRecord } from '@synod/replica';
 import { clusterOf, frame } from '@synod/roles';
 import { type DiskOperation, type MemoryDisk, memoryDisk, nodeDisk } from '@synod/runtime';
 import { describe, expect, it } from 'vitest';
-import { readLogIn } from './inspect.js';
+import { inspectLog } from './inspect.js';
 import { type LogStorage, type LogStorageOptions, openLogStorage } from './open.js';
 
 const cluster = clusterOf(['a1', 'a2', 'a3']);
@@ -16,8 +16,8 @@ function openOn(disk: MemoryDisk, overrides: Partial<LogStorageOptions> = {}): P
 
 /** A vote for each of `count` slots starting at `from`, with a command that ends in zeros. */
 function votes(from: number, count: number, length = 3): readonly LogRecord[] {
-  return Array.from({ length: count }, (_, at) => {
-    const slot = from + at;
+  return Array.from({ length: count }, (_, offset) => {
+    const slot = from + offset;
     const batch = { bal: 3, slot, commands: [new Uint8Array(length).fill(slot, 0, 1)] };
     return { type: 'vote', bal: 3, slot, batch, chosen: slot - 1 };
   });
@@ -212,9 +212,9 @@ describe('a closed log', () => {
 
   it('keeps its handshake records, also across a checkpoint', async () => {
     const disk = memoryDisk();
-    const known = { type: 'known', node: 'a2', identity: 'i' } as const;
+    const identityRecord = { type: 'known', node: 'a2', identity: 'i' } as const;
     const storage = await openOn(disk);
-    storage.origin.remember(known);
+    storage.origin.remember(identityRecord);
     for (let position = 1; position < 5; position += 1) {
       storage.origin.remember({ type: 'heard', node: 'a2', position });
       storage.checkpoint(votes(1, 1));
@@ -222,25 +222,25 @@ describe('a closed log', () => {
     }
     await storage.close();
     const { origin } = await openOn(disk);
-    expect(origin.acquaintances).toEqual([known, { type: 'heard', node: 'a2', position: 4 }]);
+    expect(origin.acquaintances).toEqual([identityRecord, { type: 'heard', node: 'a2', position: 4 }]);
     expect([origin.identity, origin.position]).toEqual([storage.origin.identity, 4]);
   });
 });
 
 describe('a disk failure', () => {
   it.each(['write', 'sync'] as const)('in a %s fails the log, even if the disk recovers', async (failing) => {
-    let fails = false;
+    let isFailing = false;
     const disk = memoryDisk({
       fault({ type }) {
-        if (fails && type === failing) throw Object.assign(new Error('full'), { code: 'ENOSPC' });
+        if (isFailing && type === failing) throw Object.assign(new Error('full'), { code: 'ENOSPC' });
         return undefined;
       },
     });
     const storage = await openOn(disk);
     storage.append(votes(1, 1));
-    fails = true;
+    isFailing = true;
     await expect(storage.sync()).rejects.toMatchObject({ code: 'disk-full' });
-    fails = false;
+    isFailing = false;
     await expect(storage.sync()).rejects.toMatchObject({ code: 'disk-full' });
     expect(() => storage.append(votes(2, 1))).toThrow('the disk is full');
   });
@@ -266,8 +266,8 @@ describe('recovery', () => {
     const bytes = bytesOf(disk, 'segment.1');
     const torn = await openOn(await withFile(disk, 'segment.1', bytes.slice(0, -5)));
     expect(torn.recovered.records).toEqual(votes(1, 2));
-    const at = bytes.length - 10;
-    await expect(openOn(await withFile(disk, 'segment.1', bytes.with(at, 1)))).rejects.toThrow(
+    const offset = bytes.length - 10;
+    await expect(openOn(await withFile(disk, 'segment.1', bytes.with(offset, 1)))).rejects.toThrow(
       /^data\/segment\.1 is corrupt at byte \d+: record checksum mismatch/,
     );
   });
@@ -277,8 +277,8 @@ describe('recovery', () => {
     await write(disk, 1, 5);
     await write(disk, 6, 5);
     const [first = '', last = ''] = (await disk.list('data')).toSorted();
-    const cut = await withFile(disk, first, bytesOf(disk, first).slice(0, 300));
-    await expect(openOn(cut)).rejects.toThrow(
+    const truncated = await withFile(disk, first, bytesOf(disk, first).slice(0, 300));
+    await expect(openOn(truncated)).rejects.toThrow(
       /segment\.1 is corrupt at byte \d+: it ends after 2 records, but data\/segment\.2 starts after record 4/,
     );
     const lastSegmentOnly = memoryDisk({ files: [[`data/${last}`, bytesOf(disk, last)]] });
@@ -315,8 +315,8 @@ describe('recovery', () => {
   it('distinguishes a record from a newer release from corruption', async () => {
     const disk = memoryDisk();
     await write(disk, 1, 1);
-    const later = Buffer.concat([bytesOf(disk, 'segment.1'), frame(Uint8Array.of(77, 1))]);
-    await expect(openOn(await withFile(disk, 'segment.1', later))).rejects.toMatchObject({
+    const newerFormat = Buffer.concat([bytesOf(disk, 'segment.1'), frame(Uint8Array.of(77, 1))]);
+    await expect(openOn(await withFile(disk, 'segment.1', newerFormat))).rejects.toMatchObject({
       code: 'other-version',
       message: expect.stringContaining('unknown record kind 77'),
     });
@@ -336,7 +336,7 @@ it('on real files, the log is locked but can be inspected, and a replaced snapsh
     await old?.close();
     await storage.close();
     expect(readdirSync(folder).toSorted()).toEqual(['segment.1', 'snapshot.5']);
-    const log = await readLogIn(folder);
+    const log = await inspectLog(folder);
     expect(log).toMatchObject({
       node: 'a1',
       snapshot: { slot: 2, size: 1 },
@@ -344,7 +344,7 @@ it('on real files, the log is locked but can be inspected, and a replaced snapsh
       position: 3,
     });
     truncateSync(join(folder, 'snapshot.5'), 100);
-    await expect(readLogIn(folder)).rejects.toMatchObject({ code: 'damaged-snapshot' });
+    await expect(inspectLog(folder)).rejects.toMatchObject({ code: 'damaged-snapshot' });
   } finally {
     rmSync(folder, { recursive: true });
   }

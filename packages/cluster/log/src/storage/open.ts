@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import type { AcquaintanceRecord, Cluster, NodeId } from '@synod/roles';
+import type { Cluster, HandshakeRecord, NodeId } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError, shortDigest } from '@synod/runtime';
 import { namesOf, rejectUnknownOptions, withDiskErrors } from '@synod/runtime/internal';
 import type { ConfigurationStart } from '../configuration/configuration.js';
@@ -35,8 +35,8 @@ export interface LogStorageOptions {
   /** The size in bytes at which a new segment is started (default: 64 MiB). */
   readonly segmentBytes?: number;
   /** The initial records of a new log that continues an earlier configuration. */
-  readonly first?: FirstRecords;
-  /** Opens an ended log, without checking its members. */
+  readonly first?: InitialRecords;
+  /** Opens a sealed log (one whose stop command was executed), without checking its members. */
   readonly hasEnded?: boolean;
 }
 
@@ -45,11 +45,13 @@ const optionNames = namesOf<LogStorageOptions>()(
 );
 
 /** The start of a log that continues an earlier configuration, whose members already know each other's identities. */
-export interface FirstRecords {
+export interface InitialRecords {
+  /** Where this log continues the earlier configuration. */
   readonly beginning: ConfigurationStart;
   /** The identity of this member's disk. */
   readonly identity: string;
-  readonly acquaintances: readonly AcquaintanceRecord[];
+  /** The handshake records, which hold the identities of the other members. */
+  readonly acquaintances: readonly HandshakeRecord[];
 }
 
 /** A member's storage on disk: write-ahead log segments and snapshots. */
@@ -68,7 +70,7 @@ export interface LogStorage extends LogStore {
  * therefore costs one small write, however long the log is.
  *
  * The caller must ensure two things: that a member with a new log has not lost an old one (see `origin`, and
- * `acquaintance` in `@synod/roles`), and that every command is smaller than 16 MiB.
+ * `identityHandshake` in `@synod/roles`), and that every command is smaller than 16 MiB.
  *
  * @throws RuntimeError `damaged-ledger`, `damaged-snapshot`, `other-version`, `other-cluster`, `other-node`,
  * `other-configuration`, `locked`, `read-only`, `disk-full`, `disk-failed`
@@ -93,11 +95,11 @@ async function open(
   options: LogStorageOptions,
   release: () => Promise<void>,
 ): Promise<LogStorage> {
-  const { cluster, node, configuration = 1, first, hasEnded = false } = options;
+  const { cluster, node, configuration = 1, first: initialRecords, hasEnded: isSealed = false } = options;
   const owner: LogOwner = { cluster: cluster.name, node, configuration, members: shortDigest(cluster) };
   const files = await listLogFiles(logDir);
-  const { next, needed, records, acquaintances, ...recovery } =
-    (await recoverLog(logDir, files, hasEnded ? undefined : owner)) ?? newLog(owner, first);
+  const { next, needed, records, handshakeRecords, ...recovery } =
+    (await recoverLog(logDir, files, isSealed ? undefined : owner)) ?? newLog(owner, initialRecords);
   let { last } = files;
   const nextNumber = (): number => (last += 1);
   const latest = await renameSnapshot(logDir, recovery.snapshot, nextNumber);
@@ -105,7 +107,7 @@ async function open(
   const wal = await startWalReclaimingSpace(logDir, next.records, {
     firstHeader: next.header,
     logDir,
-    acquaintances,
+    handshakeRecords,
     nextNumber,
     needed,
     segmentBytes: options.segmentBytes ?? defaultSegmentBytes,
@@ -161,11 +163,11 @@ async function open(
 
 /** The files of the previous process that a started log no longer needs. Its latest snapshot has a new name by then. */
 function obsoleteFiles(
-  { segments, snapshots, unfinished }: LogFiles,
+  { segments, snapshots, tempFiles }: LogFiles,
   needed: RecoveredLog['needed'],
 ): readonly string[] {
   const unused = segments.filter((segment) => !needed.some(({ number }) => number === segment));
-  return [...unused.map(segmentName), ...snapshots.map(snapshotName), ...unfinished];
+  return [...unused.map(segmentName), ...snapshots.map(snapshotName), ...tempFiles];
 }
 
 /** Starts the WAL writer. If the disk is full, removes the temporary files that a crash left and tries again. */
@@ -177,10 +179,9 @@ async function startWalReclaimingSpace(
   try {
     return await startWalWriter(options, records);
   } catch (error) {
-    const { unfinished } = await listLogFiles(logDir);
-    if (!(error instanceof RuntimeError && error.code === 'disk-full') || unfinished.length === 0)
-      throw error;
-    for (const name of unfinished) await logDir.disk.remove(join(logDir.folder, name));
+    const { tempFiles } = await listLogFiles(logDir);
+    if (!(error instanceof RuntimeError && error.code === 'disk-full') || tempFiles.length === 0) throw error;
+    for (const name of tempFiles) await logDir.disk.remove(join(logDir.folder, name));
     return startWalWriter(options, records);
   }
 }
@@ -188,12 +189,12 @@ async function startWalReclaimingSpace(
 /** An empty log. Its identity distinguishes it from every other log that the node has had. */
 function newLog(
   owner: LogOwner,
-  { beginning: start, identity, acquaintances }: Partial<FirstRecords> = {},
+  { beginning: start, identity, acquaintances: handshakeRecords }: Partial<InitialRecords> = {},
 ): RecoveredLog {
   const ownerFields = { segment: segmentVersion, ...owner, identity: identity ?? randomUUID() };
   const header = { ...ownerFields, position: 0, snapshot: 0, ...(start && { start }) };
   return {
-    acquaintances: acquaintances ?? [],
+    handshakeRecords: handshakeRecords ?? [],
     snapshot: undefined,
     records: [],
     torn: undefined,

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import type { LogRecord } from '@synod/replica';
-import type { AcquaintanceRecord } from '@synod/roles';
+import type { HandshakeRecord } from '@synod/roles';
 import { type LogDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
-import type { SnapshotPlace } from '../store.js';
+import type { SnapshotMeta } from '../store.js';
 import {
   type LogOwner,
   maximaOf,
@@ -25,7 +25,7 @@ export interface LogFiles {
   readonly segments: readonly number[];
   readonly snapshots: readonly number[];
   /** Temporary files that were being written when a process exited. */
-  readonly unfinished: readonly string[];
+  readonly tempFiles: readonly string[];
   /** The highest number in use. */
   readonly last: number;
 }
@@ -35,23 +35,23 @@ export const snapshotName = (number: number): string => `snapshot.${number}`;
 
 export async function listLogFiles({ disk, folder }: LogDirectory): Promise<LogFiles> {
   const numbers = { segment: [] as number[], snapshot: [] as number[] };
-  const unfinished: string[] = [];
+  const tempFiles: string[] = [];
   let last = 0;
   for (const name of await withDiskErrors(folder, 'read', () => disk.list(folder))) {
     const [, type, digits, tempSuffix] = /^(segment|snapshot)\.([1-9]\d{0,14})(\.new)?$/.exec(name) ?? [];
     if (type === undefined) continue;
     last = Math.max(last, Number(digits));
     if (tempSuffix === undefined) numbers[type as keyof typeof numbers].push(Number(digits));
-    else unfinished.push(name);
+    else tempFiles.push(name);
   }
-  return { segments: ascending(numbers.segment), snapshots: ascending(numbers.snapshot), unfinished, last };
+  return { segments: ascending(numbers.segment), snapshots: ascending(numbers.snapshot), tempFiles, last };
 }
 
 function ascending(numbers: readonly number[]): readonly number[] {
   return numbers.toSorted((a, b) => a - b);
 }
 
-export interface NumberedSnapshot extends SnapshotPlace {
+export interface NumberedSnapshot extends SnapshotMeta {
   readonly number: number;
 }
 
@@ -65,7 +65,7 @@ export interface SegmentInfo extends RecordMaxima {
 
 /** The state recovered from the files of a log. */
 export interface RecoveredLog {
-  readonly acquaintances: readonly AcquaintanceRecord[];
+  readonly handshakeRecords: readonly HandshakeRecord[];
   readonly snapshot: NumberedSnapshot | undefined;
   readonly records: readonly LogRecord[];
   /** The offset of a torn write in the last segment, if any. */
@@ -92,14 +92,14 @@ export async function recoverLog(
 ): Promise<RecoveredLog | undefined> {
   const { segments, snapshots, last } = files;
   if (segments.length === 0 && snapshots.length === 0) return undefined;
-  const read: Segment[] = [];
+  const segmentsRead: Segment[] = [];
   for (const number of segments.toReversed()) {
-    const after = read[0];
-    if (after?.header.snapshot !== undefined) break;
-    const segment = await readSegmentFile(logDir, number, owner, after);
-    if (segment !== undefined) read.unshift(segment);
+    const successor = segmentsRead[0];
+    if (successor?.header.snapshot !== undefined) break;
+    const segment = await readSegmentFile(logDir, number, owner, successor);
+    if (segment !== undefined) segmentsRead.unshift(segment);
   }
-  const [first, newest] = [read[0], read.at(-1)];
+  const [first, newest] = [segmentsRead[0], segmentsRead.at(-1)];
   if (first?.header.snapshot === undefined || newest === undefined) {
     const file = first?.file ?? join(logDir.folder, snapshotName(last));
     throw corruptionError(file, 0, 'the preceding segment is missing');
@@ -109,20 +109,20 @@ export async function recoverLog(
     throw corruptionError(first.file, 0, `the snapshot up to slot ${first.header.snapshot} is missing`);
   }
   return {
-    acquaintances: newest.reading.acquaintances,
+    handshakeRecords: newest.parsed.handshakeRecords,
     snapshot,
-    records: read.flatMap(({ records }) => records),
-    torn: newest.reading.tail === 'torn' ? newest.reading.offset : undefined,
-    ...planNextSegment(newest, read),
+    records: segmentsRead.flatMap(({ records }) => records),
+    torn: newest.parsed.tail === 'torn' ? newest.parsed.offset : undefined,
+    ...planNextSegment(newest, segmentsRead),
   };
 }
 
 function planNextSegment(
-  { reading: { records, synced }, header }: Segment,
-  read: readonly Segment[],
+  { parsed: { records, synced }, header }: Segment,
+  segmentsRead: readonly Segment[],
 ): Pick<RecoveredLog, 'next' | 'segments' | 'needed'> {
-  const segments = read.map(({ number }) => number);
-  const needed = read.map(infoOf);
+  const segments = segmentsRead.map(({ number }) => number);
+  const needed = segmentsRead.map(infoOf);
   // Nothing in the last segment is known to be durable, not even its name, so the next segment replaces it.
   if (synced === 0) {
     return {
@@ -139,8 +139,8 @@ function planNextSegment(
   };
 }
 
-function infoOf({ number, header, reading, records }: Segment): SegmentInfo {
-  return { number, position: header.position, size: reading.offset, ...maximaOf(records) };
+function infoOf({ number, header, parsed, records }: Segment): SegmentInfo {
+  return { number, position: header.position, size: parsed.offset, ...maximaOf(records) };
 }
 
 /** A segment, and its records up to the start of the next one. */
@@ -148,7 +148,7 @@ interface Segment {
   readonly number: number;
   readonly file: string;
   readonly header: SegmentHeader;
-  readonly reading: ParsedSegment;
+  readonly parsed: ParsedSegment;
   readonly records: readonly LogRecord[];
 }
 
@@ -166,10 +166,10 @@ async function readSegmentFile(
 ): Promise<Segment | undefined> {
   const file = join(folder, segmentName(number));
   const bytes = await withDiskErrors(file, 'read', () => disk.read(file));
-  const reading = readSegment(bytes ?? new Uint8Array());
-  const { records, offset, reason } = reading;
-  const header = validateSegment(file, reading, owner, next === undefined);
-  if (next === undefined) return { number, file, header, reading, records };
+  const parsed = readSegment(bytes ?? new Uint8Array());
+  const { records, offset, reason } = parsed;
+  const header = validateSegment(file, parsed, owner, next === undefined);
+  if (next === undefined) return { number, file, header, parsed, records };
   if (header.identity !== next.header.identity)
     throw corruptionError(file, 0, `it belongs to a different write-ahead log than ${next.file}`);
   const count = next.header.position - header.position;
@@ -178,7 +178,7 @@ async function readSegmentFile(
     const end = reason ?? `it ends after ${records.length === 1 ? '1 record' : `${records.length} records`}`;
     throw corruptionError(file, offset, `${end}, but ${next.file} starts after record ${count}`);
   }
-  return { number, file, header, reading, records: records.slice(0, count) };
+  return { number, file, header, parsed, records: records.slice(0, count) };
 }
 
 /**
@@ -241,8 +241,8 @@ async function latestSnapshot(
   const file = await openSnapshotFile(disk, path);
   if (file === undefined) return undefined;
   await file.close();
-  if (owner !== undefined) checkOwner(path, file.head, owner);
-  return { number, slot: file.head.slot, index: file.head.index };
+  if (owner !== undefined) checkOwner(path, file.header, owner);
+  return { number, slot: file.header.slot, index: file.header.index };
 }
 
 function corruptionError(file: string, offset: number, reason: string): RuntimeError {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type AcquaintanceRecord, encodeAcquaintance } from '@synod/roles';
+import { encodeHandshakeRecord, type HandshakeRecord } from '@synod/roles';
 import type { DiskFile } from '@synod/runtime';
 import { replaceFile, totalLength, writeDurably } from '@synod/runtime/internal';
 import { type LogDirectory, type SegmentInfo, segmentName } from './recover.js';
@@ -21,7 +21,7 @@ export interface EncodedRecords extends RecordMaxima {
 /** Maintains the segment files of a log. Call one method at a time, and none after a failure. */
 export interface SegmentWriter {
   /** Starts a segment. Its header and these records are durable before it is renamed into place. */
-  startSegment(head: SegmentHeader, records: EncodedRecords): Promise<void>;
+  startSegment(header: SegmentHeader, records: EncodedRecords): Promise<void>;
   /**
    * Appends records durably.
    *
@@ -44,7 +44,7 @@ export interface SegmentWriterOptions {
   /** The existing segments that the first new one continues, oldest first. */
   readonly needed: readonly SegmentInfo[];
   /** The log's handshake records so far. Each segment starts with all of them. */
-  readonly acquaintances: () => Iterable<AcquaintanceRecord>;
+  readonly handshakeRecords: () => Iterable<HandshakeRecord>;
   readonly nextNumber: () => number;
   /** Called when a segment that makes all earlier ones obsolete is durable. */
   readonly purgeBefore: (number: number) => void;
@@ -56,22 +56,22 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
   const { logDir, nextNumber, purgeBefore, segmentBytes } = options;
   let current: { readonly opened: DiskFile; readonly head: SegmentHeader; readonly file: string } | undefined;
   let segments = [...options.needed];
-  const startSegment = async (head: SegmentHeader, records: EncodedRecords): Promise<void> => {
-    const { opened, file, info } = await createSegment(options, nextNumber(), head, records);
+  const startSegment = async (header: SegmentHeader, records: EncodedRecords): Promise<void> => {
+    const { opened, file, info } = await createSegment(options, nextNumber(), header, records);
     const old = current;
-    segments = head.snapshot === undefined ? [...segments, info] : [info];
-    current = { opened, head, file };
+    segments = header.snapshot === undefined ? [...segments, info] : [info];
+    current = { opened, head: header, file };
     await old?.opened.close();
-    if (head.snapshot !== undefined) purgeBefore(info.number);
+    if (header.snapshot !== undefined) purgeBefore(info.number);
   };
   return {
     startSegment,
     async write(records, position) {
       const last = segments.at(-1);
       if (current === undefined || last === undefined) throw new Error('no segment is open');
-      const { opened, head, file } = current;
+      const { opened, head: header, file } = current;
       if (last.size > segmentBytes) {
-        const { snapshot: _, ...continued } = head;
+        const { snapshot: _, ...continued } = header;
         await startSegment({ ...continued, position }, records);
         return;
       }
@@ -93,8 +93,8 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
         return;
       const { maxBal } = segments.slice(0, count).reduce<RecordMaxima>(mergeMaxima, maximaOf([]));
       const promise = { chunks: [encodeLogRecord({ type: 'promise', bal: maxBal })], maxSlot: 0, maxBal };
-      const head = { ...current.head, snapshot, position: firstRetained.position - 1 };
-      const { opened, info } = await createSegment(options, replaced.number, head, promise);
+      const header = { ...current.head, snapshot, position: firstRetained.position - 1 };
+      const { opened, info } = await createSegment(options, replaced.number, header, promise);
       segments = [info, ...segments.slice(count)];
       await opened.close();
       purgeBefore(info.number);
@@ -111,17 +111,21 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
 
 /** Creates or replaces a segment file atomically. */
 async function createSegment(
-  { logDir, acquaintances }: SegmentWriterOptions,
+  { logDir, handshakeRecords }: SegmentWriterOptions,
   number: number,
-  head: SegmentHeader,
+  header: SegmentHeader,
   { chunks: records, maxSlot, maxBal }: EncodedRecords,
 ): Promise<{ readonly opened: DiskFile; readonly file: string; readonly info: SegmentInfo }> {
   const file = join(logDir.folder, segmentName(number));
-  const chunks = [encodeSegmentHeader(head), ...Array.from(acquaintances(), encodeAcquaintance), ...records];
+  const chunks = [
+    encodeSegmentHeader(header),
+    ...Array.from(handshakeRecords(), encodeHandshakeRecord),
+    ...records,
+  ];
   const opened = await replaceFile({ ...logDir, file, tempFile: `${file}.new` }, chunks);
   return {
     opened,
     file,
-    info: { number, position: head.position, size: totalLength(chunks), maxSlot, maxBal },
+    info: { number, position: header.position, size: totalLength(chunks), maxSlot, maxBal },
   };
 }

@@ -1,11 +1,11 @@
 import { CodecError, decodeRecord, encodeRecord, type LogRecord } from '@synod/replica';
 import {
-  type AcquaintanceRecord,
   frame,
   frameAt,
+  type HandshakeRecord,
+  lengthWithoutTrailingZeros,
   type NodeId,
-  parseAcquaintance,
-  writtenLength,
+  parseHandshakeRecord,
 } from '@synod/roles';
 import { type ConfigurationStart, parseConfigurationStart } from '../configuration/configuration.js';
 
@@ -44,7 +44,7 @@ export interface ParsedSegment {
   /** The header. Undefined if even that is incomplete. */
   readonly header: SegmentHeader | undefined;
   readonly records: readonly LogRecord[];
-  readonly acquaintances: readonly AcquaintanceRecord[];
+  readonly handshakeRecords: readonly HandshakeRecord[];
   /** The number of records known to be durable: those before the last write. */
   readonly synced: number;
   /**
@@ -101,15 +101,15 @@ export function framedJson(value: object): Uint8Array {
 
 /** Reads the intact records of a segment. Commands are views of `bytes`. Never throws. */
 export function readSegment(bytes: Uint8Array): ParsedSegment {
-  const written = writtenLength(bytes);
+  const contentLength = lengthWithoutTrailingZeros(bytes);
   const records: LogRecord[] = [];
-  const acquaintances: AcquaintanceRecord[] = [];
+  const handshakeRecords: HandshakeRecord[] = [];
   let header: SegmentHeader | undefined;
   let synced = 0;
   let offset = 0;
   const result = (tail: ParsedSegment['tail'], reason?: string): ParsedSegment => {
-    const read = { header, records, acquaintances, synced, tail, offset };
-    return reason === undefined ? read : { ...read, reason };
+    const segment = { header, records, handshakeRecords, synced, tail, offset };
+    return reason === undefined ? segment : { ...segment, reason };
   };
   /** Parses one payload, and returns the reason if it is invalid. */
   const parsePayload = (payload: Uint8Array): string | undefined => {
@@ -117,16 +117,16 @@ export function readSegment(bytes: Uint8Array): ParsedSegment {
       records.push(decodeRecord(payload));
       return undefined;
     }
-    const mark = parseJson(payload)['synced'];
-    const acquaintance = mark === undefined ? parseAcquaintance(payload) : undefined;
-    if (acquaintance !== undefined) acquaintances.push(acquaintance);
-    else if (mark === undefined) return 'unknown record type';
-    else if (mark !== (header?.position ?? 0) + records.length) return 'preceding records are missing';
+    const syncMarker = parseJson(payload)['synced'];
+    const handshakeRecord = syncMarker === undefined ? parseHandshakeRecord(payload) : undefined;
+    if (handshakeRecord !== undefined) handshakeRecords.push(handshakeRecord);
+    else if (syncMarker === undefined) return 'unknown record type';
+    else if (syncMarker !== (header?.position ?? 0) + records.length) return 'preceding records are missing';
     else synced = records.length;
     return undefined;
   };
   while (offset < bytes.length) {
-    const parsed = frameAt(bytes, written, offset);
+    const parsed = frameAt(bytes, contentLength, offset);
     if (parsed.type === 'torn') return result('torn');
     if (parsed.type === 'damaged') return result('damaged', parsed.reason);
     if (header === undefined) {

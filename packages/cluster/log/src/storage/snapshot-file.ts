@@ -1,14 +1,14 @@
-import { frame, frameAt, frameHeaderLength, frameWithin, writtenLength } from '@synod/roles';
+import { frame, frameAt, frameHeaderLength, frameInPlace, lengthWithoutTrailingZeros } from '@synod/roles';
 import { type DiskFile, type DiskReader, type LogDisk, RuntimeError } from '@synod/runtime';
 import { createSerialQueue, withDiskErrors, writeDurably } from '@synod/runtime/internal';
-import type { SnapshotPlace } from '../store.js';
+import type { SnapshotMeta } from '../store.js';
 import { framedJson, isCount, type LogOwner, parseJson, parseOwner } from './segment.js';
 
 /** The format version that this release writes. */
 export const snapshotVersion = 1;
 
 /** The header: the first record of a snapshot. */
-export interface SnapshotHeader extends LogOwner, SnapshotPlace {
+export interface SnapshotHeader extends LogOwner, SnapshotMeta {
   readonly snapshot: number;
   /** The time at which a backup was taken. */
   readonly taken?: string;
@@ -48,10 +48,10 @@ export interface SnapshotFileWriter {
 export async function createSnapshotFile(
   disk: Pick<LogDisk, 'create'>,
   path: string,
-  head: SnapshotHeader,
+  header: SnapshotHeader,
 ): Promise<SnapshotFileWriter> {
   const file: DiskFile = await withDiskErrors(path, 'created', () => disk.create(path));
-  const start = framedJson(head);
+  const start = framedJson(header);
   // All blocks are written from one buffer. A buffer per block would create as much garbage as the state is large, and
   // collecting it would repeatedly pause the member. The buffer stays small for a small state.
   let buffer = Buffer.allocUnsafeSlow(start.length + headroomBytes);
@@ -69,7 +69,7 @@ export async function createSnapshotFile(
     await writeDurably(file, [frames], position, path, frames.length);
   };
   const endBlock = (): void => {
-    end = frameWithin(buffer, end, filled);
+    end = frameInPlace(buffer, end, filled);
     filled = 0;
   };
   const ensureSpace = async (syncBytes: number): Promise<void> => {
@@ -116,7 +116,7 @@ export async function createSnapshotFile(
 
 /** An open snapshot whose length is consistent. Its blocks are verified as they are read. */
 export interface SnapshotFile {
-  readonly head: SnapshotHeader;
+  readonly header: SnapshotHeader;
   /** The size of the state and of the file, in bytes. */
   readonly size: number;
   readonly length: number;
@@ -138,10 +138,10 @@ export async function openSnapshotFile(
   const reader = await withDiskErrors(path, 'read', () => disk.openToRead(path));
   if (reader === undefined) return undefined;
   try {
-    const { head, dataOffset } = await readHeader(reader, path);
+    const { head: header, dataOffset } = await readHeader(reader, path);
     const size = await readTrailer(reader, path, dataOffset);
     return {
-      head,
+      header,
       size,
       length: reader.size,
       close: () => reader.close(),
@@ -159,7 +159,7 @@ async function readHeader(
   path: string,
 ): Promise<{ readonly head: SnapshotHeader; readonly dataOffset: number }> {
   const bytes = await withDiskErrors(path, 'read', () => reader.read(0, blockLength));
-  const parsed = frameAt(bytes, writtenLength(bytes), 0);
+  const parsed = frameAt(bytes, lengthWithoutTrailingZeros(bytes), 0);
   if (parsed.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
   const { snapshot, slot, index, taken, ...rest } = parseJson(parsed.payload);
   if (Number(snapshot) > snapshotVersion) {
@@ -174,8 +174,8 @@ async function readHeader(
   if (snapshot !== snapshotVersion || owner === undefined || !isCount(slot) || !isCount(index)) {
     throw corruptionError(path, 0, 'the first record is not a snapshot header');
   }
-  const head = { snapshot, ...owner, slot, index, ...(typeof taken === 'string' && { taken }) };
-  return { head, dataOffset: parsed.next };
+  const header = { snapshot, ...owner, slot, index, ...(typeof taken === 'string' && { taken }) };
+  return { head: header, dataOffset: parsed.next };
 }
 
 /** @returns the size of the state in bytes */

@@ -24,11 +24,11 @@ function gate(): {
   readonly open: () => void;
 } {
   let open = (): void => {};
-  let passing = Promise.resolve();
+  let opened = Promise.resolve();
   return {
-    pass: () => passing,
+    pass: () => opened,
     shut() {
-      passing = new Promise((resolve) => {
+      opened = new Promise((resolve) => {
         open = resolve;
       });
     },

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { RuntimeError } from '@synod/runtime';
 import { createSerialQueue, withDiskErrors } from '@synod/runtime/internal';
-import type { SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../store.js';
+import type { SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
 import { type LogDirectory, type NumberedSnapshot, snapshotName } from './recover.js';
 import type { LogOwner } from './segment.js';
 import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';
@@ -9,7 +9,7 @@ import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapsho
 /** The snapshot files of a log. Only the latest one is kept. */
 export interface SnapshotStore {
   readonly latest: NumberedSnapshot | undefined;
-  write(snapshot: SnapshotPlace): Promise<SnapshotWriter>;
+  write(snapshot: SnapshotMeta): Promise<SnapshotWriter>;
   read(): Promise<StoredSnapshot | undefined>;
   /** Whether this snapshot must stay intact: it is or will be the latest one, or it is being read. */
   isNeeded(number: number): boolean;
@@ -40,7 +40,7 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
   // Commits are serialized, so that two concurrent ones cannot both become the latest.
   const commits = createSerialQueue();
   /** Renames a finished file into place, unless a snapshot with a higher slot was committed in the meantime. */
-  const publish = async (tempName: string, { slot, index }: SnapshotPlace): Promise<void> => {
+  const publish = async (tempName: string, { slot, index }: SnapshotMeta): Promise<void> => {
     if (isClosed) throw closedError(folder);
     if (slot <= (latest?.slot ?? -1)) return discard(logDir, tempName);
     const number = nextNumber();
@@ -97,12 +97,12 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
 async function createWriter(
   options: SnapshotStoreOptions,
   tempName: string,
-  { slot, index }: SnapshotPlace,
+  { slot, index }: SnapshotMeta,
   publish: () => Promise<void>,
 ): Promise<SnapshotWriter> {
   const { logDir, owner } = options;
-  const head = { snapshot: snapshotVersion, ...owner, slot, index };
-  const file = await createSnapshotFile(logDir.disk, join(logDir.folder, tempName), head);
+  const header = { snapshot: snapshotVersion, ...owner, slot, index };
+  const file = await createSnapshotFile(logDir.disk, join(logDir.folder, tempName), header);
   const abandon = async (): Promise<void> => {
     await file.close();
     await discard(logDir, tempName);

@@ -1,5 +1,5 @@
 import type { LogRecord } from '@synod/replica';
-import { type AcquaintanceRecord, encodeAcquaintance } from '@synod/roles';
+import { encodeHandshakeRecord, type HandshakeRecord } from '@synod/roles';
 import type { LedgerOrigin } from '@synod/runtime';
 import { encodeAll, WriteQueue } from '@synod/runtime/internal';
 import { encodeLogRecord, maximaOf, mergeMaxima, type SegmentHeader } from './segment.js';
@@ -27,10 +27,10 @@ export interface WalWriter {
   close(): Promise<void>;
 }
 
-export interface WalWriterOptions extends Omit<SegmentWriterOptions, 'acquaintances'> {
+export interface WalWriterOptions extends Omit<SegmentWriterOptions, 'handshakeRecords'> {
   /** The header of the first segment to write. */
   readonly firstHeader: SegmentHeader;
-  readonly acquaintances: readonly AcquaintanceRecord[];
+  readonly handshakeRecords: readonly HandshakeRecord[];
 }
 
 /** A checkpoint rewrites at most this fraction of a segment: 4 MiB by default. */
@@ -45,9 +45,9 @@ export async function startWalWriter(
   records: readonly LogRecord[],
 ): Promise<WalWriter> {
   const { firstHeader, segmentBytes } = options;
-  const known = new Map<string, AcquaintanceRecord>();
-  for (const record of options.acquaintances) retainHandshakeRecord(known, record);
-  const segments = createSegmentWriter({ ...options, acquaintances: () => known.values() });
+  const retained = new Map<string, HandshakeRecord>();
+  for (const record of options.handshakeRecords) retainHandshakeRecord(retained, record);
+  const segments = createSegmentWriter({ ...options, handshakeRecords: () => retained.values() });
   await segments.startSegment(firstHeader, { chunks: records.map(encodeLogRecord), ...maximaOf(records) });
   /** The header fields of the next segment, if the next write starts one. */
   let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
@@ -70,27 +70,27 @@ export async function startWalWriter(
   return {
     origin: {
       identity: firstHeader.identity,
-      acquaintances: options.acquaintances,
+      acquaintances: options.handshakeRecords,
       get position() {
         return queue.durable;
       },
       remember(record) {
-        queue.push([encodeAcquaintance(record)], 0);
-        retainHandshakeRecord(known, record);
+        queue.push([encodeHandshakeRecord(record)], 0);
+        retainHandshakeRecord(retained, record);
       },
     },
     append(appended) {
       queue.push(encodeAll(appended, encodeLogRecord), appended.length);
       queued = mergeMaxima(queued, maximaOf(appended));
     },
-    checkpoint(all, snapshot) {
+    checkpoint(superseding, snapshot) {
       queue.checkWritable();
-      const chunks = encodeWithin(all, maxCheckpointShare * segmentBytes);
+      const chunks = encodeWithin(superseding, maxCheckpointShare * segmentBytes);
       // The queue remembers a failure, and the next append or sync throws it.
       if (chunks === undefined) return void dropCovered(snapshot).catch(() => {});
       nextHeader = { snapshot, position: queue.added };
-      queued = maximaOf(all);
-      return queue.replace(chunks, all.length);
+      queued = maximaOf(superseding);
+      return queue.replace(chunks, superseding.length);
     },
     dropCovered,
     sync: () => queue.sync(),
@@ -108,9 +108,9 @@ export async function startWalWriter(
 }
 
 /** Keeps the handshake records that a new segment must repeat: each peer's first identity and its latest position. */
-function retainHandshakeRecord(known: Map<string, AcquaintanceRecord>, record: AcquaintanceRecord): void {
+function retainHandshakeRecord(retained: Map<string, HandshakeRecord>, record: HandshakeRecord): void {
   const key = record.type === 'met' ? record.type : `${record.type} ${record.node}`;
-  if (record.type !== 'known' || !known.has(key)) known.set(key, record);
+  if (record.type !== 'known' || !retained.has(key)) retained.set(key, record);
 }
 
 /** Encodes records, or returns undefined as soon as they exceed `maxBytes`. */

@@ -24,7 +24,7 @@ export class ReadTracker {
   readonly #id: NodeId;
   readonly #recorder: ReadRecorder;
   /** For each pending read: the clock entry and the executed index when it arrived. */
-  readonly #pending = new Map<number | string, { readonly asked: number; readonly seen: number }>();
+  readonly #pending = new Map<number | string, { readonly clock: number; readonly index: number }>();
   #index = 0;
   /** The last ballot that this member has led. */
   #ballot = -1;
@@ -69,7 +69,7 @@ export class ReadTracker {
 
   #onReadArrival(key: number | string): void {
     if (this.#pending.has(key)) return;
-    this.#pending.set(key, { asked: this.#recorder.freshClockValue(), seen: this.#index });
+    this.#pending.set(key, { clock: this.#recorder.freshClockValue(), index: this.#index });
     if (this.#pending.size > maxPendingReads)
       this.#pending.delete(this.#pending.keys().next().value as number | string);
   }
@@ -79,7 +79,7 @@ export class ReadTracker {
     if (read === undefined) return;
     this.#pending.delete(key);
     if (outcome.type !== 'executed') return;
-    const fields = `"b":${this.#ballot},"asked":${read.asked},"seen":${read.seen},"index":${outcome.index}`;
+    const fields = `"b":${this.#ballot},"asked":${read.clock},"seen":${read.index},"index":${outcome.index}`;
     // Reads that arrived together and got the same response are one event.
     if (fields !== this.#lastAnswer) this.#recorder.record('Answer', fields);
     this.#lastAnswer = fields;

@@ -26,7 +26,7 @@ export interface RotatingTraceContext {
   readonly cluster: Cluster;
   readonly configuration: number;
   /** The number of commands before this log, if it continues one that this member has executed. */
-  readonly before: number | undefined;
+  readonly priorCommands: number | undefined;
   /** The identity of the member's data directory. */
   readonly disk: string;
   /** The identity of the cluster, or an empty string if it is not known. */
@@ -48,7 +48,7 @@ const maxPendingLength = 8192;
 
 /**
  * Records a member's trace in production, as segments that each start with a checkpoint (docs/production-traces.md).
- * The first checkpoint describes what the replica has recovered, not what earlier segments say, so that the validator
+ * The first checkpoint describes what the replica has recovered, not what earlier segments imply, so that the validator
  * can compare the two.
  */
 export class RotatingTrace implements MemberTrace {
@@ -66,7 +66,7 @@ export class RotatingTrace implements MemberTrace {
   readonly #digests: RotatingTraceOptions['digests'];
   #hasStarted = false;
   /** The member's own clock entry in the last message that it sent. */
-  #stamped = 0;
+  #lastSentCount = 0;
   /** The slot and the index of the last recorded digests. */
   #appliedSlot = -1;
   #stateIndex = -1;
@@ -134,7 +134,7 @@ export class RotatingTrace implements MemberTrace {
   }
 
   stamp(): VectorClock {
-    this.#stamped = this.#count;
+    this.#lastSentCount = this.#count;
     const clock: Record<string, number> = {};
     for (const [index, member] of this.#members.entries()) clock[member] = this.#clock[index] ?? 0;
     // No peer may depend on a clock entry that has not been written to a file.
@@ -171,7 +171,7 @@ export class RotatingTrace implements MemberTrace {
 
   /** Any event since the last sent message can mark a read's arrival. If there is none, an `Ask` event marks it. */
   #freshClockValue(): number {
-    if (this.#count <= this.#stamped) this.#record('Ask', '');
+    if (this.#count <= this.#lastSentCount) this.#record('Ask', '');
     return this.#count;
   }
 
@@ -191,14 +191,14 @@ export class RotatingTrace implements MemberTrace {
   }
 
   #header(cause: SegmentCause): string {
-    const { id, cluster, configuration, before, disk, executed } = this.#context;
+    const { id, cluster, configuration, priorCommands, disk, executed } = this.#context;
     const header = {
       segment: 1,
       clock: this.#clock,
       cluster: cluster.name,
       identity: this.#context.identity(),
       configuration,
-      before,
+      before: priorCommands,
       members: this.#members,
       member: id,
       disk,

@@ -1,4 +1,4 @@
-import { batchName, type LogAction, type LogRecord } from '@synod/replica';
+import { batchId, type LogAction, type LogRecord } from '@synod/replica';
 
 /** Votes in consecutive slots, in one ballot, for batches first proposed in ballot `origin` (-1 for no-ops). */
 type VoteRun = [from: number, to: number, bal: number, origin: number];
@@ -32,7 +32,7 @@ export class TraceSummary {
     this.#base = base;
     this.#done = base;
     for (const record of records) {
-      if (record.type === 'vote') this.#votes.set(record.slot, { b: record.bal, v: batchName(record.batch) });
+      if (record.type === 'vote') this.#votes.set(record.slot, { b: record.bal, v: batchId(record.batch) });
     }
   }
 
@@ -64,7 +64,7 @@ export class TraceSummary {
 
   checkpoint(): Checkpoint {
     const votes: VoteRun[] = [];
-    for (const [slot, { b, v }] of [...this.#votes].toSorted(([one], [other]) => one - other)) {
+    for (const [slot, { b, v }] of [...this.#votes].toSorted(([left], [right]) => left - right)) {
       const origin = v === 'noop' ? -1 : Number.parseInt(v, 10);
       const last = votes.at(-1);
       if (last?.[1] === slot - 1 && last[2] === b && last[3] === origin) last[1] = slot;

@@ -13,17 +13,17 @@ export class CodecError extends Error {
 }
 
 /**
- * Added to the tag if a batch holds a stop command; every batch then carries an end flag. Older versions reject such a
+ * Added to the tag if a batch holds a stop command; every batch then carries a stop flag. Older versions reject such a
  * tag, so they never mistake that batch for application commands.
  */
-const endTagOffset = 64;
+const stopTagOffset = 64;
 
 /** An output buffer and the offset of the next byte. */
 export interface Writer {
   readonly bytes: Uint8Array;
   offset: number;
-  /** Whether each batch carries an end flag. */
-  readonly hasEndFlags: boolean;
+  /** Whether each batch carries a stop flag. */
+  readonly hasStopFlags: boolean;
 }
 
 /** The maximum size of a varint, and of all numbers outside batches and commands. */
@@ -34,12 +34,12 @@ const maxHeaderBytes = 8 * maxVarintBytes;
  * Starts encoding a record or a message.
  *
  * @param capacity enough bytes for its batches and commands
- * @param hasEndFlags whether one of its batches holds a stop command
+ * @param hasStopFlags whether one of its batches holds a stop command
  */
-export function createWriter(kind: number, capacity = 0, hasEndFlags = false): Writer {
+export function createWriter(kind: number, capacity = 0, hasStopFlags = false): Writer {
   const bytes = new Uint8Array(1 + maxHeaderBytes + capacity);
-  bytes[0] = hasEndFlags ? kind + endTagOffset : kind;
-  return { bytes, offset: 1, hasEndFlags };
+  bytes[0] = hasStopFlags ? kind + stopTagOffset : kind;
+  return { bytes, offset: 1, hasStopFlags };
 }
 
 /** Writes an integer from 0 to 2^53-1 as a varint (unsigned LEB128). */
@@ -67,9 +67,9 @@ export function finishWriting({ bytes, offset }: Writer): Uint8Array {
 export interface Reader {
   readonly bytes: Uint8Array;
   offset: number;
-  /** Whether each batch carries an end flag, and whether one of the flags was set. */
-  readonly hasEndFlags: boolean;
-  sawEnd: boolean;
+  /** Whether each batch carries a stop flag, and whether one of the flags was set. */
+  readonly hasStopFlags: boolean;
+  hasStopCommand: boolean;
 }
 
 export function malformed({ offset }: Pick<Reader, 'offset'>, reason: string): CodecError {
@@ -127,12 +127,12 @@ export function decodeExactly<T>(
   const [kind] = bytes;
   if (kind === undefined) throw new CodecError('malformed', `empty ${label}`);
   // Sockets and files yield Node Buffers. Convert, so that the application always gets commands as plain Uint8Arrays.
-  const all = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
-  const hasEndFlags = kind > endTagOffset && kind < 2 * endTagOffset;
-  const reader: Reader = { bytes: all, offset: 1, hasEndFlags, sawEnd: false };
-  const value = read(hasEndFlags ? kind - endTagOffset : kind, reader);
+  const plainBytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
+  const hasStopFlags = kind > stopTagOffset && kind < 2 * stopTagOffset;
+  const reader: Reader = { bytes: plainBytes, offset: 1, hasStopFlags, hasStopCommand: false };
+  const value = read(hasStopFlags ? kind - stopTagOffset : kind, reader);
   if (value === undefined) throw new CodecError('unknown-kind', `unknown ${label} kind ${kind}`);
-  if (hasEndFlags && !reader.sawEnd)
+  if (hasStopFlags && !reader.hasStopCommand)
     throw malformed(reader, 'the tag indicates a stop command, but no batch contains one');
   if (reader.offset < bytes.length) throw malformed(reader, `trailing bytes after the ${label}`);
   return value;

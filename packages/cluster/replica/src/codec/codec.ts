@@ -61,22 +61,22 @@ const outcome: FieldCodec<Outcome> = {
 };
 
 const batch: FieldCodec<Batch> = {
-  write(writer, { bal, slot, commands, ends }) {
+  write(writer, { bal, slot, commands, ends: isStop }) {
     writeVarint(writer, bal);
     writeVarint(writer, slot);
     writeVarint(writer, commands.length);
     for (const bytes of commands) writeBytes(writer, bytes);
-    if (writer.hasEndFlags) boolean.write(writer, ends === true);
+    if (writer.hasStopFlags) boolean.write(writer, isStop === true);
   },
   read(reader) {
     const [bal, slot] = [readVarint(reader), readVarint(reader)];
     const commands = readList(reader, readBytes);
     if (slot === 0 && (bal > 0 || commands.length > 0))
       throw malformed(reader, 'a no-op must not have a ballot or commands');
-    if (!reader.hasEndFlags || !boolean.read(reader)) return { bal, slot, commands };
+    if (!reader.hasStopFlags || !boolean.read(reader)) return { bal, slot, commands };
     if (commands.length !== 1)
       throw malformed(reader, `expected 1 command in a batch with a stop command, got ${commands.length}`);
-    reader.sawEnd = true;
+    reader.hasStopCommand = true;
     return { bal, slot, commands, ends: true };
   },
 };
@@ -131,12 +131,12 @@ function createCodec<T extends LogMessage | LogRecord>(
     encode(value) {
       const [kind] = kinds[value.type as T['type']];
       let capacity = 'command' in value ? value.command.length : 0;
-      let hasEndFlags = false;
+      let hasStopFlags = false;
       for (const item of batchesIn(value)) {
         capacity += maxEncodedBytes(item);
-        hasEndFlags ||= item.ends === true;
+        hasStopFlags ||= item.ends === true;
       }
-      const writer = createWriter(kind, capacity, hasEndFlags);
+      const writer = createWriter(kind, capacity, hasStopFlags);
       codecs[kind]?.write(writer, value);
       return finishWriting(writer);
     },

@@ -2,32 +2,32 @@ import type { Cluster } from '../cluster.js';
 import type { NodeId } from '../message.js';
 import type { Input } from '../role.js';
 import {
-  type AcquaintanceRecord,
-  type AcquaintanceState,
   createGreeting,
-  type Greeting,
+  customLedgerIdentity,
+  type HandshakeRecord,
+  type HandshakeState,
+  type IdentityGreeting,
   isAdmitted,
-  type Outcast,
-  ownLedger,
   restoreHandshake,
+  type StateLoss,
 } from './state.js';
 
 /** An input to the identity handshake. */
-export type AcquaintanceInput =
+export type HandshakeInput =
   /** The node has started. */
   | { readonly type: 'start' }
   /** A greeting from another node. Older versions send none. */
   | {
       readonly type: 'greeting';
       readonly from: NodeId;
-      readonly greeting: Greeting | undefined;
+      readonly greeting: IdentityGreeting | undefined;
       /** The position of this node's own ledger. */
       readonly position: number;
     }
   /** Another node has reported its ledger position outside a greeting. */
   | { readonly type: 'progress'; readonly from: NodeId; readonly position: number }
   /** A record from a `persist` effect is durable. */
-  | { readonly type: 'written'; readonly record: AcquaintanceRecord }
+  | { readonly type: 'written'; readonly record: HandshakeRecord }
   /** The retry timer has fired. */
   | { readonly type: 'timeout' }
   /** The ledger is being written anyway, so the positions of other ledgers can be persisted with it. */
@@ -37,18 +37,18 @@ export type AcquaintanceInput =
  * An effect for the host. Effects need not wait for each other, because greetings only report records that `written`
  * has confirmed.
  */
-export type AcquaintanceEffect =
-  | { readonly type: 'persist'; readonly record: AcquaintanceRecord }
-  /** Send this node the result of `greeting`. */
+export type HandshakeEffect =
+  | { readonly type: 'persist'; readonly record: HandshakeRecord }
+  /** Send a greeting, built with `IdentityHandshake.greeting`, to the node `to`. */
   | { readonly type: 'greet'; readonly to: NodeId }
   /** The handshake is complete, and the node may now vote and propose. */
   | { readonly type: 'met' }
-  /** The node has lost durable state and must stop immediately. */
-  | ({ readonly type: 'outcast' } & { readonly why: Outcast });
+  /** The node has lost durable state and must stop immediately. `why` is the evidence. */
+  | { readonly type: 'outcast'; readonly why: StateLoss };
 
-export interface AcquaintanceStep {
-  readonly state: AcquaintanceState;
-  readonly effects: readonly AcquaintanceEffect[];
+export interface HandshakeStep {
+  readonly state: HandshakeState;
+  readonly effects: readonly HandshakeEffect[];
 }
 
 /**
@@ -59,26 +59,26 @@ export interface AcquaintanceStep {
  * new identity, which no node with an intact ledger confirms. It therefore never votes again, whichever other nodes are
  * running. The same applies to proposers, because one that forgot its ballots could propose two values in one ballot.
  *
- * A node with custom storage (`ownLedger`) is exempt: its identity is not recorded, and it confirms every node without
- * recording theirs. The other acceptors still detect a lost ledger.
+ * A node with custom storage (`customLedgerIdentity`) is exempt: its identity is not recorded, and it confirms every
+ * node without recording theirs. The other acceptors still detect a lost ledger.
  */
-export interface Acquaintance {
+export interface IdentityHandshake {
   /** Restores the handshake state from the records of a ledger. */
-  restored(identity: string, records: readonly AcquaintanceRecord[]): AcquaintanceState;
-  step(state: AcquaintanceState, input: AcquaintanceInput): AcquaintanceStep;
+  restored(identity: string, records: readonly HandshakeRecord[]): HandshakeState;
+  step(state: HandshakeState, input: HandshakeInput): HandshakeStep;
   /**
    * Builds the greeting for another node.
    *
    * @param position the number of durable entries in this node's ledger
    * @param latestPosition the other node's ledger position, if the host knows a higher one than `state` does
    */
-  greeting(state: AcquaintanceState, to: NodeId, position: number, latestPosition?: number): Greeting;
+  greeting(state: HandshakeState, to: NodeId, position: number, latestPosition?: number): IdentityGreeting;
   /** Whether the node may promise, vote and start ballots. */
-  takesPart(state: AcquaintanceState): boolean;
+  takesPart(state: HandshakeState): boolean;
   /** Whether the node accepts messages from a peer. It does not if the peer's ledger identity has changed. */
-  listensTo(state: AcquaintanceState, from: NodeId): boolean;
+  listensTo(state: HandshakeState, from: NodeId): boolean;
   /** The acceptors with which the handshake is not yet complete. */
-  waitsFor(state: AcquaintanceState): readonly NodeId[];
+  waitsFor(state: HandshakeState): readonly NodeId[];
 }
 
 /**
@@ -86,14 +86,14 @@ export interface Acquaintance {
  *
  * @param id an acceptor or a proposer; a learner has no durable state to lose
  */
-export function acquaintance(id: NodeId, { acceptors, proposers }: Cluster): Acquaintance {
+export function identityHandshake(id: NodeId, { acceptors, proposers }: Cluster): IdentityHandshake {
   const peers = [...new Set([...acceptors, ...proposers])].filter((peer) => peer !== id);
   const voters = acceptors.filter((peer) => peer !== id);
-  const waitsFor = (state: AcquaintanceState): readonly NodeId[] =>
+  const pendingPeers = (state: HandshakeState): readonly NodeId[] =>
     isAdmitted(state)
       ? []
       : voters.filter((peer) => !(state.confirmedBy.has(peer) && isRecorded(state, peer)));
-  const step = (state: AcquaintanceState, input: AcquaintanceInput): AcquaintanceStep => {
+  const step = (state: HandshakeState, input: HandshakeInput): HandshakeStep => {
     switch (input.type) {
       case 'start':
         return { state, effects: peers.map((to) => ({ type: 'greet', to })) };
@@ -105,7 +105,7 @@ export function acquaintance(id: NodeId, { acceptors, proposers }: Cluster): Acq
       case 'written':
         return handleWritten(state, input.record);
       case 'timeout':
-        return { state, effects: waitsFor(state).map((to) => ({ type: 'greet', to })) };
+        return { state, effects: pendingPeers(state).map((to) => ({ type: 'greet', to })) };
       case 'note':
         return persistPositions(state);
     }
@@ -114,11 +114,12 @@ export function acquaintance(id: NodeId, { acceptors, proposers }: Cluster): Acq
     restored: restoreHandshake,
     greeting: createGreeting,
     takesPart: isAdmitted,
-    waitsFor,
-    listensTo: ({ known, present }, from) => !present.has(from) || present.get(from) === known.get(from),
+    waitsFor: pendingPeers,
+    listensTo: ({ known: identities, present: presentedIdentities }, from) =>
+      !presentedIdentities.has(from) || presentedIdentities.get(from) === identities.get(from),
     step(state, input) {
       const result = step(state, input);
-      if (isAdmitted(result.state) || result.state.meeting || waitsFor(result.state).length > 0)
+      if (isAdmitted(result.state) || result.state.meeting || pendingPeers(result.state).length > 0)
         return result;
       const record = { type: 'met' } as const;
       return {
@@ -130,75 +131,77 @@ export function acquaintance(id: NodeId, { acceptors, proposers }: Cluster): Acq
 }
 
 /** Whether a peer's identity is durable, or there is none to record. */
-function isRecorded({ written, known }: AcquaintanceState, peer: NodeId): boolean {
-  return written.has(peer) || !known.has(peer);
+function isRecorded({ written: durablePeers, known: identities }: HandshakeState, peer: NodeId): boolean {
+  return durablePeers.has(peer) || !identities.has(peer);
 }
 
 function handleGreeting(
-  before: AcquaintanceState,
+  previous: HandshakeState,
   from: NodeId,
-  greeting: Greeting | undefined,
+  greeting: IdentityGreeting | undefined,
   position: number,
-): AcquaintanceStep {
+): HandshakeStep {
   const identity = greeting?.identity;
-  const isNew = !before.present.has(from) || before.present.get(from) !== identity;
-  const presented = identity === ownLedger ? before.known.get(from) : identity;
-  const state = { ...before, present: new Map(before.present).set(from, presented) };
+  const isNew = !previous.present.has(from) || previous.present.get(from) !== identity;
+  const presented = identity === customLedgerIdentity ? previous.known.get(from) : identity;
+  const state = { ...previous, present: new Map(previous.present).set(from, presented) };
   if (greeting === undefined) return { state, effects: [] };
   const evidence = detectStateLoss(state, from, greeting, position);
   if (evidence !== undefined) return { state, effects: [{ type: 'outcast', why: evidence }] };
   const confirmedBy =
-    greeting.confirms === before.identity ? new Set(before.confirmedBy).add(from) : before.confirmedBy;
-  if (identity === ownLedger) return { state: { ...state, confirmedBy }, effects: [] };
+    greeting.confirms === previous.identity ? new Set(previous.confirmedBy).add(from) : previous.confirmedBy;
+  if (identity === customLedgerIdentity) return { state: { ...state, confirmedBy }, effects: [] };
   const greet = { type: 'greet', to: from } as const;
-  const known = before.known.get(from);
+  const recordedIdentity = previous.known.get(from);
   // This node's ledger predates identities, so the cluster is not new. A peer that has never completed a handshake must
   // therefore have lost its ledger.
-  const isLost = known === undefined && before.met === 'assumed' && !greeting.met;
-  if (isLost || (known !== undefined && known !== identity)) {
+  const isLost = recordedIdentity === undefined && previous.met === 'assumed' && !greeting.met;
+  if (isLost || (recordedIdentity !== undefined && recordedIdentity !== identity)) {
     return { state, effects: isNew || greeting.asks === true ? [greet] : [] };
   }
-  const peerPosition = Math.max(greeting.position, before.heard.get(from) ?? 0);
-  const after: AcquaintanceState = {
+  const peerPosition = Math.max(greeting.position, previous.heard.get(from) ?? 0);
+  const next: HandshakeState = {
     ...state,
-    known: new Map(before.known).set(from, greeting.identity),
-    heard: new Map(before.heard).set(from, peerPosition),
+    known: new Map(previous.known).set(from, greeting.identity),
+    heard: new Map(previous.heard).set(from, peerPosition),
     confirmedBy,
   };
-  if (known === undefined) {
+  if (recordedIdentity === undefined) {
     const record = { type: 'known', node: from, identity: greeting.identity } as const;
-    return { state: after, effects: [{ type: 'persist', record }] };
+    return { state: next, effects: [{ type: 'persist', record }] };
   }
   // Reply if an earlier greeting was lost, or if the peer rejects this node's identity.
-  const isReplyRequested = greeting.asks === true && before.written.has(from);
-  return { state: after, effects: isReplyRequested || greeting.refuses !== undefined ? [greet] : [] };
+  const isReplyRequested = greeting.asks === true && previous.written.has(from);
+  return { state: next, effects: isReplyRequested || greeting.refuses !== undefined ? [greet] : [] };
 }
 
 /** Records a peer's ledger position, if its identity is known. */
-function recordPosition(state: AcquaintanceState, from: NodeId, position: number): AcquaintanceState {
+function recordPosition(state: HandshakeState, from: NodeId, position: number): HandshakeState {
   if (!state.known.has(from) || (state.heard.get(from) ?? 0) >= position) return state;
   return { ...state, heard: new Map(state.heard).set(from, position) };
 }
 
 /** Checks a greeting for evidence that this node has lost durable state. */
 function detectStateLoss(
-  { identity, met, known }: AcquaintanceState,
-  by: NodeId,
-  greeting: Greeting,
+  { identity, met, known: identities }: HandshakeState,
+  peer: NodeId,
+  greeting: IdentityGreeting,
   position: number,
-): Outcast | undefined {
-  const { refuses, confirms, heard = 0 } = greeting;
+): StateLoss | undefined {
+  const { refuses: rejectedIdentity, confirms: confirmedIdentity, heard: observedPosition = 0 } = greeting;
   // The peer may have lost its own ledger, so an admitted node trusts only peers whose identity it knows.
-  const isTrusted = met === undefined || (greeting.met && known.get(by) === greeting.identity);
-  if (refuses === identity && isTrusted) return { type: 'lost-ledger', by };
-  return confirms === identity && heard > position ? { type: 'old-ledger', by, heard, position } : undefined;
+  const isTrusted = met === undefined || (greeting.met && identities.get(peer) === greeting.identity);
+  if (rejectedIdentity === identity && isTrusted) return { type: 'lost-ledger', by: peer };
+  return confirmedIdentity === identity && observedPosition > position
+    ? { type: 'old-ledger', by: peer, heard: observedPosition, position }
+    : undefined;
 }
 
-function handleWritten(state: AcquaintanceState, record: AcquaintanceRecord): AcquaintanceStep {
+function handleWritten(state: HandshakeState, record: HandshakeRecord): HandshakeStep {
   switch (record.type) {
     case 'known': {
-      const written = new Set(state.written).add(record.node);
-      return { state: { ...state, written }, effects: [{ type: 'greet', to: record.node }] };
+      const durablePeers = new Set(state.written).add(record.node);
+      return { state: { ...state, written: durablePeers }, effects: [{ type: 'greet', to: record.node }] };
     }
     case 'met':
       return { state: { ...state, met: 'met' }, effects: [{ type: 'met' }] };
@@ -207,7 +210,7 @@ function handleWritten(state: AcquaintanceState, record: AcquaintanceRecord): Ac
   }
 }
 
-function persistPositions(state: AcquaintanceState): AcquaintanceStep {
+function persistPositions(state: HandshakeState): HandshakeStep {
   const advanced = [...state.heard].filter(([node, position]) => position > (state.noted.get(node) ?? 0));
   return {
     state: { ...state, noted: state.heard },
@@ -222,7 +225,7 @@ function persistPositions(state: AcquaintanceState): AcquaintanceStep {
  * Whether an input requires a voting node: it could make an acceptor promise or vote, or a proposer start a ballot. A
  * node ignores such inputs until the identity handshake is complete.
  */
-export function asksToTakePart(input: Input): boolean {
+export function requiresVoter(input: Input): boolean {
   if (input.type === 'propose') return true;
   if (input.type === 'timeout') return input.timer.of === 'proposer';
   if (input.type !== 'message') return false;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../message.js';
 
 /** A durable fact of the identity handshake. Records are never retracted. */
-export type AcquaintanceRecord =
+export type HandshakeRecord =
   /** The first ledger identity seen for another node. No other identity is accepted for that node. */
   | { readonly type: 'known'; readonly node: NodeId; readonly identity: string }
   /**
@@ -13,7 +13,7 @@ export type AcquaintanceRecord =
   | { readonly type: 'heard'; readonly node: NodeId; readonly position: number };
 
 /** A node's state in the identity handshake. */
-export interface AcquaintanceState {
+export interface HandshakeState {
   /** The identity of this node's ledger. */
   readonly identity: string;
   /** Set once the handshake is complete and that fact is durable. `assumed`: the ledger predates identities. */
@@ -35,31 +35,28 @@ export interface AcquaintanceState {
   readonly confirmedBy: ReadonlySet<NodeId>;
 }
 
-export function isAdmitted({ met }: AcquaintanceState): boolean {
+export function isAdmitted({ met }: HandshakeState): boolean {
   return met !== undefined;
 }
 
 /** Restores the handshake state from the records of a ledger. */
-export function restoreHandshake(
-  identity: string,
-  records: readonly AcquaintanceRecord[],
-): AcquaintanceState {
-  const known = new Map<NodeId, string>();
-  const heard = new Map<NodeId, number>();
-  let met: AcquaintanceState['met'];
+export function restoreHandshake(identity: string, records: readonly HandshakeRecord[]): HandshakeState {
+  const identities = new Map<NodeId, string>();
+  const positions = new Map<NodeId, number>();
+  let met: HandshakeState['met'];
   for (const record of records) {
-    if (record.type === 'known') known.set(record.node, known.get(record.node) ?? record.identity);
+    if (record.type === 'known') identities.set(record.node, identities.get(record.node) ?? record.identity);
     else if (record.type === 'met') met = record.assumed === true ? 'assumed' : 'met';
-    else heard.set(record.node, Math.max(record.position, heard.get(record.node) ?? 0));
+    else positions.set(record.node, Math.max(record.position, positions.get(record.node) ?? 0));
   }
   return {
     identity,
     met,
     meeting: false,
-    known,
-    written: new Set(known.keys()),
-    heard,
-    noted: heard,
+    known: identities,
+    written: new Set(identities.keys()),
+    heard: positions,
+    noted: positions,
     present: new Map(),
     confirmedBy: new Set(),
   };
@@ -69,10 +66,10 @@ export function restoreHandshake(
  * The placeholder identity of a node with custom storage. Other nodes cannot detect the loss of such a ledger, so the
  * application must prevent it.
  */
-export const ownLedger = 'own';
+export const customLedgerIdentity = 'own';
 
-/** The handshake message: what a node knows about its own ledger and about the receiver's. */
-export interface Greeting {
+/** The handshake message (the `greeting` frame): what a node knows about its own ledger and about the receiver's. */
+export interface IdentityGreeting {
   /** The identity of the sender's ledger. */
   readonly identity: string;
   /** Whether the sender has completed the handshake. */
@@ -93,7 +90,7 @@ export interface Greeting {
  * Whether two greetings are equivalent. `heard` is ignored, because it only matters to a receiver that has just
  * started.
  */
-export function saysTheSame(a: Greeting | undefined, b: Greeting | undefined): boolean {
+export function isSameGreeting(a: IdentityGreeting | undefined, b: IdentityGreeting | undefined): boolean {
   if (a === undefined || b === undefined) return a === b;
   return (
     a.identity === b.identity &&
@@ -106,10 +103,10 @@ export function saysTheSame(a: Greeting | undefined, b: Greeting | undefined): b
 }
 
 /** Evidence that this node has lost durable state and must stop. */
-export type Outcast =
-  /** Another node knows this node by a different identity: the ledger was lost. */
+export type StateLoss =
+  /** The node `by` has recorded a different identity for this node: the ledger was lost. */
   | { readonly type: 'lost-ledger'; readonly by: NodeId }
-  /** Another node knows of entries that this ledger lacks: the ledger is a stale copy. */
+  /** The node `by` has seen position `heard`, but this ledger ends at `position`: it is a stale copy. */
   | { readonly type: 'old-ledger'; readonly by: NodeId; readonly heard: number; readonly position: number };
 
 /**
@@ -119,23 +116,29 @@ export type Outcast =
  * @param latestPosition the receiver's ledger position, if the host knows a higher one than `state` does
  */
 export function createGreeting(
-  state: AcquaintanceState,
+  state: HandshakeState,
   to: NodeId,
   position: number,
   latestPosition: number = 0,
-): Greeting {
-  const { identity, known, written, present, confirmedBy } = state;
-  const heard = Math.max(latestPosition, state.heard.get(to) ?? 0);
-  const recorded = known.get(to);
-  const presented = present.get(to);
+): IdentityGreeting {
+  const {
+    identity,
+    known: identities,
+    written: durablePeers,
+    present: presentedIdentities,
+    confirmedBy,
+  } = state;
+  const peerPosition = Math.max(latestPosition, state.heard.get(to) ?? 0);
+  const recorded = identities.get(to);
+  const presented = presentedIdentities.get(to);
   const met = isAdmitted(state);
   const isRefused = presented !== undefined && presented !== recorded;
   return {
     identity,
     met,
     position,
-    ...(recorded !== undefined && written.has(to) ? { confirms: recorded, heard } : {}),
+    ...(recorded !== undefined && durablePeers.has(to) ? { confirms: recorded, heard: peerPosition } : {}),
     ...(isRefused ? { refuses: presented } : {}),
-    ...(present.has(to) && (met || confirmedBy.has(to)) ? {} : { asks: true }),
+    ...(presentedIdentities.has(to) && (met || confirmedBy.has(to)) ? {} : { asks: true }),
   };
 }

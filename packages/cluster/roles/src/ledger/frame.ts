@@ -7,7 +7,7 @@ import { crc32c } from './crc32c.js';
 export const frameHeaderLength: number = 12;
 
 /** The maximum payload size, in bytes. */
-export const longestPayload: number = 16 * 1024 * 1024;
+export const maxPayloadBytes: number = 16 * 1024 * 1024;
 
 const lineFeed = 10;
 
@@ -16,7 +16,7 @@ export function frame(payload: Uint8Array): Uint8Array {
   const { length } = payload;
   const bytes = new Uint8Array(frameHeaderLength + length + 1);
   bytes.set(payload, frameHeaderLength);
-  frameWithin(bytes, 0, length);
+  frameInPlace(bytes, 0, length);
   return bytes;
 }
 
@@ -26,11 +26,11 @@ export function frame(payload: Uint8Array): Uint8Array {
  *
  * @param offset the start of the frame
  * @returns the offset after the frame
- * @throws RangeError if the payload is empty or larger than `longestPayload`
+ * @throws RangeError if the payload is empty or larger than `maxPayloadBytes`
  */
-export function frameWithin(bytes: Uint8Array, offset: number, length: number): number {
-  if (length === 0 || length > longestPayload) {
-    throw new RangeError(`expected a record of 1 to ${longestPayload} bytes, got ${length}`);
+export function frameInPlace(bytes: Uint8Array, offset: number, length: number): number {
+  if (length === 0 || length > maxPayloadBytes) {
+    throw new RangeError(`expected a record of 1 to ${maxPayloadBytes} bytes, got ${length}`);
   }
   const begin = offset + frameHeaderLength;
   const end = begin + length;
@@ -43,7 +43,7 @@ export function frameWithin(bytes: Uint8Array, offset: number, length: number): 
 }
 
 /** The result of reading a frame at an offset. */
-export type FoundFrame =
+export type FrameResult =
   /** `ended`: the line feed is present. `next`: the offset of the next frame. */
   | { readonly type: 'frame'; readonly payload: Uint8Array; readonly ended: boolean; readonly next: number }
   /** A torn write: the start of a frame that a crash cut short, possibly followed by zeros. */
@@ -55,27 +55,27 @@ export type FoundFrame =
  * single corrupt byte could explain it: with one bad byte in the header or payload, the line feed would still be
  * present. Payloads may therefore contain any bytes, including zeros.
  *
- * @param written the length of `bytes` without trailing zeros
+ * @param contentLength the length of `bytes` without trailing zeros
  */
-export function frameAt(bytes: Uint8Array, written: number, offset: number): FoundFrame {
+export function frameAt(bytes: Uint8Array, contentLength: number, offset: number): FrameResult {
   const begin = offset + frameHeaderLength;
   if (bytes.length < begin) return { type: 'torn' };
   if (readUint32(bytes, offset + 8) !== crc32c(bytes, offset, offset + 8)) {
-    return written <= begin ? { type: 'torn' } : damaged('record header checksum mismatch');
+    return contentLength <= begin ? { type: 'torn' } : corrupt('record header checksum mismatch');
   }
   const length = readUint32(bytes, offset);
-  if (length === 0 || length > longestPayload) return damaged(`invalid record length ${length}`);
+  if (length === 0 || length > maxPayloadBytes) return corrupt(`invalid record length ${length}`);
   const end = begin + length;
   if (bytes.length < end) return { type: 'torn' };
   if (readUint32(bytes, offset + 4) !== crc32c(bytes, begin, end)) {
-    return written < end ? { type: 'torn' } : damaged('record checksum mismatch');
+    return contentLength < end ? { type: 'torn' } : corrupt('record checksum mismatch');
   }
-  const ended = bytes[end] === lineFeed;
+  const hasLineFeed = bytes[end] === lineFeed;
   // An intact payload counts, even if a crash lost the final line feed of the file.
-  if (ended || written <= end) {
-    return { type: 'frame', payload: bytes.subarray(begin, end), ended, next: end + 1 };
+  if (hasLineFeed || contentLength <= end) {
+    return { type: 'frame', payload: bytes.subarray(begin, end), ended: hasLineFeed, next: end + 1 };
   }
-  return damaged('a record does not end with a line feed');
+  return corrupt('a record does not end with a line feed');
 }
 
 function readUint32(bytes: Uint8Array, offset: number): number {
@@ -88,12 +88,12 @@ function readUint32(bytes: Uint8Array, offset: number): number {
   return (a | (b << 8) | (c << 16) | (d << 24)) >>> 0;
 }
 
-function damaged(reason: string): FoundFrame {
+function corrupt(reason: string): FrameResult {
   return { type: 'damaged', reason };
 }
 
 /** The length of `bytes` without trailing zeros. */
-export function writtenLength(bytes: Uint8Array): number {
+export function lengthWithoutTrailingZeros(bytes: Uint8Array): number {
   let length = bytes.length;
   while (length > 0 && bytes[length - 1] === 0) length -= 1;
   return length;

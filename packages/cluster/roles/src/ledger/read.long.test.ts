@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { crc32c } from './crc32c.js';
 import { frame } from './frame.js';
 import { readLedger } from './read.js';
-import { encodeEntry, encodeHead, type StoredEntry } from './records.js';
-import { mendLedger } from './rewrite.js';
+import { encodeEntry, encodeLedgerHeader, type StoredEntry } from './records.js';
+import { truncateTornTail } from './rewrite.js';
 
-const header = encodeHead('synod', 'a1');
+const header = encodeLedgerHeader('synod', 'a1');
 
 /** Promises, votes and ballots of two instances, with varying lengths. */
 function sampleEntries(count: number): readonly StoredEntry[] {
@@ -87,9 +87,9 @@ describe('readLedger', () => {
     ],
     ['invalid UTF-8', join([header, frame(Uint8Array.of(0xff, 0xfe))]), header.length, 'unknown record type'],
   ])('%s is reported as corrupt', (_, bytes, at, reason) => {
-    const reading = readLedger(bytes);
-    expect(reading).toMatchObject({ rest: 'damaged', at, entries: [] });
-    expect(reading.reason).toContain(reason);
+    const parsed = readLedger(bytes);
+    expect(parsed).toMatchObject({ rest: 'damaged', at, entries: [] });
+    expect(parsed.reason).toContain(reason);
   });
 
   test('rejects a valid header that announces a 2 GB record', () => {
@@ -114,15 +114,15 @@ describe('a crash', () => {
       for (let survivingBytes = 0; survivingBytes <= bytes.length; survivingBytes += 1) {
         const survived = new Uint8Array(survivingBytes + zeros);
         survived.set(bytes.subarray(0, survivingBytes));
-        const reading = readLedger(survived);
+        const parsed = readLedger(survived);
         // A record that lacks only its line feed counts.
         const records = recordEnds.filter((end) => end - 1 <= survivingBytes).length;
         const rest = zeros === 0 && recordEnds.includes(survivingBytes) ? 'whole' : 'torn';
         const repaired = bytes.subarray(0, recordEnds[records - 1] ?? 0);
         const isCorrect =
-          reading.rest === rest &&
-          text(reading.entries) === text(entries.slice(0, Math.max(0, records - 1))) &&
-          Buffer.compare(mendLedger(survived, reading), repaired) === 0;
+          parsed.rest === rest &&
+          text(parsed.entries) === text(entries.slice(0, Math.max(0, records - 1))) &&
+          Buffer.compare(truncateTornTail(survived, parsed), repaired) === 0;
         if (!isCorrect) mismatches.push(survivingBytes);
       }
       expect(mismatches).toEqual([]);
@@ -136,22 +136,22 @@ describe('one corrupt byte', () => {
   const all = text(entries);
 
   test.each([0, 1, 30])('at any offset, with %i trailing zeros, never loses a record silently', (zeros) => {
-    const damaged = new Uint8Array(bytes.length + zeros);
-    damaged.set(bytes);
+    const corrupted = new Uint8Array(bytes.length + zeros);
+    corrupted.set(bytes);
     const undetected: string[] = [];
     let detected = 0;
-    for (let at = 0; at < damaged.length; at += 1) {
-      const original = damaged[at] as number;
+    for (let at = 0; at < corrupted.length; at += 1) {
+      const original = corrupted[at] as number;
       const last = at >= bytes.length - encodeEntry(entries.at(-1) as StoredEntry).length;
       for (const mismatches of last && zeros === 0 ? everyByte : [at % 2 === 0 ? 0 : original ^ 1]) {
         if (mismatches === original) continue;
-        damaged[at] = mismatches;
-        const reading = readLedger(damaged);
-        if (reading.rest === 'damaged') detected += 1;
+        corrupted[at] = mismatches;
+        const parsed = readLedger(corrupted);
+        if (parsed.rest === 'damaged') detected += 1;
         // A ledger that is not reported as corrupt must contain all entries.
-        else if (text(reading.entries) !== all) undetected.push(`byte ${at} is ${mismatches}`);
+        else if (text(parsed.entries) !== all) undetected.push(`byte ${at} is ${mismatches}`);
       }
-      damaged[at] = original;
+      corrupted[at] = original;
     }
     expect(undetected).toEqual([]);
     expect(detected).toBeGreaterThan(bytes.length * 0.9);

@@ -1,20 +1,20 @@
-import type { AcquaintanceRecord } from '../identity/state.js';
-import { type FoundFrame, frameAt, writtenLength } from './frame.js';
+import type { HandshakeRecord } from '../identity/state.js';
+import { type FrameResult, frameAt, lengthWithoutTrailingZeros } from './frame.js';
 import {
   isKnownVersion,
-  type LedgerHead,
-  parseAcquaintance,
+  type LedgerHeader,
   parseEntry,
+  parseHandshakeRecord,
   parseHeader,
   type StoredEntry,
 } from './records.js';
 
-export interface LedgerReading {
+export interface ParsedLedger {
   /** The header. Undefined if even that is incomplete. */
-  readonly head: LedgerHead | undefined;
+  readonly head: LedgerHeader | undefined;
   readonly entries: readonly StoredEntry[];
   /** The handshake records, in order (since format version 2). */
-  readonly acquaintances?: readonly AcquaintanceRecord[];
+  readonly acquaintances?: readonly HandshakeRecord[];
   /**
    * The offset after the intact records, where the next one is written. If only the last line feed is missing, it is
    * one more than the file size.
@@ -22,8 +22,8 @@ export interface LedgerReading {
   readonly end: number;
   /**
    * What follows the intact records. `whole`: nothing. `torn`: an unacknowledged write that a crash interrupted, which
-   * `mendLedger` truncates. `damaged`: corruption that no crash explains. Records that other nodes rely on may be lost,
-   * so the node must not run on this ledger.
+   * `truncateTornTail` truncates. `damaged`: corruption that no crash explains. Records that other nodes rely on may be
+   * lost, so the node must not run on this ledger.
    */
   readonly rest: 'whole' | 'torn' | 'damaged';
   /** The offset of that remainder. */
@@ -33,19 +33,19 @@ export interface LedgerReading {
 }
 
 /** Reads the intact records of a ledger, the write-ahead log of a single-decree node. Never throws. */
-export function readLedger(bytes: Uint8Array): LedgerReading {
-  const written = writtenLength(bytes);
+export function readLedger(bytes: Uint8Array): ParsedLedger {
+  const contentLength = lengthWithoutTrailingZeros(bytes);
   const entries: StoredEntry[] = [];
-  const acquaintances: AcquaintanceRecord[] = [];
-  let head: LedgerHead | undefined;
+  const handshakeRecords: HandshakeRecord[] = [];
+  let header: LedgerHeader | undefined;
   let offset = 0;
-  const result = (rest: LedgerReading['rest'], restOffset: number, reason?: string): LedgerReading => {
-    const handshakeFields = head?.identity === undefined ? {} : { acquaintances };
-    const reading = { head, entries, ...handshakeFields, end: offset, rest, at: restOffset };
-    return reason === undefined ? reading : { ...reading, reason };
+  const result = (rest: ParsedLedger['rest'], restOffset: number, reason?: string): ParsedLedger => {
+    const handshakeFields = header?.identity === undefined ? {} : { acquaintances: handshakeRecords };
+    const ledger = { head: header, entries, ...handshakeFields, end: offset, rest, at: restOffset };
+    return reason === undefined ? ledger : { ...ledger, reason };
   };
   while (offset < bytes.length) {
-    const frameResult: FoundFrame = frameAt(bytes, written, offset);
+    const frameResult: FrameResult = frameAt(bytes, contentLength, offset);
     if (frameResult.type !== 'frame') {
       return result(
         frameResult.type,
@@ -53,28 +53,28 @@ export function readLedger(bytes: Uint8Array): LedgerReading {
         frameResult.type === 'damaged' ? frameResult.reason : undefined,
       );
     }
-    if (head === undefined) {
-      head = parseHeader(frameResult.payload);
-      if (head === undefined) return result('damaged', offset, 'the first record is not a WAL header');
-      if (!isKnownVersion(head))
-        return result('damaged', offset, `unsupported format version ${head.ledger}`);
+    if (header === undefined) {
+      header = parseHeader(frameResult.payload);
+      if (header === undefined) return result('damaged', offset, 'the first record is not a WAL header');
+      if (!isKnownVersion(header))
+        return result('damaged', offset, `unsupported format version ${header.ledger}`);
     } else {
       const entry = parseEntry(frameResult.payload);
-      const acquaintance =
-        entry === undefined && head.identity !== undefined
-          ? parseAcquaintance(frameResult.payload)
+      const handshakeRecord =
+        entry === undefined && header.identity !== undefined
+          ? parseHandshakeRecord(frameResult.payload)
           : undefined;
       if (entry !== undefined) entries.push(entry);
-      else if (acquaintance !== undefined) acquaintances.push(acquaintance);
+      else if (handshakeRecord !== undefined) handshakeRecords.push(handshakeRecord);
       else return result('damaged', offset, 'unknown record type');
     }
     offset = frameResult.next;
     if (!frameResult.ended) return result('torn', offset - 1);
   }
-  return result(head === undefined ? 'torn' : 'whole', offset);
+  return result(header === undefined ? 'torn' : 'whole', offset);
 }
 
 /** The number of entries ever written to a ledger. Compaction does not lower it. */
-export function ledgerPosition({ head, entries }: Pick<LedgerReading, 'head' | 'entries'>): number {
-  return (head?.base ?? 0) + entries.length;
+export function ledgerPosition({ head: header, entries }: Pick<ParsedLedger, 'head' | 'entries'>): number {
+  return (header?.base ?? 0) + entries.length;
 }

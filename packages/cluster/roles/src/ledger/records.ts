@@ -1,4 +1,4 @@
-import type { AcquaintanceRecord } from '../identity/state.js';
+import type { HandshakeRecord } from '../identity/state.js';
 import type { NodeId } from '../message.js';
 import type { LedgerRecord } from '../role.js';
 import { frame } from './frame.js';
@@ -7,7 +7,7 @@ import { frame } from './frame.js';
 export const ledgerVersion = 2;
 
 /** The header: the first record of a ledger, which identifies its owner. */
-export interface LedgerHead {
+export interface LedgerHeader {
   /** The format version. */
   readonly ledger: number;
   /** The cluster's name. */
@@ -25,7 +25,7 @@ export interface LedgerHead {
 }
 
 /** The header fields added in version 2. */
-export type LedgerLife = Required<Pick<LedgerHead, 'identity' | 'base'>>;
+export type LedgerIdentityFields = Required<Pick<LedgerHeader, 'identity' | 'base'>>;
 
 /** A record after the header, with the name of its Paxos instance if the node runs several. */
 export interface StoredEntry {
@@ -34,11 +34,11 @@ export interface StoredEntry {
 }
 
 /** Encodes a ledger header: version 2 if `identityFields` provides an identity, otherwise version 1. */
-export function encodeHead(
+export function encodeLedgerHeader(
   cluster: string,
   node: NodeId,
   configuration?: string,
-  identityFields?: LedgerLife,
+  identityFields?: LedgerIdentityFields,
 ): Uint8Array {
   return encode(
     createHeader(
@@ -52,8 +52,8 @@ export function encodeHead(
 }
 
 /** Encodes a handshake record, to append to a version 2 ledger. */
-export function encodeAcquaintance(acquaintance: AcquaintanceRecord): Uint8Array {
-  return encode({ acquaintance });
+export function encodeHandshakeRecord(record: HandshakeRecord): Uint8Array {
+  return encode({ acquaintance: record });
 }
 
 /**
@@ -67,12 +67,12 @@ export function encodeEntry(entry: StoredEntry): Uint8Array {
   return encode(entry);
 }
 
-function encode(value: LedgerHead | StoredEntry | { readonly acquaintance: AcquaintanceRecord }): Uint8Array {
+function encode(value: LedgerHeader | StoredEntry | { readonly acquaintance: HandshakeRecord }): Uint8Array {
   return frame(new TextEncoder().encode(JSON.stringify(value)));
 }
 
 /** Parses a ledger header. Returns undefined if the payload is not one. */
-export function parseHeader(payload: Uint8Array): LedgerHead | undefined {
+export function parseHeader(payload: Uint8Array): LedgerHeader | undefined {
   const { ledger, cluster, node, configuration, identity, base = 0 } = parse(payload);
   if (typeof ledger !== 'number' || typeof cluster !== 'string' || typeof node !== 'string') return undefined;
   if (configuration !== undefined && typeof configuration !== 'string') return undefined;
@@ -81,7 +81,7 @@ export function parseHeader(payload: Uint8Array): LedgerHead | undefined {
 }
 
 /** Whether this release can read the records after a header. */
-export function isKnownVersion({ ledger, identity }: LedgerHead): boolean {
+export function isKnownVersion({ ledger, identity }: LedgerHeader): boolean {
   return ledger === (identity === undefined ? 1 : ledgerVersion);
 }
 
@@ -90,8 +90,8 @@ function createHeader(
   cluster: string,
   node: NodeId,
   configuration: string | undefined,
-  identityFields: LedgerLife | undefined,
-): LedgerHead {
+  identityFields: LedgerIdentityFields | undefined,
+): LedgerHeader {
   return {
     ledger,
     cluster,
@@ -111,7 +111,7 @@ export function parseEntry(payload: Uint8Array): StoredEntry | undefined {
 }
 
 /** Parses a handshake record. Returns undefined if the payload is not one. */
-export function parseAcquaintance(payload: Uint8Array): AcquaintanceRecord | undefined {
+export function parseHandshakeRecord(payload: Uint8Array): HandshakeRecord | undefined {
   const { type, node, identity, position, assumed } = fields(parse(payload)['acquaintance']);
   if (type === 'met') return assumed === true ? { type, assumed } : { type };
   if (typeof node !== 'string') return undefined;

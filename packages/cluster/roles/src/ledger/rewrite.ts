@@ -1,9 +1,9 @@
-import type { AcquaintanceRecord } from '../identity/state.js';
-import { type LedgerReading, ledgerPosition } from './read.js';
-import { encodeAcquaintance, encodeEntry, encodeHead, type StoredEntry } from './records.js';
+import type { HandshakeRecord } from '../identity/state.js';
+import { ledgerPosition, type ParsedLedger } from './read.js';
+import { encodeEntry, encodeHandshakeRecord, encodeLedgerHeader, type StoredEntry } from './records.js';
 
 /** Returns a copy of a ledger without its torn tail, ready for appending. */
-export function mendLedger(bytes: Uint8Array, { end }: LedgerReading): Uint8Array {
+export function truncateTornTail(bytes: Uint8Array, { end }: ParsedLedger): Uint8Array {
   const repaired = new Uint8Array(end);
   repaired.set(bytes.subarray(0, end));
   // A crash may have lost the last line feed.
@@ -54,23 +54,23 @@ type Instance = string | undefined;
  * @throws RangeError if the reading has no header
  */
 export function compactLedger(
-  reading: Pick<LedgerReading, 'head' | 'entries' | 'acquaintances'>,
+  ledger: Pick<ParsedLedger, 'head' | 'entries' | 'acquaintances'>,
 ): readonly Uint8Array[] {
-  const { head, entries, acquaintances = [] } = reading;
-  if (head === undefined) throw new RangeError('cannot compact a write-ahead log that has no header');
-  const { cluster, node, configuration, identity } = head;
+  const { head: header, entries, acquaintances: handshakeRecords = [] } = ledger;
+  if (header === undefined) throw new RangeError('cannot compact a write-ahead log that has no header');
+  const { cluster, node, configuration, identity } = header;
   const needed = compactEntries(entries);
   const identityFields =
-    identity === undefined ? undefined : { identity, base: ledgerPosition(reading) - needed.length };
+    identity === undefined ? undefined : { identity, base: ledgerPosition(ledger) - needed.length };
   return [
-    encodeHead(cluster, node, configuration, identityFields),
-    ...compactHandshakeRecords(acquaintances).map(encodeAcquaintance),
+    encodeLedgerHeader(cluster, node, configuration, identityFields),
+    ...compactHandshakeRecords(handshakeRecords).map(encodeHandshakeRecord),
     ...needed.map(encodeEntry),
   ];
 }
 
 /** Keeps only the highest position of each node's ledger. */
-function compactHandshakeRecords(records: readonly AcquaintanceRecord[]): readonly AcquaintanceRecord[] {
+function compactHandshakeRecords(records: readonly HandshakeRecord[]): readonly HandshakeRecord[] {
   const highest = new Map<string, number>();
   for (const record of records) {
     if (record.type !== 'heard') continue;

@@ -1,4 +1,4 @@
-import { isFar, longestLeap, nextBallot } from '../ballot.js';
+import { exceedsMaxJump, maxBallotJump, nextBallot } from '../ballot.js';
 import type { Timing } from '../cluster.js';
 import type { Message, Message1a, NodeId, Rejection } from '../message.js';
 import { type Effect, type Step, sendTo, withTimer } from '../role.js';
@@ -26,8 +26,11 @@ export function startBallot(context: ProposerContext, state: ProposerState): Ste
 }
 
 /** Whether the acceptors that can still promise a new ballot include a quorum. */
-function hasQuorum({ cluster, quorums }: ProposerContext, { lost }: ProposerState): boolean {
-  return lost === undefined || quorums.isQuorum(new Set(cluster.acceptors.filter((id) => !lost.has(id))));
+function hasQuorum({ cluster, quorums }: ProposerContext, { lost: lostAcceptors }: ProposerState): boolean {
+  return (
+    lostAcceptors === undefined ||
+    quorums.isQuorum(new Set(cluster.acceptors.filter((id) => !lostAcceptors.has(id))))
+  );
 }
 
 /** Stops starting ballots. That is expected if the cluster has a last ballot; otherwise a fault has exhausted them. */
@@ -73,7 +76,7 @@ export function handleRejection(
   const isCurrentBallot = isActive && bal === state.ballot;
   if (maxBal < bal)
     return isCurrentBallot ? raiseAcceptorBallot(context, state, from, maxBal) : { state, effects: [] };
-  if (isFar(maxBal, Math.max(state.ballot, state.highest))) {
+  if (exceedsMaxJump(maxBal, Math.max(state.ballot, state.highest))) {
     return isCurrentBallot ? skipAcceptor(context, state, from, maxBal) : { state, effects: [] };
   }
   const updated = { ...state, highest: Math.max(state.highest, maxBal) };
@@ -91,7 +94,7 @@ function skipAcceptor(
   maxBal: number,
 ): Step<ProposerState> {
   if (nextBallot(context.cluster, context.id, maxBal) !== undefined) {
-    const highest = Math.max(state.highest, state.ballot + longestLeap);
+    const highest = Math.max(state.highest, state.ballot + maxBallotJump);
     return { state: { ...state, highest }, effects: [] };
   }
   const withoutAcceptor = { ...state, lost: new Set(state.lost).add(acceptor) };
@@ -126,9 +129,9 @@ function raiseAcceptorBallot(
 ): Step<ProposerState> {
   const { ballot } = state;
   // The acceptor has been raised in the meantime.
-  if (!isFar(ballot, maxBal)) return { state, effects: [] };
+  if (!exceedsMaxJump(ballot, maxBal)) return { state, effects: [] };
   const offset = ballot % proposers.length;
-  const limit = maxBal + longestLeap - offset;
+  const limit = maxBal + maxBallotJump - offset;
   const message = { type: '1a', bal: limit - (limit % proposers.length) + offset } as const;
   return {
     state,
@@ -141,7 +144,11 @@ function raiseAcceptorBallot(
 }
 
 /** The delay in milliseconds before a proposer's next ballot: exponential backoff with jitter. */
-export function backoffDelay({ backoff: { least, most } }: Timing, attempts: number, random: number): number {
-  const upperBound = Math.min(most, least * 2 ** Math.min(attempts, 30));
-  return least + Math.floor(random * (upperBound - least));
+export function backoffDelay(
+  { backoff: { least: min, most: max } }: Timing,
+  attempts: number,
+  random: number,
+): number {
+  const upperBound = Math.min(max, min * 2 ** Math.min(attempts, 30));
+  return min + Math.floor(random * (upperBound - min));
 }

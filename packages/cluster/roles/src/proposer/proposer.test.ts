@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { formatEffects, from, propose, runInputs, timeout } from '../../test/inputs.js';
 import { acceptor } from '../acceptor.js';
-import { longestLeap } from '../ballot.js';
+import { maxBallotJump } from '../ballot.js';
 import { type Cluster, clusterOf } from '../cluster.js';
 import type { Message } from '../message.js';
 import type { Input } from '../role.js';
 import { proposer } from './proposer.js';
 import type { Phase } from './state.js';
 
-const five = clusterOf(['a1', 'a2', 'a3', 'a4', 'a5'], {
+const fiveNodes = clusterOf(['a1', 'a2', 'a3', 'a4', 'a5'], {
   timing: { retry: 200, tries: 2, backoff: { least: 50, most: 300 } },
 });
-const three: Cluster = clusterOf(['a1', 'a2', 'a3'], { timing: five.timing });
-const a2 = proposer('a2', three);
+const threeNodes: Cluster = clusterOf(['a1', 'a2', 'a3'], { timing: fiveNodes.timing });
+const a2 = proposer('a2', threeNodes);
 
 const promise = (acc: string, bal: number, mbal = -1, mval?: string): Input =>
   from(acc, { type: '1b', acc, bal, mbal, mval });
@@ -42,7 +42,7 @@ describe("a proposer that receives a client's value", () => {
   });
 
   it("starts no ballot above the cluster's last one", () => {
-    const { state, effects } = runInputs(proposer('a2', { ...three, lastBallot: 0 }), propose('A'));
+    const { state, effects } = runInputs(proposer('a2', { ...threeNodes, lastBallot: 0 }), propose('A'));
     expect(state.phase.type).toBe('idle');
     expect(effects).toEqual([]);
   });
@@ -89,7 +89,7 @@ describe('a proposer that receives promises', () => {
   });
 
   it('takes the value of the highest ballot, not the most frequent', () => {
-    const role = proposer('a1', five);
+    const role = proposer('a1', fiveNodes);
     const votes = [promise('a1', 5, 1, 'A'), promise('a2', 5, 3, 'K'), promise('a3', 5, 1, 'A')];
     const { effects } = runInputs(role, propose('M'), rejected(0, 4), timeout('proposer', 2), ...votes);
     expect(formatEffects(effects)[0]).toBe('Phase2a(5, K)');
@@ -98,7 +98,7 @@ describe('a proposer that receives promises', () => {
   it('uses the reports of one quorum only', () => {
     const quorums = { type: 'explicit', quorums: [['a1', 'a2']] } as const;
     const votes = [promise('a3', 1, 0, 'K'), promise('a1', 1), promise('a2', 1)];
-    const { effects } = runInputs(proposer('a2', { ...three, quorums }), propose('M'), ...votes);
+    const { effects } = runInputs(proposer('a2', { ...threeNodes, quorums }), propose('M'), ...votes);
     expect(formatEffects(effects)[0]).toBe('Phase2a(1, M)');
   });
 });
@@ -136,23 +136,28 @@ describe('a proposer that is rejected for a higher ballot', () => {
 
 describe('a proposer that is rejected for an implausibly high ballot', () => {
   const last = 2 ** 53 - 1;
-  const lost = (acceptor: string): Input => from(acceptor, { type: 'rejected', bal: 1, maxBal: last });
+  const rejectionAtLastBallot = (acceptor: string): Input =>
+    from(acceptor, { type: 'rejected', bal: 1, maxBal: last });
 
   it('continues with the other acceptors, and stops if they are not a quorum', () => {
-    const inputs = [propose('A'), lost('a1')];
+    const inputs = [propose('A'), rejectionAtLastBallot('a1')];
     expect(formatEffects(runInputs(a2, ...inputs, promise('a2', 1), promise('a3', 1)).effects)[0]).toBe(
       'Phase2a(1, A)',
     );
-    expect(formatEffects(runInputs(a2, ...inputs, lost('a1')).effects)).toEqual([]);
-    expect(formatEffects(runInputs(a2, ...inputs, lost('a3')).effects)).toEqual(['exhausted']);
+    expect(formatEffects(runInputs(a2, ...inputs, rejectionAtLastBallot('a1')).effects)).toEqual([]);
+    expect(formatEffects(runInputs(a2, ...inputs, rejectionAtLastBallot('a3')).effects)).toEqual([
+      'exhausted',
+    ]);
     // The proposer starts no further ballot for a learner either.
-    expect(formatEffects(runInputs(a2, ...inputs, lost('a3'), finish('l')).effects)).toEqual(['exhausted']);
+    expect(formatEffects(runInputs(a2, ...inputs, rejectionAtLastBallot('a3'), finish('l')).effects)).toEqual(
+      ['exhausted'],
+    );
   });
 
   it('approaches it with its next ballot, by at most the maximum jump', () => {
-    const far = from('a1', { type: 'rejected', bal: 1, maxBal: 2 ** 40 });
-    const { state, effects } = runInputs(a2, propose('A'), far, far);
-    expect(state).toMatchObject({ phase: { type: 'preparing' }, highest: 1 + longestLeap });
+    const implausible = from('a1', { type: 'rejected', bal: 1, maxBal: 2 ** 40 });
+    const { state, effects } = runInputs(a2, propose('A'), implausible, implausible);
+    expect(state).toMatchObject({ phase: { type: 'preparing' }, highest: 1 + maxBallotJump });
     expect(effects).toEqual([]);
     expect(
       runInputs(a2, propose('A'), from('a1', { type: 'rejected', bal: 0, maxBal: 2 ** 40 })).state.highest,
@@ -166,9 +171,9 @@ describe('a proposer that is rejected for an implausibly high ballot', () => {
 });
 
 it('a proposer raises an acceptor that missed more ballots than the maximum jump', () => {
-  const lagging = acceptor('a1', three);
-  const far = 5 * longestLeap;
-  let proposing = a2.step(a2.restore(a2.initial, { type: 'ballot', bal: far }), propose('A'));
+  const lagging = acceptor('a1', threeNodes);
+  const implausible = 5 * maxBallotJump;
+  let proposing = a2.step(a2.restore(a2.initial, { type: 'ballot', bal: implausible }), propose('A'));
   let acceptorState = lagging.initial;
   const { ballot } = proposing.state;
   const started: number[] = [];

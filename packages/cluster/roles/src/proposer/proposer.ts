@@ -3,7 +3,7 @@ import type { Message, Message1b, Message2a, NodeId } from '../message.js';
 import { quorumAmong, quorumSystem } from '../quorums.js';
 import { type Effect, type Input, type Role, type Step, sendTo, withTimer } from '../role.js';
 import { handleRejection, handleTimeout, startBallot } from './ballots.js';
-import { newProposer, type ProposerContext, type ProposerState, type Reported } from './state.js';
+import { newProposer, type ProposerContext, type ProposerState, type ReportedVote } from './state.js';
 
 /** The proposer role: it starts ballots and proposes values in them (Paxos!Phase1a and Phase2a). */
 export function proposer(id: NodeId, cluster: Cluster): Role<ProposerState> {
@@ -104,15 +104,18 @@ function nothingChosen(state: ProposerState): Step<ProposerState> {
  * among them, because that value may have been chosen. If there is no vote, any value is safe. The number of votes for
  * a value does not matter.
  *
- * @param own the value to propose if any value is safe
+ * @param ownValue the value to propose if any value is safe
  * @spec Paxos!Phase2a (Q1bv)
  */
-export function safeValue(reported: readonly Reported[], own: string | undefined): string | undefined {
-  let highest: Reported = { mbal: -1, mval: undefined };
+export function safeValue(
+  reported: readonly ReportedVote[],
+  ownValue: string | undefined,
+): string | undefined {
+  let highest: ReportedVote = { mbal: -1, mval: undefined };
   for (const vote of reported) {
     if (vote.mbal > highest.mbal) highest = vote; // \A mm \in Q1bv : m.mbal >= mm.mbal
   }
-  return highest.mbal >= 0 ? highest.mval : own; // m.mval = v
+  return highest.mbal >= 0 ? highest.mval : ownValue; // m.mval = v
 }
 
 /**

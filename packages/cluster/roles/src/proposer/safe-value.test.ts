@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { safeValue } from './proposer.js';
-import type { Reported } from './state.js';
+import type { ReportedVote } from './state.js';
 
-const none: Reported = { mbal: -1, mval: undefined };
+const none: ReportedVote = { mbal: -1, mval: undefined };
 
-it.each<[string, readonly Reported[], string | undefined]>([
+it.each<[string, readonly ReportedVote[], string | undefined]>([
   ["is the proposer's own value if no acceptor has voted", [none, none], 'M'],
   ['is the only value reported', [none, { mbal: 0, mval: 'A' }], 'A'],
   [
@@ -36,6 +36,6 @@ it.each<[string, readonly Reported[], string | undefined]>([
   expect(safeValue(reported, 'M')).toBe(value);
 });
 
-it('the safe value is undefined if there is no vote and no own value', () => {
+it('the safe value is undefined if there is no vote and no client value', () => {
   expect(safeValue([none], undefined)).toBeUndefined();
 });

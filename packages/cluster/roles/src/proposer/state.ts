@@ -3,7 +3,7 @@ import type { NodeId } from '../message.js';
 import type { QuorumSystem } from '../quorums.js';
 
 /** The last vote that an acceptor reports in its promise. `mbal` is -1 if there is none. */
-export interface Reported {
+export interface ReportedVote {
   readonly mbal: number;
   readonly mval: string | undefined;
 }
@@ -13,7 +13,11 @@ export type Phase =
   /** No ballot is in progress. */
   | { readonly type: 'idle' }
   /** Phase 1: waiting for promises. `asked` counts the transmissions. */
-  | { readonly type: 'preparing'; readonly promises: ReadonlyMap<NodeId, Reported>; readonly asked: number }
+  | {
+      readonly type: 'preparing';
+      readonly promises: ReadonlyMap<NodeId, ReportedVote>;
+      readonly asked: number;
+    }
   /** Phase 2: waiting for votes. */
   | { readonly type: 'proposing'; readonly val: string; readonly asked: number }
   /** Backing off, so that a proposer with a higher ballot can finish. */

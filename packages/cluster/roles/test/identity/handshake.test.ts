@@ -1,20 +1,20 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { acquaintance, clusterOf, type NodeId, ownLedger } from '../../src/index.js';
+import { clusterOf, customLedgerIdentity, identityHandshake, type NodeId } from '../../src/index.js';
 import { createWorld, type HandshakeWorld } from './world.js';
 
-const three = clusterOf(['a1', 'a2', 'a3']);
+const threeNodes = clusterOf(['a1', 'a2', 'a3']);
 /** a1 and a2 are acceptors; a1 and p are proposers. */
 const separateProposer = clusterOf(['a1', 'a2'], { proposers: ['a1', 'p'] });
 
-function admitted(cluster = three, legacy = false): HandshakeWorld {
+function admittedCluster(cluster = threeNodes, legacy = false): HandshakeWorld {
   const world = createWorld(cluster, legacy);
   for (const id of world.participated.keys()) world.restart(id);
   world.settle();
   return world;
 }
 
-const takesPart = (world: HandshakeWorld, id: NodeId): boolean => {
+const isParticipating = (world: HandshakeWorld, id: NodeId): boolean => {
   const { up, machine, state } = world.member(id);
   return up && machine.takesPart(state);
 };
@@ -27,9 +27,9 @@ describe('under arbitrary message and disk faults', () => {
   });
 
   it.each([
-    ['a new cluster', three, false],
+    ['a new cluster', threeNodes, false],
     ['a new cluster with a separate proposer', separateProposer, false],
-    ['a legacy cluster', three, true],
+    ['a legacy cluster', threeNodes, true],
     ['a legacy cluster with a separate proposer', separateProposer, true],
   ])('no node ever participates under two identities: %s', (_, cluster, legacy) => {
     let lost = 0;
@@ -60,60 +60,65 @@ describe('under arbitrary message and disk faults', () => {
 
 describe('a new cluster', () => {
   it('is admitted once all acceptors have completed the handshake, in any start order', () => {
-    const world = createWorld(three);
+    const world = createWorld(threeNodes);
     for (const id of ['a2', 'a1']) {
       world.restart(id);
       world.settle();
     }
-    expect(['a1', 'a2'].map((id) => takesPart(world, id))).toEqual([false, false]);
+    expect(['a1', 'a2'].map((id) => isParticipating(world, id))).toEqual([false, false]);
     expect(world.member('a1').machine.waitsFor(world.member('a1').state)).toEqual(['a3']);
     world.restart('a3');
     world.settle();
-    expect(['a1', 'a2', 'a3'].map((id) => takesPart(world, id))).toEqual([true, true, true]);
+    expect(['a1', 'a2', 'a3'].map((id) => isParticipating(world, id))).toEqual([true, true, true]);
   });
 
   it('does not wait for a proposer that is not an acceptor, while that proposer waits for all acceptors', () => {
     const world = createWorld(separateProposer);
     for (const id of ['a1', 'a2']) world.restart(id);
     world.settle();
-    expect(takesPart(world, 'a1')).toBe(true);
+    expect(isParticipating(world, 'a1')).toBe(true);
     world.restart('p');
     world.settle();
-    expect(takesPart(world, 'p')).toBe(true);
+    expect(isParticipating(world, 'p')).toBe(true);
   });
 
   it('accepts the confirmation of a node with custom storage, and records no identity for it', () => {
-    const world = createWorld(three);
+    const world = createWorld(threeNodes);
     for (const id of ['a1', 'a2']) world.restart(id);
     world.settle();
     const greet = (to: NodeId, confirms?: string): void => {
-      const greeting = { identity: ownLedger, met: true, position: 0, ...(confirms && { confirms }) };
+      const greeting = {
+        identity: customLedgerIdentity,
+        met: true,
+        position: 0,
+        ...(confirms && { confirms }),
+      };
       world.deliver({ from: 'a3', to, greeting });
       world.settle();
     };
     greet('a1');
     greet('a2', 'another ledger of a2');
-    expect([takesPart(world, 'a1'), takesPart(world, 'a2')]).toEqual([false, false]);
+    expect([isParticipating(world, 'a1'), isParticipating(world, 'a2')]).toEqual([false, false]);
     for (const id of ['a1', 'a2']) greet(id, world.member(id).identity);
-    expect([takesPart(world, 'a1'), takesPart(world, 'a2')]).toEqual([true, true]);
+    expect([isParticipating(world, 'a1'), isParticipating(world, 'a2')]).toEqual([true, true]);
     const { machine, state, disk } = world.member('a1');
     expect(machine.listensTo(state, 'a3')).toBe(true);
     expect(disk).not.toContainEqual(expect.objectContaining({ node: 'a3' }));
   });
 
   it('with a single acceptor does not wait', () => {
-    expect(takesPart(admitted(clusterOf(['a1'])), 'a1')).toBe(true);
+    expect(isParticipating(admittedCluster(clusterOf(['a1'])), 'a1')).toBe(true);
   });
 
   it('retransmits lost greetings', () => {
-    const world = createWorld(three);
+    const world = createWorld(threeNodes);
     for (const id of ['a1', 'a2', 'a3']) world.restart(id);
     for (let rounds = 0; rounds < 4; rounds += 1) {
       world.packets.length = 0;
       for (const id of ['a1', 'a2', 'a3']) world.step(id, { type: 'timeout' });
       if (rounds % 2 === 1) world.settle();
     }
-    expect(takesPart(world, 'a1')).toBe(true);
+    expect(isParticipating(world, 'a1')).toBe(true);
   });
 
   it("relies only on durable records, its own and its peers'", () => {
@@ -137,43 +142,43 @@ describe('a new cluster', () => {
 
 describe('an acceptor that has lost its ledger', () => {
   it.each(['a1', 'a3'])('is stopped even if only %s is up', (other) => {
-    const world = admitted();
+    const world = admittedCluster();
     for (const id of ['a1', 'a3']) if (id !== other) world.crash(id, 0);
     world.loseDisk('a2');
     world.restart('a2');
     world.settle();
-    expect(world.member('a2').outcast).toEqual({ type: 'lost-ledger', by: other });
-    expect(takesPart(world, other)).toBe(true);
+    expect(world.member('a2').stateLoss).toEqual({ type: 'lost-ledger', by: other });
+    expect(isParticipating(world, other)).toBe(true);
   });
 
   it('is also stopped in a cluster that predates identities', () => {
-    const world = createWorld(three, true);
+    const world = createWorld(threeNodes, true);
     world.restart('a1');
     world.loseDisk('a2');
     world.restart('a2');
     world.settle();
-    expect(world.member('a2').outcast).toEqual({ type: 'lost-ledger', by: 'a1' });
+    expect(world.member('a2').stateLoss).toEqual({ type: 'lost-ledger', by: 'a1' });
   });
 
   it('cannot stop intact nodes, which ignore it', () => {
-    const world = admitted();
+    const world = admittedCluster();
     for (const id of ['a1', 'a2']) world.loseDisk(id);
     for (const id of ['a1', 'a2']) world.restart(id);
     world.packets.splice(0).forEach((packet) => packet.to !== 'a3' && world.deliver(packet));
     for (const id of ['a1', 'a2']) world.sync(id);
     // a1 has recorded the new identity of a2. Now the old ledger of a2 is restored.
-    const freshMember = createWorld(three).member('a2');
+    const freshMember = createWorld(threeNodes).member('a2');
     const { machine } = freshMember;
     const legacy = machine.restored('a2/2', [
       { type: 'known', node: 'a1', identity: 'a1/1' },
       { type: 'met' },
     ]);
     const greeting = world.member('a1').machine.greeting(world.member('a1').state, 'a2', 0);
-    const refusing = { ...greeting, refuses: 'a2/2' };
+    const rejection = { ...greeting, refuses: 'a2/2' };
     const { state, effects } = machine.step(legacy, {
       type: 'greeting',
       from: 'a1',
-      greeting: refusing,
+      greeting: rejection,
       position: 0,
     });
     expect(effects).not.toContainEqual(expect.objectContaining({ type: 'outcast' }));
@@ -184,7 +189,7 @@ describe('an acceptor that has lost its ledger', () => {
 
 describe('a stale copy of a ledger', () => {
   it('is stopped by a peer that knows of later entries, even after that peer restarts', () => {
-    const world = admitted();
+    const world = admittedCluster();
     const copy = [...world.member('a2').disk];
     world.member('a2').position = 7;
     for (const id of ['a2', 'a1']) world.step(id, { type: 'start' });
@@ -197,11 +202,11 @@ describe('a stale copy of a ledger', () => {
     world.restart('a1');
     world.restart('a2');
     world.settle();
-    expect(world.member('a2').outcast).toEqual({ type: 'old-ledger', by: 'a1', heard: 7, position: 6 });
+    expect(world.member('a2').stateLoss).toEqual({ type: 'old-ledger', by: 'a1', heard: 7, position: 6 });
   });
 
   it('is also detected from positions in messages, but only for a known identity', () => {
-    const machine = acquaintance('a1', three);
+    const machine = identityHandshake('a1', threeNodes);
     const { state } = machine.step(machine.restored('i1', [{ type: 'known', node: 'a2', identity: 'i2' }]), {
       type: 'progress',
       from: 'a2',
@@ -213,27 +218,27 @@ describe('a stale copy of a ledger', () => {
   });
 
   it('is not reported while the ledger has every position that peers know of', () => {
-    const world = admitted();
+    const world = admittedCluster();
     world.member('a2').position = 7;
     world.step('a2', { type: 'start' });
     world.settle();
     world.crash('a2', 0);
     world.restart('a2');
     world.settle();
-    expect(takesPart(world, 'a2')).toBe(true);
+    expect(isParticipating(world, 'a2')).toBe(true);
   });
 });
 
 describe('a node that runs an older version', () => {
   it('confirms nothing, and is accepted unless it had an identity before', () => {
-    const world = createWorld(three);
+    const world = createWorld(threeNodes);
     world.restart('a1');
     world.deliver({ from: 'a2', to: 'a1', greeting: undefined });
     const { machine, state } = world.member('a1');
     expect([machine.takesPart(state), machine.listensTo(state, 'a2')]).toEqual([false, true]);
-    const later = admitted();
-    later.deliver({ from: 'a2', to: 'a1', greeting: undefined });
+    const upgraded = admittedCluster();
+    upgraded.deliver({ from: 'a2', to: 'a1', greeting: undefined });
     // An older version cannot open a ledger that has an identity, so a2 must have a different ledger.
-    expect(later.member('a1').machine.listensTo(later.member('a1').state, 'a2')).toBe(false);
+    expect(upgraded.member('a1').machine.listensTo(upgraded.member('a1').state, 'a2')).toBe(false);
   });
 });

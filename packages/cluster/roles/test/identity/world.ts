@@ -1,33 +1,33 @@
 import {
-  type Acquaintance,
-  type AcquaintanceInput,
-  type AcquaintanceRecord,
-  type AcquaintanceState,
-  acquaintance,
   type Cluster,
-  type Greeting,
+  type HandshakeInput,
+  type HandshakeRecord,
+  type HandshakeState,
+  type IdentityGreeting,
+  type IdentityHandshake,
+  identityHandshake,
   type NodeId,
-  type Outcast,
+  type StateLoss,
 } from '../../src/index.js';
 
 interface Member {
   readonly id: NodeId;
-  readonly machine: Acquaintance;
+  readonly machine: IdentityHandshake;
   identity: string;
   /** The durable records, and those being written. */
-  disk: AcquaintanceRecord[];
-  writing: AcquaintanceRecord[];
+  disk: HandshakeRecord[];
+  writing: HandshakeRecord[];
   /** The number of promises, votes and ballots in the ledger. */
   position: number;
-  state: AcquaintanceState;
+  state: HandshakeState;
   up: boolean;
-  outcast?: Outcast;
+  stateLoss?: StateLoss;
 }
 
 export interface Packet {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly greeting: Greeting | undefined;
+  readonly greeting: IdentityGreeting | undefined;
 }
 
 /** Nodes that run the handshake with slow or lost disks. Packets wait until the test delivers them. */
@@ -36,7 +36,7 @@ export interface HandshakeWorld {
   /** The identities under which each node has participated. */
   readonly participated: ReadonlyMap<NodeId, ReadonlySet<string>>;
   member(id: NodeId): Member;
-  step(id: NodeId, input: AcquaintanceInput): void;
+  step(id: NodeId, input: HandshakeInput): void;
   deliver(packet: Packet): void;
   /** Makes the first pending record durable. */
   sync(id: NodeId): void;
@@ -63,7 +63,7 @@ export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
     if (machine.takesPart(state)) participated.get(id)?.add(state.identity);
   };
   const member = (id: NodeId): Member => members.get(id) as Member;
-  const step = (id: NodeId, input: AcquaintanceInput): void => {
+  const step = (id: NodeId, input: HandshakeInput): void => {
     const node = member(id);
     if (!node.up) return;
     const { state, effects } = node.machine.step(node.state, input);
@@ -74,7 +74,7 @@ export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
         const greeting = node.machine.greeting(state, effect.to, node.position);
         packets.push({ from: id, to: effect.to, greeting });
       }
-      if (effect.type === 'outcast') Object.assign(node, { up: false, outcast: effect.why });
+      if (effect.type === 'outcast') Object.assign(node, { up: false, stateLoss: effect.why });
     }
     recordParticipation(node);
   };
@@ -120,7 +120,7 @@ export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
     },
   };
   for (const id of new Set([...cluster.acceptors, ...cluster.proposers])) {
-    const machine = acquaintance(id, cluster);
+    const machine = identityHandshake(id, cluster);
     const ledger = newLedger(id);
     if (legacy) ledger.disk.push({ type: 'met', assumed: true });
     participated.set(id, new Set());

@@ -9,11 +9,11 @@ import {
   type LedgerRecord,
   type NodeId,
   type NodeState,
-  nothingTraced,
-  type Released,
+  noTracedBallots,
+  type ReadyEffect,
   type Role,
   type Timer,
-  type Traced,
+  type TracedBallots,
 } from '../../src/index.js';
 
 /** A node, running or down, and its disk. */
@@ -28,7 +28,7 @@ export interface Host {
   /** The number of records that were durable when the node started. */
   durableAtStart: number;
   /** The summary of the actions that the durable records represent. */
-  traced: Traced;
+  traced: TracedBallots;
   readonly timers: Map<Timer['of'], Timer>;
   queue: EffectQueue<undefined>;
 }
@@ -43,7 +43,7 @@ export function createHost(id: NodeId, role: Role<NodeState>): Host {
     records,
     durable: 0,
     durableAtStart: 0,
-    traced: nothingTraced,
+    traced: noTracedBallots,
     timers: new Map(),
     queue,
   };
@@ -58,10 +58,10 @@ export function stepHost(host: Host, input: Input): void {
 }
 
 /** The effects that are ready to run. */
-export function released(host: Host): readonly Exclude<Effect, { type: 'persist' }>[] {
+export function readyEffects(host: Host): readonly Exclude<Effect, { type: 'persist' }>[] {
   return host.queue
     .release(host.durable - host.durableAtStart)
-    .map(({ effect }: Released<undefined>) => effect);
+    .map(({ effect }: ReadyEffect<undefined>) => effect);
 }
 
 /** Discards a node's memory and its non-durable records. */

@@ -14,19 +14,19 @@ import {
 import { choices, run } from './schedule.js';
 import type { NodeFactory } from './world.js';
 
-const three = ['a1', 'a2', 'a3'];
-const five = ['a1', 'a2', 'a3', 'a4', 'a5'];
+const threeAcceptors = ['a1', 'a2', 'a3'];
+const fiveAcceptors = ['a1', 'a2', 'a3', 'a4', 'a5'];
 const lastBallot = 11;
 
 const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
-  ['three nodes, a majority chooses', clusterOf(three, { lastBallot })],
+  ['three nodes, a majority chooses', clusterOf(threeAcceptors, { lastBallot })],
   [
     'one distinguished learner',
-    clusterOf(three, { lastBallot, learning: { type: 'distinguished', learner: 'a1' } }),
+    clusterOf(threeAcceptors, { lastBallot, learning: { type: 'distinguished', learner: 'a1' } }),
   ],
   [
     'five weighted acceptors, two other proposers, a set of learners',
-    clusterOf(five, {
+    clusterOf(fiveAcceptors, {
       lastBallot,
       proposers: ['p1', 'p2'],
       learners: ['p1', 'p2', 'l'],
@@ -36,7 +36,7 @@ const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
   ],
   [
     'five acceptors with quorums of different sizes',
-    clusterOf(five, {
+    clusterOf(fiveAcceptors, {
       lastBallot,
       proposers: ['a1', 'a4'],
       learners: ['a1', 'a4'],
@@ -157,11 +157,14 @@ describe('the refinement check detects', () => {
       /has state that is not in its WAL|is not a step of Paxos.tla/,
     ],
     ['a value that is not safe', ignoresVotes, /"action":"Phase2a".* is not a step of Paxos.tla/],
-    ['a learner that accepts a single vote', learnsFromOneVote, /believes that \w is chosen/],
-    ['a learner that treats a proposal as chosen', learnsFromProposals, /believes that \w is chosen/],
-    ['a learner that gives up too soon', dropsVotes, /believes that nothing is chosen below 99/],
+    ['a learner that accepts a single vote', learnsFromOneVote, /reports that \w is chosen/],
+    ['a learner that treats a proposal as chosen', learnsFromProposals, /reports that \w is chosen/],
+    ['a learner that gives up too soon', dropsVotes, /reports that nothing is chosen below 99/],
   ])('%s', (_, make, message) => {
-    const property = fc.property(choices, (all) => void run(clusterOf(three, { lastBallot }), all, make));
+    const property = fc.property(
+      choices,
+      (all) => void run(clusterOf(threeAcceptors, { lastBallot }), all, make),
+    );
     const { failed, errorInstance } = fc.check(property, { seed: 6, numRuns: 500, endOnFailure: true });
     expect(failed).toBe(true);
     expect((errorInstance as Error).message).toMatch(message);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import {
   type Action,
+  addSentMessage,
   type Cluster,
   type Effect,
-  type Ghost,
   type Message,
   missingActions,
   type NodeId,
@@ -13,10 +13,10 @@ import {
   type PaxosState,
   paxosState,
   type Role,
-  sent,
-  traced,
+  type SentMessages,
+  updateTracedBallots,
 } from '../../src/index.js';
-import { createHost, durableState, type Host, released } from './host.js';
+import { createHost, durableState, type Host, readyEffects } from './host.js';
 import { type Specification, specificationOf } from './specification.js';
 
 export interface Packet {
@@ -32,7 +32,7 @@ export interface World {
   readonly specification: Specification;
   /** The messages in flight. */
   packets: Packet[];
-  msgs: Ghost;
+  msgs: SentMessages;
   /** The kinds of events that occurred, so that tests can check their coverage. */
   readonly seenEvents: Set<string>;
 }
@@ -70,13 +70,13 @@ export function sync(world: World, host: Host): void {
   host.durable += 1;
   const [action, ...rest] = missingActions(host.id, host.records.slice(0, host.durable), host.traced);
   assert.ok(action !== undefined && rest.length === 0, `a record of ${host.id} is not one step`);
-  host.traced = traced(host.traced, action);
+  host.traced = updateTracedBallots(host.traced, action);
   checkAction(world, before, action);
 }
 
 /** Runs the effects of a node that are ready. */
 export function release(world: World, host: Host): void {
-  for (const effect of released(host)) runEffect(world, host, effect);
+  for (const effect of readyEffects(host)) runEffect(world, host, effect);
   if (host.durable === host.records.length && host.state?.acceptor !== undefined) {
     const { acceptor } = host.state;
     assert.deepEqual(
@@ -124,21 +124,21 @@ function checkLearned(world: World, { id }: Host, effect: Effect & { type: 'lear
   const chosen = world.specification.chosen(mappedState(world));
   if (effect.type === 'learned') {
     const isCorrect = chosen.some(({ bal, val }) => bal <= effect.bal && val === effect.val);
-    assert.ok(isCorrect, `${id} believes that ${effect.val} is chosen`);
+    assert.ok(isCorrect, `${id} reports that ${effect.val} is chosen`);
   } else {
     const isCorrect = chosen.every(({ bal }) => bal >= effect.bal);
-    assert.ok(isCorrect, `${id} believes that nothing is chosen below ${effect.bal}`);
+    assert.ok(isCorrect, `${id} reports that nothing is chosen below ${effect.bal}`);
   }
 }
 
 function checkAction(world: World, before: PaxosState, action: Action): void {
-  world.msgs = sent(world.msgs, action);
+  world.msgs = addSentMessage(world.msgs, action);
   const isStep = world.specification.allows(before, action, mappedState(world));
   assert.ok(isStep, `${text(action)} is not a step of Paxos.tla in ${JSON.stringify(before)}`);
 }
 
 function isSent({ msgs }: World, action: Action): boolean {
-  return sent(msgs, action) === msgs;
+  return addSentMessage(msgs, action) === msgs;
 }
 
 function isPaxosMessage({ type }: Message): boolean {

@@ -21,7 +21,7 @@ export type ClientResponse =
   | { readonly type: 'failed'; readonly code: string; readonly message: string };
 
 /** The result of a query: the chosen value, or that none is known yet. */
-export type Answer = { readonly type: 'chosen'; readonly val: string } | { readonly type: 'unknown' };
+export type QueryResult = { readonly type: 'chosen'; readonly val: string } | { readonly type: 'unknown' };
 
 /**
  * A client's connection to a node. Many requests may be in flight concurrently. A request rejects with a RuntimeError:
@@ -34,7 +34,7 @@ export interface Client {
   readonly cluster: string;
   /** Proposes a value. Resolves with the chosen value, which may be a different one. */
   propose(instance: string, value: string): Promise<{ readonly type: 'chosen'; readonly val: string }>;
-  query(instance: string): Promise<Answer>;
+  query(instance: string): Promise<QueryResult>;
   status(): Promise<NodeStatus>;
   /** Closes the connection. Requests in flight fail with `connection-lost`. */
   close(): Promise<void>;

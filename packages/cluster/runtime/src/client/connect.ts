@@ -1,7 +1,7 @@
 import { namesOf } from '@synod/options';
 import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
-import { type Address, addressText, validateAddress } from '../transport/address.js';
+import { type Address, formatAddress, validateAddress } from '../transport/address.js';
 import { defaultLimits, type Limits } from '../transport/limits.js';
 import { newCounters } from '../transport/statistics.js';
 import type { Connection } from '../transport/tcp/connection.js';
@@ -10,7 +10,7 @@ import { clientCredentials, type TlsFiles, tlsConnectOptions } from '../transpor
 import { encodeFrame, headerLength } from '../transport/wire/codec.js';
 import { type ClientHello, type NodeHello, wireVersion } from '../transport/wire/frame.js';
 import { readRequest } from '../transport/wire/validate-frame.js';
-import { Malformed, nameProblem } from '../transport/wire/validators.js';
+import { MalformedFrameError, nameProblem } from '../transport/wire/validators.js';
 import { type Client, type ClientRequest, type ClientResponse, createClient } from './client.js';
 
 /** Options for connecting as a client. Times are in milliseconds. */
@@ -48,8 +48,8 @@ const channelOptionNames = namesOf<ChannelOptions>()('cluster connectTimeout tls
 export async function connect(address: Address, options: ConnectOptions = {}): Promise<Client> {
   const { requestTimeout = 30_000 } = options;
   rejectUnknownOptions(options, optionNames, 'connect');
-  return openConnection(address, options, (link, hello) =>
-    createRpcClient(link, hello, address, requestTimeout, defaultLimits.frame),
+  return openConnection(address, options, (connection, hello) =>
+    createRpcClient(connection, hello, address, requestTimeout, defaultLimits.frame),
   );
 }
 
@@ -83,29 +83,29 @@ export async function connectChannel(
   return openConnection(address, options, createChannel, signal);
 }
 
-function createChannel(link: Connection, hello: NodeHello): ClientChannel {
-  const socketClosed = new Promise<void>((resolve) => link.socket.once('close', () => resolve()));
+function createChannel(connection: Connection, hello: NodeHello): ClientChannel {
+  const socketClosed = new Promise<void>((resolve) => connection.socket.once('close', () => resolve()));
   const channel: ClientChannel = {
     node: hello.node,
     cluster: hello.cluster,
     get bytesRead() {
-      return link.socket.bytesRead;
+      return connection.socket.bytesRead;
     },
-    send: (bytes) => link.write({ type: 'bytes', bytes }),
+    send: (bytes) => connection.write({ type: 'bytes', bytes }),
     onAnswer: () => undefined,
     onClose: () => undefined,
     async close() {
-      link.close(undefined, 'closed by the client', []);
+      connection.close(undefined, 'closed by the client', []);
       await socketClosed;
     },
   };
-  link.onFrame = (frame) => {
+  connection.onFrame = (frame) => {
     if (frame.type === 'bytes') channel.onAnswer(frame.bytes);
-    else if (frame.type === 'refused') link.close(undefined, frame.message);
-    else link.close('unexpected', `expected a response, got a "${frame.type}" frame`);
+    else if (frame.type === 'refused') connection.close(undefined, frame.message);
+    else connection.close('unexpected', `expected a response, got a "${frame.type}" frame`);
   };
-  link.onClose = ({ detail }) => channel.onClose(detail);
-  link.trust();
+  connection.onClose = ({ detail }) => channel.onClose(detail);
+  connection.markEstablished();
   return channel;
 }
 
@@ -117,7 +117,7 @@ function createChannel(link: Connection, hello: NodeHello): ClientChannel {
 async function openConnection<T>(
   address: Address,
   options: ConnectOptions & ChannelOptions,
-  onConnected: (link: Connection, hello: NodeHello) => T,
+  onConnected: (connection: Connection, hello: NodeHello) => T,
   signal?: AbortSignal,
 ): Promise<T> {
   const { cluster } = options;
@@ -139,25 +139,25 @@ function dialNode<T>(
   address: Address,
   hello: ClientHello,
   options: ChannelOptions,
-  onConnected: (link: Connection, hello: NodeHello) => T,
+  onConnected: (connection: Connection, hello: NodeHello) => T,
   signal: AbortSignal | undefined,
 ): Promise<T> {
   const limits = { ...defaultLimits, ...options.limits, patience: options.connectTimeout ?? 5000 };
   const tls = options.tls && tlsConnectOptions(clientCredentials(options.tls), address);
   const abortedError = (): RuntimeError =>
-    new RuntimeError('cannot-connect', `The connection attempt to ${addressText(address)} was aborted.`);
+    new RuntimeError('cannot-connect', `The connection attempt to ${formatAddress(address)} was aborted.`);
   if (signal?.aborted === true) throw abortedError();
   return new Promise((resolve, reject) => {
     const abort = (): void => {
-      dialling.abort();
+      attempt.abort();
       reject(abortedError());
     };
-    const dialling = dial(address, hello, limits, newCounters(), tls, (dialled) => {
+    const attempt = dial(address, hello, limits, newCounters(), tls, (result) => {
       signal?.removeEventListener('abort', abort);
-      const error = connectError(dialled, address, options);
-      if (dialled.type === 'greeted' && error === undefined)
-        return resolve(onConnected(dialled.link, dialled.hello));
-      if (dialled.type === 'greeted') dialled.link.close();
+      const error = connectError(result, address, options);
+      if (result.type === 'connected' && error === undefined)
+        return resolve(onConnected(result.connection, result.hello));
+      if (result.type === 'connected') result.connection.close();
       reject(error);
     });
     signal?.addEventListener('abort', abort, { once: true });
@@ -165,26 +165,26 @@ function dialNode<T>(
 }
 
 function connectError(
-  dialled: DialResult,
+  result: DialResult,
   address: Address,
   options: ConnectOptions,
 ): RuntimeError | undefined {
-  const target = addressText(address);
-  switch (dialled.type) {
-    case 'greeted':
-      return options.cluster === undefined || dialled.hello.cluster === options.cluster
+  const target = formatAddress(address);
+  switch (result.type) {
+    case 'connected':
+      return options.cluster === undefined || result.hello.cluster === options.cluster
         ? undefined
         : new RuntimeError(
             'other-cluster',
-            `The node at ${target} belongs to cluster "${dialled.hello.cluster}", not "${options.cluster}".`,
+            `The node at ${target} belongs to cluster "${result.hello.cluster}", not "${options.cluster}".`,
           );
     case 'refused':
       return new RuntimeError(
-        dialled.reason,
-        `The node at ${target} rejected the connection: ${dialled.message}`,
+        result.reason,
+        `The node at ${target} rejected the connection: ${result.message}`,
       );
     case 'failed':
-      return failedError(dialled.code, dialled.detail, target);
+      return failedError(result.code, result.detail, target);
   }
 }
 
@@ -216,15 +216,15 @@ interface PendingRequest {
 
 /** Sends numbered requests over an established connection, and matches responses by their IDs. */
 function createRpcClient(
-  link: Connection,
+  connection: Connection,
   { node, cluster }: NodeHello,
   address: Address,
   timeoutMs: number,
   maxFrameBytes: number,
 ): Client {
   const pending = new Map<number, PendingRequest>();
-  const peer = `${node} at ${addressText(address)}`;
-  const socketClosed = new Promise<void>((resolve) => link.socket.once('close', () => resolve()));
+  const peer = `${node} at ${formatAddress(address)}`;
+  const socketClosed = new Promise<void>((resolve) => connection.socket.once('close', () => resolve()));
   let nextId = 0;
   let closeReason = '';
 
@@ -237,16 +237,16 @@ function createRpcClient(
   const connectionLost = (): RuntimeError =>
     new RuntimeError('connection-lost', `Lost the connection to ${peer}: ${closeReason}.`);
 
-  link.onFrame = (frame) => {
+  connection.onFrame = (frame) => {
     // A response that arrives after its timeout is ignored.
     if (frame.type === 'response') takePending(frame.id)?.resolve(frame.response);
-    else link.close('unexpected', `expected a response, got a "${frame.type}" frame`);
+    else connection.close('unexpected', `expected a response, got a "${frame.type}" frame`);
   };
-  link.onClose = ({ detail }) => {
+  connection.onClose = ({ detail }) => {
     closeReason = detail;
     for (const id of Array.from(pending.keys())) takePending(id)?.reject(connectionLost());
   };
-  link.trust();
+  connection.markEstablished();
 
   const send = (request: ClientRequest): Promise<ClientResponse> =>
     new Promise((resolve, reject) => {
@@ -259,7 +259,7 @@ function createRpcClient(
           `The value is too large: requests are limited to ${maxFrameBytes} bytes.`,
         );
       }
-      if (!link.open) throw connectionLost();
+      if (!connection.isOpen) throw connectionLost();
       const timer = setTimeout(() => {
         const message =
           `${peer} did not respond within ${timeoutMs} ms. A proposed value may still be chosen; ` +
@@ -267,11 +267,11 @@ function createRpcClient(
         takePending(id)?.reject(new RuntimeError('time-out', message));
       }, timeoutMs);
       pending.set(id, { resolve, reject, timer });
-      link.write(frame);
+      connection.write(frame);
     });
 
   const close = async (): Promise<void> => {
-    link.close(undefined, 'closed by the client', []);
+    connection.close(undefined, 'closed by the client', []);
     await socketClosed;
   };
   return createClient({ node, cluster, send, close });
@@ -281,7 +281,7 @@ function validateRequest(request: ClientRequest): ClientRequest {
   try {
     return readRequest(request);
   } catch (error) {
-    if (error instanceof Malformed)
+    if (error instanceof MalformedFrameError)
       throw new RuntimeError('bad-request', `Invalid request: ${error.message}.`);
     throw error;
   }

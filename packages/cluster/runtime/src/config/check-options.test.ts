@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Kinds, optionProblem } from './check-options.js';
+import { type OptionKinds, optionProblem } from './check-options.js';
 
 interface Options {
   readonly timeout?: number | undefined;
@@ -7,8 +7,9 @@ interface Options {
   readonly signal?: AbortSignal | undefined;
 }
 
-const known: Kinds<Options> = { timeout: 'time', stale: 'flag', signal: 'signal' };
-const problem = (options: unknown): string | undefined => optionProblem(options as Options, known, 'read');
+const optionKinds: OptionKinds<Options> = { timeout: 'time', stale: 'flag', signal: 'signal' };
+const problem = (options: unknown): string | undefined =>
+  optionProblem(options as Options, optionKinds, 'read');
 
 it.each([
   [{ timeuot: 5 }, 'read has no option "timeuot"; valid options: timeout, stale, signal.'],

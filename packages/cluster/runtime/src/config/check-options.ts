@@ -32,7 +32,7 @@ export function formatValue(value: unknown): string {
 }
 
 /** The kind of each option. The type requires an entry for every member of `Options`. */
-export type Kinds<Options> = { readonly [Name in keyof Options]-?: Kind };
+export type OptionKinds<Options> = { readonly [Name in keyof Options]-?: Kind };
 
 /**
  * Finds an unknown option, or one with a value of the wrong kind. The types do not protect callers that use JavaScript.
@@ -42,7 +42,7 @@ export type Kinds<Options> = { readonly [Name in keyof Options]-?: Kind };
  */
 export function optionProblem<Options extends object>(
   options: Options | null | undefined,
-  known: Kinds<Options>,
+  known: OptionKinds<Options>,
   owner: string,
 ): string | undefined {
   // JavaScript callers may pass null for no options.
@@ -62,7 +62,7 @@ export function optionProblem<Options extends object>(
 /** @throws RuntimeError `unknown-option` for a misspelt option, `bad-option` for a value of the wrong kind */
 export function checkOptions<Options extends object>(
   options: Options | undefined,
-  known: Kinds<Options>,
+  known: OptionKinds<Options>,
   owner: string,
 ): void {
   rejectUnknownOptions(options, known, owner);

@@ -106,7 +106,7 @@ describe('readConfiguration', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it.runIf(process.platform === 'linux')('stops reading an endless file', () => {
+  it.runIf(process.platform === 'linux')('stops reading a file that has no end', () => {
     expect(() => readConfiguration('/dev/zero')).toThrow('/dev/zero: the file is larger than 1048576 bytes.');
   });
 });

@@ -1,6 +1,6 @@
 import { type Cluster, defaultTiming, type NodeId, validateCluster } from '@synod/roles';
 import * as z from 'zod';
-import { type Address, addressText, parseAddress } from '../transport/address.js';
+import { type Address, formatAddress, parseAddress } from '../transport/address.js';
 import { resolveTlsPaths, type TlsFiles } from '../transport/tls/credentials.js';
 import { parseJson, readJsonText, rejectConfiguration } from './json-file.js';
 
@@ -29,7 +29,7 @@ export function parseConfiguration(text: string, file: string): Configuration {
     addresses.slice(0, i).some(([, other]) => other.host === host && other.port === port),
   );
   if (duplicate !== undefined)
-    rejectConfiguration(file, `two nodes have the same address, ${addressText(duplicate[1])}.`);
+    rejectConfiguration(file, `two nodes have the same address, ${formatAddress(duplicate[1])}.`);
   const listen = data.nodes.flatMap(({ id, listen: listenText }) =>
     listenText === undefined
       ? []

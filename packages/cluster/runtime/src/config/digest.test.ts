@@ -12,8 +12,8 @@ describe('the configuration digest', () => {
   });
 
   it('is unaffected by a field of a later release that has its default value', () => {
-    const later = { ...cluster, lastBallot: undefined, leases: false };
-    expect(clusterDigest(later as unknown as Cluster)).toBe(clusterDigest(cluster));
+    const newerCluster = { ...cluster, lastBallot: undefined, leases: false };
+    expect(clusterDigest(newerCluster as unknown as Cluster)).toBe(clusterDigest(cluster));
   });
 
   it.each<[string, Partial<Cluster>]>([

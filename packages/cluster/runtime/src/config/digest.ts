@@ -6,8 +6,8 @@ import type { Cluster } from '@synod/roles';
  * What each field contributes to the configuration digest. A result of undefined omits the field.
  *
  * Ledgers store the digest, and nodes of different releases compare it, so it must never change for an existing
- * configuration. Declare a new field as `unless(DEFAULT)`, with the value that describes the behaviour before the field
- * existed; a configuration without it then keeps its digest. The same applies to fields within `quorums` and
+ * configuration. Declare a new field as `omitIfDefault(DEFAULT)`, with the value that describes the behaviour before
+ * the field existed; a configuration without it then keeps its digest. The same applies to fields within `quorums` and
  * `learning`.
  */
 const digestFields: { readonly [field in keyof Cluster]-?: (value: Cluster[field]) => unknown } = {
@@ -20,7 +20,7 @@ const digestFields: { readonly [field in keyof Cluster]-?: (value: Cluster[field
   learning: identity,
   // Timeouts matter only to the local node.
   timing: () => undefined,
-  lastBallot: unless<number | undefined>(undefined),
+  lastBallot: omitIfDefault<number | undefined>(undefined),
 };
 
 /**
@@ -58,7 +58,7 @@ function sorted(nodes: readonly string[]): readonly string[] {
 }
 
 /** Omits a field that has its default value. */
-function unless<T>(defaultValue: T): (value: T) => T | undefined {
+function omitIfDefault<T>(defaultValue: T): (value: T) => T | undefined {
   return (value) => (isDeepStrictEqual(value, defaultValue) ? undefined : value);
 }
 

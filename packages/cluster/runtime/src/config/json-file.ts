@@ -74,7 +74,7 @@ export function rejectConfiguration(file: string, problem: string, cause?: unkno
 
 /**
  * Reads a text file that starts with an ASCII character, as JSON and PEM do. It reads in chunks, because the file may
- * be a pipe or an endless device.
+ * be a pipe, or a device such as /dev/zero.
  *
  * @throws Error if the file is unreadable or larger than `maxBytes`; the message omits the file name
  */

@@ -33,7 +33,7 @@ export function createRequestHandler(context: NodeContext): RequestHandler {
       if (request.type === 'propose') checkValue(request.value, limits);
       checkRole(id, cluster, request.type);
       const instance = instances.getOrCreate(request.instance);
-      if (instance.known !== undefined) return { type: 'chosen', val: instance.known };
+      if (instance.chosenValue !== undefined) return { type: 'chosen', val: instance.chosenValue };
       if (waiting >= limits.clients) {
         throw new RuntimeError(
           'too-many-clients',

@@ -5,7 +5,7 @@ import {
   ledgerOn,
   manualTimers,
   nextTurn,
-  three,
+  threeNodes,
   tracesOn,
 } from '../../test/node/doubles.js';
 import type { NodeLogLine } from './logger.js';
@@ -19,14 +19,14 @@ it.each([
 ])('warns about a slow trace write: %d ms', async (milliseconds, expected) => {
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => now);
-  const on = fakeDisk();
+  const storage = fakeDisk();
   const transport = fakeTransport();
   const lines: NodeLogLine[] = [];
   await startNode({
     id: 'a2',
-    cluster: three,
-    ledger: ledgerOn(on),
-    traces: tracesOn(on, 'a2', () => {
+    cluster: threeNodes,
+    ledger: ledgerOn(storage),
+    traces: tracesOn(storage, 'a2', () => {
       now += milliseconds;
     }),
     transport,

@@ -5,7 +5,7 @@ import {
   type Effect,
   learnedEvent,
   type NodeId,
-  type Released,
+  type ReadyEffect,
 } from '@synod/roles';
 import type { NodeContext } from './context.js';
 import type { Instance } from './instances.js';
@@ -15,29 +15,34 @@ import type { NodeLog } from './logger.js';
  * Runs effects whose records are durable. It first records all of them in the traces and flushes those to the operating
  * system. Then it sends messages, sets timers and responds to clients.
  */
-export function runEffects(context: NodeContext, released: readonly Released<Instance>[]): void {
-  if (recordInTraces(context, released)) context.reached('trace');
-  for (const { of, effect } of released) runEffect(context, of, effect);
+export function runEffects(context: NodeContext, readyEffects: readonly ReadyEffect<Instance>[]): void {
+  if (recordInTraces(context, readyEffects)) context.reached('trace');
+  for (const { of: instance, effect } of readyEffects) runEffect(context, instance, effect);
 }
 
 /** A trace flush that takes longer is logged, because everything else waits for it. */
 const slowTraceMs = 100;
 
-function recordInTraces({ traces, log }: NodeContext, released: readonly Released<Instance>[]): boolean {
+function recordInTraces(
+  { traces, log }: NodeContext,
+  readyEffects: readonly ReadyEffect<Instance>[],
+): boolean {
   const written = new Set<string>();
-  for (const { of, effect } of released) {
+  for (const { of: instance, effect } of readyEffects) {
     if (effect.type !== 'action' && effect.type !== 'learned') continue;
-    traces?.of(of.name).record(effect.type === 'action' ? actionEvent(effect) : learnedEvent(effect.val));
-    written.add(of.name);
+    traces
+      ?.recorderFor(instance.name)
+      .record(effect.type === 'action' ? actionEvent(effect) : learnedEvent(effect.val));
+    written.add(instance.name);
   }
   const start = performance.now();
-  for (const name of written) traces?.of(name).flush();
+  for (const name of written) traces?.recorderFor(name).flush();
   const milliseconds = Math.round(performance.now() - start);
   if (milliseconds > slowTraceMs) log({ level: 'warn', event: 'slow-traces', fields: { milliseconds } });
   return written.size > 0;
 }
 
-function runEffect(context: NodeContext, instance: Instance, effect: Released<Instance>['effect']): void {
+function runEffect(context: NodeContext, instance: Instance, effect: ReadyEffect<Instance>['effect']): void {
   const { id, cluster, metrics, log } = context;
   switch (effect.type) {
     case 'action':
@@ -77,7 +82,7 @@ function runEffect(context: NodeContext, instance: Instance, effect: Released<In
 }
 
 function send(
-  { traces, transport, metrics, reached }: NodeContext,
+  { traces, transport, metrics, reached: onCrashPoint }: NodeContext,
   { name: instance }: Instance,
   { to, message }: Effect & { readonly type: 'send' },
 ): void {
@@ -87,12 +92,12 @@ function send(
   // The acceptor's ballot is lower, so it rejected this one as implausibly high.
   if (message.type === 'rejected' && message.maxBal < message.bal) metrics.ignored();
   else if (message.type === 'rejected') metrics.rejection();
-  reached('send');
+  onCrashPoint('send');
 }
 
 /** Completes an instance whose value is known: cancels its timers and responds to its clients. */
 function finish(instance: Instance, val: string): void {
-  instance.known = val;
+  instance.chosenValue = val;
   for (const cancel of instance.timers.values()) cancel();
   instance.timers.clear();
   instance.clients?.chosen(val);

@@ -12,7 +12,7 @@ export interface GroupCommit {
    * @throws RuntimeError `too-large` if a record does not fit in the ledger. It is not appended, and the step's later
    * effects do not run
    */
-  push(of: Instance, effects: readonly Effect[]): void;
+  push(instance: Instance, effects: readonly Effect[]): void;
   /** Resolves when no effect is pending, or after a failure. */
   idle(): Promise<void>;
 }
@@ -24,13 +24,13 @@ export interface GroupCommit {
  * @param fail called when the disk or an effect has failed. No effect runs afterwards
  */
 export function createGroupCommit(context: NodeContext, fail: (error: unknown) => void): GroupCommit {
-  const { ledger, metrics, handshake, reached } = context;
+  const { ledger, metrics, handshake, reached: onCrashPoint } = context;
   const counts = { appended: 0, durable: 0 };
-  let failed = false;
-  let busy = false;
+  let hasFailed = false;
+  let isRunning = false;
   let done: Promise<void> = Promise.resolve();
-  const queue: EffectQueue<Instance> = effectQueue((of, entry) => {
-    ledger.append({ instance: of.name, record: entry });
+  const queue: EffectQueue<Instance> = effectQueue((instance, record) => {
+    ledger.append({ instance: instance.name, record });
     counts.appended += 1;
   });
   const sync = async (): Promise<void> => {
@@ -40,10 +40,10 @@ export function createGroupCommit(context: NodeContext, fail: (error: unknown) =
     await ledger.sync();
     metrics.synced((performance.now() - started) / 1000, appended - counts.durable);
     counts.durable = appended;
-    reached('ledger');
+    onCrashPoint('ledger');
   };
   const run = async (): Promise<void> => {
-    busy = true;
+    isRunning = true;
     try {
       // Running effects may produce new ones.
       while (queue.size > 0 || counts.appended > counts.durable) {
@@ -51,24 +51,24 @@ export function createGroupCommit(context: NodeContext, fail: (error: unknown) =
         runEffects(context, queue.release(counts.durable));
       }
     } catch (error) {
-      failed = true;
+      hasFailed = true;
       fail(error);
     } finally {
-      busy = false;
+      isRunning = false;
     }
   };
   return {
-    push(of, effects) {
-      if (failed) return;
+    push(instance, effects) {
+      if (hasFailed) return;
       try {
-        queue.push(of, effects);
+        queue.push(instance, effects);
       } catch (error) {
         // One oversized record is not a failure of the ledger.
         if (error instanceof RuntimeError && error.code === 'too-large') throw error;
-        failed = true;
+        hasFailed = true;
         fail(error);
       }
-      if (!busy) done = run();
+      if (!isRunning) done = run();
     },
     idle: () => done,
   };

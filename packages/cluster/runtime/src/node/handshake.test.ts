@@ -1,11 +1,11 @@
-import { type AcquaintanceRecord, clusterOf, type Greeting, type Input } from '@synod/roles';
+import { clusterOf, type HandshakeRecord, type IdentityGreeting, type Input } from '@synod/roles';
 import { expect, test } from 'vitest';
 import type { Ledger } from '../storage/ledger.js';
 import type { Transport } from '../transport/transport.js';
 import { createHandshake, type Handshake } from './handshake.js';
 import type { Instance } from './instances.js';
 
-const acquaintances: readonly AcquaintanceRecord[] = [
+const handshakeRecords: readonly HandshakeRecord[] = [
   { type: 'known', node: 'a1', identity: 'one' },
   { type: 'known', node: 'a3', identity: 'three' },
   { type: 'met' },
@@ -15,18 +15,18 @@ const prepare: Input = { type: 'message', from: 'a3', message: { type: '1a', bal
 /** Restarts node a2 with a ledger of two entries. */
 function restart(): {
   readonly handshake: Handshake;
-  readonly receive: (from: string, greeting: Partial<Greeting>) => void;
+  readonly receive: (from: string, greeting: Partial<IdentityGreeting>) => void;
   readonly fireTimers: () => void;
   readonly failures: readonly unknown[];
-  readonly greeting: (to: string) => Greeting | undefined;
-  readonly remembered: readonly AcquaintanceRecord[];
+  readonly greeting: (to: string) => IdentityGreeting | undefined;
+  readonly remembered: readonly HandshakeRecord[];
 } {
   const failures: unknown[] = [];
-  const remembered: AcquaintanceRecord[] = [];
+  const persisted: HandshakeRecord[] = [];
   const timers: (() => void)[] = [];
   const transport: Pick<Transport, 'greet' | 'greeting' | 'onGreeting'> = { greet: () => {} };
-  const remember = (record: AcquaintanceRecord): void => void remembered.push(record);
-  const origin = { identity: 'two', acquaintances, position: 2, remember };
+  const remember = (record: HandshakeRecord): void => void persisted.push(record);
+  const origin = { identity: 'two', acquaintances: handshakeRecords, position: 2, remember };
   const handshake = createHandshake({
     id: 'a2',
     cluster: clusterOf(['a1', 'a2', 'a3']),
@@ -46,7 +46,7 @@ function restart(): {
   return {
     handshake,
     failures,
-    remembered,
+    remembered: persisted,
     greeting: (to) => transport.greeting?.(to),
     receive: (from, greeting) =>
       transport.onGreeting?.(from, { identity: '', met: true, position: 5, confirms: 'two', ...greeting }),
@@ -76,17 +76,17 @@ test('it participates once all peers have confirmed it, or after a timeout for t
 });
 
 test('it reports the latest ledger position of each peer, and persists it with the next sync', () => {
-  const { handshake, receive, greeting, remembered } = restart();
+  const { handshake, receive, greeting, remembered: persisted } = restart();
   receive('a1', { identity: 'one', position: 5 });
   for (const position of [6, 8, 7]) handshake.recordPosition('a1', position);
   expect(greeting('a1')).toMatchObject({ confirms: 'one', heard: 8 });
   handshake.persistPositionsIfDue();
   handshake.persistPositionsIfDue();
-  expect(remembered).toEqual([{ type: 'heard', node: 'a1', position: 8 }]);
+  expect(persisted).toEqual([{ type: 'heard', node: 'a1', position: 8 }]);
   handshake.recordPosition('a1', 9);
   handshake.persistPositionsIfDue();
-  expect(remembered).toHaveLength(1);
+  expect(persisted).toHaveLength(1);
   handshake.recordPosition('a1', 10);
   handshake.persistPositionsIfDue();
-  expect(remembered.at(-1)).toEqual({ type: 'heard', node: 'a1', position: 10 });
+  expect(persisted.at(-1)).toEqual({ type: 'heard', node: 'a1', position: 10 });
 });

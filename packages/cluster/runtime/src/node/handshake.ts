@@ -1,14 +1,14 @@
 import {
-  type AcquaintanceEffect,
-  type AcquaintanceInput,
-  type AcquaintanceRecord,
-  type AcquaintanceState,
-  acquaintance,
-  asksToTakePart,
   type Cluster,
+  type HandshakeEffect,
+  type HandshakeInput,
+  type HandshakeRecord,
+  type HandshakeState,
   type Input,
+  identityHandshake,
   type NodeId,
-  type Outcast,
+  requiresVoter,
+  type StateLoss,
 } from '@synod/roles';
 import { RuntimeError } from '../error.js';
 import type { Ledger, LedgerOrigin } from '../storage/ledger.js';
@@ -89,7 +89,7 @@ const noHandshake: Handshake = {
   stop: () => {},
 };
 
-/** Runs the identity handshake (`acquaintance` in `@synod/roles`) on a node's ledger and transport. */
+/** Runs `identityHandshake` from `@synod/roles` on a node's ledger and transport. */
 export function createHandshake(options: HandshakeOptions): Handshake {
   const { id, cluster, ledger, transport } = options;
   const hasDurableState = cluster.acceptors.includes(id) || cluster.proposers.includes(id);
@@ -101,15 +101,15 @@ export function createHandshake(options: HandshakeOptions): Handshake {
 
 function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshake {
   const { id, cluster, ledger, transport, fail, messagesCarryPosition } = options;
-  const initial = origin.position;
-  const machine = acquaintance(id, cluster);
+  const initialPosition = origin.position;
+  const machine = identityHandshake(id, cluster);
   let state = machine.restored(origin.identity, origin.acquaintances);
   const proposals = createPendingProposals(options.step);
   let isStopped = false;
   const positions = createPeerPositions(machine, origin);
   const greetings = awaitGreetings(options, () => isParticipating() && proposals.release());
   const isParticipating = (): boolean => greetings.isDone(state) && machine.takesPart(state);
-  const step = (input: AcquaintanceInput): void => {
+  const step = (input: HandshakeInput): void => {
     if (isStopped) return;
     const { state: next, effects } = machine.step(positions.applyTo(state), input);
     state = next;
@@ -119,7 +119,7 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
     const records = recordsOf(effects);
     if (records.length > 0) void write(records);
   };
-  const write = async (records: readonly AcquaintanceRecord[]): Promise<void> => {
+  const write = async (records: readonly HandshakeRecord[]): Promise<void> => {
     try {
       for (const record of records) origin.remember(record);
       await ledger.sync();
@@ -128,9 +128,9 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
     }
     for (const record of records) step({ type: 'written', record });
   };
-  const waitsFor = (): readonly NodeId[] => (isStopped ? [] : machine.waitsFor(state));
-  const advertised = (): typeof initial => (messagesCarryPosition ? initial : origin.position);
-  transport.greeting = (to) => machine.greeting(state, to, advertised(), positions.buffered.get(to));
+  const pendingPeers = (): readonly NodeId[] => (isStopped ? [] : machine.waitsFor(state));
+  const advertisedPosition = (): number => (messagesCarryPosition ? initialPosition : origin.position);
+  transport.greeting = (to) => machine.greeting(state, to, advertisedPosition(), positions.buffered.get(to));
   transport.onGreeting = (from, greeting) =>
     step({ type: 'greeting', from, greeting, position: origin.position });
   return {
@@ -138,10 +138,10 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
       return isParticipating();
     },
     get status() {
-      return waitsFor().length === 0 ? {} : { waitsFor: waitsFor().join(', ') };
+      return pendingPeers().length === 0 ? {} : { waitsFor: pendingPeers().join(', ') };
     },
     withholds(instance, input) {
-      const isWithheld = !isParticipating() && asksToTakePart(input);
+      const isWithheld = !isParticipating() && requiresVoter(input);
       if (isWithheld) proposals.hold(instance, input);
       return isWithheld;
     },
@@ -151,7 +151,7 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
     start() {
       step({ type: 'start' });
       greetings.start();
-      retryGreetings(options, waitsFor, () => step({ type: 'timeout' }));
+      retryGreetings(options, pendingPeers, () => step({ type: 'timeout' }));
     },
     persistPositionsIfDue() {
       // Positions are written with the next sync, so that a query alone causes no write.
@@ -181,7 +181,7 @@ function awaitGreetings(
 ): {
   readonly start: () => void;
   readonly stop: () => void;
-  readonly isDone: (state: AcquaintanceState) => boolean;
+  readonly isDone: (state: HandshakeState) => boolean;
 } {
   const peers = [...cluster.acceptors, ...cluster.proposers].filter((other) => other !== id);
   let isDone = isNew;
@@ -194,8 +194,8 @@ function awaitGreetings(
       });
     },
     stop: () => stop?.(),
-    isDone({ present }) {
-      isDone ||= peers.every((other) => present.has(other));
+    isDone({ present: presentedIdentities }) {
+      isDone ||= peers.every((other) => presentedIdentities.has(other));
       return isDone;
     },
   };
@@ -224,7 +224,7 @@ function createPendingProposals(step: HandshakeOptions['step']): {
 
 function runEffect(
   { id, transport, log, fail, messagesCarryPosition = false }: HandshakeOptions,
-  effect: AcquaintanceEffect,
+  effect: HandshakeEffect,
 ): void {
   if (effect.type === 'greet') transport.greet?.(effect.to);
   if (effect.type === 'outcast') fail(stateLossError(id, effect.why, messagesCarryPosition));
@@ -242,7 +242,7 @@ function runEffect(
  *
  * @param isLog whether the node runs a replicated log, whose membership can change
  */
-function stateLossError(id: NodeId, loss: Outcast, isLog: boolean): RuntimeError {
+function stateLossError(id: NodeId, loss: StateLoss, isLog: boolean): RuntimeError {
   const remedy = isLog
     ? `start it with an empty data directory and run "synod member replace ${id}"`
     : 'the other nodes continue without it. Before another node fails, copy the values to a new cluster: ' +
@@ -267,14 +267,14 @@ function stateLossError(id: NodeId, loss: Outcast, isLog: boolean): RuntimeError
 /** Retransmits greetings while a peer is missing, because they may be lost. */
 function retryGreetings(
   { id, cluster, timers, log }: HandshakeOptions,
-  waitsFor: () => readonly NodeId[],
+  pendingPeers: () => readonly NodeId[],
   resend: () => void,
 ): void {
   let attempts = 0;
   const retry = (): void => {
-    if (waitsFor().length === 0) return;
+    if (pendingPeers().length === 0) return;
     attempts += 1;
-    if (attempts === warnAfterAttempts) for (const node of waitsFor()) log(waitingLogLine(id, node));
+    if (attempts === warnAfterAttempts) for (const node of pendingPeers()) log(waitingLogLine(id, node));
     resend();
     timers.after(cluster.timing.retry, retry);
   };

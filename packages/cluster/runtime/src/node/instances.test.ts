@@ -1,13 +1,20 @@
 import type { Message } from '@synod/roles';
 import { expect, it } from 'vitest';
-import { fakeDisk, fakeTransport, ledgerOn, manualTimers, nextTurn, three } from '../../test/node/doubles.js';
+import {
+  fakeDisk,
+  fakeTransport,
+  ledgerOn,
+  manualTimers,
+  nextTurn,
+  threeNodes,
+} from '../../test/node/doubles.js';
 import { RuntimeError } from '../error.js';
 import type { NodeLogLine } from './logger.js';
 import { startNode } from './start.js';
 
 it('an exception in one instance is logged and reported to its clients, and the node and the instance continue', async () => {
-  const on = fakeDisk();
-  const ledger = ledgerOn(on);
+  const storage = fakeDisk();
+  const ledger = ledgerOn(storage);
   const append = ledger.append.bind(ledger);
   ledger.append = (entry) => {
     if (entry.record.bal === 7) throw new RuntimeError('too-large', 'The record is too large.');
@@ -17,7 +24,7 @@ it('an exception in one instance is logged and reported to its clients, and the 
   const transport = fakeTransport();
   const node = await startNode({
     id: 'a2',
-    cluster: three,
+    cluster: threeNodes,
     ledger,
     transport,
     timers: manualTimers(),

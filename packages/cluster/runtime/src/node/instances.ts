@@ -11,7 +11,7 @@ export interface Instance {
    * The chosen value, once it may be reported to clients: the learner knows it, and everything that led to it is
    * durable and traced.
    */
-  known: string | undefined;
+  chosenValue: string | undefined;
   /** Functions that cancel the roles' timers. Each role has at most one. */
   readonly timers: Map<Timer['of'], () => void>;
   /** Undefined if no client is waiting, which saves memory in the many finished instances. */
@@ -33,7 +33,7 @@ export interface Instances {
 export function restoreInstances(role: Role<NodeState>, entries: readonly LedgerEntry[]): Instances {
   const byName = new Map<string, Instance>();
   const add = (name: string, state: NodeState): Instance => {
-    const instance: Instance = { name, state, known: undefined, timers: new Map(), clients: undefined };
+    const instance: Instance = { name, state, chosenValue: undefined, timers: new Map(), clients: undefined };
     byName.set(name, instance);
     return instance;
   };
@@ -77,9 +77,9 @@ function isUntouched(state: NodeState, initial: NodeState): boolean {
 export function byInstance(entries: readonly LedgerEntry[]): ReadonlyMap<string, readonly LedgerRecord[]> {
   const records = new Map<string, LedgerRecord[]>();
   for (const { instance, record } of entries) {
-    const before = records.get(instance);
-    if (before === undefined) records.set(instance, [record]);
-    else before.push(record);
+    const previous = records.get(instance);
+    if (previous === undefined) records.set(instance, [record]);
+    else previous.push(record);
   }
   return records;
 }
@@ -116,13 +116,13 @@ export function createStepper(
   push: (instance: Instance, effects: readonly Effect[]) => void,
 ): (instance: Instance, input: Input) => void {
   return (instance, input) => {
-    const before = instance.state;
+    const previous = instance.state;
     try {
-      const { state, effects } = role.step(before, input);
+      const { state, effects } = role.step(previous, input);
       instance.state = state;
       push(instance, effects);
     } catch (error) {
-      instance.state = stateAfterRestart(role, before);
+      instance.state = stateAfterRestart(role, previous);
       for (const cancel of instance.timers.values()) cancel();
       instance.timers.clear();
       const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);

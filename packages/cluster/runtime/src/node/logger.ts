@@ -35,7 +35,7 @@ export async function pinoLog(node: string, level: LogLevel): Promise<NodeLog> {
   const { default: pino } = await import('pino');
   const options = { level, base: { node }, timestamp: pino.stdTimeFunctions.isoTime };
   const logger: Logger = pino.pino(options, { write: (line) => void process.stderr.write(line) });
-  return lossy(level, ({ level: lineLevel, event, fields, message }) => {
+  return dropWhenCongested(level, ({ level: lineLevel, event, fields, message }) => {
     // Field names must be unique: `node` is the writer, so another node is logged as `peer`.
     const { node: peer, ...rest } = fields;
     const context = peer === undefined || peer === node ? rest : { peer, ...rest };
@@ -50,7 +50,7 @@ const maxPendingBytes = 1_048_576;
  * Drops lines while standard error is congested, and ignores its errors, because a stalled log collector or a full log
  * disk must not stop a node or fill its memory. The number of dropped lines is logged afterwards.
  */
-function lossy(level: LogLevel, write: NodeLog): NodeLog {
+function dropWhenCongested(level: LogLevel, write: NodeLog): NodeLog {
   const { stderr } = process;
   stderr.off('error', ignore).on('error', ignore);
   let dropped = 0;
@@ -120,7 +120,7 @@ const levelPrefixes: Readonly<Record<NodeLogLine['level'], string>> = {
 };
 
 /** Formats a log line as text: time, severity and message. */
-export function logText(id: string, line: NodeLogLine, time: Date = new Date()): string {
+export function formatLogLine(id: string, line: NodeLogLine, time: Date = new Date()): string {
   // The Swedish locale formats dates as 2026-04-05 10:23:05.
   return `${time.toLocaleString('sv')}  ${levelPrefixes[line.level]}${formatEvent(id, line)}`;
 }
@@ -133,5 +133,5 @@ const levels: readonly LogLevel[] = ['debug', 'info', 'warn', 'error', 'silent']
  * @param level the lowest level to write
  */
 export function textLog(id: string, level: LogLevel): NodeLog {
-  return lossy(level, (line) => console.error(logText(id, line)));
+  return dropWhenCongested(level, (line) => console.error(formatLogLine(id, line)));
 }

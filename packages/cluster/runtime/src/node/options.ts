@@ -24,7 +24,7 @@ export interface NodeOptions {
   readonly metrics?: NodeMetrics;
   readonly limits?: Partial<NodeLimits>;
   /** Called at each crash point. Tests crash the node there. */
-  readonly reached?: (moment: Moment) => void;
+  readonly reached?: (point: CrashPoint) => void;
 }
 
 const optionNames = namesOf<NodeOptions>()(
@@ -65,7 +65,7 @@ export const systemTimers: Timers = {
  * The crash points at which tests verify the order of a node's effects. `ledger`: records are synced but not yet
  * traced. `trace`: their actions are traced, but no message has been sent. `send`: a message has been sent.
  */
-export type Moment = 'ledger' | 'trace' | 'send';
+export type CrashPoint = 'ledger' | 'trace' | 'send';
 
 export interface NodeLimits {
   /** The maximum length of an instance name, in characters. */

@@ -1,8 +1,8 @@
 import type {
-  Acquaintance,
-  AcquaintanceEffect,
-  AcquaintanceRecord,
-  AcquaintanceState,
+  HandshakeEffect,
+  HandshakeRecord,
+  HandshakeState,
+  IdentityHandshake,
   NodeId,
 } from '@synod/roles';
 import type { LedgerOrigin } from '../storage/ledger.js';
@@ -16,18 +16,18 @@ export interface PeerPositions {
   /** The positions that the state does not have yet. */
   readonly buffered: ReadonlyMap<NodeId, number>;
   /** Returns the state with the buffered positions. */
-  applyTo(state: AcquaintanceState): AcquaintanceState;
+  applyTo(state: HandshakeState): HandshakeState;
   /** Whether it is time to persist the positions. */
-  isDue(state: AcquaintanceState): boolean;
+  isDue(state: HandshakeState): boolean;
   /** Queues the positions for the ledger's next sync. */
-  persist(state: AcquaintanceState): AcquaintanceState;
+  persist(state: HandshakeState): HandshakeState;
 }
 
-/** The interval between writes of the positions. Those of short ledgers are written more often. */
+/** The interval between writes of the positions. The positions of short ledgers are written more often. */
 const persistIntervalMs = 1000;
 
 export function createPeerPositions(
-  machine: Acquaintance,
+  machine: IdentityHandshake,
   origin: Pick<LedgerOrigin, 'remember'>,
 ): PeerPositions {
   const buffered = new Map<NodeId, number>();
@@ -38,11 +38,11 @@ export function createPeerPositions(
     },
     buffered,
     applyTo(state) {
-      let added = state;
+      let updated = state;
       for (const [from, position] of buffered)
-        added = machine.step(added, { type: 'progress', from, position }).state;
+        updated = machine.step(updated, { type: 'progress', from, position }).state;
       buffered.clear();
-      return added;
+      return updated;
     },
     isDue(state) {
       if (hasGrown(state, buffered)) return true;
@@ -52,9 +52,9 @@ export function createPeerPositions(
       return true;
     },
     persist(state) {
-      const { state: after, effects } = machine.step(positions.applyTo(state), { type: 'note' });
+      const { state: next, effects } = machine.step(positions.applyTo(state), { type: 'note' });
       for (const record of recordsOf(effects)) origin.remember(record);
-      return after;
+      return next;
     },
   };
   return positions;
@@ -62,15 +62,15 @@ export function createPeerPositions(
 
 /** Whether a known peer's ledger has grown by an eighth since its position was last persisted. */
 function hasGrown(
-  { known, heard, noted }: AcquaintanceState,
+  { known: identities, heard: observed, noted: persisted }: HandshakeState,
   buffered: ReadonlyMap<NodeId, number>,
 ): boolean {
-  for (const ledgers of [heard, buffered])
-    for (const [node, position] of ledgers)
-      if (known.has(node) && position > (noted.get(node) ?? 0) * 1.125) return true;
+  for (const positions of [observed, buffered])
+    for (const [node, position] of positions)
+      if (identities.has(node) && position > (persisted.get(node) ?? 0) * 1.125) return true;
   return false;
 }
 
-export function recordsOf(effects: readonly AcquaintanceEffect[]): readonly AcquaintanceRecord[] {
+export function recordsOf(effects: readonly HandshakeEffect[]): readonly HandshakeRecord[] {
   return effects.flatMap((effect) => (effect.type === 'persist' ? [effect.record] : []));
 }

@@ -37,11 +37,11 @@ export function createQuorumProbes(
   const { acceptors, timing } = cluster;
   const quorums = quorumSystem(cluster.quorums, acceptors);
   const active = new Map<string, (from: NodeId, type: Message['type']) => void>();
-  let number = Math.floor(random() * 2 ** 48);
+  let probeNumber = Math.floor(random() * 2 ** 48);
   return {
     startProbe(instance, { onNoneChosen, onUndetermined }) {
-      number += 1;
-      const name = `${instance}?${number}`;
+      probeNumber += 1;
+      const name = `${instance}?${probeNumber}`;
       const unvoted = new Set<NodeId>();
       let attempts = 0;
       let isUndetermined = false;

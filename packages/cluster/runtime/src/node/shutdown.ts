@@ -6,10 +6,10 @@ export interface Shutdown {
   readonly hasStarted: boolean;
   /** Shuts down after a failure. Pending effects do not run. */
   readonly fail: (error: unknown) => void;
-  /** Shuts down gracefully: accepts no new work, and finishes the work in progress. Settles like `ended`. */
+  /** Shuts down gracefully: accepts no new work, and finishes the work in progress. Settles like `stopped`. */
   readonly stop: () => Promise<void>;
   /** Resolves when everything is closed. Rejects with the error if the node failed. */
-  readonly ended: Promise<void>;
+  readonly stopped: Promise<void>;
 }
 
 export interface ShutdownOptions {
@@ -21,9 +21,9 @@ export interface ShutdownOptions {
 
 export function createShutdown({ idle, close }: ShutdownOptions): Shutdown {
   let hasStarted = false;
-  const { promise: ended, resolve: settle } = createDeferred<void>();
+  const { promise: stopped, resolve: settle } = createDeferred<void>();
   // Not every caller awaits the shutdown, and an unhandled rejection would terminate the process.
-  ended.catch(() => {});
+  stopped.catch(() => {});
   return {
     get hasStarted() {
       return hasStarted;
@@ -37,9 +37,9 @@ export function createShutdown({ idle, close }: ShutdownOptions): Shutdown {
         hasStarted = true;
         settle(closeGracefully(idle, close));
       }
-      return ended;
+      return stopped;
     },
-    ended,
+    stopped,
   };
 }
 

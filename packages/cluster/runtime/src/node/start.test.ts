@@ -7,7 +7,7 @@ import {
   ledgerOn,
   manualTimers,
   nextTurn,
-  three,
+  threeNodes,
   tracesOn,
 } from '../../test/node/doubles.js';
 import { RuntimeError } from '../error.js';
@@ -26,7 +26,7 @@ async function start(storage: FakeDisk, id = 'a2', options: Partial<NodeOptions>
   const transport = fakeTransport(record);
   const running = await startNode({
     id,
-    cluster: three,
+    cluster: threeNodes,
     ledger: ledgerOn(storage, record),
     traces: tracesOn(storage, id, record),
     transport,
@@ -259,7 +259,7 @@ describe('the limits of a node', () => {
     await expect(running.ask({ type: 'query', instance: 'law' })).rejects.toMatchObject({
       code: 'too-many-clients',
     });
-    const cluster = { ...three, proposers: ['a1'] };
+    const cluster = { ...threeNodes, proposers: ['a1'] };
     const other = await start(fakeDisk(), 'a2', { cluster });
     await expect(other.running.ask({ type: 'propose', instance: 'law', value: 'A' })).rejects.toMatchObject({
       code: 'no-proposer',

@@ -1,5 +1,5 @@
 import { isVectorClock, type VectorClock } from '@synod/recorder';
-import { type Input, isFar, node } from '@synod/roles';
+import { exceedsMaxJump, type Input, node } from '@synod/roles';
 import type { ClientRequest, ClientResponse } from '../client/client.js';
 import { RuntimeError } from '../error.js';
 import type { Transport } from '../transport/transport.js';
@@ -47,7 +47,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   checkNodeOptions(options);
   const { id, cluster, ledger, transport } = options;
   const { timers = systemTimers, random = Math.random, log = () => {} } = options;
-  const { metrics = noMetrics, reached = () => {} } = options;
+  const { metrics = noMetrics, reached: onCrashPoint = () => {} } = options;
   const limits = { ...defaultNodeLimits, ...options.limits };
   const traces = options.traces && openTraces(options.traces, limits.openTraces);
   const role = node(id, cluster);
@@ -64,16 +64,16 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const { fail } = shutdown;
   const handshake = createHandshake({ id, cluster, ledger, transport, timers, log, fail, step });
   const instances = restoreInstances(role, ledger.entries);
-  const resolved = { ...options, timers, random, log, metrics, reached, limits };
+  const resolved = { ...options, timers, random, log, metrics, reached: onCrashPoint, limits };
   const context: NodeContext = { ...resolved, traces, instances, handshake, step };
   const groupCommit = createGroupCommit(context, shutdown.fail);
-  let ready = false;
+  let isReady = false;
   const clients = createRequestHandler(context);
   const handleRequest: RunningNode['ask'] = async (request, signal = new AbortController().signal) => {
-    if (shutdown.hasStarted || !ready)
+    if (shutdown.hasStarted || !isReady)
       throw new RuntimeError(
         'stopping',
-        `${id} ${ready ? 'is stopping' : 'is not ready'}. Try another node.`,
+        `${id} ${isReady ? 'is stopping' : 'is not ready'}. Try another node.`,
       );
     if (request.type !== 'status') return clients.handle(request, signal);
     const { waiting } = clients;
@@ -91,7 +91,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   transport.onFailure = shutdown.fail;
   transport.onReceive = (from, envelope) => {
     try {
-      if (ready && !shutdown.hasStarted) receive(from, envelope);
+      if (isReady && !shutdown.hasStarted) receive(from, envelope);
     } catch (error) {
       shutdown.fail(error);
     }
@@ -103,13 +103,13 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
       const events = repairTraces(id, ledger.entries, traces, options.traces.instances());
       if (events > 0) log({ level: 'info', event: 'trace-repaired', fields: { events } });
     }
-    ready = true;
+    isReady = true;
     handshake.start();
   } catch (error) {
     shutdown.fail(error);
-    await shutdown.ended;
+    await shutdown.stopped;
   }
-  return { ask: handleRequest, stop: shutdown.stop, stopped: shutdown.ended };
+  return { ask: handleRequest, stop: shutdown.stop, stopped: shutdown.stopped };
 }
 
 /** These messages follow an event of their sender, so they lack a clock only if the sender writes no trace. */
@@ -124,8 +124,10 @@ function createReceiver(context: NodeContext, clients: RequestHandler): Transpor
    * message could exhaust the sequence numbers.
    */
   const isPlausible = (instance: string, clock: VectorClock): boolean => {
-    const own = traces?.clock(instance) ?? {};
-    return Object.entries(clock).every(([name, count]) => members.has(name) && !isFar(count, own[name] ?? 0));
+    const localClock = traces?.clock(instance) ?? {};
+    return Object.entries(clock).every(
+      ([name, count]) => members.has(name) && !exceedsMaxJump(count, localClock[name] ?? 0),
+    );
   };
   return (from, { instance: name, message, clock }) => {
     if (!members.has(from) || !handshake.acceptsFrom(from)) return metrics.ignored();
@@ -135,8 +137,8 @@ function createReceiver(context: NodeContext, clients: RequestHandler): Transpor
     if (isVectorClock(clock) && message.type !== 'ask' && Object.keys(clock).length > 0) {
       if (!isPlausible(name, clock)) return metrics.ignored();
       // Merge the clock before the step, because the step's events happen after the sender's.
-      traces?.of(name).receive(clock);
-    } else if (sentAfterEvent.has(message.type)) traces?.of(name).markGap?.();
+      traces?.recorderFor(name).receive(clock);
+    } else if (sentAfterEvent.has(message.type)) traces?.recorderFor(name).markGap?.();
     metrics.message('received', message.type);
     const instance = instances.getOrCreate(name);
     step(instance, { type: 'message', from, message, chance: random() });

@@ -13,8 +13,8 @@ import {
   type LedgerRecord,
   missingActions,
   type NodeId,
-  nothingTraced,
-  type Traced,
+  noTracedBallots,
+  type TracedBallots,
   traceHeader,
 } from '@synod/roles';
 import { RuntimeError } from '../error.js';
@@ -74,7 +74,7 @@ export interface OpenTraces {
    *
    * @param onEvent called with each event that is already in the trace, if it has to be opened
    */
-  of(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
+  recorderFor(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
   /** This node's vector clock in an instance, or undefined if the instance has no trace yet. Never creates a trace. */
   clock(instance: string): VectorClock | undefined;
   close(): void;
@@ -86,7 +86,7 @@ export function openTraces(store: TraceStore, maxOpen: number): OpenTraces {
   const open = new Map<string, Recorder>();
   const existing = new Set<string>();
   const traces: OpenTraces = {
-    of(instance, onEvent) {
+    recorderFor(instance, onEvent) {
       existing.add(instance);
       const recorder = open.get(instance) ?? store.open(instance, onEvent);
       open.delete(instance);
@@ -98,7 +98,7 @@ export function openTraces(store: TraceStore, maxOpen: number): OpenTraces {
       }
       return recorder;
     },
-    clock: (instance) => (existing.has(instance) ? traces.of(instance).stamp() : undefined),
+    clock: (instance) => (existing.has(instance) ? traces.recorderFor(instance).stamp() : undefined),
     close() {
       for (const recorder of open.values()) recorder.close();
       open.clear();
@@ -111,7 +111,7 @@ export function openTraces(store: TraceStore, maxOpen: number): OpenTraces {
  * Appends the actions that are in a node's ledger but not in its traces, because of a crash in between. This must
  * happen before the node sends anything.
  *
- * @param traced the instances that have a trace
+ * @param tracedInstances the instances that have a trace
  * @returns the number of events added
  * @throws RuntimeError `lost-data` if a trace has actions that the ledger lacks
  */
@@ -119,16 +119,16 @@ export function repairTraces(
   id: NodeId,
   entries: readonly LedgerEntry[],
   traces: OpenTraces,
-  traced: readonly string[],
+  tracedInstances: readonly string[],
 ): number {
   const ledger = byInstance(entries);
-  const names = new Set([...ledger.keys(), ...traced]);
+  const names = new Set([...ledger.keys(), ...tracedInstances]);
   return [...names].reduce((sum, name) => sum + repair(id, name, ledger.get(name) ?? [], traces), 0);
 }
 
 function repair(id: NodeId, instance: string, records: readonly LedgerRecord[], traces: OpenTraces): number {
-  let trace = nothingTraced;
-  const recorder = traces.of(instance, (event) => {
+  let trace = noTracedBallots;
+  const recorder = traces.recorderFor(instance, (event) => {
     trace = addToSummary(id, trace, event);
   });
   checkNoDataLoss(id, instance, records, trace);
@@ -149,7 +149,7 @@ function checkNoDataLoss(
   id: NodeId,
   instance: string,
   records: readonly LedgerRecord[],
-  trace: Traced,
+  trace: TracedBallots,
 ): void {
   const lost = describeLoss(records, trace);
   if (lost === undefined) return;
@@ -161,7 +161,7 @@ function checkNoDataLoss(
   );
 }
 
-function describeLoss(records: readonly LedgerRecord[], trace: Traced): string | undefined {
+function describeLoss(records: readonly LedgerRecord[], trace: TracedBallots): string | undefined {
   const highest = (...types: readonly LedgerRecord['type'][]): number =>
     records.reduce((max, { type, bal }) => (types.includes(type) ? Math.max(max, bal) : max), -1);
   if (trace.maxVBal > highest('vote')) return `a vote in ballot ${trace.maxVBal}`;
@@ -171,14 +171,18 @@ function describeLoss(records: readonly LedgerRecord[], trace: Traced): string |
 }
 
 /** Adds an event to the summary of a trace. Only actions of Paxos.tla count. */
-function addToSummary(id: NodeId, before: Traced, { action, params, state }: RecordedEvent): Traced {
-  if (action === 'Phase1a') return { ...before, ballot: Math.max(before.ballot, numberField(params, 'b')) };
-  if (action !== 'Phase1b' && action !== 'Phase2b') return before;
+function addToSummary(
+  id: NodeId,
+  summary: TracedBallots,
+  { action, params, state }: RecordedEvent,
+): TracedBallots {
+  if (action === 'Phase1a') return { ...summary, ballot: Math.max(summary.ballot, numberField(params, 'b')) };
+  if (action !== 'Phase1b' && action !== 'Phase2b') return summary;
   return {
-    ...before,
-    maxBal: Math.max(before.maxBal, numberField(field(state, 'maxBal'), id)),
+    ...summary,
+    maxBal: Math.max(summary.maxBal, numberField(field(state, 'maxBal'), id)),
     // The event of a promise also reports the last vote.
-    maxVBal: Math.max(before.maxVBal, numberField(field(state, 'maxVBal'), id)),
+    maxVBal: Math.max(summary.maxVBal, numberField(field(state, 'maxVBal'), id)),
   };
 }
 

@@ -96,8 +96,8 @@ describe('a crash at any step of a compaction', () => {
         () => false,
       );
       if (!done) steps = crash + 1;
-      for (const left of crashStates(disk)) {
-        const { entries } = await open(left);
+      for (const crashedDisk of crashStates(disk)) {
+        const { entries } = await open(crashedDisk);
         expect(compactEntries(entries)).toEqual(compactEntries(manyEntries));
         expect([manyEntries.length, compactEntries(manyEntries).length]).toContain(entries.length);
       }

@@ -85,11 +85,11 @@ describe('a disk failure', () => {
   );
 
   test('a write that never makes progress fails', async () => {
-    let stuck = false;
+    let isStuck = false;
     const fault = ({ type }: DiskOperation): number | undefined =>
-      stuck && type === 'write' ? 0 : undefined;
+      isStuck && type === 'write' ? 0 : undefined;
     const ledger = await openLedger('data', { ...owner, disk: memoryDisk({ fault }) });
-    stuck = true;
+    isStuck = true;
     ledger.append(vote(1));
     await expect(ledger.sync()).rejects.toMatchObject({ code: 'disk-failed' });
   });

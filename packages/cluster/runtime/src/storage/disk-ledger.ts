@@ -1,9 +1,9 @@
-import { compactLedger, encodeAcquaintance, encodeEntry, readLedger } from '@synod/roles';
+import { compactLedger, encodeEntry, encodeHandshakeRecord, readLedger } from '@synod/roles';
 import { RuntimeError } from '../error.js';
 import { type DiskFile, withDiskErrors } from './disk.js';
 import { type AtomicFilePaths, replaceFile, writeDurably } from './durable-write.js';
 import {
-  compactAt as compactFrom,
+  defaultCompactAtBytes,
   type Ledger,
   type LedgerEntry,
   type LedgerOrigin,
@@ -23,7 +23,7 @@ export interface DiskLedger extends Ledger {
 }
 
 export interface DiskLedgerOptions {
-  readonly opened: DiskFile;
+  readonly handle: DiskFile;
   readonly size: number;
   readonly entries: readonly LedgerEntry[];
   readonly origin: Omit<LedgerOrigin, 'remember'>;
@@ -34,8 +34,8 @@ export interface DiskLedgerOptions {
 
 /** A ledger on an open file that is durable up to `size`. Operations on the file are serialized. */
 export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
-  const { paths, entries, release, compactAt = compactFrom } = options;
-  let { opened, size } = options;
+  const { paths, entries, release, compactAt = defaultCompactAtBytes } = options;
+  let { handle, size } = options;
   let compactThreshold = compactAt;
   const queue = new WriteQueue({
     file: () => paths.file,
@@ -44,17 +44,17 @@ export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
       if (chunks.length === 0) return;
       const length = totalLength(chunks);
       if (size + length > maxLedgerBytes) throw ledgerFullError(paths.file);
-      await writeDurably(opened, chunks, size, paths.file);
+      await writeDurably(handle, chunks, size, paths.file);
       size += length;
     },
-    close: () => opened.close().finally(release),
+    close: () => handle.close().finally(release),
   });
   const compact = (): Promise<void> => {
-    const upTo = size;
+    const compactEnd = size;
     return queue.runExclusive(async () => {
-      const chunks = await readCompacted(paths, upTo, size);
-      const previous = opened;
-      opened = await replaceFile(paths, chunks);
+      const chunks = await readCompacted(paths, compactEnd, size);
+      const previous = handle;
+      handle = await replaceFile(paths, chunks);
       size = totalLength(chunks);
       compactThreshold = Math.max(compactAt, 2 * size);
       await previous.close();
@@ -68,7 +68,7 @@ export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
       get position() {
         return queue.durable;
       },
-      remember: (record) => queue.push([encodeAcquaintance(record)], 0),
+      remember: (record) => queue.push([encodeHandshakeRecord(record)], 0),
     },
     get size() {
       return size;
@@ -96,21 +96,21 @@ function ledgerFullError(file: string): RuntimeError {
 /**
  * Reads a ledger and returns its compacted bytes.
  *
- * @param upTo the end of the part to compact; everything after it is kept
+ * @param compactEnd the end of the part to compact; everything after it is kept
  */
 async function readCompacted(
   { disk, file }: AtomicFilePaths,
-  upTo: number,
+  compactEnd: number,
   size: number,
 ): Promise<readonly Uint8Array[]> {
   const bytes = await withDiskErrors(file, 'read', () => disk.read(file));
-  const reading = readLedger((bytes ?? new Uint8Array()).subarray(0, upTo));
-  if (bytes?.length !== size || reading.head === undefined || reading.rest !== 'whole') {
+  const ledger = readLedger((bytes ?? new Uint8Array()).subarray(0, compactEnd));
+  if (bytes?.length !== size || ledger.head === undefined || ledger.rest !== 'whole') {
     throw new RuntimeError(
       'damaged-ledger',
       `${file} does not match what was written to it: ` +
         'another process is modifying it, or the disk is failing.',
     );
   }
-  return [...compactLedger(reading), bytes.subarray(upTo)];
+  return [...compactLedger(ledger), bytes.subarray(compactEnd)];
 }

@@ -64,13 +64,13 @@ export interface Disk {
 /** A disk that can hold a replicated log. */
 export type LogDisk = Disk & Required<Pick<Disk, 'list' | 'remove' | 'openToRead'>>;
 
-const full = ['disk-full', 'Free up space and restart the node'] as const;
+const diskFull = ['disk-full', 'Free up space and restart the node'] as const;
 const readOnly = ['read-only', 'The node needs a writable data directory for its write-ahead log'] as const;
 
 /** The system error codes that are more specific than a failed disk, each with its RuntimeError code and remedy. */
-const failures: Readonly<Record<string, readonly [code: string, remedy: string]>> = {
-  ENOSPC: full,
-  EDQUOT: full,
+const knownErrors: Readonly<Record<string, readonly [code: string, remedy: string]>> = {
+  ENOSPC: diskFull,
+  EDQUOT: diskFull,
   EROFS: readOnly,
   EACCES: readOnly,
   EPERM: readOnly,
@@ -85,7 +85,7 @@ const failures: Readonly<Record<string, readonly [code: string, remedy: string]>
 function diskError(path: string, verb: string, cause: unknown): RuntimeError {
   if (cause instanceof RuntimeError) return cause;
   const { code = '', message } = cause as NodeJS.ErrnoException;
-  const [kind, remedy] = failures[code] ?? ['disk-failed', 'Check the disk before restarting the node'];
+  const [kind, remedy] = knownErrors[code] ?? ['disk-failed', 'Check the disk before restarting the node'];
   const detail = `${kind === 'disk-full' ? ' because the disk is full' : ''} (${code === '' ? message : code})`;
   return new RuntimeError(kind, `${path} could not be ${verb}${detail}. ${remedy}.`, { cause });
 }

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 
 /** Disk space, in bytes. */
-export interface Space {
+export interface DiskSpace {
   readonly free: number;
   readonly total: number;
 }
@@ -30,7 +30,7 @@ export async function diskSpaceOf(
   folder: string,
   statFileSystem: (folder: string) => Promise<FileSystemStats> = statfs,
   fragmentSizeOf: (folder: string) => Promise<number | undefined> = fragmentSizeOnLinux,
-): Promise<Space> {
+): Promise<DiskSpace> {
   const { bavail, blocks, bsize, frsize } = await statFileSystem(folder);
   const unit = frsize ?? (await fragmentSizeOf(resolve(folder))) ?? bsize;
   return { free: bavail * unit, total: blocks * unit };

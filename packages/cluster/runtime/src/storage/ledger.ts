@@ -1,4 +1,4 @@
-import type { AcquaintanceRecord, LedgerRecord } from '@synod/roles';
+import type { HandshakeRecord, LedgerRecord } from '@synod/roles';
 
 /** A record and the name of its instance. */
 export interface LedgerEntry {
@@ -9,12 +9,12 @@ export interface LedgerEntry {
 /** The identity of a ledger, and its handshake records. */
 export interface LedgerOrigin {
   readonly identity: string;
-  /** The records that the ledger had when it was opened. */
-  readonly acquaintances: readonly AcquaintanceRecord[];
+  /** The handshake records that the ledger had when it was opened. */
+  readonly acquaintances: readonly HandshakeRecord[];
   /** The number of entries ever made durable. Compaction does not lower it. */
   readonly position: number;
-  /** Queues a record for the next sync. */
-  remember(record: AcquaintanceRecord): void;
+  /** Queues a handshake record for the next sync. */
+  remember(record: HandshakeRecord): void;
 }
 
 /** A node's write-ahead log. */
@@ -54,4 +54,4 @@ export const maxBacklogBytes: number = 256 * 1024 ** 2;
 export const writeChunkBytes: number = 1024 ** 2;
 
 /** The default size in bytes above which a ledger is compacted. */
-export const compactAt: number = 16 * 1024 ** 2;
+export const defaultCompactAtBytes: number = 16 * 1024 ** 2;

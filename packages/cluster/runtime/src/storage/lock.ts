@@ -33,9 +33,9 @@ export async function lockFolder(
   folder: string,
   listenAt: typeof listen = listen,
 ): Promise<() => Promise<void>> {
-  const { pid, started, namespace } = await thisProcess();
+  const { pid, startTime, namespace } = await thisProcess();
   // Older releases do not use sockets. They check the process that the name identifies.
-  const lockName = `lock.${pid}.${started}.${randomInt(2 ** 47)}`;
+  const lockName = `lock.${pid}.${startTime}.${randomInt(2 ** 47)}`;
   const socketDir = await openSocketDirectory(resolve(folder), lockName + pendingSuffix);
   const lock = { folder, socketDir, lockName };
   const stopListening = await createLockSocket(lock, listenAt);
@@ -88,10 +88,10 @@ async function createLockSocket(
 
 /** Checks a directory entry: removes a stale lock, and throws if the lock's process is running. */
 async function checkLock(folder: string, socketDir: SocketDirectory, name: string): Promise<void> {
-  const [, pid, started, isNew] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+(\.new)?$/.exec(name) ?? [];
+  const [, pid, startTime, isNew] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+(\.new)?$/.exec(name) ?? [];
   const stats = await lstat(join(folder, name)).catch(() => undefined);
-  if (pid === undefined || started === undefined || stats === undefined) return;
-  const process = { pid: Number(pid), started, namespace: '' };
+  if (pid === undefined || startTime === undefined || stats === undefined) return;
+  const process = { pid: Number(pid), startTime, namespace: '' };
   if (stats.isSocket()) {
     if (await isListening(socketDir.path(name))) {
       // The other process has not finished locking, and will find this lock.
@@ -116,27 +116,27 @@ async function lockedError(folder: string, process: RunningProcess, advice: stri
   );
 }
 
-/** A process on this machine. Process IDs are reused, so `started` distinguishes processes where it is available. */
+/** A process on this machine. Process IDs are reused, so `startTime` distinguishes processes where it is available. */
 export interface RunningProcess {
   readonly pid: number;
   /** The process's start time in ticks since boot, and the boot ID. `unknown` if there is no `/proc`. */
-  readonly started: string;
+  readonly startTime: string;
   /** The PID namespace, which differs between containers. Empty if it is unknown. */
   readonly namespace: string;
 }
 
-const unknown = 'unknown';
+const unknownStartTime = 'unknown';
 
 export async function thisProcess(): Promise<RunningProcess> {
   const { pid } = process;
   const namespace = await readlink('/proc/self/ns/pid').catch(() => '');
-  return { pid, started: (await readProcessStat(pid))?.started ?? unknown, namespace };
+  return { pid, startTime: (await readProcessStat(pid))?.startTime ?? unknownStartTime, namespace };
 }
 
 /** Whether a process is running. If that cannot be determined, it counts as running. */
-async function isRunning({ pid, started, namespace }: RunningProcess): Promise<boolean> {
+async function isRunning({ pid, startTime, namespace }: RunningProcess): Promise<boolean> {
   const self = await thisProcess();
-  if (namespace !== '' && namespace !== self.namespace) return bootOf(started) === bootOf(self.started);
+  if (namespace !== '' && namespace !== self.namespace) return bootOf(startTime) === bootOf(self.startTime);
   try {
     process.kill(pid, 0);
   } catch (error) {
@@ -144,17 +144,17 @@ async function isRunning({ pid, started, namespace }: RunningProcess): Promise<b
     if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
   }
   const stat = await readProcessStat(pid);
-  if (stat === undefined || started === unknown) return true;
-  return stat.started === started && !stat.isZombie;
+  if (stat === undefined || startTime === unknownStartTime) return true;
+  return stat.startTime === startTime && !stat.isZombie;
 }
 
-/** The boot ID within `started`. */
-function bootOf(started: string): string {
-  return started.slice(started.lastIndexOf('-') + 1);
+/** The boot ID within `startTime`. */
+function bootOf(startTime: string): string {
+  return startTime.slice(startTime.lastIndexOf('-') + 1);
 }
 
 interface ProcessStat {
-  readonly started: string;
+  readonly startTime: string;
   /** Whether the process is a zombie. */
   readonly isZombie: boolean;
 }
@@ -167,7 +167,7 @@ async function readProcessStat(pid: number): Promise<ProcessStat | undefined> {
     // the start time.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [state = '', ticks = ''] = [fields[0], fields[19]];
-    return { started: `${ticks}-${boot.slice(0, 8)}`, isZombie: state === 'Z' || state === 'X' };
+    return { startTime: `${ticks}-${boot.slice(0, 8)}`, isZombie: state === 'Z' || state === 'X' };
   } catch {
     return undefined;
   }

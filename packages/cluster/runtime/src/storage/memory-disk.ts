@@ -75,10 +75,12 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
     bytes: (path) => names.get(path)?.bytes(),
     unsynced: (path) => names.get(path)?.unsynced() ?? 0,
     crashed(crash = {}) {
-      const { kept = 0, zeros = 0, renamed = false } = crash;
+      const { kept: survivingBytes = 0, zeros = 0, renamed = false } = crash;
       rejectUnknownOptions(crash, crashOptionNames, 'crashed');
       const surviving = renamed ? names : durableNames;
-      return memoryDisk({ files: [...surviving].map(([path, file]) => [path, file.crashed(kept, zeros)]) });
+      return memoryDisk({
+        files: [...surviving].map(([path, file]) => [path, file.crashed(survivingBytes, zeros)]),
+      });
     },
     makeFolder: async () => {},
     async read(path) {
@@ -107,10 +109,10 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
       changed.add(from).add(to);
     },
     async syncFolder(folder) {
-      const within = [...changed].filter((path) => isIn(path, folder));
-      for (const path of within) changed.delete(path);
+      const changedPaths = [...changed].filter((path) => isIn(path, folder));
+      for (const path of changedPaths) changed.delete(path);
       await injectFault('sync-folder', folder);
-      for (const path of within) {
+      for (const path of changedPaths) {
         const file = names.get(path);
         if (file === undefined) durableNames.delete(path);
         else durableNames.set(path, file);
@@ -200,8 +202,8 @@ interface MemoryFile {
   failSync(): void;
   /** The number of written bytes that are not durable. */
   unsynced(): number;
-  /** The file after a crash: `kept` bytes of the non-durable writes, followed by `zeros` zeros. */
-  crashed(kept: number, zeros: number): Uint8Array;
+  /** The file after a crash: `survivingBytes` of the non-durable writes, followed by `zeros` zeros. */
+  crashed(survivingBytes: number, zeros: number): Uint8Array;
 }
 
 type Change =
@@ -213,9 +215,9 @@ function memoryFile(initial: Uint8Array): MemoryFile {
   let durable = initial;
   let current = initial;
   let changes: Change[] = [];
-  /** The number of changes that the next sync skips. `lost` records whether any was ever skipped. */
+  /** The number of changes that the next sync skips. `hasLostWrites` records whether any was ever skipped. */
   let skipped = 0;
-  let lost = false;
+  let hasLostWrites = false;
   const change = (pending: Change): void => {
     changes.push(pending);
     current = applyChange(current, pending);
@@ -226,20 +228,20 @@ function memoryFile(initial: Uint8Array): MemoryFile {
     truncate: (length) => change({ type: 'truncate', length }),
     sync() {
       const written = changes.slice(skipped);
-      durable = lost ? written.reduce(applyChange, durable) : current;
+      durable = hasLostWrites ? written.reduce(applyChange, durable) : current;
       // After further writes, it no longer matters which bytes the failed sync did write.
       if (written.length > 0) changes = [];
       skipped = changes.length;
     },
     failSync() {
-      lost ||= changes.length > 0;
+      hasLostWrites ||= changes.length > 0;
       skipped = changes.length;
     },
     unsynced: () =>
       changes.reduce((sum, pending) => sum + (pending.type === 'write' ? pending.bytes.length : 0), 0),
-    crashed(kept, zeros) {
+    crashed(survivingBytes, zeros) {
       let result = durable;
-      let remaining = kept;
+      let remaining = survivingBytes;
       for (const pending of changes) {
         if (remaining === 0) break;
         const part =

@@ -198,16 +198,16 @@ export function makeFolder(folder: string): void {
 
 /**
  * @param created receives the directories that were missing
- * @param isLast whether the parent exists, so that a failure is final
+ * @param parentExists whether the parent exists, so that a failure is final
  */
-function makeFolders(path: string, created: string[], isLast = false): void {
+function makeFolders(path: string, created: string[], parentExists = false): void {
   try {
     mkdirSync(path);
     created.push(path);
   } catch (error) {
     if (isFolder(path)) return;
     const parent = dirname(path);
-    if (isLast || (error as NodeJS.ErrnoException).code !== 'ENOENT' || parent === path) throw error;
+    if (parentExists || (error as NodeJS.ErrnoException).code !== 'ENOENT' || parent === path) throw error;
     // Nodes start together, so another one may be creating the same directory.
     if (!isFolder(parent)) makeFolders(parent, created);
     makeFolders(path, created, true);

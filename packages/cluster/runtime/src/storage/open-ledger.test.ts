@@ -1,11 +1,11 @@
-import { encodeEntry, encodeHead, readLedger } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader, readLedger } from '@synod/roles';
 import { describe, expect, test } from 'vitest';
 import type { LedgerEntry } from './ledger.js';
 import { type MemoryDisk, memoryDisk } from './memory-disk.js';
 import { openLedger } from './open-ledger.js';
 
 const file = 'data/ledger';
-const head = encodeHead('synod', 'a1', 'c1');
+const header = encodeLedgerHeader('synod', 'a1', 'c1');
 
 const open = (disk: MemoryDisk): ReturnType<typeof openLedger> =>
   openLedger('data', { cluster: 'synod', node: 'a1', configuration: 'c1', disk });
@@ -69,8 +69,8 @@ test('creation is atomic: a crash at any point leaves no ledger or an intact one
     });
     await open(disk).catch(() => {});
     for (const renamed of [false, true]) {
-      for (let kept = 0; kept <= head.length; kept += 1) {
-        expect((await open(disk.crashed({ kept, renamed }))).entries).toEqual([]);
+      for (let survivingBytes = 0; survivingBytes <= header.length; survivingBytes += 1) {
+        expect((await open(disk.crashed({ kept: survivingBytes, renamed }))).entries).toEqual([]);
       }
     }
   }
@@ -78,24 +78,34 @@ test('creation is atomic: a crash at any point leaves no ledger or an intact one
 
 test('a torn tail is truncated, and later entries survive', async () => {
   const last = encodeEntry(vote(2));
-  for (let kept = 0; kept < last.length; kept += 1) {
+  for (let survivingBytes = 0; survivingBytes < last.length; survivingBytes += 1) {
     for (const zeros of [0, 1, 100]) {
-      const disk = diskWith(head, encodeEntry(vote(1)), last.subarray(0, kept), new Uint8Array(zeros));
+      const disk = diskWith(
+        header,
+        encodeEntry(vote(1)),
+        last.subarray(0, survivingBytes),
+        new Uint8Array(zeros),
+      );
       const ledger = await open(disk);
-      const known = kept === last.length - 1 ? [vote(1), vote(2)] : [vote(1)];
-      expect(ledger.entries).toEqual(known);
+      const expectedEntries = survivingBytes === last.length - 1 ? [vote(1), vote(2)] : [vote(1)];
+      expect(ledger.entries).toEqual(expectedEntries);
       ledger.append(vote(3));
       await ledger.sync();
-      expect((await open(disk.crashed())).entries).toEqual([...known, vote(3)]);
+      expect((await open(disk.crashed())).entries).toEqual([...expectedEntries, vote(3)]);
     }
   }
 });
 
 test('a crash while a torn tail is truncated loses nothing', async () => {
   const last = encodeEntry(vote(2));
-  for (const kept of [5, last.length - 5, last.length - 1]) {
+  for (const survivingBytes of [5, last.length - 5, last.length - 1]) {
     for (let crash = 3; crash < 8; crash += 1) {
-      const start = diskWith(head, encodeEntry(vote(1)), last.subarray(0, kept), new Uint8Array(9));
+      const start = diskWith(
+        header,
+        encodeEntry(vote(1)),
+        last.subarray(0, survivingBytes),
+        new Uint8Array(9),
+      );
       let operations = 0;
       const disk = memoryDisk({
         files: [[file, start.bytes(file) as Uint8Array]],
@@ -106,8 +116,8 @@ test('a crash while a torn tail is truncated loses nothing', async () => {
         },
       });
       await open(disk).catch(() => {});
-      for (const left of [disk.crashed(), disk.crashed({ kept: 1 })]) {
-        expect((await open(left)).entries).toEqual((await open(start.crashed())).entries);
+      for (const crashedDisk of [disk.crashed(), disk.crashed({ kept: 1 })]) {
+        expect((await open(crashedDisk)).entries).toEqual((await open(start.crashed())).entries);
       }
     }
   }
@@ -116,7 +126,7 @@ test('a crash while a torn tail is truncated loses nothing', async () => {
 test('the recovered contents are made durable before they are used', async () => {
   const operations: string[] = [];
   const disk = memoryDisk({
-    files: [[file, head]],
+    files: [[file, header]],
     fault: ({ type }) => void operations.push(type) as undefined,
   });
   await open(disk);
@@ -128,7 +138,7 @@ describe('after a failed sync, which persists nothing', () => {
   async function failedDisk(type: 'sync' | 'sync-folder'): Promise<MemoryDisk> {
     let failing = false;
     const disk = memoryDisk({
-      files: [[file, head]],
+      files: [[file, header]],
       fault: (operation) => {
         if (failing && operation.type === type) throw Object.assign(new Error(), { code: 'EIO' });
         return undefined;
@@ -169,22 +179,22 @@ describe('opening fails', () => {
   test.each([
     [
       'other-cluster',
-      diskWith(encodeHead('other', 'a1')),
+      diskWith(encodeLedgerHeader('other', 'a1')),
       /belongs to cluster "other", but a1 is configured for "synod"/,
     ],
-    ['other-node', diskWith(encodeHead('synod', 'a2')), /belongs to a2, not to a1/],
+    ['other-node', diskWith(encodeLedgerHeader('synod', 'a2')), /belongs to a2, not to a1/],
     [
       'other-configuration',
-      diskWith(encodeHead('synod', 'a1', 'c0')),
+      diskWith(encodeLedgerHeader('synod', 'a1', 'c0')),
       /different configuration of cluster "synod": expected c1, got c0\. Start a1 with/,
     ],
     [
       'damaged-ledger',
-      diskWith(head, corrupt),
-      new RegExp(`is corrupt at byte ${head.length}: record checksum mismatch`),
+      diskWith(header, corrupt),
+      new RegExp(`is corrupt at byte ${header.length}: record checksum mismatch`),
     ],
     ['damaged-ledger', diskWith(new Uint8Array()), /at byte 0: the header is incomplete/],
-    ['damaged-ledger', diskWith(head.subarray(0, 20)), /at byte 0: the header is incomplete/],
+    ['damaged-ledger', diskWith(header.subarray(0, 20)), /at byte 0: the header is incomplete/],
     ['damaged-ledger', diskWith(new Uint8Array(4096)), /at byte 0: the header is incomplete/],
   ])('%s', async (code, disk, message) => {
     const before = disk.bytes(file);
@@ -216,7 +226,7 @@ describe('opening fails', () => {
     const fault = (operation: { readonly type: string }): undefined => {
       if (operation.type === type) throw Object.assign(new Error(code), { code });
     };
-    const disk = memoryDisk({ files: [[file, head]], fault });
+    const disk = memoryDisk({ files: [[file, header]], fault });
     const opened = open(disk);
     await expect(opened).rejects.toMatchObject({ code: expected });
     await expect(opened).rejects.toThrow(message);
@@ -225,7 +235,7 @@ describe('opening fails', () => {
 
 test('the configuration is not checked if either side omits it', async () => {
   for (const held of [undefined, 'c0']) {
-    const disk = diskWith(encodeHead('synod', 'a1', held));
+    const disk = diskWith(encodeLedgerHeader('synod', 'a1', held));
     const ledger = await openLedger('data', { cluster: 'synod', node: 'a1', disk });
     expect(ledger.entries).toEqual([]);
     await ledger.close();

@@ -2,15 +2,15 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { namesOf } from '@synod/options';
 import {
-  encodeAcquaintance,
   encodeEntry,
-  encodeHead,
-  type LedgerHead,
-  type LedgerReading,
+  encodeHandshakeRecord,
+  encodeLedgerHeader,
+  type LedgerHeader,
   ledgerPosition,
   ledgerVersion,
-  mendLedger,
+  type ParsedLedger,
   readLedger,
+  truncateTornTail,
 } from '@synod/roles';
 import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
@@ -71,7 +71,7 @@ export async function openLedger(folder: string, options: LedgerOptions): Promis
 async function recover(
   paths: AtomicFilePaths,
   options: LedgerOptions,
-): Promise<Pick<DiskLedgerOptions, 'opened' | 'size' | 'entries' | 'origin'>> {
+): Promise<Pick<DiskLedgerOptions, 'handle' | 'size' | 'entries' | 'origin'>> {
   const { disk, file } = paths;
   const bytes = await withDiskErrors(file, 'read', () => disk.read(file));
   const existing = bytes && readLedger(bytes);
@@ -80,56 +80,56 @@ async function recover(
   const chunks = isCurrentFormat
     ? [withoutTornTail(bytes, existing)]
     : encodeWithIdentity(existing ?? { head: options });
-  const reading = isCurrentFormat ? existing : readLedger(Buffer.concat(chunks));
+  const ledger = isCurrentFormat ? existing : readLedger(Buffer.concat(chunks));
   // The previous process may have stopped because of a failed sync. These bytes would then be readable but not on disk,
   // and no later sync would write them.
-  const opened = await replaceFile(paths, chunks);
-  const entries = reading.entries.map(({ instance = '', record }) => ({ instance, record }));
-  return { opened, size: reading.end, entries, origin: originOf(reading) };
+  const handle = await replaceFile(paths, chunks);
+  const entries = ledger.entries.map(({ instance = '', record }) => ({ instance, record }));
+  return { handle, size: ledger.end, entries, origin: originOf(ledger) };
 }
 
-function withoutTornTail(bytes: Uint8Array, reading: LedgerReading): Uint8Array {
-  return reading.rest === 'whole' ? bytes : mendLedger(bytes, reading);
+function withoutTornTail(bytes: Uint8Array, ledger: ParsedLedger): Uint8Array {
+  return ledger.rest === 'whole' ? bytes : truncateTornTail(bytes, ledger);
 }
 
 /** Rejects a ledger that this node must not run on. */
 function validateLedger(
   file: string,
-  reading: LedgerReading,
+  ledger: ParsedLedger,
   { cluster, node, configuration }: LedgerOptions,
 ): void {
-  const { head, rest, at } = reading;
-  if (head !== undefined && head.ledger > ledgerVersion) {
+  const { head: header, rest, at: offset } = ledger;
+  if (header !== undefined && header.ledger > ledgerVersion) {
     throw new RuntimeError(
       'other-version',
-      `${file} has format version ${head.ledger}, ` +
+      `${file} has format version ${header.ledger}, ` +
         `but this version of Synod writes version ${ledgerVersion}. ` +
         'Start the node with the version that wrote it.',
     );
   }
-  if (rest === 'damaged' || head === undefined) {
+  if (rest === 'damaged' || header === undefined) {
     // A ledger is renamed into place only when its header is durable, so no crash leaves one without a header.
-    const reason = reading.reason ?? 'the header is incomplete';
+    const reason = ledger.reason ?? 'the header is incomplete';
     throw new RuntimeError(
       'damaged-ledger',
-      `${file} is corrupt at byte ${at}: ${reason}. Promises and votes may have been lost. ` +
+      `${file} is corrupt at byte ${offset}: ${reason}. Promises and votes may have been lost. ` +
         "Restore the node's data directory, or keep the node out of the cluster.",
     );
   }
-  if (head.cluster !== cluster) {
+  if (header.cluster !== cluster) {
     throw new RuntimeError(
       'other-cluster',
-      `${file} belongs to cluster "${head.cluster}", but ${node} is configured for "${cluster}". ` +
+      `${file} belongs to cluster "${header.cluster}", but ${node} is configured for "${cluster}". ` +
         'Use a separate data directory.',
     );
   }
-  if (head.node !== node) {
+  if (header.node !== node) {
     throw new RuntimeError(
       'other-node',
-      `${file} belongs to ${head.node}, not to ${node}. Use a separate data directory for each node.`,
+      `${file} belongs to ${header.node}, not to ${node}. Use a separate data directory for each node.`,
     );
   }
-  const stored = head.configuration;
+  const stored = header.configuration;
   if (stored !== undefined && configuration !== undefined && stored !== configuration) {
     throw new RuntimeError(
       'other-configuration',
@@ -145,32 +145,32 @@ function validateLedger(
  * promised anything, so its handshake counts as complete.
  */
 function encodeWithIdentity({
-  head,
+  head: header,
   entries,
 }: {
-  readonly head: Omit<LedgerHead, 'ledger'> | undefined;
-  readonly entries?: LedgerReading['entries'];
+  readonly head: Omit<LedgerHeader, 'ledger'> | undefined;
+  readonly entries?: ParsedLedger['entries'];
 }): readonly Uint8Array[] {
-  if (head === undefined) throw new RangeError('a write-ahead log without a header has no identity');
-  const { cluster, node, configuration } = head;
-  const header = encodeHead(cluster, node, configuration, { identity: randomUUID(), base: 0 });
-  if (entries === undefined) return [header];
-  return [header, encodeAcquaintance({ type: 'met', assumed: true }), ...entries.map(encodeEntry)];
+  if (header === undefined) throw new RangeError('a write-ahead log without a header has no identity');
+  const { cluster, node, configuration } = header;
+  const encodedHeader = encodeLedgerHeader(cluster, node, configuration, { identity: randomUUID(), base: 0 });
+  if (entries === undefined) return [encodedHeader];
+  return [encodedHeader, encodeHandshakeRecord({ type: 'met', assumed: true }), ...entries.map(encodeEntry)];
 }
 
 /** @throws RangeError if the ledger is of version 1 */
-function originOf(reading: LedgerReading): Omit<LedgerOrigin, 'remember'> {
-  const { head, acquaintances = [] } = reading;
-  if (head?.identity === undefined) throw new RangeError('a version 1 write-ahead log has no identity');
-  return { identity: head.identity, acquaintances, position: ledgerPosition(reading) };
+function originOf(ledger: ParsedLedger): Omit<LedgerOrigin, 'remember'> {
+  const { head: header, acquaintances: handshakeRecords = [] } = ledger;
+  if (header?.identity === undefined) throw new RangeError('a version 1 write-ahead log has no identity');
+  return { identity: header.identity, acquaintances: handshakeRecords, position: ledgerPosition(ledger) };
 }
 
 /** A node's ledger as stored on disk, even if it is corrupt or torn, and whichever node owns it. */
-export interface LedgerIn {
+export interface StoredLedger {
   readonly file: string;
   /** The file size in bytes. */
   readonly length: number;
-  readonly reading: LedgerReading;
+  readonly reading: ParsedLedger;
 }
 
 /**
@@ -179,7 +179,7 @@ export interface LedgerIn {
  *
  * @throws RuntimeError `no-ledger`, `disk-failed`, `read-only`, or `damaged-ledger` if the file exceeds 1 GiB
  */
-export async function readLedgerIn(folder: string): Promise<LedgerIn> {
+export async function inspectLedger(folder: string): Promise<StoredLedger> {
   const file = join(folder, ledgerFile);
   const bytes = await withDiskErrors(file, 'read', () => nodeDisk.read(file));
   if (bytes === undefined) {

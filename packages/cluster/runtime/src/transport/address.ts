@@ -6,7 +6,7 @@ export interface Address {
 }
 
 /** Formats an address: `127.0.0.1:7001`, `[::1]:7001`. */
-export function addressText({ host, port }: Address): string {
+export function formatAddress({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 

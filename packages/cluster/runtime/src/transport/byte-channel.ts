@@ -1,12 +1,12 @@
 import type { NodeId } from '@synod/roles';
-import type { AnswerBytes, ByteChannel } from './transport.js';
+import type { ByteChannel, ByteRequestHandler } from './transport.js';
 
 /** The handlers that the connections call. Nothing is delivered while the node is not running. */
 export interface ChannelInput {
   /** Returns whether the node handles such messages. */
   readonly onReceive: (from: NodeId, bytes: Uint8Array) => boolean;
   /** Returns whether the node handles such requests. */
-  readonly onRequest: (...request: Parameters<AnswerBytes>) => boolean;
+  readonly onRequest: (...request: Parameters<ByteRequestHandler>) => boolean;
 }
 
 /** Both ends of a byte channel: the application's, and the connections'. */

@@ -1,5 +1,5 @@
 import type { Server, Socket } from 'node:net';
-import { addressText } from './address.js';
+import { formatAddress } from './address.js';
 import { descriptorLimit } from './descriptor-limit.js';
 import { createRateLimitedLog, type Log } from './logging.js';
 
@@ -7,7 +7,7 @@ import { createRateLimitedLog, type Log } from './logging.js';
  * Keeps inbound connections from using up the file descriptors of the process.
  *
  * An accepted socket takes one of the slots that all ports share. If none is free, it joins the overflow pool of its
- * port, because only its first bytes tell whether it is a peer, a probe or one client too many. A full pool closes its
+ * port, because only its first bytes show whether it is a peer, a probe or an excess client. A full pool closes its
  * oldest socket, so idle sockets cannot keep a new one from being read.
  */
 export interface ConnectionLimiter {
@@ -40,7 +40,7 @@ export interface GuardOptions {
 /** Both methods take an accepted socket, or the TLS socket that wraps it. */
 export interface GuardedPort {
   /**
-   * Decides whether a client may stay. Call it when the protocol can carry a refusal.
+   * Admits or rejects a client. Call it once the protocol is able to send a rejection.
    *
    * @returns undefined if the socket has a slot; otherwise the reason to send before closing it, already counted and logged
    */
@@ -56,14 +56,14 @@ const maxDefaultLimit = 32_768;
 const portsPerMember = 3;
 
 /** How the descriptors of a process are divided. */
-interface Shares {
+interface DescriptorBudget {
   /** The size of each port's overflow pool. */
   readonly overflow: number;
   /** The slots that remain after the pools and the reserve for the disk, peers and Node itself. */
   readonly slots: number;
 }
 
-function sharesOf(descriptors: number): Shares {
+function divideDescriptors(descriptors: number): DescriptorBudget {
   const reserved = clamp(Math.floor(descriptors / 4), 64, 1024);
   const overflow = clamp(Math.floor(descriptors / 16), 4, 256);
   return { overflow, slots: Math.max(1, descriptors - reserved - portsPerMember * overflow) };
@@ -83,16 +83,16 @@ interface Slots {
 
 /** @param descriptors returns the file descriptor limit; called once, when it is first needed */
 export function createConnectionLimiter(descriptors: () => number): ConnectionLimiter {
-  let cached: Shares | undefined;
-  const shares = (): Shares => (cached ??= sharesOf(descriptors()));
+  let cached: DescriptorBudget | undefined;
+  const budget = (): DescriptorBudget => (cached ??= divideDescriptors(descriptors()));
   const overrides = new Set<{ readonly limit: number }>();
   const slots: Slots = {
     limit() {
       const requested =
         overrides.size === 0 ? [maxDefaultLimit] : Array.from(overrides, ({ limit }) => limit);
-      return Math.min(shares().slots, ...requested);
+      return Math.min(budget().slots, ...requested);
     },
-    overflow: () => shares().overflow,
+    overflow: () => budget().overflow,
     rejected: new Map(),
     used: 0,
   };
@@ -116,7 +116,7 @@ export function createConnectionLimiter(descriptors: () => number): ConnectionLi
 /** The limiter of this process. There is only one, because descriptors belong to the process. */
 export const connectionLimiter: ConnectionLimiter = createConnectionLimiter(descriptorLimit);
 
-interface Accepted {
+interface AcceptedSocket {
   readonly socket: Socket;
   isRejected: boolean;
 }
@@ -124,27 +124,27 @@ interface Accepted {
 function guard(slots: Slots, server: Server, options: GuardOptions): GuardedPort {
   const { name, log, maxSlots = Number.POSITIVE_INFINITY, onRejected } = options;
   const logRateLimited = createRateLimitedLog(log);
-  const byEndpoints = new Map<string, Accepted>();
-  const holders = new Set<Accepted>();
-  const overflow = new Set<Accepted>();
-  const takeSlot = (entry: Accepted): boolean => {
-    if (slots.used >= slots.limit() || holders.size >= maxSlots) return false;
+  const byEndpoints = new Map<string, AcceptedSocket>();
+  const slotHolders = new Set<AcceptedSocket>();
+  const overflow = new Set<AcceptedSocket>();
+  const takeSlot = (entry: AcceptedSocket): boolean => {
+    if (slots.used >= slots.limit() || slotHolders.size >= maxSlots) return false;
     overflow.delete(entry);
-    holders.add(entry);
+    slotHolders.add(entry);
     slots.used += 1;
     return true;
   };
-  const release = (entry: Accepted | undefined): void => {
-    if (entry !== undefined && !overflow.delete(entry) && holders.delete(entry)) slots.used -= 1;
+  const release = (entry: AcceptedSocket | undefined): void => {
+    if (entry !== undefined && !overflow.delete(entry) && slotHolders.delete(entry)) slots.used -= 1;
   };
-  const reject = (entry: Accepted): string => {
+  const reject = (entry: AcceptedSocket): string => {
     const limit = maxSlots === 0 ? slots.overflow() : Math.min(maxSlots, slots.limit());
     const detail = `too many connections (the limit is ${limit})`;
     if (entry.isRejected) return detail;
     entry.isRejected = true;
     slots.rejected.set(name, (slots.rejected.get(name) ?? 0) + 1);
     onRejected?.();
-    const remote = addressText({
+    const remote = formatAddress({
       host: entry.socket.remoteAddress ?? '?',
       port: entry.socket.remotePort ?? 0,
     });
@@ -179,7 +179,7 @@ function guard(slots: Slots, server: Server, options: GuardOptions): GuardedPort
     refusal(socket) {
       const entry = byEndpoints.get(endpointsOf(socket));
       if (entry === undefined || socket.destroyed) return 'the connection is closed';
-      return holders.has(entry) || (overflow.has(entry) && takeSlot(entry)) ? undefined : reject(entry);
+      return slotHolders.has(entry) || (overflow.has(entry) && takeSlot(entry)) ? undefined : reject(entry);
     },
     exempt: (socket) => release(byEndpoints.get(endpointsOf(socket))),
   };

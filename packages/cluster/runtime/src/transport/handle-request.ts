@@ -2,14 +2,14 @@ import type { ClientRequest, ClientResponse } from '../client/client.js';
 import { RuntimeError } from '../error.js';
 import type { Limits } from './limits.js';
 import type { Log } from './logging.js';
-import type { AnswerRequest } from './transport.js';
+import type { ClientRequestHandler } from './transport.js';
 import { readResponse } from './wire/validate-frame.js';
 
 /** The node's request handler and its limits. */
 export interface RequestContext {
   readonly limits: Limits;
   readonly log: Log;
-  readonly onRequest: AnswerRequest;
+  readonly onRequest: ClientRequestHandler;
 }
 
 /** Handles a client's request. Never rejects. */
@@ -42,5 +42,5 @@ export function failureResponse(code: string, message: string): ClientResponse {
 }
 
 /** The handler used until the node sets its own. */
-export const notReady: AnswerRequest = () =>
+export const notReady: ClientRequestHandler = () =>
   Promise.reject(new RuntimeError('not-ready', 'The node is not ready to serve clients yet.'));

@@ -1,5 +1,5 @@
 import { namesOf } from '@synod/options';
-import { type Greeting, type NodeId, saysTheSame } from '@synod/roles';
+import { type IdentityGreeting, isSameGreeting, type NodeId } from '@synod/roles';
 import { type Client, type ClientResponse, createClient } from '../client/client.js';
 import { rejectUnknownOptions } from '../config/check-options.js';
 import { RuntimeError } from '../error.js';
@@ -55,7 +55,7 @@ export function memoryNetwork(nodes: readonly NodeId[], options: MemoryNetworkOp
   const laterConfigurations = new Map<string, Map<NodeId, MemoryNode>>();
   const join = (
     id: NodeId,
-    all: readonly NodeId[],
+    nodeIds: readonly NodeId[],
     members: Map<NodeId, MemoryNode>,
   ): MemoryNode['transport'] => {
     const next = ({ cluster: { acceptors }, logConfiguration }: NextMembers): MemoryNode['transport'] => {
@@ -63,7 +63,7 @@ export function memoryNetwork(nodes: readonly NodeId[], options: MemoryNetworkOp
       laterConfigurations.set(logConfiguration, nextMembers);
       return join(id, acceptors, nextMembers);
     };
-    const node = memoryNode(id, all, { nodesById: members, delay, limits, log, next });
+    const node = memoryNode(id, nodeIds, { nodesById: members, delay, limits, log, next });
     members.set(id, node);
     return node.transport;
   };
@@ -90,7 +90,7 @@ function memoryClient(
     cluster,
     send: (request) => {
       const target = find();
-      if (closing.signal.aborted || !target?.running) return Promise.reject(connectionLostError(node));
+      if (closing.signal.aborted || !target?.isRunning) return Promise.reject(connectionLostError(node));
       const { onRequest } = target.transport;
       const signal = AbortSignal.any([closing.signal, target.stopped]);
       const ended = new Promise<ClientResponse>((_, reject) => {
@@ -112,12 +112,12 @@ function connectionLostError(node: NodeId): RuntimeError {
 interface MemoryNode {
   readonly transport: Transport & { readonly channel: ByteChannel };
   /** True between `start` and `stop`. */
-  readonly running: boolean;
+  readonly isRunning: boolean;
   /** Aborted at `stop`. */
   readonly stopped: AbortSignal;
   deliver(from: NodeId, envelope: Envelope): void;
   readonly input: ChannelEnds['input'];
-  onGreeting(from: NodeId, greeting: Greeting): void;
+  onGreeting(from: NodeId, greeting: IdentityGreeting): void;
 }
 
 /** The network as one node sees it. */
@@ -134,7 +134,7 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
   const { nodesById, delay, limits } = context;
   const counters = newCounters();
   const stopping = new AbortController();
-  let started = false;
+  let hasStarted = false;
 
   const schedule = (to: NodeId, deliver: () => void): void => deliverAfter(delay(id, to), deliver);
   const greet = createGreeter(
@@ -161,7 +161,7 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
     schedule(id, () => node.deliver(id, envelope));
   });
   const sendBytes = createByteSender(channels, limits.frame, counters);
-  const { channel, input } = createByteChannel(sendBytes, () => node.running);
+  const { channel, input } = createByteChannel(sendBytes, () => node.isRunning);
   const transport: MemoryNode['transport'] = {
     onReceive: () => undefined,
     onRequest: notReady,
@@ -169,13 +169,13 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
     statistics: counters,
     channel,
     send(to, envelope) {
-      if (node.running) send(to, envelope);
+      if (node.isRunning) send(to, envelope);
     },
     greet(to) {
-      if (node.running && to !== id) greet(to, true);
+      if (node.isRunning && to !== id) greet(to, true);
     },
     start() {
-      started = true;
+      hasStarted = true;
       return Promise.resolve();
     },
     stop: async () => stopping.abort(),
@@ -186,16 +186,16 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
     transport,
     input,
     stopped: stopping.signal,
-    get running() {
-      return started && !stopping.signal.aborted;
+    get isRunning() {
+      return hasStarted && !stopping.signal.aborted;
     },
     deliver(from, envelope) {
-      if (!node.running) return;
+      if (!node.isRunning) return;
       counters.received += 1;
       transport.onReceive(from, envelope);
     },
     onGreeting(from, greeting) {
-      if (node.running) transport.onGreeting?.(from, greeting);
+      if (node.isRunning) transport.onGreeting?.(from, greeting);
     },
   };
   return node;
@@ -215,13 +215,13 @@ function deliverAfter(delayMs: number | undefined, deliver: () => void): void {
  * may have been lost
  */
 function createGreeter(
-  greetingFor: (to: NodeId) => Greeting | undefined,
-  send: (to: NodeId, greeting: Greeting) => void,
+  greetingFor: (to: NodeId) => IdentityGreeting | undefined,
+  send: (to: NodeId, greeting: IdentityGreeting) => void,
 ): (to: NodeId, resend: boolean) => void {
-  const lastSent = new Map<NodeId, Greeting>();
+  const lastSent = new Map<NodeId, IdentityGreeting>();
   return (to, resend) => {
     const greeting = greetingFor(to);
-    if (greeting === undefined || (!resend && saysTheSame(greeting, lastSent.get(to)))) return;
+    if (greeting === undefined || (!resend && isSameGreeting(greeting, lastSent.get(to)))) return;
     lastSent.set(to, greeting);
     const frame = decodeFrame(encodeFrame({ type: 'greeting', ...greeting }).subarray(headerLength));
     if (frame.type !== 'greeting') return;

@@ -3,7 +3,7 @@ import type { Counters } from './statistics.js';
 import type { ByteChannel, Envelope, Transport } from './transport.js';
 import { encodeFrame, headerLength } from './wire/codec.js';
 import { readEnvelope } from './wire/validate-frame.js';
-import { Malformed } from './wire/validators.js';
+import { MalformedFrameError } from './wire/validators.js';
 
 /** An outgoing channel to another node. */
 export interface PeerChannel {
@@ -58,7 +58,7 @@ function validateEnvelope(envelope: Envelope): Envelope | undefined {
   try {
     return readEnvelope(envelope);
   } catch (error) {
-    if (error instanceof Malformed) return undefined;
+    if (error instanceof MalformedFrameError) return undefined;
     throw error;
   }
 }

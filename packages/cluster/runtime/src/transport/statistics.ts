@@ -2,14 +2,14 @@
  * Why a message was dropped: the queue was full (the oldest message is dropped first), the message was too large, peers
  * would reject it, or the recipient is unknown.
  */
-export type DropReason = (typeof drops)[number];
+export type DropReason = (typeof dropReasons)[number];
 
-const drops = ['queue-full', 'too-large', 'malformed', 'unknown-node'] as const;
+const dropReasons = ['queue-full', 'too-large', 'malformed', 'unknown-node'] as const;
 
 /** Why a connection was closed or its hello rejected. */
-export type RefusalReason = (typeof refusals)[number];
+export type RefusalReason = (typeof refusalReasons)[number];
 
-const refusals = [
+const refusalReasons = [
   /** A frame exceeds the size limit. */
   'too-large',
   /** A frame is not valid msgpack, or has an unknown structure. */
@@ -36,7 +36,7 @@ const refusals = [
 ] as const;
 
 /** Reasons that were added later. Custom transports written for earlier releases do not count them. */
-type LaterReason = 'tls' | 'certificate';
+type OptionalReason = 'tls' | 'certificate';
 
 /** The counters of a transport. They only increase. */
 export interface Statistics {
@@ -47,7 +47,7 @@ export interface Statistics {
   readonly dropped: Readonly<Record<DropReason, number>>;
   /** Connections that this node rejected, incoming and outgoing. */
   readonly refused: Readonly<
-    Record<Exclude<RefusalReason, LaterReason>, number> & Partial<Record<LaterReason, number>>
+    Record<Exclude<RefusalReason, OptionalReason>, number> & Partial<Record<OptionalReason, number>>
   >;
   /** Outgoing connections that another node rejected. */
   readonly refusedByOthers: number;
@@ -70,8 +70,8 @@ export function newCounters(): Counters {
   return {
     sent: 0,
     received: 0,
-    dropped: zeroCounts(drops),
-    refused: zeroCounts(refusals),
+    dropped: zeroCounts(dropReasons),
+    refused: zeroCounts(refusalReasons),
     refusedByOthers: 0,
     reconnects: 0,
     bytesSent: 0,

@@ -1,4 +1,10 @@
-import { type Cluster, type Greeting, type Message, type NodeId, ownLedger } from '@synod/roles';
+import {
+  type Cluster,
+  customLedgerIdentity,
+  type IdentityGreeting,
+  type Message,
+  type NodeId,
+} from '@synod/roles';
 import type { ClientRequest, ClientResponse } from '../client/client.js';
 import type { RuntimeError } from '../error.js';
 import type { Address } from './address.js';
@@ -17,10 +23,10 @@ export interface Envelope {
  *
  * @param signal aborted when the client stops waiting
  */
-export type AnswerRequest = (request: ClientRequest, signal: AbortSignal) => Promise<ClientResponse>;
+export type ClientRequestHandler = (request: ClientRequest, signal: AbortSignal) => Promise<ClientResponse>;
 
-/** One client's share of the memory that a node has for all its clients. */
-export interface ClientFlow {
+/** Flow control for one client: its share of the memory budget of all clients. */
+export interface ClientFlowControl {
   /** Reserves memory for a request until it is answered. @returns false if the request must be refused */
   reserve(bytes: number): boolean;
   release(bytes: number): void;
@@ -35,11 +41,11 @@ export interface ClientFlow {
  * @param disconnected aborted when the client's connection closes
  * @param flow undefined if the transport does not limit the memory of clients
  */
-export type AnswerBytes = (
+export type ByteRequestHandler = (
   request: Uint8Array,
   respond: (response: Uint8Array) => void,
   disconnected: AbortSignal,
-  flow?: ClientFlow,
+  flow?: ClientFlowControl,
 ) => void;
 
 /** Carries the bytes of a protocol that is opaque to the transport, with the same delivery guarantees as messages. */
@@ -52,7 +58,7 @@ export interface ByteChannel {
    * Called with the bytes from a client. Set it before `start`. Without it, a client that sends bytes is at the wrong
    * kind of node, and is disconnected.
    */
-  onRequest: AnswerBytes | undefined;
+  onRequest: ByteRequestHandler | undefined;
 }
 
 /** The members of a log's next configuration. */
@@ -73,14 +79,14 @@ export interface Transport {
   /** Called with each message, one at a time. Set it before `start`. */
   onReceive: (from: NodeId, envelope: Envelope) => void;
   /** Called with each client request. Set it before `start`; until it is set, every request fails. */
-  onRequest: AnswerRequest;
+  onRequest: ClientRequestHandler;
   /**
    * Returns this node's handshake greeting for a peer. It is sent first on every connection, and again whenever it
    * changes. Set it before `start`; without it, peers treat this node as an older release.
    */
-  greeting?: ((to: NodeId) => Greeting | undefined) | undefined;
+  greeting?: ((to: NodeId) => IdentityGreeting | undefined) | undefined;
   /** Called with a peer's greeting, or with undefined if its release is too old to send one. Set it before `start`. */
-  onGreeting?: ((from: NodeId, greeting: Greeting | undefined) => void) | undefined;
+  onGreeting?: ((from: NodeId, greeting: IdentityGreeting | undefined) => void) | undefined;
   /**
    * Sends a peer the greeting now, if it has changed. With a transport that lacks this method, nodes skip the identity
    * handshake.
@@ -114,15 +120,20 @@ export interface Transport {
 export function installDefaultGreeting(
   transport: Pick<Transport, 'greet' | 'greeting' | 'onGreeting'>,
 ): void {
-  const known = new Map<NodeId, string>();
+  const identities = new Map<NodeId, string>();
   transport.greeting = (to) => {
-    const confirms = known.get(to);
-    return { identity: ownLedger, met: true, position: 0, ...(confirms === undefined ? {} : { confirms }) };
+    const confirmedIdentity = identities.get(to);
+    return {
+      identity: customLedgerIdentity,
+      met: true,
+      position: 0,
+      ...(confirmedIdentity === undefined ? {} : { confirms: confirmedIdentity }),
+    };
   };
   transport.onGreeting = (from, greeting) => {
     if (greeting === undefined) return;
-    const isNew = known.get(from) !== greeting.identity;
-    known.set(from, greeting.identity);
+    const isNew = identities.get(from) !== greeting.identity;
+    identities.set(from, greeting.identity);
     if (isNew || greeting.asks === true) transport.greet?.(from);
   };
 }

@@ -6,7 +6,7 @@ import type { Ledger, LedgerEntry } from '../../src/storage/ledger.js';
 import { newCounters } from '../../src/transport/statistics.js';
 import type { Envelope, Transport } from '../../src/transport/transport.js';
 
-export const three: Cluster = clusterOf(['a1', 'a2', 'a3']);
+export const threeNodes: Cluster = clusterOf(['a1', 'a2', 'a3']);
 
 /** A disk that survives a crash of its node. */
 export interface FakeDisk {
@@ -65,7 +65,7 @@ export function tracesOn(
         },
         close: () => {},
       };
-      return recorder({ process, header: { ...traceHeader(three) }, sink, ...(resume && { resume }) });
+      return recorder({ process, header: { ...traceHeader(threeNodes) }, sink, ...(resume && { resume }) });
     },
   };
   return store;

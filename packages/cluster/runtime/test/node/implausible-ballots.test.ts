@@ -1,4 +1,4 @@
-import { encodeEntry, encodeHead, type Message, readLedger } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader, type Message, readLedger } from '@synod/roles';
 import { expect, it } from 'vitest';
 import { parseConfiguration, shortDigest } from '../../src/index.js';
 import { createTestCluster, fastCluster } from './cluster.js';
@@ -56,7 +56,7 @@ it('ledgers with such a promise still open, and their nodes serve all other inst
   const { cluster } = parseConfiguration(JSON.stringify({ cluster: 'parliament', nodes: listed }), 'file');
   expect(head?.configuration).toBe(shortDigest(cluster));
   const others = ['a2', 'a3'].map((id) => {
-    const parts = [encodeHead('parliament', id, head?.configuration), ...entries.map(encodeEntry)];
+    const parts = [encodeLedgerHeader('parliament', id, head?.configuration), ...entries.map(encodeEntry)];
     return [`${id}/ledger`, Buffer.concat(parts)] as const;
   });
   const { network, start } = createTestCluster([['a1/ledger', ledger], ...others]);

@@ -1,7 +1,7 @@
 import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { clusterOf, encodeEntry, encodeHead, type NodeId } from '@synod/roles';
+import { clusterOf, encodeEntry, encodeLedgerHeader, type NodeId } from '@synod/roles';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { NodeLogLine } from '../../src/node/logger.js';
 import { type RunningNode, startNode } from '../../src/node/start.js';
@@ -83,7 +83,7 @@ describe('an acceptor whose data directory was emptied', () => {
       await start(...order);
       // If a2 participated, it could report that nothing was chosen and help choose another value.
       const intact = order.find((id) => id !== 'a2') as string;
-      const known = running.get(intact)?.ask({ type: 'query', instance: 'law' });
+      const response = running.get(intact)?.ask({ type: 'query', instance: 'law' });
       const answer = propose(intact, 'NEW');
       await expect(running.get('a2')?.stopped).rejects.toMatchObject({
         code: 'lost-ledger',
@@ -93,7 +93,7 @@ describe('an acceptor whose data directory was emptied', () => {
       });
       if (!order.includes('a1')) await start('a1');
       if (!order.includes('a3')) await start('a3');
-      expect(await Promise.all([known, answer])).toEqual([old, old]);
+      expect(await Promise.all([response, answer])).toEqual([old, old]);
     },
   );
 
@@ -159,7 +159,7 @@ describe('a new cluster', () => {
 describe('ledgers that predate identities', () => {
   const ledger = (id: NodeId): Uint8Array =>
     Buffer.concat([
-      encodeHead('synod', id),
+      encodeLedgerHeader('synod', id),
       encodeEntry({ instance: 'law', record: { type: 'vote', bal: 3, val: 'OLD' } }),
     ]);
 

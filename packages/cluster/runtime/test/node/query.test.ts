@@ -1,4 +1,4 @@
-import { encodeEntry, encodeHead, type LedgerRecord } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader, type LedgerRecord } from '@synod/roles';
 import { expect, it } from 'vitest';
 import { shortDigest } from '../../src/index.js';
 import { createTestCluster, fastCluster } from './cluster.js';
@@ -25,7 +25,7 @@ it('a query finds a value that may have been chosen, with a ballot if necessary'
     const entries = records.map((record) => encodeEntry({ instance: 'law', record }));
     return [
       `${id}/ledger`,
-      Buffer.concat([encodeHead(fastCluster.name, id, shortDigest(fastCluster)), ...entries]),
+      Buffer.concat([encodeLedgerHeader(fastCluster.name, id, shortDigest(fastCluster)), ...entries]),
     ];
   };
   const { network, start } = createTestCluster([

@@ -122,7 +122,7 @@ describe('a plain-file lock, from an older release or a file system without sock
   const withoutSockets = (): Promise<never> => Promise.reject(new Error('EPERM'));
 
   test('holds while its process runs, and a socket lock has a name that older releases honour', async () => {
-    const { pid, started: since } = await thisProcess();
+    const { pid, startTime: since } = await thisProcess();
     const name = `lock.${pid}.${since}.1`;
     writeFileSync(join(folder, name), '');
     await expect(lockFolder(folder)).rejects.toThrow(
@@ -149,7 +149,7 @@ describe('a plain-file lock, from an older release or a file system without sock
     await expect(lockFolder(folder)).rejects.toMatchObject({ code: 'locked' });
     await expect(lockFolder(folder, withoutSockets)).rejects.toMatchObject({ code: 'locked' });
     await release();
-    const { started: since } = await thisProcess();
+    const { startTime: since } = await thisProcess();
     writeFileSync(join(folder, `lock.1.1${since}.1`), 'pid:[1]');
     await expect(lockFolder(folder)).rejects.toThrow(/process 1 in another container: .* remove lock/);
     expect(readdirSync(folder)).toHaveLength(1);

@@ -85,17 +85,17 @@ describe('frames', () => {
     const last = { type: 'envelope', instance: 'last', message: { type: 'ask' } } as const;
     const sent = [...examples.filter((frame) => frame.type === 'envelope'), last];
     // The votes must be those of n3, since n3 sends them.
-    const own = sent.map((frame) => ({
+    const fromSender = sent.map((frame) => ({
       ...frame,
       message: 'acc' in frame.message ? { ...frame.message, acc: 'n3' } : frame.message,
     }));
-    for (const byte of Buffer.concat([hello, ...own.map(encodeFrame)])) {
+    for (const byte of Buffer.concat([hello, ...fromSender.map(encodeFrame)])) {
       socket.write(Buffer.of(byte));
       await new Promise((resolve) => setImmediate(resolve));
     }
     await n1.received.until(({ envelope }) => envelope.instance === 'last');
     expect(n1.received.all.map(({ envelope }) => envelope)).toEqual(
-      own.map(({ type: _, ...envelope }) => envelope),
+      fromSender.map(({ type: _, ...envelope }) => envelope),
     );
     await check();
   });

@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RuntimeError } from '../../src/error.js';
-import { addressText } from '../../src/transport/address.js';
+import { formatAddress } from '../../src/transport/address.js';
 import { encodeFrame } from '../../src/transport/wire/codec.js';
 import { connectedPair, rejectionCounts } from './connected-pair.js';
 import { helloOf, makeNode, numbered, rawSocket, startNode, unboundAddresses } from './nodes.js';
@@ -30,7 +30,7 @@ describe('of two nodes with the same ID', () => {
     expect(await failed).toMatchObject({
       code: 'duplicate-id',
       message: expect.stringContaining(
-        `another process is running as n2: n1 at ${addressText(n1.transport.address)} has a live connection`,
+        `another process is running as n2: n1 at ${formatAddress(n1.transport.address)} has a live connection`,
       ),
     });
     expect(n1.transport.statistics.refused['duplicate-id']).toBeGreaterThanOrEqual(5);

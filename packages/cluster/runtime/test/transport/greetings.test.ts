@@ -1,9 +1,9 @@
 import { createServer } from 'node:net';
-import type { Greeting, NodeId } from '@synod/roles';
+import type { IdentityGreeting, NodeId } from '@synod/roles';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Address } from '../../src/transport/address.js';
 import { decodeFrame, encodeFrame, headerLength } from '../../src/transport/wire/codec.js';
-import type { Decoded } from '../../src/transport/wire/frame.js';
+import type { DecodedFrame } from '../../src/transport/wire/frame.js';
 import { frameReader } from '../../src/transport/wire/frame-reader.js';
 import {
   createInbox,
@@ -18,11 +18,11 @@ import {
 
 interface GreetingNode {
   readonly from: NodeId;
-  readonly greeting: Greeting | undefined;
+  readonly greeting: IdentityGreeting | undefined;
 }
 
 /** A node whose greeting reports its ledger position. */
-function greeting(id: NodeId, addresses: Record<NodeId, Address>) {
+function createGreetingNode(id: NodeId, addresses: Record<NodeId, Address>) {
   const node = makeNode(id, addresses);
   const greetings: Inbox<GreetingNode> = createInbox();
   const result = { ...node, greetings, position: 0 };
@@ -38,7 +38,7 @@ async function listen(node: TestNode, id: NodeId, addresses: Record<NodeId, Addr
 
 it('a greeting is sent first, and again before the next message when it has changed', async () => {
   const addresses = unboundAddresses();
-  const [n1, n2] = [greeting('n1', addresses), greeting('n2', addresses)];
+  const [n1, n2] = [createGreetingNode('n1', addresses), createGreetingNode('n2', addresses)];
   const order: string[] = [];
   n1.transport.onGreeting = (_, received) => order.push(`position ${received?.position}`);
   n1.transport.onReceive = (from, envelope) => {
@@ -61,10 +61,10 @@ it('a greeting is sent first, and again before the next message when it has chan
 it('a node of protocol version 1 is dialled with that version, and understood', async () => {
   const addresses = unboundAddresses();
   // The old node rejects a hello of version 2, and closes the connection on an unknown frame.
-  const calls: Inbox<readonly Decoded[]> = createInbox();
+  const calls: Inbox<readonly DecodedFrame[]> = createInbox();
   const server = createServer((socket) => {
     const reader = frameReader();
-    const frames: Decoded[] = [];
+    const frames: DecodedFrame[] = [];
     socket
       .on('error', () => undefined)
       .on('data', (chunk: Buffer) => {
@@ -81,7 +81,7 @@ it('a node of protocol version 1 is dialled with that version, and understood', 
   onTestFinished(() => void server.close());
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   addresses['n2'] = { host: '127.0.0.1', port: (server.address() as { readonly port: number }).port };
-  const n1 = greeting('n1', addresses);
+  const n1 = createGreetingNode('n1', addresses);
   await listen(n1, 'n1', addresses);
   n1.transport.send('n2', numbered(1));
   const all = await calls.until((frames) => frames.some(({ type }) => type === 'envelope'));

@@ -14,9 +14,9 @@ describe('nodes in one process', () => {
       readonly from: string;
       readonly envelope: Envelope;
     }>();
-    for (const by of nodes) {
-      const transport = network.transport(by);
-      transport.onReceive = (from, envelope) => receipts.push({ by, from, envelope });
+    for (const sender of nodes) {
+      const transport = network.transport(sender);
+      transport.onReceive = (from, envelope) => receipts.push({ by: sender, from, envelope });
       await transport.start();
     }
     const n1 = network.transport('n1');
@@ -25,8 +25,8 @@ describe('nodes in one process', () => {
     const sent: Envelope = { instance: 'law', message: { type: '2a', bal: 3, val: 'K' }, clock: { n1: 2 } };
     for (const to of nodes) n1.send(to, sent);
     expect(receipts.all).toEqual([]);
-    for (const by of nodes) {
-      const { from, envelope } = await receipts.until((receipt) => receipt.by === by);
+    for (const sender of nodes) {
+      const { from, envelope } = await receipts.until((receipt) => receipt.by === sender);
       expect(from).toBe('n1');
       expect(envelope).toEqual(sent);
       expect(envelope.message).not.toBe(sent.message);

@@ -8,7 +8,7 @@ import type { LogLine } from '../../src/transport/logging.js';
 import { type TcpTransport, tcpTransport } from '../../src/transport/tcp/transport.js';
 import type { Envelope } from '../../src/transport/transport.js';
 import { decodeFrame, encodeFrame } from '../../src/transport/wire/codec.js';
-import type { Decoded, Frame, NodeHello } from '../../src/transport/wire/frame.js';
+import type { DecodedFrame, Frame, NodeHello } from '../../src/transport/wire/frame.js';
 import { frameReader } from '../../src/transport/wire/frame-reader.js';
 
 export const cluster: Cluster = clusterOf(['n1', 'n2', 'n3'], { name: 'test' });
@@ -122,7 +122,7 @@ export interface RawSocket {
   readonly socket: Socket;
   write(bytes: Uint8Array): void;
   send(frame: Frame): void;
-  readonly received: Inbox<Decoded>;
+  readonly received: Inbox<DecodedFrame>;
   /** Resolves when the other side has closed the connection. */
   readonly closed: Promise<void>;
 }
@@ -130,7 +130,7 @@ export interface RawSocket {
 export async function rawSocket(address: Address): Promise<RawSocket> {
   const socket = connect(address);
   const reader = frameReader();
-  const frames = createInbox<Decoded>();
+  const frames = createInbox<DecodedFrame>();
   const closed = new Promise<void>((resolve) => socket.once('close', () => resolve()));
   socket.on('error', () => undefined);
   socket.on('data', (chunk: Buffer) => {

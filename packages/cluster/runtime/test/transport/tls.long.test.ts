@@ -10,7 +10,7 @@ import type { Address } from '../../src/transport/address.js';
 import type { LogLine } from '../../src/transport/logging.js';
 import { credentials, type TlsFiles, tlsConnectOptions } from '../../src/transport/tls/credentials.js';
 import { decodeFrame, encodeFrame } from '../../src/transport/wire/codec.js';
-import type { Decoded } from '../../src/transport/wire/frame.js';
+import type { DecodedFrame } from '../../src/transport/wire/frame.js';
 import { frameReader } from '../../src/transport/wire/frame-reader.js';
 import { authority } from '../certificates.js';
 import { helloOf, numbered, startNode, type TestNode, unboundAddresses } from './nodes.js';
@@ -31,7 +31,7 @@ async function logged({ log }: TestNode, event: string, detail: RegExp): Promise
 }
 
 /** Sends a member's hello with any certificate, and returns the first frame of the response. */
-async function responseTo(as: NodeId, { transport }: TestNode, tls: TlsFiles): Promise<Decoded> {
+async function responseTo(as: NodeId, { transport }: TestNode, tls: TlsFiles): Promise<DecodedFrame> {
   const socket = connectSecurely({
     ...transport.address,
     ...tlsConnectOptions(credentials(tls), transport.address),
@@ -178,7 +178,7 @@ describe('nodes with certificates', () => {
   });
 });
 
-it('a client that gives only a CA gets an error that it needs a certificate', async () => {
+it('a client that is configured with only a CA gets an error about the missing certificate', async () => {
   const connecting = connect({ host: '127.0.0.1', port: 1 }, { tls: { ca: 'ca.pem' } as never });
   await expect(connecting).rejects.toMatchObject({
     code: 'certificate',

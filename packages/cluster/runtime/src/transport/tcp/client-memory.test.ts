@@ -18,30 +18,30 @@ async function clientOf(memory: ClientMemory) {
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {});
   const [accepted] = (await once(server, 'connection')) as [Socket];
   server.close();
-  const link = createConnection(accepted, limits, newCounters());
-  link.trust();
+  const connection = createConnection(accepted, limits, newCounters());
+  connection.markEstablished();
   const closed = new Promise<CloseInfo>((resolve) => {
-    link.onClose = resolve;
+    connection.onClose = resolve;
   });
   onTestFinished(() => {
-    link.close();
+    connection.close();
     socket.destroy();
   });
   return {
     socket,
-    link,
+    connection,
     closed,
-    flow: memory.track(link),
-    respond: (bytes: number) => link.write({ type: 'bytes', bytes: Buffer.alloc(bytes) }),
+    flow: memory.track(connection),
+    respond: (bytes: number) => connection.write({ type: 'bytes', bytes: Buffer.alloc(bytes) }),
     async send(bytes: Buffer) {
       const total = socket.bytesWritten + bytes.length;
       socket.write(bytes);
-      while (accepted.bytesRead < total && link.open) await turn();
+      while (accepted.bytesRead < total && connection.isOpen) await turn();
     },
   };
 }
 
-it('greedy connections together stay within the request budget, and leave room for a small request', async () => {
+it('heavy clients together stay within the request budget, and leave room for a small request', async () => {
   const memory = clientMemory(8 * MiB);
   const granted: number[] = [];
   for (let n = 0; n < 6; n += 1) {
@@ -66,14 +66,14 @@ it('too many unfinished bytes close the connection that stalled first, with the 
   const frame = encodeFrame({ type: 'bytes', bytes: Buffer.alloc(900_000) });
   const clients = [await clientOf(memory), await clientOf(memory), await clientOf(memory)] as const;
   for (const client of clients) await client.send(frame.subarray(0, -1));
-  expect(clients.map(({ link }) => link.open)).toEqual([false, true, true]);
+  expect(clients.map(({ connection }) => connection.isOpen)).toEqual([false, true, true]);
   expect(String(await once(clients[0].socket, 'data'))).toContain(
     'unfinished requests of all clients exceed',
   );
   // Finished frames no longer count.
   for (let n = 0; n < 3; n += 1)
     await clients[2].send(Buffer.concat([frame.subarray(-1), frame.subarray(0, -1)]));
-  expect(clients.map(({ link }) => link.open)).toEqual([false, true, true]);
+  expect(clients.map(({ connection }) => connection.isOpen)).toEqual([false, true, true]);
 });
 
 it('unread responses hold back large responses to others, but not small ones, until they are read', async () => {
@@ -96,7 +96,7 @@ it('at the hard limit, the connection with the most unread bytes is closed', asy
   largest.respond(1.5 * MiB);
   other.respond(MiB);
   expect(await largest.closed).toMatchObject({ reason: 'slow' });
-  expect(other.link.open).toBe(true);
+  expect(other.connection.isOpen).toBe(true);
 });
 
 it('a connection that stops reading is closed only when memory is short', async () => {
@@ -108,8 +108,8 @@ it('a connection that stops reading is closed only when memory is short', async 
   };
   stalled.respond(30 * MiB);
   for (let n = 0; n < 20; n += 1) await sweep();
-  expect(stalled.link.open).toBe(true);
+  expect(stalled.connection.isOpen).toBe(true);
   stalled.respond(30 * MiB);
-  while (stalled.link.open) await sweep();
+  while (stalled.connection.isOpen) await sweep();
   expect((await stalled.closed).detail).toContain('not reading its responses');
 });

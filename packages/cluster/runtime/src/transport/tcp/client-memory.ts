@@ -1,16 +1,16 @@
-import type { ClientFlow } from '../transport.js';
+import type { ClientFlowControl } from '../transport.js';
 import type { Connection } from './connection.js';
 
 /**
  * Bounds the memory that all clients of a port occupy together: unfinished frames, requests in flight and unread
  * responses.
  *
- * Requests and responses use a dynamic threshold: a connection may hold no more than what is still free. Greedy
- * connections therefore always leave room for a modest one, however many there are.
+ * Requests and responses use a dynamic threshold: a connection may hold no more than what is still free. Heavy clients
+ * therefore always leave memory for a light one, however many there are.
  */
 export interface ClientMemory {
   /** Accounts for a client's connection until it closes. It takes over `onBuffered`. */
-  track(link: Connection): ClientFlow;
+  track(connection: Connection): ClientFlowControl;
   /** Closes connections that have stopped reading, if memory is short. Call it every `sweepIntervalMs`. */
   sweep(): void;
 }
@@ -30,14 +30,14 @@ const guaranteedBytes = 16_384;
 const requestOverheadBytes = 1024;
 
 interface Usage {
-  unfinished: number;
-  requests: number;
-  unread: number;
+  unfinishedBytes: number;
+  requestBytes: number;
+  unreadBytes: number;
 }
 
 interface Account extends Usage {
-  readonly link: Connection;
-  /** The bytes that the operating system had taken at the last sweep. */
+  readonly connection: Connection;
+  /** The bytes that had been handed to the operating system at the last sweep. */
   sent: number;
   stalledSweeps: number;
 }
@@ -52,15 +52,23 @@ interface Pool {
 }
 
 export function clientMemory(budget: number): ClientMemory {
-  const total = { unfinished: 0, requests: 0, unread: 0 };
+  const total = { unfinishedBytes: 0, requestBytes: 0, unreadBytes: 0 };
   const pool: Pool = { budget, total, receiving: new Set(), sending: new Set() };
   return {
-    track(link) {
-      const account = { link, unfinished: 0, requests: 0, unread: 0, sent: 0, stalledSweeps: 0 };
-      link.onBuffered = (unfinished, unread) => {
-        if (unfinished !== account.unfinished) countUnfinished(pool, account, unfinished);
-        // That may have closed this connection. Small amounts are not counted, which keeps the usual response cheap.
-        countUnread(pool, account, unread > guaranteedBytes && link.open ? unread : 0);
+    track(connection) {
+      const account = {
+        connection,
+        unfinishedBytes: 0,
+        requestBytes: 0,
+        unreadBytes: 0,
+        sent: 0,
+        stalledSweeps: 0,
+      };
+      connection.onBuffered = (unfinished, unread) => {
+        if (unfinished !== account.unfinishedBytes) countUnfinished(pool, account, unfinished);
+        // `countUnfinished` may have closed this connection. Small amounts are not counted, which keeps the usual
+        // response cheap.
+        countUnread(pool, account, unread > guaranteedBytes && connection.isOpen ? unread : 0);
       };
       return flowOf(pool, account);
     },
@@ -68,67 +76,68 @@ export function clientMemory(budget: number): ClientMemory {
   };
 }
 
-function flowOf({ budget, total }: Pool, account: Account): ClientFlow {
+function flowOf({ budget, total }: Pool, account: Account): ClientFlowControl {
   // The headroom keeps a series of equally large items from using up the last byte.
-  const fits = (own: number, all: number, bytes: number): boolean =>
-    own + bytes <= Math.max(guaranteedBytes, budget - all - Math.min(bytes, budget / 8));
+  const fits = (accountBytes: number, totalBytes: number, bytes: number): boolean =>
+    accountBytes + bytes <= Math.max(guaranteedBytes, budget - totalBytes - Math.min(bytes, budget / 8));
   return {
     reserve(bytes) {
       const cost = bytes + requestOverheadBytes;
-      if (!fits(account.requests, total.requests, cost)) return false;
-      account.requests += cost;
-      total.requests += cost;
+      if (!fits(account.requestBytes, total.requestBytes, cost)) return false;
+      account.requestBytes += cost;
+      total.requestBytes += cost;
       return true;
     },
     release(bytes) {
-      account.requests -= bytes + requestOverheadBytes;
-      total.requests -= bytes + requestOverheadBytes;
+      account.requestBytes -= bytes + requestOverheadBytes;
+      total.requestBytes -= bytes + requestOverheadBytes;
     },
-    canSend: (bytes) => account.unread < budget / 8 && fits(account.unread, total.unread, bytes),
+    canSend: (bytes) =>
+      account.unreadBytes < budget / 8 && fits(account.unreadBytes, total.unreadBytes, bytes),
   };
 }
 
 function countUnfinished({ budget, total, receiving }: Pool, account: Account, bytes: number): void {
-  total.unfinished += bytes - account.unfinished;
-  account.unfinished = bytes;
+  total.unfinishedBytes += bytes - account.unfinishedBytes;
+  account.unfinishedBytes = bytes;
   receiving.delete(account);
   if (bytes === 0) return;
   receiving.add(account);
-  for (const { link, unread } of receiving) {
-    if (total.unfinished <= 2 * budget) return;
+  for (const { connection, unreadBytes } of receiving) {
+    if (total.unfinishedBytes <= 2 * budget) return;
     const message = `unfinished requests of all clients exceed ${2 * budget} bytes`;
-    // The reason would wait behind unread responses, and keep them in memory.
-    link.close(
+    // A `refused` frame would queue behind unread responses, and keep them in memory.
+    connection.close(
       'too-large',
       message,
-      unread > 0 ? undefined : [{ type: 'refused', reason: 'too-large', message }],
+      unreadBytes > 0 ? undefined : [{ type: 'refused', reason: 'too-large', message }],
     );
   }
 }
 
 /** Some responses cannot wait for `canSend`, such as the results of writes, so there is a hard limit too. */
 function countUnread({ budget, total, sending }: Pool, account: Account, bytes: number): void {
-  if (bytes === account.unread) return;
-  const hasGrown = bytes > account.unread;
-  if (account.unread === 0) sending.add(account);
+  if (bytes === account.unreadBytes) return;
+  const hasGrown = bytes > account.unreadBytes;
+  if (account.unreadBytes === 0) sending.add(account);
   else if (bytes === 0) sending.delete(account);
-  total.unread += bytes - account.unread;
-  account.unread = bytes;
-  if (!hasGrown || total.unread <= 2 * budget) return;
+  total.unreadBytes += bytes - account.unreadBytes;
+  account.unreadBytes = bytes;
+  if (!hasGrown || total.unreadBytes <= 2 * budget) return;
   let largest = account;
-  for (const other of sending) if (other.unread > largest.unread) largest = other;
-  largest.link.close('slow', `unread responses of all clients exceed ${2 * budget} bytes`);
+  for (const other of sending) if (other.unreadBytes > largest.unreadBytes) largest = other;
+  largest.connection.close('slow', `unread responses of all clients exceed ${2 * budget} bytes`);
 }
 
 function sweep({ budget, total, sending }: Pool): void {
   // Below this, even a response of half the budget still fits.
-  const isMemoryShort = total.unread > (3 * budget) / 8;
+  const isMemoryShort = total.unreadBytes > (3 * budget) / 8;
   for (const account of sending) {
-    const { link } = account;
-    const sent = link.socket.bytesWritten - link.socket.writableLength;
+    const { connection } = account;
+    const sent = connection.socket.bytesWritten - connection.socket.writableLength;
     account.stalledSweeps = sent === account.sent ? account.stalledSweeps + 1 : 0;
     account.sent = sent;
     if (isMemoryShort && account.stalledSweeps >= maxStalledSweeps)
-      link.close('slow', 'the client is not reading its responses, and other clients need the memory');
+      connection.close('slow', 'the client is not reading its responses, and other clients need the memory');
   }
 }

@@ -1,16 +1,16 @@
 import type { Socket } from 'node:net';
-import { addressText } from '../address.js';
+import { formatAddress } from '../address.js';
 import { type Limits, maxHelloBytes } from '../limits.js';
 import type { Counters, RefusalReason } from '../statistics.js';
 import { decodeFrame, encodeFrame } from '../wire/codec.js';
-import type { Decoded, Frame } from '../wire/frame.js';
+import type { DecodedFrame, Frame } from '../wire/frame.js';
 import { type FrameReader, frameReader } from '../wire/frame-reader.js';
 import { frameWriter } from './frame-writer.js';
 import type { InputPacer } from './input-pacer.js';
 import { type KeepAlive, startKeepAlive } from './keep-alive.js';
 
 /** A frame that a connection passes to its owner. It handles pings, pongs and malformed frames itself. */
-export type ReceivedFrame = Exclude<Decoded, { readonly type: 'malformed' | 'ping' | 'pong' }>;
+export type ReceivedFrame = Exclude<DecodedFrame, { readonly type: 'malformed' | 'ping' | 'pong' }>;
 
 /** Why a connection closed. `reason` is set if this side rejected it. */
 export interface CloseInfo {
@@ -36,23 +36,23 @@ export interface Connection {
    */
   write(frame: Frame): void;
   /**
-   * Call it once the other side has identified itself. Frames may then have the full size, and keep-alive pings start.
+   * Call it once the other side has sent a valid hello. Frames may then have the full size, and keep-alive pings start.
    */
-  trust(): void;
+  markEstablished(): void;
   /** Whether the other side responds to a ping within half of the handshake timeout. */
   probe(): Promise<boolean>;
   /**
-   * Closes the connection. With a `reason`, it counts as rejected. With `last`, these frames are written after all
-   * earlier ones before it closes; otherwise unsent frames may be lost.
+   * Closes the connection. With a `reason`, it counts as rejected. With `finalFrames`, these frames are written after
+   * all earlier ones before it closes; otherwise unsent frames may be lost.
    */
-  close(reason?: RefusalReason, detail?: string, last?: readonly Frame[]): void;
-  readonly open: boolean;
+  close(reason?: RefusalReason, detail?: string, finalFrames?: readonly Frame[]): void;
+  readonly isOpen: boolean;
 }
 
 /** The first byte of a TLS handshake. No valid frame starts with it, because its length would exceed any limit. */
 export const tlsHandshakeByte = 0x16;
 
-const noTls = 'the peer uses TLS, but this node has no certificates';
+const noTlsDetail = 'the peer uses TLS, but this node has no certificates';
 const noTlsRefusal: Frame = {
   type: 'refused',
   reason: 'tls',
@@ -62,117 +62,118 @@ const noTlsRefusal: Frame = {
 /** Wraps a socket in a connection. Bad input never causes an exception; only `onFrame` can throw. */
 export function createConnection(socket: Socket, limits: Limits, counters: Counters): Connection {
   const deadline = createDeadline(limits.patience, () =>
-    link.close('slow', 'timed out waiting for the handshake or the rest of a frame'),
+    connection.close('slow', 'timed out waiting for the handshake or the rest of a frame'),
   );
   let keepAlive: KeepAlive | undefined;
   let closed: CloseInfo | undefined;
-  const report = (): void => {
-    if (closed === undefined) link.onBuffered(input.heldBytes, output.unsent);
+  const reportBuffered = (): void => {
+    if (closed === undefined) connection.onBuffered(input.heldBytes, output.unsent);
   };
-  const output = frameWriter(socket, report);
+  const output = frameWriter(socket, reportBuffered);
 
-  const link: Connection = {
+  const connection: Connection = {
     socket,
-    remote: addressText({ host: socket.remoteAddress ?? '?', port: socket.remotePort ?? 0 }),
+    remote: formatAddress({ host: socket.remoteAddress ?? '?', port: socket.remotePort ?? 0 }),
     onFrame: () => undefined,
     onClose: () => undefined,
     onBuffered: () => undefined,
     pace: (_, __, handle) => void handle(Number.POSITIVE_INFINITY),
-    get open() {
+    get isOpen() {
       return closed === undefined;
     },
     write(frame) {
       if (closed !== undefined || !socket.writable) return;
       output.add(encodeFrame(frame));
       const { unsent } = output;
-      if (unsent > limits.queue) link.close('slow', 'the send queue is full because the peer is not reading');
-      else link.onBuffered(input.heldBytes, unsent);
+      if (unsent > limits.queue)
+        connection.close('slow', 'the send queue is full because the peer is not reading');
+      else connection.onBuffered(input.heldBytes, unsent);
     },
-    trust() {
+    markEstablished() {
       deadline.stop();
       keepAlive = startKeepAlive(limits.heartbeat, {
-        sendPing: () => link.write({ type: 'ping' }),
-        onDead: () => link.close('slow', 'keepalive timed out'),
+        sendPing: () => connection.write({ type: 'ping' }),
+        onDead: () => connection.close('slow', 'keepalive timed out'),
       });
     },
     probe: () =>
       closed === undefined && keepAlive !== undefined
         ? keepAlive.probe(limits.patience / 2)
         : Promise.resolve(false),
-    close(reason, detail = 'closed', last) {
+    close(reason, detail = 'closed', finalFrames) {
       if (closed !== undefined) return;
       closed = reason === undefined ? { detail } : { reason, detail };
       if (reason !== undefined) counters.refused[reason] += 1;
       deadline.stop();
       keepAlive?.stop();
       input.stop();
-      if (last === undefined) socket.destroy();
+      if (finalFrames === undefined) socket.destroy();
       else {
         output.flush();
-        endWith(socket, Buffer.concat(last.map(encodeFrame)), limits.patience);
+        endWith(socket, Buffer.concat(finalFrames.map(encodeFrame)), limits.patience);
       }
       output.clear();
-      link.onBuffered(0, 0);
-      link.onClose(closed);
+      connection.onBuffered(0, 0);
+      connection.onClose(closed);
     },
   };
 
   socket.setNoDelay(true);
-  const input = readFrames(
-    socket,
-    createFrameListener(link, { limits, counters, deadline, keepAlive: () => keepAlive, report }),
-  );
+  const internals = { limits, counters, deadline, keepAlive: () => keepAlive, reportBuffered };
+  const input = readFrames(socket, createFrameListener(connection, internals));
   deadline.start();
-  return link;
+  return connection;
 }
 
 /** The private parts of a connection that its input needs. */
-interface Internals {
+interface ConnectionInternals {
   readonly limits: Limits;
   readonly counters: Counters;
   readonly deadline: Deadline;
-  /** Returns undefined until the connection is trusted. */
+  /** Returns undefined until the connection is established. */
   readonly keepAlive: () => KeepAlive | undefined;
-  readonly report: () => void;
+  readonly reportBuffered: () => void;
 }
 
 function createFrameListener(
-  link: Connection,
-  { limits, counters, deadline, keepAlive, report }: Internals,
+  connection: Connection,
+  { limits, counters, deadline, keepAlive, reportBuffered }: ConnectionInternals,
 ): FrameListener {
   const limit = (): number =>
     keepAlive() === undefined ? Math.min(maxHelloBytes, limits.frame) : limits.frame;
   return {
     limit,
-    pace: (socket, chunkBytes, handle) => link.pace(socket, chunkBytes, handle),
-    frame(bytes) {
-      handleFrame(link, keepAlive(), bytes);
+    pace: (socket, chunkBytes, handle) => connection.pace(socket, chunkBytes, handle),
+    onFrame(bytes) {
+      handleFrame(connection, keepAlive(), bytes);
       if (keepAlive() !== undefined) deadline.stop();
     },
-    tooLarge(first) {
-      if (first === tlsHandshakeByte && keepAlive() === undefined) link.close('tls', noTls, [noTlsRefusal]);
-      else link.close('too-large', `the frame length exceeds the limit of ${limit()} bytes`);
+    onTooLarge(first) {
+      if (first === tlsHandshakeByte && keepAlive() === undefined)
+        connection.close('tls', noTlsDetail, [noTlsRefusal]);
+      else connection.close('too-large', `the frame length exceeds the limit of ${limit()} bytes`);
     },
     onBytes(bytes) {
       counters.bytesReceived += bytes;
     },
-    read(isPartial) {
+    onChunkRead(isPartial) {
       if (isPartial) deadline.start();
-      report();
+      reportBuffered();
     },
-    ended: (detail) => link.close(undefined, detail),
+    onEnd: (detail) => connection.close(undefined, detail),
   };
 }
 
-/** @param keepAlive set once the connection is trusted */
-function handleFrame(link: Connection, keepAlive: KeepAlive | undefined, bytes: Buffer): void {
+/** @param keepAlive set once the connection is established */
+function handleFrame(connection: Connection, keepAlive: KeepAlive | undefined, bytes: Buffer): void {
   const frame = decodeFrame(bytes);
   keepAlive?.onActivity();
-  if (frame.type === 'malformed') link.close('malformed', frame.problem);
+  if (frame.type === 'malformed') connection.close('malformed', frame.problem);
   else if (frame.type === 'ping' || frame.type === 'pong') {
-    if (keepAlive === undefined) link.close('unexpected', `received a ${frame.type} before the handshake`);
-    else if (frame.type === 'ping') link.write({ type: 'pong' });
-  } else link.onFrame(frame);
+    if (keepAlive === undefined)
+      connection.close('unexpected', `received a ${frame.type} before the handshake`);
+    else if (frame.type === 'ping') connection.write({ type: 'pong' });
+  } else connection.onFrame(frame);
 }
 
 /**
@@ -192,13 +193,13 @@ interface FrameListener {
   readonly pace: InputPacer;
   onBytes(bytes: number): void;
   /** Called with each complete frame. */
-  frame(bytes: Buffer): void;
+  onFrame(bytes: Buffer): void;
   /** Called with the first received byte if a frame exceeds the limit. Nothing more is read. */
-  tooLarge(first: number | undefined): void;
+  onTooLarge(first: number | undefined): void;
   /** Called after each chunk, with whether it ended inside a frame. */
-  read(isPartial: boolean): void;
+  onChunkRead(isPartial: boolean): void;
   /** Called, possibly more than once, with the reason why no more data will arrive. */
-  ended(detail: string): void;
+  onEnd(detail: string): void;
 }
 
 interface FrameInput {
@@ -223,18 +224,18 @@ function readFrames(socket: Socket, listener: FrameListener): FrameInput {
       for (; count < max && !isStopped(); count += 1) {
         const next = frames.next();
         if (next.done === true) {
-          listener.read(reader?.partial === true);
+          listener.onChunkRead(reader?.hasPartialFrame === true);
           break;
         }
-        if (next.value === 'too-large') listener.tooLarge(chunk[0]);
-        else listener.frame(next.value);
+        if (next.value === 'too-large') listener.onTooLarge(chunk[0]);
+        else listener.onFrame(next.value);
       }
       return count;
     });
   });
-  socket.on('error', (error) => listener.ended(error.message));
-  socket.on('end', () => listener.ended('closed by the peer'));
-  socket.on('close', () => listener.ended('the connection was lost'));
+  socket.on('error', (error) => listener.onEnd(error.message));
+  socket.on('end', () => listener.onEnd('closed by the peer'));
+  socket.on('close', () => listener.onEnd('the connection was lost'));
   return {
     get heldBytes() {
       return reader?.heldBytes ?? 0;

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { namesOf } from '@synod/options';
-import type { Cluster, Greeting, NodeId } from '@synod/roles';
+import type { Cluster, IdentityGreeting, NodeId } from '@synod/roles';
 import { rejectUnknownOptions } from '../../config/check-options.js';
 import { clusterDigest } from '../../config/digest.js';
 import { RuntimeError } from '../../error.js';
@@ -10,7 +10,7 @@ import { defaultLimits, type Limits } from '../limits.js';
 import { createRateLimitedLog, type Log, type LogLine } from '../logging.js';
 import type { Counters } from '../statistics.js';
 import { type CurrentCredentials, credentials, type TlsFiles } from '../tls/credentials.js';
-import type { AnswerRequest, Envelope } from '../transport.js';
+import type { ClientRequestHandler, Envelope } from '../transport.js';
 import { type NodeHello, wireVersion } from '../wire/frame.js';
 import { nameProblem } from '../wire/validators.js';
 
@@ -93,10 +93,10 @@ export interface TcpContext {
   readonly onAdmitted: (node: NodeId) => void;
   readonly deliver: (from: NodeId, envelope: Envelope) => void;
   /** This node's greeting for a peer, or undefined if it has none. */
-  readonly greeting: (to: NodeId) => Greeting | undefined;
+  readonly greeting: (to: NodeId) => IdentityGreeting | undefined;
   /** Delivers a peer's greeting, which is undefined if its release is too old to send one. */
-  readonly onGreeting: (from: NodeId, greeting: Greeting | undefined) => void;
-  readonly onRequest: AnswerRequest;
+  readonly onGreeting: (from: NodeId, greeting: IdentityGreeting | undefined) => void;
+  readonly onRequest: ClientRequestHandler;
   /** Receives the bytes of other protocols from peers and clients. */
   readonly channel: ChannelInput;
   readonly fail: (error: RuntimeError) => void;

@@ -9,8 +9,8 @@ import { type Connection, createConnection, type ReceivedFrame } from './connect
 
 /** The result of dialling a node. */
 export type DialResult =
-  /** The node has sent its hello. Check it, then `trust` the connection. */
-  | { readonly type: 'greeted'; readonly link: Connection; readonly hello: NodeHello }
+  /** The node has sent its hello. Validate it, then call `markEstablished`. */
+  | { readonly type: 'connected'; readonly connection: Connection; readonly hello: NodeHello }
   /** The node rejected the connection. */
   | { readonly type: 'refused'; readonly reason: string; readonly message: string }
   /**
@@ -40,18 +40,18 @@ export function dial(
   tls: ConnectionOptions | undefined,
   onResult: (result: DialResult) => void,
 ): DialAttempt {
-  let done = false;
-  let link: Connection | undefined;
+  let isSettled = false;
+  let connection: Connection | undefined;
   const socket = tls === undefined ? connect({ host, port }) : connectSecurely({ ...tls, host, port });
   const settle = (result: DialResult): void => {
-    if (done) return;
-    done = true;
+    if (isSettled) return;
+    isSettled = true;
     clearTimeout(timer);
-    if (result.type !== 'greeted') abandon();
+    if (result.type !== 'connected') abandon();
     onResult(result);
   };
   const abandon = (): void => {
-    link?.close();
+    connection?.close();
     socket.destroy();
   };
   const fail = (code: string, detail: string): void => settle({ type: 'failed', code, detail });
@@ -66,8 +66,8 @@ export function dial(
   });
   socket.once(tls === undefined ? 'connect' : 'secureConnect', () => {
     clearTimeout(timer);
-    link = createConnection(socket, limits, counters);
-    const connected = link;
+    connection = createConnection(socket, limits, counters);
+    const connected = connection;
     connected.onClose = ({ reason, detail }) => fail(reason === 'slow' ? 'time-out' : 'not-a-node', detail);
     connected.onFrame = (frame) => settle(toDialResult(connected, frame));
     connected.write(hello);
@@ -75,15 +75,15 @@ export function dial(
   return {
     socket,
     abort() {
-      done = true;
+      isSettled = true;
       clearTimeout(timer);
       abandon();
     },
   };
 }
 
-function toDialResult(link: Connection, frame: ReceivedFrame): DialResult {
-  if (frame.type === 'hello' && frame.as === 'node') return { type: 'greeted', link, hello: frame };
+function toDialResult(connection: Connection, frame: ReceivedFrame): DialResult {
+  if (frame.type === 'hello' && frame.as === 'node') return { type: 'connected', connection, hello: frame };
   if (frame.type === 'refused') return frame;
   if (frame.type === 'other-version') {
     return {

@@ -3,11 +3,11 @@ import type { Socket } from 'node:net';
 /** Batches the frames of one tick into a single write, because a write costs more than a small frame. */
 export interface FrameWriter {
   add(frame: Buffer): void;
-  /** The bytes that the operating system has not taken yet, apart from a small remainder in the socket. */
+  /** The bytes that have not been handed to the operating system yet, apart from a small remainder in the socket. */
   readonly unsent: number;
   /** Hands everything to the socket, even if it is congested. */
   flush(): void;
-  /** Drops what the socket does not have yet. */
+  /** Drops the frames that have not been written to the socket. */
   clear(): void;
 }
 
@@ -38,12 +38,12 @@ export function frameWriter(socket: Socket, onWritten: () => void): FrameWriter 
     }
     onWritten();
   };
-  const writeWhileFree = (): void => write(false);
-  socket.on('drain', writeWhileFree);
+  const writeUntilCongested = (): void => write(false);
+  socket.on('drain', writeUntilCongested);
   return {
     add(frame) {
       // Promises that one callback settles continue before the next tick, so their frames share a write.
-      if (batch.length === 0) process.nextTick(writeWhileFree);
+      if (batch.length === 0) process.nextTick(writeUntilCongested);
       batch.push(frame);
       queued += frame.length;
     },

@@ -17,21 +17,21 @@ export interface HelloProblem {
  */
 export function validateHello(
   hello: NodeHello | ClientHello,
-  { id, nodes, hello: own }: Pick<TcpContext, 'id' | 'nodes' | 'hello'>,
+  { id, nodes, hello: localHello }: Pick<TcpContext, 'id' | 'nodes' | 'hello'>,
   expected?: NodeId,
 ): HelloProblem | undefined {
-  if (hello.cluster !== undefined && hello.cluster !== own.cluster) {
+  if (hello.cluster !== undefined && hello.cluster !== localHello.cluster) {
     return {
       reason: 'other-cluster',
-      message: `${id} belongs to cluster "${own.cluster}", not "${hello.cluster}".`,
+      message: `${id} belongs to cluster "${localHello.cluster}", not "${hello.cluster}".`,
     };
   }
   if (hello.as === 'client') return undefined;
-  if (hello.configuration !== own.configuration) {
+  if (hello.configuration !== localHello.configuration) {
     return {
       reason: 'other-configuration',
       message:
-        `${id} has a different configuration for cluster "${own.cluster}". ` +
+        `${id} has a different configuration for cluster "${localHello.cluster}". ` +
         'All nodes must use the same configuration.',
     };
   }
@@ -46,7 +46,7 @@ export function validateHello(
       reason: 'stranger',
       message:
         expected === undefined
-          ? `"${hello.node}" is not a node in cluster "${own.cluster}".`
+          ? `"${hello.node}" is not a node in cluster "${localHello.cluster}".`
           : `Expected node "${expected}" at this address, got "${hello.node}".`,
     };
   }

@@ -5,7 +5,7 @@ import type { NodeId } from '@synod/roles';
 import type { GuardedPort } from '../connection-limiter.js';
 import { failureResponse, handleRequest } from '../handle-request.js';
 import { checkMemberCertificate, clientCertificateProblem } from '../tls/credentials.js';
-import type { ClientFlow } from '../transport.js';
+import type { ClientFlowControl } from '../transport.js';
 import { encodeFrame, headerLength } from '../wire/codec.js';
 import { type ClientHello, type Frame, type NodeHello, wireVersion } from '../wire/frame.js';
 import { type ClientMemory, clientMemory, defaultBudgetBytes, sweepIntervalMs } from './client-memory.js';
@@ -29,7 +29,7 @@ export interface Inbound {
 type Peers = Map<TcpContext, Map<NodeId, Connection>>;
 
 /** The state that all connections to a port share. */
-interface Shared {
+interface PortState {
   readonly peers: Peers;
   readonly port: GuardedPort;
   readonly memory: ClientMemory;
@@ -49,11 +49,11 @@ export function createInbound(
 ): Inbound {
   const peers: Peers = new Map();
   const memory = clientMemory(Math.max(defaultBudgetBytes, context.limits.queue, 2 * context.limits.frame));
-  const shared = { peers, port, memory, pace: inputPacer() };
-  const sweeping = setInterval(() => memory.sweep(), sweepIntervalMs).unref();
-  const links = new Set<Connection>();
+  const portState = { peers, port, memory, pace: inputPacer() };
+  const sweepTimer = setInterval(() => memory.sweep(), sweepIntervalMs).unref();
+  const openConnections = new Set<Connection>();
   const latest = (): TcpContext => contexts.at(-1) ?? context;
-  const forClients: TcpContext = {
+  const clientContext: TcpContext = {
     ...context,
     onRequest: (request, signal) => latest().onRequest(request, signal),
     channel: {
@@ -63,11 +63,12 @@ export function createInbound(
   };
   return {
     stop() {
-      clearInterval(sweeping);
-      for (const link of links) link.close(undefined, 'stopped', []);
+      clearInterval(sweepTimer);
+      for (const connection of openConnections) connection.close(undefined, 'stopped', []);
     },
     detach(detached) {
-      for (const link of peers.get(detached)?.values() ?? []) link.close(undefined, 'stopped', []);
+      for (const connection of peers.get(detached)?.values() ?? [])
+        connection.close(undefined, 'stopped', []);
       peers.delete(detached);
     },
     onTlsFailure(detail) {
@@ -76,18 +77,19 @@ export function createInbound(
       context.logRateLimited('refused tls', { level: 'warn', event: 'refused', fields });
     },
     accept(socket) {
-      const link = createConnection(socket, context.limits, context.counters);
-      links.add(link);
-      socket.once('close', () => links.delete(link));
-      link.onClose = ({ reason, detail }) => {
-        if (reason !== undefined) logRefused(context, link, reason, detail);
+      const connection = createConnection(socket, context.limits, context.counters);
+      openConnections.add(connection);
+      socket.once('close', () => openConnections.delete(connection));
+      connection.onClose = ({ reason, detail }) => {
+        if (reason !== undefined) logRefused(context, connection, reason, detail);
       };
-      link.onFrame = (frame) => {
-        if (frame.type === 'hello' && frame.as === 'client') handleHello(forClients, shared, link, frame);
-        else handleHello(contextFor(frame, contexts) ?? latest(), shared, link, frame);
+      connection.onFrame = (frame) => {
+        if (frame.type === 'hello' && frame.as === 'client')
+          handleHello(clientContext, portState, connection, frame);
+        else handleHello(contextFor(frame, contexts) ?? latest(), portState, connection, frame);
       };
       const problem = checkSecurity(context, socket);
-      if (problem !== undefined) rejectConnection(context, link, problem);
+      if (problem !== undefined) rejectConnection(context, connection, problem);
     },
   };
 }
@@ -114,38 +116,43 @@ function certificateProblem(id: NodeId, problem: string): HelloProblem {
   };
 }
 
-function handleHello(context: TcpContext, shared: Shared, link: Connection, frame: ReceivedFrame): void {
+function handleHello(
+  context: TcpContext,
+  portState: PortState,
+  connection: Connection,
+  frame: ReceivedFrame,
+): void {
   if (frame.type === 'other-version')
-    rejectConnection(context, link, versionProblem(context.id, frame.version));
+    rejectConnection(context, connection, versionProblem(context.id, frame.version));
   else if (frame.type !== 'hello')
-    link.close('unexpected', `received a "${frame.type}" frame before the handshake`);
+    connection.close('unexpected', `received a "${frame.type}" frame before the handshake`);
   else {
-    const problem = validateHello(frame, context) ?? checkPeerIdentity(context, link, frame);
-    if (problem !== undefined) rejectConnection(context, link, problem);
+    const problem = validateHello(frame, context) ?? checkPeerIdentity(context, connection, frame);
+    if (problem !== undefined) rejectConnection(context, connection, problem);
     else if (frame.as === 'node')
-      void admitPeer(context, peersOf(context, shared.peers), shared.port, link, frame);
-    else admitClient(context, shared, link, frame);
+      void admitPeer(context, peersOf(context, portState.peers), portState.port, connection, frame);
+    else admitClient(context, portState, connection, frame);
   }
 }
 
 function admitClient(
   context: TcpContext,
-  { port, memory, pace }: Shared,
-  link: Connection,
+  { port, memory, pace }: PortState,
+  connection: Connection,
   { admin }: ClientHello,
 ): void {
   // An administrative connection needs no slot. Without one it stays in the overflow pool, until newer sockets evict it.
-  const refusal = admin === true ? undefined : port.refusal(link.socket);
+  const refusal = admin === true ? undefined : port.refusal(connection.socket);
   if (refusal === undefined) {
-    link.write(context.hello);
-    link.trust();
-    link.pace = pace;
-    serveClient(context, link, memory.track(link));
+    connection.write(context.hello);
+    connection.markEstablished();
+    connection.pace = pace;
+    serveClient(context, connection, memory.track(connection));
     return;
   }
   const message = `${context.id} has ${refusal}. Close idle connections, or try again later.`;
   // The limiter has counted and logged the refusal.
-  link.close(undefined, message, [{ type: 'refused', reason: 'too-many', message }]);
+  connection.close(undefined, message, [{ type: 'refused', reason: 'too-many', message }]);
 }
 
 function peersOf(context: TcpContext, peers: Peers): Map<NodeId, Connection> {
@@ -175,47 +182,51 @@ async function admitPeer(
   context: TcpContext,
   peers: Map<NodeId, Connection>,
   port: GuardedPort,
-  link: Connection,
+  connection: Connection,
   { node, version }: NodeHello,
 ): Promise<void> {
-  link.onFrame = ({ type }) =>
-    link.close('unexpected', `received a "${type}" frame before the handshake completed`);
+  connection.onFrame = ({ type }) =>
+    connection.close('unexpected', `received a "${type}" frame before the handshake completed`);
   for (let existing = peers.get(node); existing !== undefined; existing = peers.get(node)) {
     if (await existing.probe()) {
       const message =
         `Another process with the ID "${node}" has a live connection to ${context.id} ` +
         `from ${existing.remote}.`;
-      rejectConnection(context, link, { reason: 'duplicate-id', message });
+      rejectConnection(context, connection, { reason: 'duplicate-id', message });
       return;
     }
     existing.close('slow', 'superseded by a new connection with the same ID after a failed liveness probe');
   }
-  if (!link.open) return;
-  peers.set(node, link);
-  port.exempt(link.socket);
-  link.onClose = ({ reason, detail }) => {
-    if (peers.get(node) === link) peers.delete(node);
-    if (reason !== undefined) logRefused(context, link, reason, detail, node);
+  if (!connection.isOpen) return;
+  peers.set(node, connection);
+  port.exempt(connection.socket);
+  connection.onClose = ({ reason, detail }) => {
+    if (peers.get(node) === connection) peers.delete(node);
+    if (reason !== undefined) logRefused(context, connection, reason, detail, node);
   };
-  link.onFrame = (frame) => handlePeerFrame(context, link, node, frame);
-  link.write({ ...context.hello, version });
-  link.trust();
+  connection.onFrame = (frame) => handlePeerFrame(context, connection, node, frame);
+  connection.write({ ...context.hello, version });
+  connection.markEstablished();
   if (version === wireVersion) context.onGreeting(node, undefined);
   context.onAdmitted(node);
 }
 
-function rejectConnection(context: TcpContext, link: Connection, { reason, message }: HelloProblem): void {
-  link.close(reason, message, [{ type: 'refused', reason, message }]);
+function rejectConnection(
+  context: TcpContext,
+  connection: Connection,
+  { reason, message }: HelloProblem,
+): void {
+  connection.close(reason, message, [{ type: 'refused', reason, message }]);
 }
 
 function logRefused(
   { logRateLimited }: TcpContext,
-  link: Connection,
+  connection: Connection,
   reason: string,
   detail: string,
   node?: NodeId,
 ): void {
-  const from = node === undefined ? { remote: link.remote } : { remote: link.remote, node };
+  const from = node === undefined ? { remote: connection.remote } : { remote: connection.remote, node };
   logRateLimited(`refused ${reason} ${node ?? ''}`, {
     level: 'warn',
     event: 'refused',
@@ -226,14 +237,14 @@ function logRefused(
 /** Handles the frames of an admitted peer. A peer may not send messages on behalf of another acceptor. */
 function handlePeerFrame(
   { deliver, onGreeting, channel, counters }: TcpContext,
-  link: Connection,
+  connection: Connection,
   node: NodeId,
   frame: ReceivedFrame,
 ): void {
   if (frame.type === 'bytes') {
     counters.received += 1;
     if (!channel.onReceive(node, frame.bytes))
-      link.close(
+      connection.close(
         'unexpected',
         'a replicated log member connected, but this node does not serve a replicated log',
       );
@@ -245,10 +256,10 @@ function handlePeerFrame(
     return;
   }
   if (frame.type !== 'envelope')
-    return link.close('unexpected', `unexpected "${frame.type}" frame from a peer`);
+    return connection.close('unexpected', `unexpected "${frame.type}" frame from a peer`);
   const { type: _, ...envelope } = frame;
   if ('acc' in envelope.message && envelope.message.acc !== node)
-    return link.close(
+    return connection.close(
       'unexpected',
       `the peer sent a message on behalf of another acceptor, "${envelope.message.acc}"`,
     );
@@ -256,7 +267,7 @@ function handlePeerFrame(
 }
 
 /** Handles the requests of an admitted client. Responses are sent as they become ready, in any order. */
-function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): void {
+function serveClient(context: TcpContext, connection: Connection, flow: ClientFlowControl): void {
   const { limits, counters } = context;
   const disconnect = new AbortController();
   setMaxListeners(0, disconnect.signal);
@@ -266,36 +277,36 @@ function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): v
     inFlight += 1;
     const response = await handleRequest(context, request, disconnect.signal);
     inFlight -= 1;
-    link.write(limitResponseSize({ type: 'response', id, response }, limits.frame));
+    connection.write(limitResponseSize({ type: 'response', id, response }, limits.frame));
   };
-  const previousOnClose = link.onClose;
-  link.onClose = (closed) => {
+  const previousOnClose = connection.onClose;
+  connection.onClose = (closed) => {
     disconnect.abort();
     previousOnClose(closed);
   };
-  const respond = (bytes: Uint8Array): void => link.write({ type: 'bytes', bytes });
+  const respond = (bytes: Uint8Array): void => connection.write({ type: 'bytes', bytes });
   const handleBytes = (bytes: Uint8Array): void => {
     try {
       if (!context.channel.onRequest(bytes, respond, disconnect.signal, flow))
-        link.close(
+        connection.close(
           'unexpected',
           'a replicated log client connected, but this node does not serve a replicated log',
         );
     } catch (error) {
       // Only this client is affected. Closing the connection tells it that no response will come.
-      const fields = { remote: link.remote, detail: String(error) };
+      const fields = { remote: connection.remote, detail: String(error) };
       context.logRateLimited('request-failed', { level: 'error', event: 'request-failed', fields });
-      link.close(undefined, 'a request failed');
+      connection.close(undefined, 'a request failed');
     }
   };
-  link.onFrame = (frame) => {
+  connection.onFrame = (frame) => {
     if (frame.type === 'bytes') {
       counters.requests += 1;
       handleBytes(frame.bytes);
       return;
     }
     if (frame.type !== 'request')
-      return link.close('unexpected', `unexpected "${frame.type}" frame from a client`);
+      return connection.close('unexpected', `unexpected "${frame.type}" frame from a client`);
     counters.requests += 1;
     if (inFlight < limits.requests) void serve(frame);
     else {
@@ -303,7 +314,7 @@ function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): v
         'busy',
         `Too many requests in flight (the limit is ${limits.requests}).`,
       );
-      link.write({ type: 'response', id: frame.id, response });
+      connection.write({ type: 'response', id: frame.id, response });
     }
   };
 }

@@ -4,16 +4,16 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { inputPacer } from './input-pacer.js';
 
-it('flooding clients take turns, each in its own order, and a small request passes them', async () => {
+it('flooding clients are served round-robin, each in order, and a small request overtakes them', async () => {
   const pace = inputPacer();
   const handled: string[] = [];
   const send = (chunks: readonly string[], frames: number): void => {
     const socket = new PassThrough({ objectMode: true });
     socket.on('data', (name: string) => {
-      let left = frames;
+      let remaining = frames;
       pace(socket as unknown as Socket, 16 * frames, (max) => {
-        const count = Math.min(max, left);
-        left -= count;
+        const count = Math.min(max, remaining);
+        remaining -= count;
         handled.push(`${name}: ${count}`);
         return count;
       });

@@ -13,7 +13,7 @@ interface Outbox {
   attach(socket: Socket | undefined): void;
   /** Writes the queued frames now. */
   flush(): void;
-  /** Writes the queued frames, and the one from `first`, once the current callback has finished. */
+  /** Writes the queued frames, and the one from `preamble`, once the current callback has finished. */
   wake(): void;
 }
 
@@ -22,22 +22,22 @@ interface Outbox {
  *
  * @param limit the maximum bytes in the queue
  * @param onWrite called with the number of frames written
- * @param first returns a frame that must precede the others, if any
+ * @param preamble returns a frame that must precede the others, if any
  */
 export function createOutbox(
   limit: number,
   onWrite: (frames: number) => void,
-  first: () => Buffer | undefined = () => undefined,
+  preamble: () => Buffer | undefined = () => undefined,
 ): Outbox {
   let queued: Buffer[] = [];
   let size = 0;
   let socket: Socket | undefined;
-  let scheduled = false;
+  let isScheduled = false;
 
   const flush = (): void => {
-    scheduled = false;
+    isScheduled = false;
     if (!socket?.writable || socket.writableNeedDrain) return;
-    const prefix = first();
+    const prefix = preamble();
     if (prefix === undefined && queued.length === 0) return;
     socket.write(Buffer.concat(prefix === undefined ? queued : [prefix, ...queued]));
     if (queued.length > 0) onWrite(queued.length);
@@ -45,8 +45,8 @@ export function createOutbox(
     size = 0;
   };
   const wake = (): void => {
-    if (socket === undefined || scheduled) return;
-    scheduled = true;
+    if (socket === undefined || isScheduled) return;
+    isScheduled = true;
     process.nextTick(flush);
   };
   return {

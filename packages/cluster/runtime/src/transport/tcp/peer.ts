@@ -1,6 +1,12 @@
-import { backoffDelay, defaultTiming, type Greeting, type NodeId, saysTheSame } from '@synod/roles';
+import {
+  backoffDelay,
+  defaultTiming,
+  type IdentityGreeting,
+  isSameGreeting,
+  type NodeId,
+} from '@synod/roles';
 import { RuntimeError } from '../../error.js';
-import { type Address, addressText } from '../address.js';
+import { type Address, formatAddress } from '../address.js';
 import type { PeerChannel } from '../sender.js';
 import { tlsConnectOptions } from '../tls/credentials.js';
 import { encodeFrame } from '../wire/codec.js';
@@ -39,7 +45,7 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
   const onWritten = (frames: number): void => {
     counters.sent += frames;
   };
-  const outbox = createOutbox(limits.queue, onWritten, () => greetings.first());
+  const outbox = createOutbox(limits.queue, onWritten, () => greetings.pendingGreeting());
   let wasConnected = false;
   let duplicates = 0;
   let stop: (() => void) | undefined;
@@ -49,13 +55,13 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
     const target = address();
     const tls = credentials && tlsConnectOptions(credentials, target, node);
     const attempt = dial(target, greetings.hello(), limits, counters, tls, (result) => {
-      if (result.type === 'greeted' && acceptHello(context, node, result.link, result.hello)) {
-        greetings.connected(result.hello);
-        onConnected(result.link);
+      if (result.type === 'connected' && acceptHello(context, node, result.connection, result.hello)) {
+        greetings.onConnected(result.hello);
+        onConnected(result.connection);
         return;
       }
       if (greetings.isOlderRelease(result)) return connect();
-      if (result.type !== 'greeted') logConnectionFailure(context, node, target, result);
+      if (result.type !== 'connected') logConnectionFailure(context, node, target, result);
       duplicates = result.type === 'refused' && result.reason === 'duplicate-id' ? duplicates + 1 : 0;
       connectLater();
       // A node that was admitted before keeps running: the process that came later must stop.
@@ -69,26 +75,27 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
     redialer.schedule();
     stop = redialer.stop;
   };
-  const onConnected = (link: Connection): void => {
+  const onConnected = (connection: Connection): void => {
     if (wasConnected) counters.reconnects += 1;
     wasConnected = true;
     redialer.resetBackoff();
-    link.onFrame = ({ type }) => link.close('unexpected', `expected a pong, got a "${type}" frame`);
-    link.onClose = ({ reason, detail }) => {
+    connection.onFrame = ({ type }) =>
+      connection.close('unexpected', `expected a pong, got a "${type}" frame`);
+    connection.onClose = ({ reason, detail }) => {
       outbox.attach(undefined);
       const fields = { node, detail, ...(reason === undefined ? {} : { reason }) };
       log({ level: 'warn', event: 'disconnected', fields });
       connectLater();
     };
     stop = () => {
-      link.onClose = () => undefined;
+      connection.onClose = () => undefined;
       outbox.flush();
       outbox.attach(undefined);
-      link.close(undefined, 'stopped', []);
+      connection.close(undefined, 'stopped', []);
     };
-    log({ level: 'info', event: 'connected', fields: { node, remote: link.remote } });
-    link.trust();
-    outbox.attach(link.socket);
+    log({ level: 'info', event: 'connected', fields: { node, remote: connection.remote } });
+    connection.markEstablished();
+    outbox.attach(connection.socket);
   };
   return {
     send(bytes) {
@@ -133,19 +140,19 @@ function createRedialer(
 
 function duplicateIdError(id: NodeId, node: NodeId, address: Address): RuntimeError {
   const message =
-    `another process is running as ${id}: ${node} at ${addressText(address)} has a live connection to it. ` +
+    `another process is running as ${id}: ${node} at ${formatAddress(address)} has a live connection to it. ` +
     'Stop one of the two; each node needs a unique ID and its own data directory.';
   return new RuntimeError('duplicate-id', message);
 }
 
 /** Whether the expected node responded. If not, the connection is closed. */
-function acceptHello(context: TcpContext, node: NodeId, link: Connection, hello: NodeHello): boolean {
+function acceptHello(context: TcpContext, node: NodeId, connection: Connection, hello: NodeHello): boolean {
   const problem = validateHello(hello, context, node);
   if (problem === undefined) return true;
   const { reason, message } = problem;
-  link.onClose = () => undefined;
-  link.close(reason, message);
-  const fields = { node, remote: link.remote, reason, detail: message };
+  connection.onClose = () => undefined;
+  connection.close(reason, message);
+  const fields = { node, remote: connection.remote, reason, detail: message };
   context.logRateLimited(`refused ${reason} ${node}`, { level: 'error', event: 'refused', fields });
   return false;
 }
@@ -155,9 +162,9 @@ function logConnectionFailure(
   context: TcpContext,
   node: NodeId,
   address: Address,
-  result: Exclude<DialResult, { readonly type: 'greeted' }>,
+  result: Exclude<DialResult, { readonly type: 'connected' }>,
 ): void {
-  const targetFields = { node, remote: addressText(address) };
+  const targetFields = { node, remote: formatAddress(address) };
   if (result.type === 'failed') {
     const fields = { ...targetFields, reason: result.code, detail: result.detail };
     context.logRateLimited(`unreachable ${node}`, { level: 'warn', event: 'unreachable', fields });
@@ -183,15 +190,15 @@ interface Greeter {
    */
   isOlderRelease(result: DialResult): boolean;
   /** Call it for each new connection. */
-  connected(hello: NodeHello): void;
+  onConnected(hello: NodeHello): void;
   /** The greeting that must precede all other frames, if it has changed. */
-  first(): Buffer | undefined;
+  pendingGreeting(): Buffer | undefined;
 }
 
 function createGreeter(context: TcpContext, node: NodeId): Greeter {
   let version: NodeHello['version'] = greetingVersion;
   let sendsGreetings = false;
-  let lastSent: Greeting | undefined;
+  let lastSent: IdentityGreeting | undefined;
   return {
     hello() {
       const { hello } = context;
@@ -205,13 +212,13 @@ function createGreeter(context: TcpContext, node: NodeId): Greeter {
       version = wireVersion;
       return true;
     },
-    connected(hello) {
+    onConnected(hello) {
       ({ version } = hello);
       lastSent = undefined;
     },
-    first() {
+    pendingGreeting() {
       const greeting = version === greetingVersion ? context.greeting(node) : undefined;
-      if (greeting === undefined || saysTheSame(greeting, lastSent)) return undefined;
+      if (greeting === undefined || isSameGreeting(greeting, lastSent)) return undefined;
       lastSent = greeting;
       return encodeFrame({ type: 'greeting', ...greeting });
     },

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import type { Greeting, NodeId } from '@synod/roles';
+import type { IdentityGreeting, NodeId } from '@synod/roles';
 import { RuntimeError } from '../../error.js';
-import { type Address, addressText } from '../address.js';
+import { type Address, formatAddress } from '../address.js';
 import { createByteChannel } from '../byte-channel.js';
 import { connectionLimiter } from '../connection-limiter.js';
 import { notReady } from '../handle-request.js';
@@ -40,18 +40,18 @@ export function tcpTransport(options: TcpOptions): TcpTransport {
 
 function createTransport(port: Port, options: TcpOptions): TcpTransport {
   const { id, addresses } = options;
-  let stopped = false;
+  let isStopped = false;
   const deliver = (from: NodeId, envelope: Envelope): void => {
-    if (stopped) return;
+    if (isStopped) return;
     counters.received += 1;
     transport.onReceive(from, envelope);
   };
-  const deliverGreeting = (from: NodeId, greeting: Greeting | undefined): void => {
-    if (!stopped) transport.onGreeting?.(from, greeting);
+  const deliverGreeting = (from: NodeId, greeting: IdentityGreeting | undefined): void => {
+    if (!isStopped) transport.onGreeting?.(from, greeting);
   };
   const { channel, input } = createByteChannel(
     (to, bytes) => sendBytes(to, bytes),
-    () => !stopped,
+    () => !isStopped,
   );
   const context = createContext(options, port.sockets, port.counters, {
     onAdmitted: (node) => peers.get(node)?.dialNow(),
@@ -61,7 +61,7 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     onRequest: (request, signal) => transport.onRequest(request, signal),
     channel: input,
     fail: (error) => {
-      if (!stopped) transport.onFailure(error);
+      if (!isStopped) transport.onFailure(error);
     },
   });
   const { counters, limits, nodes } = context;
@@ -89,10 +89,10 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
     greet: (to) => peers.get(to)?.greet(),
     async start() {
       await port.open(context);
-      if (!stopped) for (const peer of peers.values()) peer.start();
+      if (!isStopped) for (const peer of peers.values()) peer.start();
     },
     async stop() {
-      stopped = true;
+      isStopped = true;
       for (const peer of peers.values()) peer.stop();
       await port.detach(context);
     },
@@ -129,7 +129,7 @@ function createPort(requested: Address): Port {
   ): Promise<{ readonly server: Server; readonly inbound: Inbound }> => {
     const { server, inbound } = createPortServer(contexts, context);
     address = await listen(server, context.id, requested);
-    const fields = { node: context.id, address: addressText(address) };
+    const fields = { node: context.id, address: formatAddress(address) };
     context.log({ level: 'info', event: 'listening', fields });
     return { server, inbound };
   };
@@ -199,7 +199,7 @@ async function listen(server: Server, id: string, address: Address): Promise<Add
 }
 
 function listenError(id: string, address: Address, error: NodeJS.ErrnoException): RuntimeError {
-  const start = `${id} cannot listen on ${addressText(address)}:`;
+  const start = `${id} cannot listen on ${formatAddress(address)}:`;
   const toError = (code: string, advice: string): RuntimeError =>
     new RuntimeError(code, `${start} ${advice}`, { cause: error });
   switch (error.code ?? '') {

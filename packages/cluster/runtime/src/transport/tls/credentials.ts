@@ -41,8 +41,8 @@ export function resolveTlsPaths(file: string, { ca, cert, key }: TlsFiles): TlsF
 
 /** The files of one member or client, with its name substituted for `{id}`. */
 export function tlsFilesFor(id: string, { ca, cert, key }: TlsFiles): TlsFiles {
-  const filled = (path: string): string => path.replaceAll('{id}', id);
-  return { ca: filled(ca), cert: filled(cert), key: filled(key) };
+  const substitute = (path: string): string => path.replaceAll('{id}', id);
+  return { ca: substitute(ca), cert: substitute(cert), key: substitute(key) };
 }
 
 /** The validated contents of the files. */
@@ -60,7 +60,7 @@ export type CurrentCredentials = () => Credentials;
 const maxFileBytes = 1_048_576;
 
 /** The owner of a certificate. */
-export interface Owner {
+export interface CertificateOwner {
   /** The member's ID, or undefined for a client. */
   readonly member?: string;
   readonly log?: Log;
@@ -73,7 +73,7 @@ export interface Owner {
  */
 export function credentials(
   files: TlsFiles,
-  { member, log = () => undefined }: Owner = {},
+  { member, log = () => undefined }: CertificateOwner = {},
 ): CurrentCredentials {
   rejectUnknownOptions(files, fileNames, '"tls"');
   const missing = (['ca', 'cert', 'key'] as const).find((name) => (files[name] as unknown) === undefined);
@@ -84,7 +84,7 @@ export function credentials(
     throw new RuntimeError('certificate', message);
   }
   let loadedStamp = stampOf(files);
-  let reported: string | undefined;
+  let reportedStamp: string | undefined;
   let loaded = readCredentials(files, member);
   return () => {
     const stamp = stampOf(files);
@@ -97,11 +97,11 @@ export function credentials(
       const { message, cause } = error as Error;
       // The files may be fine, so the next connection tries again.
       if (lacksDescriptors(cause)) loadedStamp = '';
-      if (reported !== stamp) {
+      if (reportedStamp !== stamp) {
         const detail = `${message} The previous certificates remain in use.`;
         log({ level: 'error', event: 'certificates-kept', fields: { detail } });
       }
-      reported = stamp;
+      reportedStamp = stamp;
     }
     return loaded;
   };

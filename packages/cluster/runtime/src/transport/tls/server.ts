@@ -22,9 +22,9 @@ export function tlsServer(
   { patience: timeoutMs }: Pick<Limits, 'patience'>,
   { accept, onFailure, protocols }: TlsServerOptions,
 ): (socket: Socket) => void {
-  let used = current();
+  let active = current();
   const server = createTlsServer({
-    ...used.options,
+    ...active.options,
     ...(protocols && { ALPNProtocols: [...protocols] }),
     requestCert: true,
     // A client with an invalid certificate is sent the reason: see `clientCertificateProblem`.
@@ -39,8 +39,8 @@ export function tlsServer(
   });
   return (socket) => {
     const latest = current();
-    if (latest !== used) server.setSecureContext(latest.options);
-    used = latest;
+    if (latest !== active) server.setSecureContext(latest.options);
+    active = latest;
     const timer = setTimeout(() => socket.destroy(), timeoutMs);
     const cancelTimer = (): void => clearTimeout(timer);
     socket.once('close', cancelTimer);

@@ -1,8 +1,8 @@
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import type { Decoded, Frame } from './frame.js';
+import type { DecodedFrame, Frame } from './frame.js';
 import { countElements } from './msgpack-scan.js';
 import { validateFrame } from './validate-frame.js';
-import { Malformed } from './validators.js';
+import { MalformedFrameError } from './validators.js';
 
 /** The size of a frame's length prefix, a big-endian uint32. */
 export const headerLength = 4;
@@ -14,7 +14,7 @@ const maxKeys = 1100;
 const maxElements = 1 + 2 * maxKeys;
 
 /** The first byte of a frame that carries another protocol's bytes. MessagePack never uses it. */
-const bytesMark = 0xc1;
+const bytesTag = 0xc1;
 
 const encoder = new Encoder({ ignoreUndefined: true });
 
@@ -31,7 +31,7 @@ export function encodeFrame(frame: Frame): Buffer {
 function encodeBytes(content: Uint8Array): Buffer {
   const bytes = Buffer.allocUnsafe(headerLength + 1 + content.length);
   bytes.writeUInt32BE(1 + content.length);
-  bytes[headerLength] = bytesMark;
+  bytes[headerLength] = bytesTag;
   bytes.set(content, headerLength + 1);
   return bytes;
 }
@@ -44,7 +44,7 @@ const decoder = new Decoder({
   maxExtLength: 0,
   maxMapLength: maxKeys,
   mapKeyConverter: (key) => {
-    if (typeof key !== 'string') throw new Malformed('a map key is not a string');
+    if (typeof key !== 'string') throw new MalformedFrameError('a map key is not a string');
     return key;
   },
 });
@@ -53,8 +53,8 @@ const decoder = new Decoder({
  * Decodes a frame without its length prefix. Never throws. The elements are counted first, because msgpack allocates
  * each of them before this code sees any; in a malicious frame, maps can even be keys of other maps.
  */
-export function decodeFrame(bytes: Uint8Array): Decoded {
-  if (bytes[0] === bytesMark) return { type: 'bytes', bytes: bytes.subarray(1) };
+export function decodeFrame(bytes: Uint8Array): DecodedFrame {
+  if (bytes[0] === bytesTag) return { type: 'bytes', bytes: bytes.subarray(1) };
   if (countElements(bytes, maxElements) > maxElements) {
     return { type: 'malformed', problem: 'too many fields' };
   }

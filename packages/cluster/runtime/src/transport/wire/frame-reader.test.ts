@@ -30,7 +30,7 @@ function readAll(
     for (const frame of reader.read(chunk, () => limit))
       read.push(frame === 'too-large' ? frame : frame.toString('hex'));
   }
-  return { read, partial: reader.partial };
+  return { read, partial: reader.hasPartialFrame };
 }
 
 describe('the frame reader', () => {

@@ -10,7 +10,7 @@ export interface FrameReader {
    */
   read(chunk: Buffer, limit: () => number): Generator<Buffer | 'too-large'>;
   /** Whether an incomplete frame is buffered. */
-  readonly partial: boolean;
+  readonly hasPartialFrame: boolean;
   /** The memory that the incomplete frame occupies. */
   readonly heldBytes: number;
 }
@@ -61,7 +61,7 @@ export function frameReader(): FrameReader {
         yield frame;
       }
     },
-    get partial() {
+    get hasPartialFrame() {
       return size > 0;
     },
     get heldBytes() {

@@ -1,4 +1,4 @@
-import type { Greeting } from '@synod/roles';
+import type { IdentityGreeting } from '@synod/roles';
 import type { ClientRequest, ClientResponse } from '../../client/client.js';
 import type { Envelope } from '../transport.js';
 
@@ -38,7 +38,7 @@ export type Frame =
   /** From node to node. */
   | ({ readonly type: 'envelope' } & Envelope)
   /** The identity handshake, between nodes of version 2. */
-  | ({ readonly type: 'greeting' } & Greeting)
+  | ({ readonly type: 'greeting' } & IdentityGreeting)
   /** A client's request. Responses may come in any order, and carry the same `id`. */
   | { readonly type: 'request'; readonly id: number; readonly request: ClientRequest }
   | { readonly type: 'response'; readonly id: number; readonly response: ClientResponse }
@@ -48,7 +48,7 @@ export type Frame =
   | { readonly type: 'pong' };
 
 /** The result of decoding a frame. */
-export type Decoded =
+export type DecodedFrame =
   | Frame
   /** A hello of another version. Only its version number can be read. */
   | { readonly type: 'other-version'; readonly version: number }

@@ -17,7 +17,7 @@ export function countElements(bytes: Uint8Array, max: number): number {
 /** The encoder stops at 100 levels. */
 const maxDepth = 128;
 
-/** An object of one or two bytes takes up to 200 on the heap. */
+/** An object that is encoded in one or two bytes takes up to 200 bytes on the heap. */
 const maxObjects = 2_000_000;
 
 /** Whether an element that starts with this byte is a map, an array, a string, binary data or an extension. */

@@ -3,7 +3,7 @@ import type { ClientRequest, ClientResponse } from '../../client/client.js';
 import type { Envelope } from '../transport.js';
 import {
   type ClientHello,
-  type Decoded,
+  type DecodedFrame,
   type Frame,
   greetingVersion,
   type NodeHello,
@@ -12,7 +12,7 @@ import {
 import {
   exactly,
   integer,
-  Malformed,
+  MalformedFrameError,
   mapOf,
   name,
   oneOf,
@@ -52,7 +52,7 @@ const readMessage: Validator<Message> = oneOf<Message>({
 function read1b(value: unknown): Message1b {
   const { type, acc, bal: promised, mbal, mval } = fields1b(value);
   if ((mbal === -1) !== (mval === undefined))
-    throw new Malformed('a vote must have both a ballot and a value');
+    throw new MalformedFrameError('a vote must have both a ballot and a value');
   return { type, acc, bal: promised, mbal, mval };
 }
 
@@ -73,7 +73,7 @@ const envelopeFields: {
 export const readEnvelope: Validator<Envelope> = shape<Envelope>(envelopeFields);
 
 const version: Validator<typeof wireVersion> = (value) => {
-  if (value !== wireVersion) throw new Malformed('missing or unsupported protocol version');
+  if (value !== wireVersion) throw new MalformedFrameError('missing or unsupported protocol version');
   return wireVersion;
 };
 
@@ -87,7 +87,7 @@ const nodeHello = shape<NodeHello>({
 });
 
 const boolean: Validator<boolean> = (value) => {
-  if (typeof value !== 'boolean') throw new Malformed('expected a boolean');
+  if (typeof value !== 'boolean') throw new MalformedFrameError('expected a boolean');
   return value;
 };
 
@@ -142,17 +142,17 @@ const read: Validator<Frame> = oneOf<Exclude<Frame, { readonly type: 'bytes' }>>
 });
 
 /** Validates any value that msgpack has decoded as a frame. */
-export function validateFrame(value: unknown): Decoded {
+export function validateFrame(value: unknown): DecodedFrame {
   try {
     return otherVersion(value) ?? read(value);
   } catch (error) {
-    if (!(error instanceof Malformed)) throw error;
+    if (!(error instanceof MalformedFrameError)) throw error;
     return { type: 'malformed', problem: error.message };
   }
 }
 
 /** The version is checked first, because the rest of another version's hello is unknown. */
-function otherVersion(value: unknown): Decoded | undefined {
+function otherVersion(value: unknown): DecodedFrame | undefined {
   const { type, version: announced, as } = plainObject(value);
   if (!Number.isSafeInteger(announced) || announced === wireVersion || text(type) !== 'hello')
     return undefined;

@@ -11,7 +11,7 @@ const proposeEnd = (id: number): LogInput => ({
 
 const stop = { ...batch(0, 2, 'next'), ends: true } as const;
 
-it('executes nothing after the end of the log, and reports later commands as not executed', () => {
+it('executes nothing after the stop command, and reports later commands as not executed', () => {
   const a1 = createMember({ limits: { inFlight: 1 } });
   const bal = elect(a1);
   a1.step(propose(1), proposeEnd(2), propose(3));
@@ -27,7 +27,7 @@ it('executes nothing after the end of the log, and reports later commands as not
   expect(a1.replica.status).toMatchObject({ hasEnded: true, slot: 2, index: 1 });
 });
 
-it('serves no reads once it has proposed the end, because the next configuration may be active', () => {
+it('serves no reads once it has proposed a stop command, because the next configuration may be active', () => {
   const a1 = createMember();
   const bal = elect(a1);
   a1.step(proposeEnd(1));
@@ -39,7 +39,7 @@ it('serves no reads once it has proposed the end, because the next configuration
   expect(a1.outcomes()).toEqual({ 1: 'executed', 2: 'not-executed' });
 });
 
-it('serves no reads if phase 1 reported the end', () => {
+it('serves no reads if phase 1 reported a stop command', () => {
   const a1 = createMember();
   const bal = elect(a1, [{ slot: 1, bal: 0, batch: { ...stop, slot: 1 } }]);
   a1.step({ type: 'barrier', id: 1 });
@@ -47,12 +47,12 @@ it('serves no reads if phase 1 reported the end', () => {
   expect(a1.outcomes()).toEqual({});
 });
 
-it('recovers the end from its WAL', () => {
+it('recovers the stop command from its WAL', () => {
   const a1 = createMember({}, { records: [{ type: 'learned', slot: 1, batch: { ...stop, slot: 1 } }] });
   expect(a1.effects).toContainEqual(expect.objectContaining({ type: 'end', slot: 1, index: 0 }));
 });
 
-it('recovers all slots up to the end from a checkpoint with out-of-order votes', () => {
+it('recovers all slots up to the stop command from a checkpoint with out-of-order votes', () => {
   const a1 = createMember();
   const last = { ...stop, bal: 1, slot: 2 };
   a1.receive('a2', { type: '2a', bal: 1, slot: 2, batch: last, chosen: 0 });
