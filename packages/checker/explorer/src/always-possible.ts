@@ -1,5 +1,5 @@
-import { type CompiledModel, compileModel, type Ending, inTime } from '@synod/compiler/explore';
-import { named, operatorColumn, stepGraphOf } from '@synod/conformance/internal';
+import { type CompiledModel, compileModel, type Ending, withTimeLimit } from '@synod/compiler/explore';
+import { namedValues, operatorColumn, stepGraphOf } from '@synod/conformance/internal';
 import { findDeadEnd } from '@synod/liveness';
 import type { Label } from '@synod/spec';
 import { InputError } from '@synod/tla';
@@ -15,13 +15,13 @@ const incomplete = 'not all states were explored';
 /**
  * Prepares the search for dead ends: states from which the goal is unreachable.
  *
- * @returns a function that runs it, given how the main search ended. A violation there does not prevent it.
+ * @returns a function that takes the outcome of the main search and runs this one, even if the main search found a violation
  * @throws InputError if the definition or an action does not exist, or the cfg file has a VIEW or SYMMETRY
  */
 export function prepareAlwaysPossible(
   job: Job,
   { name, without = [] }: NonNullable<CheckModelOptions['alwaysPossible']>,
-): (ending: Ending) => AlwaysPossibleResult {
+): (outcome: Ending) => AlwaysPossibleResult {
   const { modules, root, config } = job.source;
   const goal = { name, without };
   const withoutChecks = { ...config, invariants: [], properties: [] };
@@ -33,13 +33,13 @@ export function prepareAlwaysPossible(
     memo: job.options.memoize,
   });
   requireActions(without, model);
-  // Evaluating the goal on a minimal graph raises the same input errors as on the whole one.
+  // Evaluating the goal on a minimal graph raises the same input errors as the full graph would.
   const sample = operatorColumn(model, stepGraphOf(model.engine, { limit: 0 }).states, name);
   for (const value of sample.texts) isSatisfied(job, name, value);
   return ({ type }) => {
     if (['limit', 'memory', 'cancelled', 'error'].includes(type)) return inconclusive(goal, incomplete);
-    const done = inTime({ deadline: job.deadline })(() => searchDeadEnds(job, model, goal));
-    return done?.value ?? inconclusive(goal, 'timed out');
+    const completed = withTimeLimit({ deadline: job.deadline })(() => searchDeadEnds(job, model, goal));
+    return completed?.value ?? inconclusive(goal, 'timed out');
   };
 }
 
@@ -54,14 +54,14 @@ function searchDeadEnds(job: Job, model: CompiledModel, goal: Goal): AlwaysPossi
   const isGoal = (state: number): boolean => satisfied[numbers[state] as number] === true;
   const allowed = (step: number): boolean => allowedLabels[graph.stepLabels[step] as number] === true;
   if (findDeadEnd({ graph, goal: isGoal, allowed }).holds) return { ...goal, verdict: 'holds', deadEnds: 0 };
-  // A step that a constraint removed might have led to the goal, so a state with such a step is not a certain dead end.
-  const certain = findDeadEnd({ graph, goal: (state) => isGoal(state) || isCut(state), allowed });
-  if (certain.holds)
+  // A step that a constraint removed might have led to the goal, so a state with such a step is not a definite dead end.
+  const definite = findDeadEnd({ graph, goal: (state) => isGoal(state) || isCut(state), allowed });
+  if (definite.holds)
     return inconclusive(goal, 'the constraints in the cfg file exclude transitions that may reach it');
-  const stateAt = (state: number): State => named(graph.variables, graph.values(state));
+  const stateAt = (state: number): State => namedValues(graph.variables, graph.values(state));
   const steps = [
-    { action: undefined, state: stateAt(certain.start) },
-    ...certain.steps.map((step) => ({
+    { action: undefined, state: stateAt(definite.start) },
+    ...definite.steps.map((step) => ({
       action: (graph.labels[graph.stepLabels[step] as number] as Label).key,
       state: stateAt(graph.targets[step] as number),
     })),
@@ -69,7 +69,7 @@ function searchDeadEnds(job: Job, model: CompiledModel, goal: Goal): AlwaysPossi
   return {
     ...goal,
     verdict: 'violated',
-    deadEnds: certain.deadEnds,
+    deadEnds: definite.deadEnds,
     counterexample: { steps, falseConditions: [] },
   };
 }

@@ -1,8 +1,8 @@
 import { listChecks } from './checks.js';
-import { type Findings, runPhases } from './findings.js';
 import { compile, type Request } from './job.js';
 import { loadModel, type ModelSource } from './load.js';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
+import { type PhaseResults, runPhases } from './phases.js';
 import type { Check, CheckResult } from './result.js';
 import { compileTimeoutResult, toResult } from './verdict.js';
 
@@ -46,8 +46,8 @@ export interface CheckRun {
   readonly enabled: readonly Check[];
   /** Undefined if the deadline passed during compilation. */
   readonly search:
-    | (Pick<Findings['search'], 'generated' | 'left' | 'uncounted'> &
-        Pick<Findings, 'ending'> & { readonly hasVariables: boolean })
+    | (Pick<PhaseResults['search'], 'generated' | 'left' | 'uncounted'> &
+        Pick<PhaseResults, 'outcome'> & { readonly hasVariables: boolean })
     | undefined;
 }
 
@@ -65,11 +65,11 @@ export async function runCheck(
   const job = compile(request);
   if (job === undefined)
     return { result: compileTimeoutResult(request), source, enabled: [], search: undefined };
-  const findings = await runPhases(job);
+  const results = await runPhases(job);
   const search = {
-    ...findings.search,
-    ending: findings.ending,
+    ...results.search,
+    outcome: results.outcome,
     hasVariables: job.model.lowered.variables.length > 0,
   };
-  return { result: await toResult(job, findings), source, enabled: listChecks(job.config), search };
+  return { result: await toResult(job, results), source, enabled: listChecks(job.config), search };
 }

@@ -1,10 +1,10 @@
-// Accounts for every requested check: it passed, it is the violated one, or it is reported as unchecked.
+// Classifies every requested check as passed, violated or unchecked.
 import type { Config } from '@synod/tla';
-import { type Findings, whyNoStates } from './findings.js';
 import { enabledConfig, type Job, type Request } from './job.js';
+import { noStatesReason, type PhaseResults } from './phases.js';
 import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.js';
 
-type Accounting = Pick<ResultDetails, 'passed' | 'unchecked'>;
+type CheckStatuses = Pick<ResultDetails, 'passed' | 'unchecked'>;
 
 /** The checks that a cfg file requests, in the order of the file within each kind. */
 export function listChecks({
@@ -26,13 +26,17 @@ function toChecks(kind: Check['kind'], names: readonly string[]): readonly Check
 }
 
 /** Classifies the checks after all phases have run. */
-export function accountForChecks(job: Job, findings: Findings, violation: Violation | undefined): Accounting {
-  const undecided = undecidedChecks(findings);
+export function classifyChecks(
+  job: Job,
+  results: PhaseResults,
+  violation: Violation | undefined,
+): CheckStatuses {
+  const undecided = undecidedChecks(results);
   const passed: Check[] = [];
   const partial: IncompleteCheck[] = [];
   for (const check of requestedChecks(job)) {
-    if (includes(undecided, check) || isViolated(check, violation, findings)) continue;
-    const reason = whyPartial(check, job, findings);
+    if (includes(undecided, check) || isViolated(check, violation, results)) continue;
+    const reason = partialReason(check, job, results);
     if (reason === undefined) passed.push(check);
     else partial.push({ ...check, status: 'partial', reason });
   }
@@ -40,7 +44,7 @@ export function accountForChecks(job: Job, findings: Findings, violation: Violat
 }
 
 /** Classifies the checks when the search never started. */
-export function accountForNoSearch(request: Request, reason: string): Accounting {
+export function classifyWithoutSearch(request: Request, reason: string): CheckStatuses {
   const undecided = requestedChecks(request).map(
     (check): IncompleteCheck => ({ ...check, status: 'undecided', reason }),
   );
@@ -61,7 +65,11 @@ function skippedChecks(request: Request): readonly IncompleteCheck[] {
     .map((check) => ({ ...check, status: 'skipped', reason }));
 }
 
-function undecidedChecks({ liveness, postconditions, alwaysPossible }: Findings): readonly IncompleteCheck[] {
+function undecidedChecks({
+  liveness,
+  postconditions,
+  alwaysPossible,
+}: PhaseResults): readonly IncompleteCheck[] {
   return [
     ...toUndecided('property', liveness?.undecided ?? []),
     ...toUndecided('postcondition', postconditions),
@@ -69,7 +77,7 @@ function undecidedChecks({ liveness, postconditions, alwaysPossible }: Findings)
   ];
 }
 
-/** A phase gives a reason only for the results that it could not decide. */
+/** A result has a `reason` only if it is undecided. */
 function toUndecided(
   kind: Check['kind'],
   results: readonly { readonly name: string; readonly reason?: string }[],
@@ -79,19 +87,19 @@ function toUndecided(
   );
 }
 
-function isViolated({ kind, name }: Check, violation: Violation | undefined, findings: Findings): boolean {
-  if (kind === 'always-possible') return findings.alwaysPossible?.verdict === 'violated';
+function isViolated({ kind, name }: Check, violation: Violation | undefined, results: PhaseResults): boolean {
+  if (kind === 'always-possible') return results.alwaysPossible?.verdict === 'violated';
   if (kind === 'deadlock') return violation?.kind === 'deadlock';
   return violation?.name === name && kind === (violation.kind === 'liveness' ? 'property' : violation.kind);
 }
 
-/** Why a check that did not fail has not passed either. Undefined if it has passed. */
-function whyPartial({ kind, name }: Check, job: Job, findings: Findings): string | undefined {
-  const { search, liveness } = findings;
+/** The reason why a check without a violation is only partial. Undefined if the check passed. */
+function partialReason({ kind, name }: Check, job: Job, results: PhaseResults): string | undefined {
+  const { search, liveness } = results;
   if (search.ending.type === 'assumption') return 'an assumption is false';
   // This check builds its own state graph, so it does not depend on how far the main search got.
   if (kind === 'always-possible') return undefined;
-  const noStates = whyNoStates(job, findings);
+  const noStates = noStatesReason(job, results);
   if (noStates !== undefined) return noStates;
   if (search.ending.type !== 'complete' || (search.left ?? 0) > 0) return 'not all states were explored';
   const isTemporal = kind === 'property' && job.model.unchecked.some((property) => property.name === name);

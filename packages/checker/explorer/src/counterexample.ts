@@ -5,9 +5,9 @@ import {
   type Engine,
   type Evaluator,
   evaluator,
-  inTime,
   type PathState,
   type Property,
+  withTimeLimit,
 } from '@synod/compiler';
 import type { Label } from '@synod/spec';
 import {
@@ -19,9 +19,9 @@ import {
   TlaFunction,
   type TlaValue,
 } from '@synod/tla';
-import { type Findings, falsePostcondition } from './findings.js';
 import type { Job } from './job.js';
 import type { LivenessViolation } from './liveness/check.js';
+import { type PhaseResults, violatedPostcondition } from './phases.js';
 import { toState } from './state.js';
 import type { Alias, FalseCondition, Loop, State, Trace, TraceStep } from './trace.js';
 import { findUnmatchedLine } from './unmatched-line.js';
@@ -33,37 +33,37 @@ const graceMs = 1000;
 const maxFalseConditions = 4;
 
 /** The trace for a violation, a witness or an evaluation error. If time runs out, it has only the states. */
-export function explainEnding(job: Job, findings: Findings): Trace {
-  const { ending } = findings;
-  const path = 'path' in ending ? ending.path : [];
+export function explainOutcome(job: Job, results: PhaseResults): Trace {
+  const { outcome } = results;
+  const path = 'path' in outcome ? outcome.path : [];
   const deadline =
     job.deadline === undefined ? undefined : Math.max(job.deadline, performance.now() + graceMs);
   return (
-    inTime({ deadline })(() => explain(job, findings, path))?.value ?? {
+    withTimeLimit({ deadline })(() => explain(job, results, path))?.value ?? {
       steps: path.map((values) => ({ action: undefined, state: toState(job.model, values) })),
-      ...(ending.type === 'liveness' ? { loop: loopOf(ending, undefined) } : {}),
+      ...(outcome.type === 'liveness' ? { loop: loopOf(outcome, undefined) } : {}),
       falseConditions: [],
     }
   );
 }
 
-function explain(job: Job, findings: Findings, path: readonly PathState[]): Trace {
-  const { ending, search } = findings;
-  if (ending.type === 'liveness') {
-    const trace = lassoTrace(job, ending);
+function explain(job: Job, results: PhaseResults, path: readonly PathState[]): Trace {
+  const { outcome, search } = results;
+  if (outcome.type === 'liveness') {
+    const trace = lassoTrace(job, outcome);
     return { ...trace, steps: withAliases(job, trace.steps) };
   }
-  const postcondition = falsePostcondition(findings);
+  const postcondition = violatedPostcondition(results);
   // After `TLCSet("exit", TRUE)`, the next line may be unmatched only because the search stopped.
-  const mayBeStuckInLog =
+  const mayHaveUnmatchedLine =
     postcondition === undefined
-      ? 'name' in ending && search.judged?.includes(ending.name) === true
+      ? 'name' in outcome && search.judged?.includes(outcome.name) === true
       : (search.left ?? 0) === 0;
-  const mismatch = mayBeStuckInLog ? findUnmatchedLine(job, search) : undefined;
+  const mismatch = mayHaveUnmatchedLine ? findUnmatchedLine(job, search) : undefined;
   const steps = labelSteps(job, mismatch?.path ?? path);
   const cause = mismatch ?? postcondition;
   const falseConditions =
-    cause === undefined ? findFalseConditions(job, ending, steps) : toFalseConditions(cause.conjuncts);
+    cause === undefined ? findFalseConditions(job, outcome, steps) : toFalseConditions(cause.conjuncts);
   return {
     steps: withAliases(job, steps),
     falseConditions,
@@ -156,22 +156,22 @@ function recordFields(value: TlaValue): State | undefined {
 /** The conditions that are false at the end of a path. Empty if the interpreter cannot evaluate them. */
 function findFalseConditions(
   { source: { modules, root, config }, model }: Job,
-  ending: Findings['ending'],
+  outcome: PhaseResults['outcome'],
   steps: readonly TraceStep[],
 ): readonly FalseCondition[] {
-  if (ending.type === 'error' && ending.assertion !== undefined) {
-    const { file = '', line = 1 } = ending.error.place;
+  if (outcome.type === 'error' && outcome.assertion !== undefined) {
+    const { file = '', line = 1 } = outcome.error.place;
     return [{ text: 'Assert', file, line, bindings: {} }];
   }
   const [previous, last] = [steps.at(-2)?.state, steps.at(-1)?.state];
   if (last === undefined) return [];
   try {
     const spec = evaluator(modules, root, config.constants, config);
-    if (ending.type === 'invariant') return toFalseConditions(falseConjuncts(spec, ending.name, last));
-    if (ending.type !== 'property') return [];
-    const property = model.lowered.properties.find(({ name }) => name === ending.name);
+    if (outcome.type === 'invariant') return toFalseConditions(falseConjuncts(spec, outcome.name, last));
+    if (outcome.type !== 'property') return [];
+    const property = model.lowered.properties.find(({ name }) => name === outcome.name);
     if (property === undefined) return [];
-    return toFalseConditions(falsePropertyConjuncts(spec, property, ending.part, previous, last));
+    return toFalseConditions(falsePropertyConjuncts(spec, property, outcome.part, previous, last));
   } catch (error) {
     if (error instanceof SynodError) return [];
     throw error;

@@ -1,8 +1,8 @@
 import {
   type CompiledModel,
   compileModel,
-  inTime,
   rejectUnavailableStatistics,
+  withTimeLimit,
 } from '@synod/compiler/explore';
 import { type Config, InputError } from '@synod/tla';
 import type { ModelSource } from './load.js';
@@ -53,7 +53,7 @@ export function compile(request: Request): Job | undefined {
   // `TLCGet("config")` reports the cfg file's own deadlock setting.
   const config = { ...enabledConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
-  const model = inTime({ deadline })(() =>
+  const model = withTimeLimit({ deadline })(() =>
     compileModel({ modules, root, config, constantsSymmetry, memo: options.memoize }),
   )?.value;
   if (model === undefined) return undefined;

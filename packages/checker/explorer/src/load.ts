@@ -1,7 +1,7 @@
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadModules, type Modules } from '@synod/compiler/explore';
-import { type Config, InputError, parseConfig, whyUnreadable } from '@synod/tla';
+import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
 import type { CheckModelOptions } from './options.js';
 
@@ -53,7 +53,7 @@ async function read(file: string, description: string): Promise<string> {
     return await readText(file);
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
-    const message = `cannot read ${description}: ${whyUnreadable(cause)}`;
+    const message = `cannot read ${description}: ${describeFileError(cause)}`;
     throw new InputError('no-file', message, { file }, { cause });
   }
 }

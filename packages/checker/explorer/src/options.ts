@@ -104,7 +104,7 @@ export type OptionName =
 
 /** The parts of a check that differ between the library and the command line. Neither can affect the verdict. */
 export interface Host {
-  /** How messages name an option: `maxStates` or `--limit`. */
+  /** The name of an option in messages: `maxStates` or `--limit`. */
   readonly optionName: (option: OptionName) => string;
   /** Wraps the state search. If it passes `onSigint`, SIGINT interrupts a running evaluation and calls that function. */
   readonly aroundSearch: <T>(search: (onSigint?: () => void) => Promise<T>) => Promise<T>;

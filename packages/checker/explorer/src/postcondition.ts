@@ -1,5 +1,5 @@
-import { type Conjunct, type EndedRun, type Evaluator, evaluator } from '@synod/compiler';
-import { type EngineExploration, inTime } from '@synod/compiler/explore';
+import { type Conjunct, type Evaluator, evaluator, type FinishedRun } from '@synod/compiler';
+import { type EngineExploration, withTimeLimit } from '@synod/compiler/explore';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from './job.js';
 
@@ -35,28 +35,28 @@ export function checkPostconditions(
     registers,
     seconds: durationMs / 1000,
   };
-  const done = inTime({ deadline: job.deadline })(() => evaluateAll(job, names, run));
-  return done?.value ?? names.map((name) => inconclusive(name, 'timed out'));
+  const completed = withTimeLimit({ deadline: job.deadline })(() => evaluateAll(job, names, run));
+  return completed?.value ?? names.map((name) => inconclusive(name, 'timed out'));
 }
 
 function evaluateAll(
   { source: { modules, root, config }, options }: Job,
   names: readonly string[],
-  run: Omit<EndedRun, 'print'>,
+  run: Omit<FinishedRun, 'print'>,
 ): readonly PostconditionResult[] {
-  let violated: string | undefined;
+  let violatedName: string | undefined;
   // Explaining a false postcondition evaluates it again, which must not repeat its output.
   const print = (line: string): void => {
-    if (violated === undefined) options.onPrint?.(line);
+    if (violatedName === undefined) options.onPrint?.(line);
   };
   const spec = evaluator(modules, root, config.constants, config, { ...run, print });
   return names.map((name) => {
-    if (violated !== undefined)
-      return inconclusive(name, `the earlier postcondition ${violated} is violated`);
+    if (violatedName !== undefined)
+      return inconclusive(name, `the earlier postcondition ${violatedName} is violated`);
     const value = evaluate(spec, name);
     if (typeof value !== 'boolean') return inconclusive(name, value);
     if (value) return { name, verdict: 'holds', conjuncts: [] };
-    violated = name;
+    violatedName = name;
     return { name, verdict: 'violated', conjuncts: spec.explainValue(name, undefined).conjuncts };
   });
 }

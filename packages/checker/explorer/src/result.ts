@@ -147,7 +147,7 @@ export interface IncompleteCheck extends Check {
    * - `skipped`: the `check` or `until` option disabled it.
    */
   readonly status: 'partial' | 'undecided' | 'skipped';
-  /** The cause, in words. */
+  /** A human-readable explanation. */
   readonly reason: string;
 }
 

@@ -32,17 +32,17 @@ export function searchStates(job: Job): Promise<Search> {
   const { signal, simulate } = options;
   return host.aroundSearch((onInterrupt) => {
     const stop = { deadline, onInterrupt, ...(signal === undefined ? {} : { signal }) };
-    return simulate === undefined ? explore(job, stop) : walk(job, stop);
+    return simulate === undefined ? explore(job, stop) : runSimulation(job, stop);
   });
 }
 
 async function explore(job: Job, stop: StopConditions): Promise<Search> {
   const { model, options } = job;
   const { maxStates: limit = Number.POSITIVE_INFINITY, depthFirst = false, onProgress, onPrint } = options;
-  const keepsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
+  const recordsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
   // `alwaysPossible` needs all states, so an early violation must not end the search.
-  const early =
-    keepsGraph && options.alwaysPossible === undefined
+  const partialChecker =
+    recordsGraph && options.alwaysPossible === undefined
       ? (await import('./liveness/check.js')).partialGraphChecker()
       : undefined;
   const search = await exploreEngine(model.engine, {
@@ -51,14 +51,15 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
     limit,
     check: engineChecks(job),
     depthFirst,
-    steps: keepsGraph,
-    onPartialGraph: early?.onPartialGraph,
+    steps: recordsGraph,
+    onPartialGraph: partialChecker?.onPartialGraph,
     threads: threadOptions(job),
     onProgress: ({ distinct, depth, queue }) => onProgress?.({ states: distinct, depth, queued: queue }),
   });
+  // `judged` lists the temporal properties that the search has already decided.
   const needsGraph = model.unchecked.some(({ name }) => search.judged?.includes(name) !== true);
-  if (!needsGraph || keepsGraph || search.ending.type !== 'complete' || search.left !== undefined)
-    return { ...search, liveness: early?.violation(), atomCache: early?.atomCache };
+  if (!needsGraph || recordsGraph || search.ending.type !== 'complete' || search.left !== undefined)
+    return { ...search, liveness: partialChecker?.violation(), atomCache: partialChecker?.atomCache };
   // The unreduced graph may be infinite.
   const graph = await unreducedGraph(model, {
     ...stop,
@@ -75,15 +76,15 @@ async function unreducedGraph(
   { engine }: CompiledModel,
   limits: EngineExploreOptions,
 ): Promise<Search['graph']> {
-  const { graph, left } = await exploreEngine(
+  const { graph, left: unexplored } = await exploreEngine(
     { ...engine, view: undefined, representative: undefined },
     { ...limits, check: { invariants: false, properties: false, deadlock: false }, steps: true },
   );
   // TLCSet("exit", TRUE) leaves the graph incomplete.
-  return left === undefined ? graph : undefined;
+  return unexplored === undefined ? graph : undefined;
 }
 
-async function walk(job: Job, stop: StopConditions): Promise<Search> {
+async function runSimulation(job: Job, stop: StopConditions): Promise<Search> {
   const { model, host, options } = job;
   const { simulate, onProgress, onPrint } = options;
   requireSimulatable(job);
@@ -128,6 +129,7 @@ function engineChecks({ config, options }: Job): CheckOptions {
 /** Explicitly requested workers start with the first state, and the search does not wait for them. By default they start only if the search turns out to be long. */
 function threadOptions({ model, options: { workers } }: Job): ThreadOptions {
   const threads = model.threads(Math.min(workers ?? availableParallelism(), maxWorkers));
+  // `worth` is the number of states at which the workers start.
   return workers === undefined ? threads : { ...threads, worth: 1 };
 }
 

@@ -1,8 +1,8 @@
-// Turns the findings of a check into its verdict and result.
+// Derives the verdict and the result of a check from the results of its phases.
 import { formatError, thousands } from '@synod/tla';
-import { accountForChecks, accountForNoSearch } from './checks.js';
-import { type Findings, falsePostcondition, whyNoStates } from './findings.js';
+import { classifyChecks, classifyWithoutSearch } from './checks.js';
 import { type Job, type Request, symmetryName } from './job.js';
+import { noStatesReason, type PhaseResults, violatedPostcondition } from './phases.js';
 import type {
   CheckResult,
   IncompleteCheck,
@@ -14,13 +14,13 @@ import type {
 import type { Trace } from './trace.js';
 
 /** Builds the result, including its traces. */
-export async function toResult(job: Job, findings: Findings): Promise<CheckResult> {
-  const { ending, search } = findings;
-  const violation = violationOf(job, findings);
-  const details = await detailsOf(job, findings, violation);
+export async function toResult(job: Job, results: PhaseResults): Promise<CheckResult> {
+  const { outcome, search } = results;
+  const violation = violationOf(job, results);
+  const details = await detailsOf(job, results, violation);
   const withModelName = (text: string): string => `${details.model}: ${text}`;
   if (violation !== undefined) {
-    const counterexample = await counterexampleOf(job, findings, violation);
+    const counterexample = await counterexampleOf(job, results, violation);
     return {
       verdict: 'violated',
       message: withModelName(violationMessage(job, violation)),
@@ -29,13 +29,13 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
       ...details,
     };
   }
-  if (ending.type === 'reached') {
-    const witness = await traceOf(job, findings);
-    return { verdict: 'holds', message: withModelName(`${ending.name} is reachable`), witness, ...details };
+  if (outcome.type === 'reached') {
+    const witness = await traceOf(job, results);
+    return { verdict: 'holds', message: withModelName(`${outcome.name} is reachable`), witness, ...details };
   }
-  if (ending.type === 'error') {
-    const { error } = ending;
-    const errorTrace = await traceOf(job, findings);
+  if (outcome.type === 'error') {
+    const { error } = outcome;
+    const errorTrace = await traceOf(job, results);
     return {
       verdict: 'inconclusive',
       reason: 'error',
@@ -45,12 +45,12 @@ export async function toResult(job: Job, findings: Findings): Promise<CheckResul
       ...details,
     };
   }
-  const reason = inconclusiveReason(job, findings, details.unchecked);
+  const reason = inconclusiveReason(job, results, details.unchecked);
   if (reason !== undefined)
     return {
       verdict: 'inconclusive',
       reason,
-      message: withModelName(inconclusiveMessage(reason, details.unchecked, whyNoStates(job, findings))),
+      message: withModelName(inconclusiveMessage(reason, details.unchecked, noStatesReason(job, results))),
       ...details,
     };
   return {
@@ -71,7 +71,7 @@ export function compileTimeoutResult(request: Request): CheckResult {
     message: `${root}: ${cause}`,
     model: root,
     stats: { states: 0, generated: 0, depth: 0, walks: undefined, workers: 1, stateBytes: 0, durationMs },
-    ...accountForNoSearch(request, cause),
+    ...classifyWithoutSearch(request, cause),
     warnings: [],
     ignored: [],
     symmetry: symmetryName(request),
@@ -80,27 +80,27 @@ export function compileTimeoutResult(request: Request): CheckResult {
   };
 }
 
-function violationOf(job: Job, findings: Findings): Violation | undefined {
+function violationOf(job: Job, results: PhaseResults): Violation | undefined {
   const { until } = job.options;
-  const { ending, search, alwaysPossible } = findings;
-  switch (ending.type) {
+  const { outcome, search, alwaysPossible } = results;
+  switch (outcome.type) {
     case 'assumption':
     case 'invariant':
     case 'liveness':
-      return { kind: ending.type, name: ending.name };
+      return { kind: outcome.type, name: outcome.name };
     case 'property':
-      return { kind: 'property', name: ending.name, part: ending.part };
+      return { kind: 'property', name: outcome.name, part: outcome.part };
     case 'deadlock':
       return { kind: 'deadlock' };
     case 'error':
-      if (ending.assertion === undefined) return undefined;
-      return { kind: 'assertion', message: ending.assertion, error: ending.error };
+      if (outcome.assertion === undefined) return undefined;
+      return { kind: 'assertion', message: outcome.assertion, error: outcome.error };
     case 'complete': {
       if (until !== undefined) {
-        const isDecided = (search.left ?? 0) === 0 && whyNoStates(job, findings) === undefined;
+        const isDecided = (search.left ?? 0) === 0 && noStatesReason(job, results) === undefined;
         return isDecided ? { kind: 'unreachable', name: until } : undefined;
       }
-      const postcondition = falsePostcondition(findings);
+      const postcondition = violatedPostcondition(results);
       if (postcondition !== undefined) return { kind: 'postcondition', name: postcondition.name };
       return alwaysPossible?.verdict === 'violated'
         ? { kind: 'dead-end', name: alwaysPossible.name }
@@ -120,26 +120,26 @@ type StopReason = Exclude<InconclusiveReason, 'error'>;
 /** For a check without a violation or an error. Undefined only if the check was complete. */
 function inconclusiveReason(
   job: Job,
-  findings: Findings,
+  results: PhaseResults,
   unchecked: readonly IncompleteCheck[],
 ): StopReason | undefined {
-  const { ending, search } = findings;
-  if (ending.type === 'cancelled') return job.options.signal?.aborted === true ? 'aborted' : 'timeout';
-  if (ending.type === 'limit') return 'max-states';
-  if (ending.type === 'memory') return 'memory';
+  const { outcome, search } = results;
+  if (outcome.type === 'cancelled') return job.options.signal?.aborted === true ? 'aborted' : 'timeout';
+  if (outcome.type === 'limit') return 'max-states';
+  if (outcome.type === 'memory') return 'memory';
   if (unchecked.some(({ status }) => status === 'undecided')) return 'undecided';
-  if (whyNoStates(job, findings) !== undefined) return 'no-initial-state';
-  if (ending.type === 'walked') return 'simulated';
+  if (noStatesReason(job, results) !== undefined) return 'no-initial-state';
+  if (outcome.type === 'walked') return 'simulated';
   if ((search.left ?? 0) > 0) return 'exit';
   return unchecked.length > 0 ? 'skipped' : undefined;
 }
 
 async function detailsOf(
   job: Job,
-  findings: Findings,
+  results: PhaseResults,
   violation: Violation | undefined,
 ): Promise<Omit<ResultDetails, 'message'>> {
-  const { search, alwaysPossible, durationMs } = findings;
+  const { search, alwaysPossible, durationMs } = results;
   const { model, source } = job;
   return {
     model: source.root,
@@ -152,18 +152,18 @@ async function detailsOf(
       stateBytes: search.bytes,
       durationMs,
     },
-    ...accountForChecks(job, findings, violation),
-    warnings: warningsOf(job, findings, violation),
+    ...classifyChecks(job, results, violation),
+    warnings: warningsOf(job, results, violation),
     ignored: model.ignored,
     symmetry: symmetryName(job),
     alwaysPossible,
-    unfairLoops: await unfairLoopsOf(job, findings),
+    unfairLoops: await unfairLoopsOf(job, results),
   };
 }
 
-function warningsOf(job: Job, findings: Findings, violation: Violation | undefined): readonly string[] {
-  const { search, liveness, postconditions } = findings;
-  const noStates = whyNoStates(job, findings);
+function warningsOf(job: Job, results: PhaseResults, violation: Violation | undefined): readonly string[] {
+  const { search, liveness, postconditions } = results;
+  const noStates = noStatesReason(job, results);
   const restrictions = searchRestrictions(job);
   return [
     ...(noStates === undefined ? [] : [`${noStates}, so nothing was checked`]),
@@ -192,21 +192,21 @@ function searchRestrictions({ model: { engine } }: Job): string | undefined {
   return sections.length === 0 ? undefined : sections.join(' and ');
 }
 
-async function counterexampleOf(job: Job, findings: Findings, { kind }: Violation): Promise<Trace> {
+async function counterexampleOf(job: Job, results: PhaseResults, { kind }: Violation): Promise<Trace> {
   if (kind === 'unreachable') return { steps: [], falseConditions: [] };
-  const deadEnd = kind === 'dead-end' ? findings.alwaysPossible?.counterexample : undefined;
-  return deadEnd ?? traceOf(job, findings);
+  const deadEnd = kind === 'dead-end' ? results.alwaysPossible?.counterexample : undefined;
+  return deadEnd ?? traceOf(job, results);
 }
 
 /** Imported on demand: explaining a trace needs the interpreter, which a passing check does not load. */
-async function traceOf(job: Job, findings: Findings): Promise<Trace> {
-  return (await import('./counterexample.js')).explainEnding(job, findings);
+async function traceOf(job: Job, results: PhaseResults): Promise<Trace> {
+  return (await import('./counterexample.js')).explainOutcome(job, results);
 }
 
-async function unfairLoopsOf(job: Job, { liveness }: Findings): Promise<readonly UnfairLoop[]> {
-  if (liveness === undefined || liveness.unfair.length === 0) return [];
+async function unfairLoopsOf(job: Job, { liveness }: PhaseResults): Promise<readonly UnfairLoop[]> {
+  if (liveness === undefined || liveness.unfairLassos.length === 0) return [];
   const { lassoTrace } = await import('./counterexample.js');
-  return liveness.unfair.map(({ lasso, excludedBy, alsoNeeded }) => ({
+  return liveness.unfairLassos.map(({ lasso, excludedBy, alsoNeeded }) => ({
     name: lasso.name,
     trace: lassoTrace(job, lasso),
     excludedBy,

@@ -133,7 +133,7 @@ describe('violated', () => {
     ['CONSTRAINT', 'Small'],
     ['ACTION_CONSTRAINT', 'Reset'],
     ['VIEW', 'Small'],
-  ])('says that %s may hide the until state', async (section, name) => {
+  ])('warns that %s may hide the until state', async (section, name) => {
     expect(await check(`SPECIFICATION Spec ${section} ${name}`, { until: 'AtTop' })).toMatchObject({
       violation: { kind: 'unreachable' },
       message: `M: AtTop is unreachable under ${section}`,
@@ -141,7 +141,7 @@ describe('violated', () => {
     });
   });
 
-  it('says that symmetry may hide the until state', async () => {
+  it('warns that symmetry may hide the until state', async () => {
     const extra = "CONSTANT S\nPick == x' \\in S\nOther == x \\in S \\ {CHOOSE s \\in S : TRUE}";
     const spec = counter('CONSTANT S = {a, b} INIT Init NEXT Pick', extra);
     expect((await checkModel(spec, { until: 'Other' })).verdict).toBe('holds');
@@ -217,10 +217,10 @@ describe('inconclusive', () => {
       { check: { invariants: false, properties: false } },
       ['deadlock skipped'],
     ],
-  ])('%s: %s', async (reason, cfg, options, open) => {
+  ])('%s: %s', async (reason, cfg, options, uncheckedNames) => {
     const result = await check(cfg, options);
     expect(result).toMatchObject({ verdict: 'inconclusive', reason });
-    expect(unchecked(result)).toEqual(open);
+    expect(unchecked(result)).toEqual(uncheckedNames);
   });
 
   it.each([
@@ -287,7 +287,7 @@ describe('side effects', () => {
 
   it.each(['aborts', 'throws'])(
     'stops its workers and adds no signal handler if onProgress %s',
-    async (how) => {
+    async (mode) => {
       const workers: { readonly threadId: number }[] = [];
       const onWorker = (worker: { readonly threadId: number }): void => void workers.push(worker);
       const handlers = process.listenerCount('SIGINT');
@@ -295,7 +295,7 @@ describe('side effects', () => {
       const onProgress = (): void => {
         expect(process.listenerCount('SIGINT')).toBe(handlers);
         if (workers.length === 0) return;
-        if (how === 'throws') throw new Error('stop');
+        if (mode === 'throws') throw new Error('stop');
         controller.abort();
       };
       process.on('worker', onWorker);
@@ -305,7 +305,7 @@ describe('side effects', () => {
           (error: Error) => error.message,
         )
         .finally(() => process.off('worker', onWorker));
-      expect(outcome).toBe(how === 'throws' ? 'stop' : 'aborted');
+      expect(outcome).toBe(mode === 'throws' ? 'stop' : 'aborted');
       // The id of a thread that has exited is -1.
       expect(workers.map(({ threadId }) => threadId)).toEqual([-1]);
     },

@@ -44,14 +44,14 @@ it('reaches the end of a trace without trying every match, and does not pass the
   expect(result).toMatchObject({ verdict: 'inconclusive', reason: 'exit', passed: [], stats: { depth: 26 } });
 });
 
-it('does not pass if a bound on the level hides the states behind a detour', async () => {
+it('does not pass if a bound on the level hides states that were first reached by a longer path', async () => {
   const cfg = 'SPECIFICATION Spec INVARIANT NotFive CONSTRAINT Shallow';
   expect(await check(cfg, { depthFirst: false })).toMatchObject({ verdict: 'violated' });
   expect(await check(cfg)).toMatchObject({ verdict: 'inconclusive', reason: 'error', passed: [] });
   expect(await check(`${cfg} VIEW LevelView`)).toMatchObject({ verdict: 'violated' });
 });
 
-it('does not take the length of a detour for the diameter', async () => {
+it('does not report the length of a non-minimal path as the diameter', async () => {
   const cfg = 'SPECIFICATION Spec POSTCONDITION DiameterIsSix';
   expect(await check(cfg, { depthFirst: false })).toMatchObject({ verdict: 'violated' });
   expect(await check(cfg)).toMatchObject({ verdict: 'inconclusive', reason: 'undecided' });

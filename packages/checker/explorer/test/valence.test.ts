@@ -14,8 +14,8 @@ it.each([
   ['TieBreak', 147, 39, 12, 0],
   ['ViewServerSure', 15, 1, 1, 0],
 ])('%s has %i states, of which %i are bivalent and %i critical', async (model, ...counts) => {
-  const { states, open, critical, answered } = (await findValence(study(model))).valence;
-  expect([states, open.length, critical.length, answered.length]).toEqual(counts);
+  const { states, open, critical, answered: decidedBivalent } = (await findValence(study(model))).valence;
+  expect([states, open.length, critical.length, decidedBivalent.length]).toEqual(counts);
 });
 
 it('finds the process that decides a vote, and a double decision in the variant that does not wait for it', async () => {
@@ -27,8 +27,8 @@ it('finds the process that decides a vote, and a double decision in the variant 
   expect(critical.withoutProcess).toBeUndefined();
   const run = replayWithSlowProcess(majority, critical, await findValence(study('TieBreakEarly')));
   const [slow = ''] = critical.processes;
-  const whilePaused = run?.firstDecision.transitions.slice(critical.path.transitions.length);
-  expect(whilePaused?.some(({ label }) => label.key.includes(slow))).toBe(false);
+  const pausedSteps = run?.firstDecision.transitions.slice(critical.path.transitions.length);
+  expect(pausedSteps?.some(({ label }) => label.key.includes(slow))).toBe(false);
   expect(run?.secondDecision.transitions.some(({ label }) => label.key.includes(slow))).toBe(true);
 });
 

@@ -8,7 +8,7 @@ import { findOversubscribed, type RevisionWindow, revisionWindows } from './revi
 import { assignIntervals } from './revisions/intervals.js';
 import { findLinearizationPoints } from './revisions/linearization-points.js';
 import { mergeObjects, withTotalOrder } from './revisions/total-order.js';
-import { type Budget, type Chosen, linearize, type Stuck } from './search/linearize.js';
+import { type Budget, linearize, type PlacedOperation, type StuckResult } from './search/linearize.js';
 import type { Span } from './search/schedule.js';
 import { canonical } from './values.js';
 
@@ -52,7 +52,7 @@ export interface NotLinearizable {
    * or time.
    */
   readonly isShortest: boolean;
-  /** `revisions` if the revisions in the results contradict each other or the real-time order. */
+  /** `revisions` if the revisions in the results contradict each other or the real-time order; `answer` if a result is impossible. */
   readonly cause: 'answer' | 'revisions';
 }
 
@@ -68,8 +68,8 @@ export interface Unknown {
 interface Subhistory {
   readonly key?: unknown;
   readonly spans: readonly Span[];
-  /** The partition that it was split into, or is a part of. */
-  readonly parts: Partition | undefined;
+  /** The partition that this subhistory was split into, or belongs to. */
+  readonly partition: Partition | undefined;
 }
 
 /**
@@ -91,23 +91,24 @@ export function checkLinearizability(
     return { type: 'not-linearizable', operation: later, part, isShortest: true, cause: 'revisions' };
   }
   const spanOf = new Map(timing.spans.map((span) => [span.operation, span]));
-  const cases = splitIntoObjects(operations, model).map(
+  const subhistories = splitIntoObjects(operations, model).map(
     ({ operations: objectOperations, ...keyField }): Subhistory => {
       const spans = objectOperations.map((operation) => spanOf.get(operation) as Span);
-      return { ...keyField, spans, parts: projectOntoParts(spans, timing.model) };
+      return { ...keyField, spans, partition: projectOntoParts(spans, timing.model) };
     },
   );
   const budget = createBudget(limits);
-  const context: CheckContext = { model: timing.model, budget, chosenBySpans: new Map() };
+  const context: CheckContext = { model: timing.model, budget, placedBySpans: new Map() };
   // Check each part first: a violation within one part is found faster without the others.
-  const partCases = cases.flatMap(
-    (object) => object.parts?.cases.map((part) => ({ ...part, parts: object.parts })) ?? [object],
+  const partHistories = subhistories.flatMap(
+    (object) =>
+      object.partition?.subhistories.map((part) => ({ ...part, partition: object.partition })) ?? [object],
   );
   const verdict =
-    (isQueue(model) ? checkQueues(partCases, context) : undefined) ??
-    checkAll(partCases, context) ??
+    (isQueue(model) ? checkQueues(partHistories, context) : undefined) ??
+    checkAll(partHistories, context) ??
     checkWholeObjects(
-      cases,
+      subhistories,
       context,
       timing.usedRevisions && {
         usedRevisions: timing.usedRevisions,
@@ -115,8 +116,8 @@ export function checkLinearizability(
       },
     );
   if (verdict !== undefined) return verdict;
-  const unknown = operations.filter(({ answer }) => answer === undefined).length;
-  return { type: 'linearizable', operations: operations.length, unknown, objects: cases.length };
+  const unknown = operations.filter(({ answer: result }) => result === undefined).length;
+  return { type: 'linearizable', operations: operations.length, unknown, objects: subhistories.length };
 }
 
 type TimedBudget = Omit<Budget, 'maxSteps'> & {
@@ -125,12 +126,12 @@ type TimedBudget = Omit<Budget, 'maxSteps'> & {
 };
 
 /**
- * The context of a check. `chosenBySpans` has the operations of unknown outcome in each linearization.
+ * The context of a check. `placedBySpans` maps each linearizable subhistory to the operations of unknown outcome that take effect in it.
  */
 interface CheckContext {
   readonly model: Model;
   readonly budget: TimedBudget;
-  readonly chosenBySpans: Map<readonly Span[], readonly Chosen[]>;
+  readonly placedBySpans: Map<readonly Span[], readonly PlacedOperation[]>;
 }
 
 /** The revisions in use, and a model in which no two changes share a revision. */
@@ -141,62 +142,64 @@ interface Revisions {
 
 /** Objects that are linearizable together, and the free revisions that this requires. */
 interface Group {
-  readonly cases: readonly Subhistory[];
-  readonly needs: readonly RevisionWindow[];
+  readonly subhistories: readonly Subhistory[];
+  readonly windows: readonly RevisionWindow[];
 }
 
 /** Checks objects whose parts are linearizable: each object as a whole, and then all of them together. */
 function checkWholeObjects(
-  cases: readonly Subhistory[],
+  subhistories: readonly Subhistory[],
   context: CheckContext,
   revisions: Revisions | undefined,
 ): NotLinearizable | Unknown | undefined {
-  const { model, budget, chosenBySpans } = context;
-  const hard = cases.filter(({ spans, parts }) => {
-    if (parts === undefined) return false;
-    const chosen = parts.isExact
-      ? parts.cases.flatMap((part) => chosenBySpans.get(part.spans) ?? [])
-      : revisions && findLinearizationPoints(parts, model, { ...budget, maxSteps: 2 ** 17 });
-    if (chosen === undefined) return true;
-    chosenBySpans.set(
+  const { model, budget, placedBySpans } = context;
+  const undecided = subhistories.filter(({ spans, partition }) => {
+    if (partition === undefined) return false;
+    const placed = partition.isExact
+      ? partition.subhistories.flatMap((part) => placedBySpans.get(part.spans) ?? [])
+      : revisions && findLinearizationPoints(partition, model, { ...budget, maxSteps: 2 ** 17 });
+    if (placed === undefined) return true;
+    placedBySpans.set(
       spans,
-      chosen.toSorted((a, b) => a.before - b.before),
+      placed.toSorted((a, b) => a.before - b.before),
     );
     return false;
   });
-  return checkAll(hard, context) ?? (revisions && checkRevisions(cases, context, revisions));
+  return checkAll(undecided, context) ?? (revisions && checkRevisions(subhistories, context, revisions));
 }
 
-/** Merges and rechecks objects that compete for the same revision, until every change has its own. */
+/** Merges and rechecks objects that compete for the same revision, until every change has a distinct revision. */
 function checkRevisions(
   all: readonly Subhistory[],
-  { model, budget, chosenBySpans }: CheckContext,
+  { model, budget, placedBySpans }: CheckContext,
   revisions: Revisions,
 ): NotLinearizable | Unknown | undefined {
-  const groupOf = (cases: readonly Subhistory[], chosen: readonly Chosen[]): Group => {
-    const spans = cases.flatMap((object) => object.spans);
-    return { cases, needs: revisionWindows(spans, chosen, model) };
+  const groupOf = (subhistories: readonly Subhistory[], placed: readonly PlacedOperation[]): Group => {
+    const spans = subhistories.flatMap((object) => object.spans);
+    return { subhistories, windows: revisionWindows(spans, placed, model) };
   };
-  for (let groups = all.map((object) => groupOf([object], chosenBySpans.get(object.spans) ?? [])); ; ) {
-    const needs = groups.flatMap((group) => group.needs.map((need) => ({ ...need, group })));
-    const conflicting = new Set(findOversubscribed(needs, revisions.usedRevisions).map(({ group }) => group));
+  for (let groups = all.map((object) => groupOf([object], placedBySpans.get(object.spans) ?? [])); ; ) {
+    const windows = groups.flatMap((group) => group.windows.map((window) => ({ ...window, group })));
+    const conflicting = new Set(
+      findOversubscribed(windows, revisions.usedRevisions).map(({ group }) => group),
+    );
     if (conflicting.size === 0) return undefined;
-    const cases = [...conflicting].flatMap((group) => group.cases);
-    const { spans, originals } = mergeObjects(cases.map((object) => object.spans));
-    const key = cases.length === 1 ? cases[0]?.key : undefined;
+    const subhistories = [...conflicting].flatMap((group) => group.subhistories);
+    const { spans, originals } = mergeObjects(subhistories.map((object) => object.spans));
+    const key = subhistories.length === 1 ? subhistories[0]?.key : undefined;
     const object: Subhistory = {
       spans,
-      parts: { cases: [], isExact: false, originals },
+      partition: { subhistories: [], isExact: false, originals },
       ...(key !== undefined && { key }),
     };
-    const context: CheckContext = { model: revisions.model, budget, chosenBySpans: new Map() };
+    const context: CheckContext = { model: revisions.model, budget, placedBySpans: new Map() };
     const verdict = checkAll([object], context);
     if (verdict !== undefined) return verdict;
-    const chosen = (context.chosenBySpans.get(spans) ?? []).map(({ span, before }): Chosen => {
+    const placed = (context.placedBySpans.get(spans) ?? []).map(({ span, before }): PlacedOperation => {
       const operation = originals.get(span.operation) as Operation;
       return { span: { ...span, operation }, before };
     });
-    groups = [...groups.filter((group) => !conflicting.has(group)), groupOf(cases, chosen)];
+    groups = [...groups.filter((group) => !conflicting.has(group)), groupOf(subhistories, placed)];
   }
 }
 
@@ -215,20 +218,20 @@ function createBudget({ seconds = 60, configurations = 1_000_000 }: Limits): Tim
 function minimizationDeadlines({ deadline }: TimedBudget): () => Deadline {
   const durationMs = Math.max(1000, (deadline - Date.now()) / 2);
   return () => {
-    const until = Date.now() + durationMs;
-    return () => Date.now() > until;
+    const endsAt = Date.now() + durationMs;
+    return () => Date.now() > endsAt;
   };
 }
 
 /** Finds queue violations directly, because the search would try all orders of the values before it fails. */
 function checkQueues(
-  cases: readonly Subhistory[],
+  subhistories: readonly Subhistory[],
   { model, budget }: Pick<CheckContext, 'model' | 'budget'>,
 ): NotLinearizable | undefined {
-  for (const { spans, key } of cases) {
+  for (const { spans, key } of subhistories) {
     const violation = findQueueViolation(spans.map(({ operation }) => operation));
     if (violation === undefined) continue;
-    // A short search may also find the possible results.
+    // A short search may still find the possible results, for the report.
     const result = linearize(spans, model, { ...budget, maxConfigurations: 1000, maxSteps: 2 ** 11 });
     const isSame = result.type === 'stuck' && result.operation === violation.operation;
     return {
@@ -244,43 +247,46 @@ function checkQueues(
 }
 
 function checkAll(
-  cases: readonly Subhistory[],
-  { model, budget, chosenBySpans }: CheckContext,
+  subhistories: readonly Subhistory[],
+  { model, budget, placedBySpans }: CheckContext,
 ): NotLinearizable | Unknown | undefined {
   let unknown: Unknown | undefined;
   // One violation is enough, and it may be in an easy object. So give all objects a small step budget first, and then
   // raise it.
-  for (let remaining = cases, steps = 2 ** 17; remaining.length > 0; steps *= 4) {
-    const hard: Subhistory[] = [];
+  for (let remaining = subhistories, steps = 2 ** 17; remaining.length > 0; steps *= 4) {
+    const undecided: Subhistory[] = [];
     for (const object of remaining) {
       const result = linearize(object.spans, model, { ...budget, maxSteps: steps });
       const keyField = object.key === undefined ? {} : { key: object.key };
       if (result.type === 'stuck') return { ...toViolation(result, object, model, budget), ...keyField };
       if (result.type === 'linearizable') {
-        chosenBySpans.set(object.spans, result.chosen);
+        placedBySpans.set(object.spans, result.placed);
         continue;
       }
-      if (result.reason === 'steps') hard.push(object);
+      if (result.reason === 'steps') undecided.push(object);
       else unknown ??= { type: 'unknown', reason: result.reason, ...keyField };
       if (result.reason === 'time') return unknown;
     }
-    remaining = hard;
+    remaining = undecided;
   }
   return unknown;
 }
 
-function possibleResults({ operation, states }: Stuck, model: Model): Pick<NotLinearizable, 'possible'> {
-  const answers = states.map((state) => model.answer?.(state, operation.f, operation.arguments));
-  if (answers.includes(undefined)) return {};
-  const byCanonicalText = new Map(answers.map((answer) => [canonical(answer), answer]));
+function possibleResults(
+  { operation, states }: StuckResult,
+  model: Model,
+): Pick<NotLinearizable, 'possible'> {
+  const results = states.map((state) => model.answer?.(state, operation.f, operation.arguments));
+  if (results.includes(undefined)) return {};
+  const byCanonicalText = new Map(results.map((result) => [canonical(result), result]));
   return {
-    possible: [...byCanonicalText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, answer]) => answer),
+    possible: [...byCanonicalText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, result]) => result),
   };
 }
 
 function toViolation(
-  stuck: Stuck,
-  { spans, parts }: Subhistory,
+  stuck: StuckResult,
+  { spans, partition }: Subhistory,
   model: Model,
   budget: TimedBudget,
 ): NotLinearizable {
@@ -291,7 +297,7 @@ function toViolation(
     minimizationDeadlines(budget),
   );
   // Map projected operations back to those of the history.
-  const original = (operation: Operation): Operation => parts?.originals.get(operation) ?? operation;
+  const original = (operation: Operation): Operation => partition?.originals.get(operation) ?? operation;
   return {
     type: 'not-linearizable',
     operation: original(stuck.operation),

@@ -27,7 +27,7 @@ export interface Operation {
   readonly process: number | string;
   readonly f: string;
   readonly key?: unknown;
-  /** The value of the invocation; null if it has none. */
+  /** The arguments: the `value` of the invocation, or null if it has none. */
   readonly arguments: unknown;
   /** The result; undefined if the outcome is unknown. */
   readonly answer: unknown;

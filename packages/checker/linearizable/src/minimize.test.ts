@@ -50,7 +50,7 @@ it('minimizes the counterexample only until the deadline, and reports that it ma
   expect(slow.elapsedSeconds).toBeLessThan(100);
 });
 
-it('has some time for minimization even if the search has used it all', () => {
+it('allows time for minimization even if the search has reached the deadline', () => {
   expect(checkWithSlowModel(0.001, 0.017)).toMatchObject({ length: 7, isShortest: true });
 });
 
@@ -91,6 +91,6 @@ it("accounts for strings that are built by other operations' appends", () => {
 3 :invoke :read nil
 1 :ok :read ac
 3 :ok :read ""`;
-  // Not the two reads: if no other operation had completed, they could both be valid.
+  // The two reads are not a counterexample: if no other operation had completed, they could both be valid.
   expect(counterexampleLines(history, register(''))).toEqual([4, 6]);
 });

@@ -1,6 +1,6 @@
 import type { Operation } from './history.js';
 import type { Model } from './model.js';
-import { linearize, type Stuck } from './search/linearize.js';
+import { linearize, type StuckResult } from './search/linearize.js';
 import type { Span } from './search/schedule.js';
 
 /** The total number of search steps for one minimization strategy. */
@@ -30,7 +30,7 @@ export interface Counterexample {
  */
 export function minimizeCounterexample(
   spans: readonly Span[],
-  stuck: Stuck,
+  stuck: StuckResult,
   model: Model,
   startDeadline: () => Deadline,
 ): Counterexample {
@@ -40,14 +40,14 @@ export function minimizeCounterexample(
   const completed = started
     .filter(({ to, operation }) => to <= end && operation !== stuck.operation)
     .sort((a, b) => b.to - a.to);
-  const recent = new Shrinker(started, model, stuck.reachedStates, startDeadline()).shortest(
+  const recent = new Shrinker(started, model, stuck.reachedStates, startDeadline()).minimize(
     violating,
     completed,
   );
   if (recent !== undefined && recent.operations.length <= 2) return recent;
   const values = new Set(violating.flatMap((a) => a.values));
   const related = completed.filter((a) => a.values.some((scalar) => values.has(scalar)));
-  const anyTime = new Shrinker(started, model, undefined, startDeadline()).shortest(
+  const fromAnyTime = new Shrinker(started, model, undefined, startDeadline()).minimize(
     [...violating, ...related],
     completed,
   );
@@ -55,8 +55,8 @@ export function minimizeCounterexample(
     operations: [...violating, ...completed].map(({ operation }) => operation),
     isShortest: false,
   };
-  const [shortest = all] = [recent, anyTime]
-    .filter((part) => part !== undefined)
+  const [shortest = all] = [recent, fromAnyTime]
+    .filter((subset) => subset !== undefined)
     .sort((a, b) => a.operations.length - b.operations.length);
   return { ...shortest, operations: shortest.operations.toSorted((a, b) => a.called - b.called) };
 }
@@ -80,7 +80,7 @@ function withValues(span: Span): SpanWithValues {
 class Shrinker {
   readonly #spans: readonly SpanWithValues[];
   readonly #model: Model;
-  readonly #starts: readonly unknown[] | undefined;
+  readonly #initialStates: readonly unknown[] | undefined;
   readonly #isExpired: Deadline;
   /** Whether strings are appended. A read then returns different values than the writes contain. */
   readonly #appendsStrings: boolean;
@@ -88,16 +88,16 @@ class Shrinker {
   /** The number of inconclusive searches. */
   #inconclusive = 0;
 
-  /** @param starts the possible initial states; undefined to start from the model's, with all operations */
+  /** @param initialStates the possible initial states; undefined to start from the model's, with all operations */
   constructor(
     spans: readonly SpanWithValues[],
     model: Model,
-    starts: readonly unknown[] | undefined,
+    initialStates: readonly unknown[] | undefined,
     isExpired: Deadline,
   ) {
     this.#spans = spans;
     this.#model = model;
-    this.#starts = starts;
+    this.#initialStates = initialStates;
     this.#isExpired = isExpired;
     this.#appendsStrings = spans.some(
       ({ operation: { f, arguments: args } }) => f === 'append' && typeof [args].flat().at(-1) === 'string',
@@ -110,31 +110,31 @@ class Shrinker {
   }
 
   /** Adds operations until they cannot be linearized, and then removes those that are not needed. */
-  shortest(
+  minimize(
     required: readonly SpanWithValues[],
     remaining: readonly SpanWithValues[],
   ): Counterexample | undefined {
     for (let count = 0; ; count = count * 2 + 1) {
-      const part = [...new Set([...required, ...remaining.slice(0, count)])];
-      if (this.isViolation(part)) return this.shrink(part);
+      const subset = [...new Set([...required, ...remaining.slice(0, count)])];
+      if (this.isViolation(subset)) return this.shrink(subset);
       if (count >= remaining.length || this.#isExhausted) return undefined;
     }
   }
 
   /** Removes as many operations as possible: large chunks first, and the oldest first. */
-  shrink(part: readonly SpanWithValues[]): Counterexample {
-    let rest = part.toSorted((a, b) => a.to - b.to);
+  shrink(subset: readonly SpanWithValues[]): Counterexample {
+    let rest = subset.toSorted((a, b) => a.to - b.to);
     for (let size = Math.ceil(rest.length / 2); size > 0; ) {
       const before = rest.length;
       // Only the last pass, one operation at a time, proves minimality.
       this.#inconclusive = 0;
       for (let index = 0; index < rest.length && !this.#isExhausted; ) {
-        const fewer = rest.toSpliced(index, size);
-        if (fewer.length > 0 && this.isViolation(fewer)) rest = fewer;
+        const reduced = rest.toSpliced(index, size);
+        if (reduced.length > 0 && this.isViolation(reduced)) rest = reduced;
         else index += size;
       }
       // Removing the first operation makes the counterexample start later, which can make others unnecessary.
-      const isDone = size === 1 && (this.#starts === undefined || rest.length === before);
+      const isDone = size === 1 && (this.#initialStates === undefined || rest.length === before);
       size = isDone ? 0 : Math.ceil(size / 2);
     }
     const isShortest = rest.length === 1 || (this.#stepsLeft > 0 && this.#inconclusive === 0);
@@ -142,13 +142,13 @@ class Shrinker {
   }
 
   /** Whether these operations cannot be linearized, whatever the outcome of the others. */
-  isViolation(part: readonly SpanWithValues[]): boolean {
+  isViolation(subset: readonly SpanWithValues[]): boolean {
     if (this.#isExhausted) return false;
-    const start = this.#starts === undefined ? -Infinity : Math.min(...part.map(({ from }) => from));
-    const remaining = this.#relatedTo(part, start).map((span) => ({ ...span, to: Infinity }));
+    const start = this.#initialStates === undefined ? -Infinity : Math.min(...subset.map(({ from }) => from));
+    const remaining = this.#relatedTo(subset, start).map((span) => ({ ...span, to: Infinity }));
     const steps = Math.min(this.#stepsLeft, maxSteps / 10);
     const budget = { maxConfigurations: 200_000, maxSteps: steps, isExpired: this.#isExpired };
-    const result = linearize([...part, ...remaining], this.#model, budget, this.#starts);
+    const result = linearize([...subset, ...remaining], this.#model, budget, this.#initialStates);
     this.#stepsLeft -= result.steps;
     if (result.type === 'unknown') this.#inconclusive++;
     return result.type === 'stuck';
@@ -158,10 +158,10 @@ class Shrinker {
    * The other operations that had not completed at `start` and that share a value with the counterexample, directly or
    * transitively.
    */
-  #relatedTo(part: readonly SpanWithValues[], start: number): readonly SpanWithValues[] {
-    const chosen = new Set(part);
-    const values = new Set(part.flatMap((span) => span.values));
-    let unrelated = this.#spans.filter((span) => span.to >= start && !chosen.has(span));
+  #relatedTo(subset: readonly SpanWithValues[], start: number): readonly SpanWithValues[] {
+    const members = new Set(subset);
+    const values = new Set(subset.flatMap((span) => span.values));
+    let unrelated = this.#spans.filter((span) => span.to >= start && !members.has(span));
     if (this.#appendsStrings) return unrelated;
     const related: SpanWithValues[] = [];
     for (let size = -1; size < related.length; ) {

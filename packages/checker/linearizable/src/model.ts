@@ -14,12 +14,12 @@ export interface Model<State = unknown> {
    * Applies one operation.
    *
    * @param args the value of the invocation; null if it has none
-   * @param answer the result. If it is undefined, the result is unknown, and the operation takes effect whatever it
+   * @param result the result. If it is undefined, the result is unknown, and the operation takes effect whatever it
    * returned
    * @returns the next state, or undefined if this result is impossible in this state
    * @throws HistoryError `operation` if the object has no such operation
    */
-  step(state: State, f: string, args: unknown, answer: unknown): State | undefined;
+  step(state: State, f: string, args: unknown, result: unknown): State | undefined;
   /**
    * All states that an operation with an unknown result can lead to, if there are several, as when a value is removed
    * from a bag. By default, `step` gives the only one.
@@ -30,7 +30,7 @@ export interface Model<State = unknown> {
    */
   key?(state: State): string;
   /** Whether an operation is read-only in every state. It speeds up histories with many concurrent reads. */
-  reads?(f: string, args: unknown, answer: unknown): boolean;
+  reads?(f: string, args: unknown, result: unknown): boolean;
   /** The result that the operation would have in this state, for reports. */
   answer?(state: State, f: string, args: unknown): unknown;
   /**
@@ -43,18 +43,18 @@ export interface Model<State = unknown> {
    * Projects a multi-part operation onto one part. The projected operations must be possible whenever the original is.
    * Without this method, parts that share an operation must be checked together, which takes much longer.
    */
-  on?(part: string, f: string, args: unknown, answer: unknown): OnPart;
+  on?(part: string, f: string, args: unknown, result: unknown): Projection;
   /**
    * A search heuristic for concurrent operations whose order later results reveal. Lower ranks are tried first, and
    * `-Infinity` as soon as the operation is possible. It does not affect the verdict.
    */
   order?(operations: readonly Operation[]): ReadonlyMap<Operation, number>;
   /** The revision that the result reports, if any. Operations must take effect in revision order. */
-  revision?(f: string, args: unknown, answer: unknown): Revision | undefined;
+  revision?(f: string, args: unknown, result: unknown): Revision | undefined;
 }
 
 /** The projection of an operation onto one part of the state. */
-export interface OnPart {
+export interface Projection {
   readonly operations: readonly { readonly f: string; readonly args: unknown; readonly answer: unknown }[];
   /**
    * Whether the projection is exact: the operation is possible if all its projections are possible at the same instant.
@@ -71,8 +71,8 @@ export interface Revision {
 
 /** A model whose results can report when a part of the state changed, and what it was at a revision. */
 export interface RevisionedModel<State = unknown> extends Model<State> {
-  reportedChanges(f: string, args: unknown, answer: unknown): readonly Change[];
-  observations(f: string, args: unknown, answer: unknown): readonly Observation[];
+  reportedChanges(f: string, args: unknown, result: unknown): readonly Change[];
+  observations(f: string, args: unknown, result: unknown): readonly Observation[];
 }
 
 /** A revision that changed this part. */

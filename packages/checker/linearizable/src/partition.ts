@@ -88,7 +88,7 @@ export interface PartHistory {
 }
 
 export interface Partition {
-  readonly cases: readonly PartHistory[];
+  readonly subhistories: readonly PartHistory[];
   /** Whether the whole history is linearizable if the history of each part is. */
   readonly isExact: boolean;
   /** Maps each projected operation to its original in the history. */
@@ -107,7 +107,7 @@ export function projectOntoParts(spans: readonly Span[], model: Model): Partitio
   let isExact = true;
   for (const span of spans) {
     const { operation, from, to } = span;
-    const { f, arguments: args, answer } = operation;
+    const { f, arguments: args, answer: result } = operation;
     const names = model.parts?.(f, args);
     if (names === undefined || model.on === undefined) return undefined;
     for (const name of names) {
@@ -117,7 +117,7 @@ export function projectOntoParts(spans: readonly Span[], model: Model): Partitio
         members.push(span);
         continue;
       }
-      const { operations, isWhole } = model.on(name, f, args, answer);
+      const { operations, isWhole } = model.on(name, f, args, result);
       isExact &&= isWhole && from === to;
       for (const projection of operations) {
         const partial = {
@@ -132,5 +132,5 @@ export function projectOntoParts(spans: readonly Span[], model: Model): Partitio
     }
   }
   if (byPart.size < 2) return undefined;
-  return { cases: [...byPart].map(([key, members]) => ({ key, spans: members })), isExact, originals };
+  return { subhistories: [...byPart].map(([key, members]) => ({ key, spans: members })), isExact, originals };
 }

@@ -105,14 +105,14 @@ function layOut(operations: readonly Operation[], widthOf: (label: string) => nu
 }
 
 /** A short label, such as `write 3` or `read → 3`. */
-function labelOf({ f, arguments: args, answer }: Operation): string {
+function labelOf({ f, arguments: args, answer: result }: Operation): string {
   // In many histories the result repeats the arguments, with the values filled in.
-  const isRepeated = Array.isArray(answer) ? Array.isArray(args) : canonical(answer) === canonical(args);
-  if (isRepeated && answer !== null) return `${formatValue(f)} ${formatValue(answer)}`;
+  const isRepeated = Array.isArray(result) ? Array.isArray(args) : canonical(result) === canonical(args);
+  if (isRepeated && result !== null) return `${formatValue(f)} ${formatValue(result)}`;
   const call = args === null ? formatValue(f) : `${formatValue(f)} ${formatValue(args)}`;
-  if (answer === undefined) return `${call} → ?`;
-  const isNothing = answer === null && !['read', 'get', 'dequeue'].includes(f);
-  return isNothing ? call : `${call} → ${formatValue(answer)}`;
+  if (result === undefined) return `${call} → ?`;
+  const hasNoResult = result === null && !['read', 'get', 'dequeue'].includes(f);
+  return hasNoResult ? call : `${call} → ${formatValue(result)}`;
 }
 
 /** Formats a value for display: short, on one line, and without terminal control characters. */
@@ -136,8 +136,8 @@ export function explain(verdict: NotLinearizable): readonly string[] {
     if (other === undefined) return [`${subject}: the revisions in ${label} contradict each other`];
     return [`${subject}: the revision of ${label} contradicts that of ${labelOf(other)}`];
   }
-  const where = verdict.key === undefined ? '' : `, on key ${formatValue(verdict.key)}`;
-  const sentence = `${subject}${where}: ${label} cannot be linearized`;
+  const onKey = verdict.key === undefined ? '' : `, on key ${formatValue(verdict.key)}`;
+  const sentence = `${subject}${onKey}: ${label} cannot be linearized`;
   if (possible.length === 0) return [sentence];
   const shown = possible.slice(0, possible.length === 9 ? 9 : 8).map(formatValue);
   if (possible.length > shown.length) shown.push(`${possible.length - shown.length} others`);

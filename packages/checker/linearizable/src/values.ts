@@ -19,8 +19,11 @@ export function append(value: unknown, suffix: unknown): unknown {
 }
 
 /** The error for an operation that a model does not support. */
-export function unknownOperation(model: string, f: string, known: string): HistoryError {
-  return new HistoryError('operation', `the ${model} model has no operation "${f}"; it supports ${known}`);
+export function unknownOperation(model: string, f: string, supported: string): HistoryError {
+  return new HistoryError(
+    'operation',
+    `the ${model} model has no operation "${f}"; it supports ${supported}`,
+  );
 }
 
 /** Canonical JSON, with sorted properties, so that equal values give equal strings. */

@@ -7,7 +7,7 @@ export function isLinearizableByBruteForce(operations: readonly Operation[], mod
 }
 
 function canLinearize(remaining: readonly Operation[], state: unknown, model: Model): boolean {
-  if (remaining.every(({ answer }) => answer === undefined)) return true;
+  if (remaining.every(({ answer: result }) => result === undefined)) return true;
   return remaining.some((operation) => {
     // An operation that completed before this one was invoked must come first.
     if (remaining.some(({ returned }) => returned < operation.called)) return false;
@@ -17,12 +17,12 @@ function canLinearize(remaining: readonly Operation[], state: unknown, model: Mo
 }
 
 function successors(
-  { f, arguments: args, answer }: Operation,
+  { f, arguments: args, answer: result }: Operation,
   state: unknown,
   model: Model,
 ): readonly unknown[] {
-  if (answer === undefined && model.outcomes !== undefined) return model.outcomes(state, f, args);
-  const next = model.step(state, f, args, answer);
+  if (result === undefined && model.outcomes !== undefined) return model.outcomes(state, f, args);
+  const next = model.step(state, f, args, result);
   return next === undefined ? [] : [next];
 }
 
@@ -56,8 +56,8 @@ const generators = {
   delete: (below) => [key(below), below(3) > 0],
   txn: (below) => {
     const [one, two, value] = [key(below), key(below), below(2)];
-    const read = (answer: unknown): unknown => [
-      ['get', one, answer],
+    const read = (result: unknown): unknown => [
+      ['get', one, result],
       ['put', two, value],
     ];
     return [read(null), read(below(2) === 0 ? null : below(2))];
@@ -79,11 +79,11 @@ export function randomHistory(
     const process = below(4);
     const call = open.get(process);
     const kind = operations[below(operations.length)] as keyof typeof generators;
-    const [value, answer] = generators[kind](below);
+    const [value, result] = generators[kind](below);
     if (call === undefined) {
       const event = { process, type: 'invoke', f: kind === 'token' ? 'acquire' : kind, value } as const;
       events.push(event);
-      open.set(process, { ...event, value: answer });
+      open.set(process, { ...event, value: result });
     } else {
       open.delete(process);
       const type = (['ok', 'ok', 'ok', 'ok', 'info', 'fail'] as const)[below(6)] ?? 'ok';

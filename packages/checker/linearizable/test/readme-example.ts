@@ -11,7 +11,7 @@ const history: readonly HistoryEvent[] = [
 ];
 
 /** A diagram of the counterexample, or the verdict. */
-export function verdictOn(events: readonly HistoryEvent[] = history): string {
+export function verdictOf(events: readonly HistoryEvent[] = history): string {
   const verdict = checkLinearizability(events, register(), { seconds: 10 });
   return verdict.type === 'not-linearizable' ? drawText(verdict) : verdict.type;
 }
@@ -20,8 +20,8 @@ export function verdictOn(events: readonly HistoryEvent[] = history): string {
 export const counter: Model<number> = {
   name: 'counter',
   init: 0,
-  step(count, _f, _args, answer) {
+  step(count, _f, _args, result) {
     // The result is undefined if the outcome is unknown. If the operation took effect, it incremented the counter.
-    return answer === undefined || answer === count + 1 ? count + 1 : undefined;
+    return result === undefined || result === count + 1 ? count + 1 : undefined;
   },
 };

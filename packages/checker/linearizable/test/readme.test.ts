@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { checkLinearizability, type HistoryEvent } from '@synod/linearizable';
 import { expect, test } from 'vitest';
-import { counter, verdictOn } from './readme-example.js';
+import { counter, verdictOf } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
@@ -10,8 +10,8 @@ test('the README shows this example verbatim', () => {
 });
 
 test('the example draws the diagram in the README', () => {
-  expect(text('../README.md')).toContain(`\`\`\`text\n${verdictOn()}\n\`\`\``);
-  expect(verdictOn([])).toBe('linearizable');
+  expect(text('../README.md')).toContain(`\`\`\`text\n${verdictOf()}\n\`\`\``);
+  expect(verdictOf([])).toBe('linearizable');
 });
 
 test('an increment of unknown outcome may or may not take effect', () => {

@@ -8,11 +8,11 @@ export interface SimulationOptions {
   readonly keys: number;
   readonly clients: number;
   /** One in this many writes has an unknown outcome. Half of those take effect. */
-  readonly lost: number;
+  readonly lostOneIn: number;
   /** Whether results have revisions, and some operations access two keys. */
   readonly revisions?: boolean;
   /** One in this many results is wrong. */
-  readonly wrong?: number;
+  readonly wrongOneIn?: number;
 }
 
 interface Call {
@@ -24,7 +24,7 @@ interface Call {
 
 /** The history of a store whose operations take effect atomically, between invocation and completion. */
 export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
-  const { seed, operations, keys, clients, lost, revisions = false, wrong = 0 } = options;
+  const { seed, operations, keys, clients, lostOneIn, revisions = false, wrongOneIn = 0 } = options;
   const below = seededRandom(seed);
   const events: HistoryEvent[] = [];
   const open = new Map<number, Call>();
@@ -39,7 +39,7 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
       ['get', one],
       ['put', other, value],
     ];
-    const outcome = f === 'get' || below(lost) > 0 ? 'answered' : below(2) === 0 ? 'done' : 'lost';
+    const outcome = f === 'get' || below(lostOneIn) > 0 ? 'answered' : below(2) === 0 ? 'done' : 'lost';
     const event: HistoryEvent = {
       process,
       type: 'invoke',
@@ -49,7 +49,7 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
     events.push(f === 'txn' ? event : { ...event, key: one });
     open.set(process, { event, keys: [one, other], outcome });
   };
-  const act = ({ event: { f, value }, keys: [one = 0, other = 0] }: Call): unknown => {
+  const execute = ({ event: { f, value }, keys: [one = 0, other = 0] }: Call): unknown => {
     const read = values.get(one) ?? null;
     if (f !== 'get') {
       revision++;
@@ -58,8 +58,8 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
         f === 'put' ? (value as number) : ((value as number[][])[1]?.[2] ?? 0),
       );
     }
-    const reportedValue = wrong > 0 && below(wrong) === 0 ? below(nextValue) : read;
-    const reportedRevision = wrong > 0 && below(wrong) === 0 ? below(revision + 1) : revision;
+    const reportedValue = wrongOneIn > 0 && below(wrongOneIn) === 0 ? below(nextValue) : read;
+    const reportedRevision = wrongOneIn > 0 && below(wrongOneIn) === 0 ? below(revision + 1) : revision;
     if (!revisions) return f === 'get' ? reportedValue : null;
     if (f === 'txn') return { revision: reportedRevision, responses: [reportedValue, null] };
     return f === 'get'
@@ -73,7 +73,7 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
     const pending = open.get(process);
     if (pending === undefined) {
       if (nextValue < operations) call(process);
-    } else if (pending.answer === undefined && pending.outcome !== 'lost') pending.answer = act(pending);
+    } else if (pending.answer === undefined && pending.outcome !== 'lost') pending.answer = execute(pending);
     else {
       const type = pending.outcome === 'answered' ? 'ok' : 'info';
       events.push({ ...pending.event, type, value: type === 'ok' ? pending.answer : null });
@@ -89,9 +89,9 @@ export function withIncreasingRevisions(model: Model): Model<readonly [revision:
   return {
     name: 'numbered',
     init: [0, model.init],
-    step([before, state], f, args, answer) {
-      const next = model.step(state, f, args, answer);
-      const revision = model.revision?.(f, args, answer);
+    step([before, state], f, args, result) {
+      const next = model.step(state, f, args, result);
+      const revision = model.revision?.(f, args, result);
       if (next === undefined || revision === undefined) return undefined;
       const isMonotonic = revision.isNew === true ? revision.number > before : revision.number >= before;
       return isMonotonic ? [revision.number, next] : undefined;

@@ -4,13 +4,13 @@ import { runs } from '../../tla/fuzz/random.js';
 import { lassos, type SmallClaim, smallClaims } from '../test/formulas.js';
 import { graphOf } from '../test/graphs.js';
 import { temporalChecker } from './check-temporal.js';
-import { trueAlong } from './evaluate-on-lasso.js';
+import { evaluateOnLasso } from './evaluate-on-lasso.js';
 import type { Lasso } from './lasso.js';
 import type { GraphAtoms, Temporal } from './temporal-formula.js';
 
 /** Whether a lasso violates a claim, evaluated directly from the semantics. */
 function violates({ graph, atoms, given, property }: SmallClaim, lasso: Lasso): boolean {
-  const isTrue = trueAlong(graph, atoms, lasso);
+  const isTrue = evaluateOnLasso(graph, atoms, lasso);
   return !isTrue(property)[0] && given.every((formula) => isTrue(formula)[0]);
 }
 

@@ -2,7 +2,7 @@ import { cycleSearch } from './cycle-search.js';
 import { type AcceptanceCondition, findFairComponents } from './fair-scc.js';
 import type { Lasso } from './lasso.js';
 import { and, disjuncts, isNonTemporal, type NormalForm, normalForm, TRUE } from './normal-form.js';
-import { createPredicateCompiler, type Predicate, type Steps } from './predicates.js';
+import { createPredicateCompiler, type GraphStructure, type Predicate } from './predicates.js';
 import { exploreProduct, type ProductGraph } from './product-graph.js';
 import { retain } from './retain.js';
 import { buildTableau, type TableauNode } from './tableau.js';
@@ -32,21 +32,31 @@ export type TemporalVerdict = {
  *
  * @throws InputError `liveness` from that function, if the tableau or its product with the graph is too large
  */
-export function temporalChecker(graph: Steps, atoms: GraphAtoms): (claim: TemporalClaim) => TemporalVerdict {
+export function temporalChecker(
+  graph: GraphStructure,
+  atoms: GraphAtoms,
+): (claim: TemporalClaim) => TemporalVerdict {
   const compile = createPredicateCompiler(graph, atoms);
-  return ({ given, property, shortest }) => {
-    const violation = and([...given.map((formula) => normalForm(formula)), normalForm(property, false)]);
+  return ({ given: assumptions, property, shortest }) => {
+    const violation = and([
+      ...assumptions.map((formula) => normalForm(formula)),
+      normalForm(property, false),
+    ]);
     let best: Lasso | undefined;
-    let suspects = 0;
+    let candidateCount = 0;
     for (const items of disjuncts(violation)) {
       const { product, acceptingNodes } = searchConjunction(graph, compile, items);
       for (const node of acceptingNodes) {
-        suspects += node.states.length;
+        candidateCount += node.states.length;
         best = findShorterLasso(graph, product, node, best, shortest) ?? best;
       }
     }
-    if (best === undefined) return { holds: true, suspects };
-    return { holds: false, suspects, lasso: shortest === 'prefix' ? best : shortenPrefix(best) };
+    if (best === undefined) return { holds: true, suspects: candidateCount };
+    return {
+      holds: false,
+      suspects: candidateCount,
+      lasso: shortest === 'prefix' ? best : shortenPrefix(best),
+    };
   };
 }
 
@@ -62,7 +72,7 @@ interface AcceptingNode {
 
 /** Searches for behaviours that satisfy one conjunction of the disjunctive normal form. */
 function searchConjunction(
-  graph: Steps,
+  graph: GraphStructure,
   compile: CompilePredicate,
   items: readonly NormalForm[],
 ): { readonly product: ProductGraph; readonly acceptingNodes: readonly AcceptingNode[] } {
@@ -78,7 +88,7 @@ function searchConjunction(
     transitions: transitions.map(({ guard, to }) => ({ guard: compile(guard), to })),
   }));
   const product = exploreProduct(graph, compiled, initialCount, compile(and(items.filter(isNonTemporal))));
-  const stable = ofType('eventuallyAlways').map(({ body }) => body);
+  const persistent = ofType('eventuallyAlways').map(({ body }) => body);
   const conditions = [
     ...ofType('strongFairness').map(
       ({ enabled, step }): AcceptanceCondition => ({ trigger: compile(enabled), required: compile(step) }),
@@ -87,7 +97,7 @@ function searchConjunction(
   ];
   const acceptingNode = ({ invariant, acceptance }: TableauNode, node: number): readonly AcceptingNode[] => {
     if (acceptance === undefined) return [];
-    const cycleInvariant = compile(and([invariant, ...stable]));
+    const cycleInvariant = compile(and([invariant, ...persistent]));
     const states = retain(product.statesIn(node), (state) => cycleInvariant.holds(state, -1));
     const nodeConditions = acceptance
       .filter(({ key }) => key !== TRUE.key)
@@ -105,21 +115,21 @@ function allowedBy(invariant: Predicate): AcceptingNode['allowed'] {
 
 /** A lasso whose cycle lies in this tableau node, if there is one shorter than `best`. */
 function findShorterLasso(
-  graph: Steps,
+  graph: GraphStructure,
   product: ProductGraph,
   { node, states, allowed, conditions }: AcceptingNode,
   best: Lasso | undefined,
   shortest: TemporalClaim['shortest'] = 'lasso',
 ): Lasso | undefined {
   if (states.length === 0) return undefined;
-  const fair = findFairComponents(graph, states, allowed, conditions);
-  const cycles = cycleSearch(graph, fair, allowed, conditions);
+  const fairComponents = findFairComponents(graph, states, allowed, conditions);
+  const cycles = cycleSearch(graph, fairComponents, allowed, conditions);
   const length = ({ prefix, cycle }: Lasso): number =>
     prefix.length + (shortest === 'lasso' ? cycle.length : 0);
   let [shorter, maxLength] = [undefined as Lasso | undefined, best === undefined ? Infinity : length(best)];
   for (let i = 0; i < states.length; i++) {
     const state = states[i] as number;
-    if (fair[state] === 0) continue;
+    if (fairComponents[state] === 0) continue;
     const { start, steps: prefix } = product.path(node, state);
     // Stop if no later state can give a shorter lasso, or if the budget is used up.
     if (prefix.length >= maxLength || cycles.visitedCount() > 4 * graph.size + 10_000) break;

@@ -111,9 +111,9 @@ export function multiPaxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
   const slots = (model.constants['Slot'] as TlaSet).elements;
   const chosen = slots.map((slot) => {
     const name = `Chosen(${key(slot)})`;
-    const found = model.system.operators.find((operator) => operator.name === name);
-    if (found === undefined) throw missingOperatorError(model, name);
-    return found;
+    const chosenOperator = model.system.operators.find((operator) => operator.name === name);
+    if (chosenOperator === undefined) throw missingOperatorError(model, name);
+    return chosenOperator;
   });
   return buildClaim(model, b, (state) => chosen.every((operator) => !isEmpty(operator.value(state, []))), [
     ['WF_vars(Phase1a(b))', [[b]]],

@@ -1,5 +1,5 @@
 import type { AcceptanceCondition, FairComponents } from './fair-scc.js';
-import type { Steps } from './predicates.js';
+import type { GraphStructure } from './predicates.js';
 import { SearchTree, shortestPath } from './search-tree.js';
 
 /** Builds cycles that satisfy all acceptance conditions, from the states of fair SCCs. */
@@ -16,51 +16,51 @@ interface CycleSearch {
 }
 
 export function cycleSearch(
-  graph: Steps,
-  fair: FairComponents,
+  graph: GraphStructure,
+  fairComponents: FairComponents,
   allowed: (step: number, from: number) => boolean,
   conditions: readonly AcceptanceCondition[],
 ): CycleSearch {
   const tree = new SearchTree(graph.size);
-  const applicable = new Map<number, readonly AcceptanceCondition[]>();
+  const conditionsByComponent = new Map<number, readonly AcceptanceCondition[]>();
   /** The conditions that apply in the component of a state. */
-  const conditionsAt = (start: number, mayTake: typeof allowed): readonly AcceptanceCondition[] => {
-    const component = fair[start] as number;
-    const cached = applicable.get(component);
+  const conditionsAt = (start: number, isAllowed: typeof allowed): readonly AcceptanceCondition[] => {
+    const component = fairComponents[start] as number;
+    const cached = conditionsByComponent.get(component);
     if (cached !== undefined) return cached;
-    // A search without a target visits the whole component. Scanning `fair` for each component would take quadratic time.
-    shortestPath(graph, tree, start, mayTake, () => false);
+    // A search without a target visits the whole component. Scanning `fairComponents` for each component would take quadratic time.
+    shortestPath(graph, tree, start, isAllowed, () => false);
     const members = tree.visited().toSorted();
     tree.clear();
     const triggered = conditions.filter(
       ({ trigger }) => trigger === undefined || members.some((state) => trigger.holds(state, -1)),
     );
-    applicable.set(component, triggered);
+    conditionsByComponent.set(component, triggered);
     return triggered;
   };
   let visitedCount = 0;
   return {
     visitedCount: () => visitedCount,
     from(start) {
-      const component = fair[start] as number;
-      const mayTake = (step: number, from: number): boolean =>
-        fair[graph.targets[step] as number] === component && allowed(step, from);
-      const walk = (
+      const component = fairComponents[start] as number;
+      const isAllowed = (step: number, from: number): boolean =>
+        fairComponents[graph.targets[step] as number] === component && allowed(step, from);
+      const pathToTarget = (
         from: number,
         isTarget: (step: number, to: number, from: number) => boolean,
       ): readonly number[] => {
-        const path = shortestPath(graph, tree, from, mayTake, isTarget);
+        const path = shortestPath(graph, tree, from, isAllowed, isTarget);
         if (path === undefined) throw new Error('a component is not strongly connected');
         visitedCount += tree.visited().length;
         tree.clear();
         return path;
       };
 
-      let pending = conditionsAt(start, mayTake).filter(({ required }) => !required.holds(start, -1));
+      let pending = conditionsAt(start, isAllowed).filter(({ required }) => !required.holds(start, -1));
       let current = start;
       const cycle: number[] = [];
       while (pending.length > 0) {
-        const path = walk(current, (step, to, from) =>
+        const path = pathToTarget(current, (step, to, from) =>
           pending.some((condition) => satisfiedBy(condition, step, to, from)),
         );
         for (const step of path) {
@@ -70,7 +70,7 @@ export function cycleSearch(
           pending = pending.filter((condition) => !satisfiedBy(condition, step, current, from));
         }
       }
-      return current === start ? cycle : [...cycle, ...walk(current, (_, to) => to === start)];
+      return current === start ? cycle : [...cycle, ...pathToTarget(current, (_, to) => to === start)];
     },
   };
 }

@@ -19,17 +19,17 @@ export type PossibilityVerdict =
       readonly holds: false;
       /** The number of states from which the goal is unreachable. */
       readonly deadEnds: number;
-      /** The path to the first of them: its initial state, and then `steps`, the indices of its steps. */
+      /** The path to the nearest dead end: its initial state, and then `steps`, the indices of its steps. */
       readonly start: number;
       readonly steps: readonly number[];
     };
 
 /**
  * Searches a finite graph for states from which a goal is unreachable. It needs no fairness. No TLA+ formula expresses
- * this: `<>P` also fails if a behaviour merely can avoid P forever.
+ * this: `<>P` also fails if some behaviour avoids P forever although P stays reachable.
  */
 export function findDeadEnd(problem: PossibilityProblem): PossibilityVerdict {
-  const canReach = withinReach(problem);
+  const canReach = statesReachingGoal(problem);
   const { graph } = problem;
   const paths = shortestPaths(graph);
   const deadEnds = paths.order.filter((state) => canReach[state] === 0);
@@ -39,7 +39,7 @@ export function findDeadEnd(problem: PossibilityProblem): PossibilityVerdict {
 }
 
 /** For each state, 1 if the goal holds in it or is reachable from it, and 0 otherwise. */
-export function withinReach({ graph, goal, allowed }: PossibilityProblem): Uint8Array {
+export function statesReachingGoal({ graph, goal, allowed }: PossibilityProblem): Uint8Array {
   const { offsets, sources } = predecessorsOf(graph, allowed);
   const canReach = new Uint8Array(graph.size);
   const queue = new Int32Array(graph.size);

@@ -1,5 +1,5 @@
 import type { Lasso } from './lasso.js';
-import type { Steps } from './predicates.js';
+import type { GraphStructure } from './predicates.js';
 import type { GraphAtoms, Temporal } from './temporal-formula.js';
 
 /** A lasso as a sequence of positions. The last one leads back to position `loopStart`. */
@@ -16,8 +16,8 @@ interface Positions {
  * @returns a function that gives a formula's value at each state of the lasso, without repeating the state that closes
  * the cycle
  */
-export function trueAlong(
-  graph: Steps,
+export function evaluateOnLasso(
+  graph: GraphStructure,
   atoms: GraphAtoms,
   { start, prefix, cycle }: Lasso,
 ): (formula: Temporal) => readonly boolean[] {
@@ -61,8 +61,8 @@ function evaluate(positions: Positions, atoms: GraphAtoms, formula: Temporal): r
       // From a position in the cycle, the whole cycle is in the future. The positions of the prefix are computed
       // backwards.
       const cycle = inner.slice(loopStart);
-      const inLoop = isUniversal ? cycle.every(Boolean) : cycle.some(Boolean);
-      const values = inner.map(() => inLoop);
+      const valueInCycle = isUniversal ? cycle.every(Boolean) : cycle.some(Boolean);
+      const values = inner.map(() => valueInCycle);
       for (let position = loopStart - 1; position >= 0; position--) {
         const [now, later] = [inner[position] === true, values[position + 1] === true];
         values[position] = isUniversal ? now && later : now || later;

@@ -1,5 +1,5 @@
-import { splitter } from '@synod/spec';
-import type { Predicate, Steps } from './predicates.js';
+import { createSccFinder } from '@synod/spec';
+import type { GraphStructure, Predicate } from './predicates.js';
 import { retain } from './retain.js';
 
 /** An acceptance condition on a cycle. */
@@ -13,7 +13,7 @@ export interface AcceptanceCondition {
 /** For each state, the positive id of its fair SCC, or 0 if it is on no fair cycle. */
 export type FairComponents = Int32Array;
 
-/** The states `states[start]` up to, but excluding, `states[end]`. Most SCCs have one state, so a subarray would cost too much. */
+/** The states `states[start]` up to, but excluding, `states[end]`. Most SCCs have one state, so allocating a subarray for each would be too slow. */
 interface Component {
   readonly states: Int32Array;
   readonly start: number;
@@ -29,14 +29,14 @@ interface Component {
  * @param states the states that cycles may visit, without duplicates
  */
 export function findFairComponents(
-  graph: Steps,
+  graph: GraphStructure,
   states: Int32Array,
   allowed: (step: number, from: number) => boolean,
   conditions: readonly AcceptanceCondition[],
 ): FairComponents {
   // Each state has the id of the SCC or the pending subgraph that contains it, or 0 once it is ruled out.
   const ids = new Int32Array(graph.size);
-  const split = splitter(graph, allowed);
+  const findSccs = createSccFinder(graph, allowed);
   const pending = [states];
   let lastId = 0;
   const assignId = ({ states: members, start, end }: Component, id: number): void => {
@@ -61,7 +61,7 @@ export function findFairComponents(
   for (let subgraph = pending.pop(); subgraph !== undefined; subgraph = pending.pop()) {
     const id = ++lastId;
     assignId({ states: subgraph, start: 0, end: subgraph.length }, id);
-    const { states: members, ends } = split(subgraph, (state) => ids[state] === id);
+    const { states: members, ends } = findSccs(subgraph, (state) => ids[state] === id);
     for (let i = 0, start = 0; i < ends.length; start = ends[i++] as number)
       checkComponent({ states: members, start, end: ends[i] as number });
   }
@@ -70,7 +70,7 @@ export function findFairComponents(
 
 /** Whether a cycle that covers a component satisfies a condition. */
 function canSatisfy(
-  { offsets, targets }: Steps,
+  { offsets, targets }: GraphStructure,
   component: Component,
   ids: Int32Array,
   allowed: (step: number, from: number) => boolean,

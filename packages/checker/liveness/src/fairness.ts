@@ -19,16 +19,16 @@ export interface Fairness {
 }
 
 /** Whether a label belongs to an action. */
-export type IsOfAction = (label: Label) => boolean;
+export type LabelPredicate = (label: Label) => boolean;
 
-/** `WF_vars(A)`, where A consists of the steps whose labels satisfy `isOfAction`. */
-export function weakFairness(graph: StateGraph, name: string, isOfAction: IsOfAction): Fairness {
-  return fairness(graph, name, 'weak', isOfAction);
+/** `WF_vars(A)`, where A consists of the steps whose labels satisfy `matchesAction`. */
+export function weakFairness(graph: StateGraph, name: string, matchesAction: LabelPredicate): Fairness {
+  return fairness(graph, name, 'weak', matchesAction);
 }
 
-/** `SF_vars(A)`, where A consists of the steps whose labels satisfy `isOfAction`. */
-export function strongFairness(graph: StateGraph, name: string, isOfAction: IsOfAction): Fairness {
-  return fairness(graph, name, 'strong', isOfAction);
+/** `SF_vars(A)`, where A consists of the steps whose labels satisfy `matchesAction`. */
+export function strongFairness(graph: StateGraph, name: string, matchesAction: LabelPredicate): Fairness {
+  return fairness(graph, name, 'strong', matchesAction);
 }
 
 /**
@@ -36,13 +36,18 @@ export function strongFairness(graph: StateGraph, name: string, isOfAction: IsOf
  *
  * @returns whether the step with an index may be taken, which it may unless it is a step of A
  */
-export function never(graph: StateGraph, isOfAction: IsOfAction): (step: number) => boolean {
-  const { steps } = changingSteps(graph, isOfAction);
+export function never(graph: StateGraph, matchesAction: LabelPredicate): (step: number) => boolean {
+  const { steps } = markActionSteps(graph, matchesAction);
   return (step) => steps[step] === 0;
 }
 
-function fairness(graph: StateGraph, name: string, kind: Fairness['kind'], isOfAction: IsOfAction): Fairness {
-  const { steps, states } = changingSteps(graph, isOfAction);
+function fairness(
+  graph: StateGraph,
+  name: string,
+  kind: Fairness['kind'],
+  matchesAction: LabelPredicate,
+): Fairness {
+  const { steps, states } = markActionSteps(graph, matchesAction);
   return { name, kind, enabled: (state) => states[state] === 1, isStep: (step) => steps[step] === 1 };
 }
 
@@ -50,11 +55,11 @@ function fairness(graph: StateGraph, name: string, kind: Fairness['kind'], isOfA
  * Marks the steps of `<<A>>_vars`, and the states that enable it. A step is a pair of states, so if two actions connect
  * the same pair, each of those edges is a step of both.
  */
-function changingSteps(
+function markActionSteps(
   graph: StateGraph,
-  isOfAction: IsOfAction,
+  matchesAction: LabelPredicate,
 ): { readonly steps: Uint8Array; readonly states: Uint8Array } {
-  const isActionLabel = Uint8Array.from(graph.labels, (label) => (isOfAction(label) ? 1 : 0));
+  const isActionLabel = Uint8Array.from(graph.labels, (label) => (matchesAction(label) ? 1 : 0));
   const steps = new Uint8Array(graph.targets.length);
   const states = new Uint8Array(graph.size);
   // For each state, the last source from which A was seen to lead to it.

@@ -20,14 +20,21 @@ export {
   findDeadEnd,
   type PossibilityProblem,
   type PossibilityVerdict,
-  withinReach,
+  statesReachingGoal as withinReach,
 } from './dead-ends.js';
-export { trueAlong } from './evaluate-on-lasso.js';
-export { type Fairness, type IsOfAction, never, strongFairness, weakFairness } from './fairness.js';
+export * from './deprecated.js';
+export { evaluateOnLasso } from './evaluate-on-lasso.js';
+export {
+  type Fairness,
+  type LabelPredicate as IsOfAction,
+  never,
+  strongFairness,
+  weakFairness,
+} from './fairness.js';
 export { findLasso, type LivenessVerdict } from './find-lasso.js';
 export { isFairLasso } from './is-fair-lasso.js';
 export { type Lasso, type UnrolledLasso, unroll } from './lasso.js';
-export type { Steps } from './predicates.js';
+export type { GraphStructure as Steps } from './predicates.js';
 export type { Goal, LivenessProblem } from './problem.js';
 export type { GraphAtoms, Temporal } from './temporal-formula.js';
-export { mostDecisions, type Valence, type ValenceProblem, valenceOf } from './valence.js';
+export { maxDecisions, type Valence, type ValenceProblem, valenceOf } from './valence.js';

@@ -16,8 +16,8 @@ const graph = graphOf(
     [2, 'D', 2],
   ],
 );
-const [toRing, there, back, out, idle] = [0, 1, 2, 3, 4];
-const lasso = { start: 0, prefix: [toRing], cycle: [there, back] };
+const [toRing, forward, backward, exit, idle] = [0, 1, 2, 3, 4];
+const lasso = { start: 0, prefix: [toRing], cycle: [forward, backward] };
 const problem: LivenessProblem = {
   graph,
   fairness: [weakFairness(graph, 'B', ({ action }) => action === 'B')],
@@ -28,12 +28,16 @@ const is = (action: string) => (label: { readonly action: string }) => label.act
 describe('isFairLasso', () => {
   it.each([
     ['a cycle', problem, lasso],
-    ['a cycle that starts later', problem, { start: 0, prefix: [toRing, there], cycle: [back, there] }],
-    ['a stuttering step in the cycle', problem, { ...lasso, cycle: [there, idle, back] }],
+    [
+      'a cycle that starts later',
+      problem,
+      { start: 0, prefix: [toRing, forward], cycle: [backward, forward] },
+    ],
+    ['a stuttering step in the cycle', problem, { ...lasso, cycle: [forward, idle, backward] }],
     [
       'a forbidden stuttering step',
       { ...problem, allowed: (step: number) => step !== idle },
-      { ...lasso, cycle: [there, idle, back] },
+      { ...lasso, cycle: [forward, idle, backward] },
     ],
     ['stuttering without fairness', { ...problem, fairness: [] }, { ...lasso, cycle: [] }],
     [
@@ -59,11 +63,11 @@ describe('isFairLasso', () => {
   });
 
   it.each([
-    ['a start that is not initial', problem, { start: 1, prefix: [], cycle: [there, back] }],
-    ['a step from a different state', problem, { start: 0, prefix: [there], cycle: [back, there] }],
-    ['a cycle that is not closed', problem, { ...lasso, cycle: [there] }],
-    ['a step that does not exist', problem, { ...lasso, cycle: [there, 99] }],
-    ['a forbidden step', { ...problem, allowed: (step: number) => step !== back }, lasso],
+    ['a start that is not initial', problem, { start: 1, prefix: [], cycle: [forward, backward] }],
+    ['a step from a different state', problem, { start: 0, prefix: [forward], cycle: [backward, forward] }],
+    ['a cycle that is not closed', problem, { ...lasso, cycle: [forward] }],
+    ['a step that does not exist', problem, { ...lasso, cycle: [forward, 99] }],
+    ['a forbidden step', { ...problem, allowed: (step: number) => step !== backward }, lasso],
     [
       'reaching the goal',
       { ...problem, goal: { type: 'eventually', holds: (s: number) => s === 0 } as const },
@@ -73,7 +77,7 @@ describe('isFairLasso', () => {
     [
       'a stuttering step in place of a fair one',
       problem,
-      { ...lasso, prefix: [toRing, there], cycle: [idle] },
+      { ...lasso, prefix: [toRing, forward], cycle: [idle] },
     ],
     [
       'strong fairness of an action that is sometimes enabled',
@@ -91,7 +95,7 @@ describe('isFairLasso', () => {
         ...problem,
         goal: { type: 'leadsTo', from: (s: number) => s === 0, to: (s: number) => s === 1 } as const,
       },
-      { start: 0, prefix: [toRing, there], cycle: [back, there] },
+      { start: 0, prefix: [toRing, forward], cycle: [backward, forward] },
     ],
     [
       'a P that Q follows on every pass through the cycle',
@@ -108,7 +112,7 @@ describe('isFairLasso', () => {
         fairness: [],
         goal: { type: 'leadsTo', from: (s: number) => s === 0, to: (s: number) => s === 1 } as const,
       },
-      { start: 0, prefix: [toRing, there, out], cycle: [] },
+      { start: 0, prefix: [toRing, forward, exit], cycle: [] },
     ],
   ])('rejects %s', (_, claim, candidate) => {
     expect(isFairLasso(claim, candidate)).toBe(false);
@@ -118,11 +122,11 @@ describe('isFairLasso', () => {
     const never = { name: 'X', kind: 'weak', enabled: () => true, isStep: () => false } as const;
     expect(isFairLasso({ ...problem, fairness: [never] }, lasso)).toBe(false);
     expect(
-      isFairLasso({ ...problem, fairness: [{ ...never, isStep: (step) => step === back }] }, lasso),
+      isFairLasso({ ...problem, fairness: [{ ...never, isStep: (step) => step === backward }] }, lasso),
     ).toBe(true);
-    const idling = { ...lasso, cycle: [there, idle, back] };
+    const stuttering = { ...lasso, cycle: [forward, idle, backward] };
     expect(
-      isFairLasso({ ...problem, fairness: [{ ...never, isStep: (step) => step === idle }] }, idling),
+      isFairLasso({ ...problem, fairness: [{ ...never, isStep: (step) => step === idle }] }, stuttering),
     ).toBe(false);
   });
 });

@@ -37,9 +37,9 @@ function violatesGoal({ goal }: LivenessProblem, states: readonly number[], cycl
 
 /** Whether repeating a cycle is fair. Its last state equals its first, and a single state means stuttering. */
 function isFair(graph: StateGraph, { kind, enabled, isStep }: Fairness, cycle: readonly number[]): boolean {
-  const taken = cycle.slice(1).some((to, i) => hasStepBetween(graph, cycle[i] as number, to, isStep));
-  if (kind === 'weak') return taken || !cycle.every(enabled);
-  return taken || !cycle.some(enabled);
+  const isTaken = cycle.slice(1).some((to, i) => hasStepBetween(graph, cycle[i] as number, to, isStep));
+  if (kind === 'weak') return isTaken || !cycle.every(enabled);
+  return isTaken || !cycle.some(enabled);
 }
 
 function hasStepBetween(
@@ -49,9 +49,9 @@ function hasStepBetween(
   isStep: (step: number) => boolean,
 ): boolean {
   if (from === to) return false;
-  const between = Array.from(
+  const outgoing = Array.from(
     { length: (graph.offsets[from + 1] as number) - (graph.offsets[from] as number) },
     (_, i) => (graph.offsets[from] as number) + i,
   );
-  return between.some((step) => graph.targets[step] === to && isStep(step));
+  return outgoing.some((step) => graph.targets[step] === to && isStep(step));
 }

@@ -139,8 +139,8 @@ function findPrefixIndependent(formula: NormalForm): NormalForm | undefined {
     return formula;
   if (formula.type !== 'and' && formula.type !== 'or') return undefined;
   for (const item of formula.items) {
-    const found = findPrefixIndependent(item);
-    if (found !== undefined) return found;
+    const subformula = findPrefixIndependent(item);
+    if (subformula !== undefined) return subformula;
   }
   return undefined;
 }

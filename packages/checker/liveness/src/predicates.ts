@@ -3,34 +3,34 @@ import type { NormalAtom, NormalForm } from './normal-form.js';
 import type { GraphAtoms } from './temporal-formula.js';
 
 /** The structure of a state graph, without values and labels. */
-export type Steps = Pick<StateGraph, 'size' | 'initial' | 'offsets' | 'targets'>;
+export type GraphStructure = Pick<StateGraph, 'size' | 'initial' | 'offsets' | 'targets'>;
 
 /** @param step the index of a step from the state, or -1 for stuttering */
 type Evaluate = (state: number, step: number) => boolean;
 
 /**
  * A compiled state or action predicate. Each value is cached in two bits: the low bit is the value, and the high bit marks it as known.
- * It is a class because V8 optimizes the search for one call target, and would start over for each new closure.
+ * It is a class because V8 optimizes the search for one call target, and would deoptimize it for each new closure.
  */
 export class Predicate {
   /** Whether its value over a step can differ from its value when stuttering in the step's first state. */
   readonly isAction: boolean;
   readonly #evaluate: Evaluate;
-  readonly #inStates: Int32Array;
-  readonly #onSteps: Int32Array | undefined;
+  readonly #stateCache: Int32Array;
+  readonly #stepCache: Int32Array | undefined;
 
-  /** @param kind an `action` is evaluated once for each step, and a `compound action` every time, which saves its memory */
-  constructor(graph: Steps, kind: 'state' | 'action' | 'compound action', evaluate: Evaluate) {
+  /** @param kind an `action` is evaluated once for each step, and a `compound action` on every call, which avoids a cache */
+  constructor(graph: GraphStructure, kind: 'state' | 'action' | 'compound action', evaluate: Evaluate) {
     this.isAction = kind !== 'state';
     this.#evaluate = evaluate;
-    this.#inStates = new Int32Array((graph.size >>> 4) + 1);
-    this.#onSteps = kind === 'action' ? new Int32Array((graph.targets.length >>> 4) + 1) : undefined;
+    this.#stateCache = new Int32Array((graph.size >>> 4) + 1);
+    this.#stepCache = kind === 'action' ? new Int32Array((graph.targets.length >>> 4) + 1) : undefined;
   }
 
   /** @param step the index of a step from the state, or -1 for stuttering */
   holds(state: number, step: number): boolean {
     const isStep = step >= 0 && this.isAction;
-    const cache = isStep ? this.#onSteps : this.#inStates;
+    const cache = isStep ? this.#stepCache : this.#stateCache;
     if (cache === undefined) return this.#evaluate(state, step);
     const index = isStep ? step : state;
     const word = index >>> 4;
@@ -44,7 +44,10 @@ export class Predicate {
 }
 
 /** Returns a function that compiles non-temporal formulas. Equal formulas share one predicate. */
-export function createPredicateCompiler(graph: Steps, atoms: GraphAtoms): (formula: NormalForm) => Predicate {
+export function createPredicateCompiler(
+  graph: GraphStructure,
+  atoms: GraphAtoms,
+): (formula: NormalForm) => Predicate {
   const cache = new Map<string, Predicate>();
   const build = (formula: NormalForm): Predicate => {
     switch (formula.type) {
@@ -68,7 +71,7 @@ export function createPredicateCompiler(graph: Steps, atoms: GraphAtoms): (formu
   return compile;
 }
 
-function junction(graph: Steps, type: 'and' | 'or', predicates: readonly Predicate[]): Predicate {
+function junction(graph: GraphStructure, type: 'and' | 'or', predicates: readonly Predicate[]): Predicate {
   const [only] = predicates;
   if (predicates.length === 1 && only !== undefined) return only;
   // State predicates come first, because they are cheaper.
@@ -82,7 +85,7 @@ function junction(graph: Steps, type: 'and' | 'or', predicates: readonly Predica
   });
 }
 
-function negation(graph: Steps, operand: Predicate): Predicate {
+function negation(graph: GraphStructure, operand: Predicate): Predicate {
   return new Predicate(
     graph,
     operand.isAction ? 'compound action' : 'state',
@@ -90,7 +93,7 @@ function negation(graph: Steps, operand: Predicate): Predicate {
   );
 }
 
-function atomPredicate(graph: Steps, atoms: GraphAtoms, { of, atom }: NormalAtom): Predicate {
+function atomPredicate(graph: GraphStructure, atoms: GraphAtoms, { of, atom }: NormalAtom): Predicate {
   if (of === 'state') return new Predicate(graph, 'state', (state) => atoms.state(atom, state));
   if (of === 'enabled') return new Predicate(graph, 'state', (state) => atoms.enabled(atom, state));
   const { targets } = graph;

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import type { Predicate, Steps } from './predicates.js';
+import type { GraphStructure, Predicate } from './predicates.js';
 import { SearchTree } from './search-tree.js';
 import type { Tableau } from './tableau.js';
 
@@ -18,7 +18,7 @@ interface Transition {
 export interface ProductGraph {
   /** The states in which a behaviour can stay in a tableau node, in breadth-first order. */
   readonly statesIn: (tableauNode: number) => Int32Array;
-  /** A shortest path to one of them. */
+  /** A shortest path to one of those states. */
   readonly path: (
     tableauNode: number,
     state: number,
@@ -32,7 +32,7 @@ export interface ProductGraph {
  * @param start the predicate that initial states must satisfy
  */
 export function exploreProduct(
-  graph: Steps,
+  graph: GraphStructure,
   nodes: readonly CompiledNode[],
   initialCount: Tableau['initialCount'],
   start: Predicate,
@@ -70,7 +70,7 @@ export function exploreProduct(
 }
 
 /** The nodes of the tree are pairs of a tableau node and a state, numbered `tableauNode * size + state`. */
-interface ProductSearch extends Omit<Steps, 'initial'> {
+interface ProductSearch extends Omit<GraphStructure, 'initial'> {
   readonly nodes: readonly CompiledNode[];
   /** For each tableau node, the transitions whose guard is an action. */
   readonly stepTransitions: readonly (readonly Transition[])[];

@@ -1,4 +1,4 @@
-import type { Steps } from './predicates.js';
+import type { GraphStructure } from './predicates.js';
 
 /** The queue and the spanning tree of a breadth-first search. A parent or a step of -1 means none. */
 export class SearchTree {
@@ -63,17 +63,17 @@ export class SearchTree {
  * @returns the indices of its steps, or undefined if there is no such path
  */
 export function shortestPath(
-  graph: Steps,
+  graph: GraphStructure,
   tree: SearchTree,
   from: number,
-  mayTake: (step: number, from: number) => boolean,
+  isAllowed: (step: number, from: number) => boolean,
   isTarget: (step: number, to: number, from: number) => boolean,
 ): readonly number[] | undefined {
   tree.add(from, -1, -1);
   for (let state = tree.next(); state !== -1; state = tree.next()) {
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
       const to = graph.targets[step] as number;
-      if (to === state || !mayTake(step, state)) continue;
+      if (to === state || !isAllowed(step, state)) continue;
       if (isTarget(step, to, state)) return [...tree.path(state).steps, step];
       tree.add(to, state, step);
     }

@@ -2,7 +2,7 @@ import { InputError } from '@synod/tla';
 import { and, FALSE, type NormalForm, type Obligation, or, TRUE } from './normal-form.js';
 
 /**
- * A node of the tableau: a stretch of a behaviour during which it has the same obligations. A `[]` is only ever added
+ * A node of the tableau: a segment of a behaviour during which it has the same obligations. A `[]` is only ever added
  * and a `<>` only ever discharged, so the tableau is acyclic and every cycle of a behaviour lies within one node.
  */
 export interface TableauNode {
@@ -77,7 +77,7 @@ function currentCondition(formula: NormalForm, next: Obligations): NormalForm {
 }
 
 /**
- * A behaviour can stay in a node only if each of its `<>` comes from a `[]`. Any other must eventually be discharged.
+ * A behaviour can stay in a node only if each of its `<>` obligations is nested in a `[]`. Any other `<>` must eventually be discharged.
  */
 function acceptanceOf(obligations: Obligations): TableauNode['acceptance'] {
   const underBoxes = eventualitiesUnderBoxes(obligations, true);
@@ -122,9 +122,10 @@ function isNeeded(
   next: Obligations,
   guard: NormalForm,
 ): boolean {
-  const without = new Map([...next].filter(([key]) => key !== obligation.key));
-  if (obligation.type === 'eventually' && eventualitiesUnderBoxes(without).has(obligation.key)) return true;
-  return condition(obligations, without).key !== guard.key;
+  const otherObligations = new Map([...next].filter(([key]) => key !== obligation.key));
+  if (obligation.type === 'eventually' && eventualitiesUnderBoxes(otherObligations).has(obligation.key))
+    return true;
+  return condition(obligations, otherObligations).key !== guard.key;
 }
 
 /** The `<>` subformulas of the `[]` obligations. Those that are obligations themselves are included only with `includeActive`. */

@@ -35,15 +35,15 @@ it('finds the critical states, whose next step determines the decision', () => {
   });
 });
 
-it('finds a cycle of multivalent states, and decisions that another can follow', () => {
+it('finds a cycle of multivalent states, and states in which a second decision can follow the first', () => {
   const loop = parseGraph('0 go 1', '1 back 0', '0 left 2', '1 right 3');
   expect(valenceWith(loop, { 2: 1, 3: 2 })).toMatchObject({
     open: [0, 1],
     critical: [],
     loop: { prefix: [], cycle: [expect.any(Number), expect.any(Number)] },
   });
-  const twice = parseGraph('0 say 1', '1 say 2');
-  expect(valenceWith(twice, { 1: 1, 2: 3 })).toMatchObject({
+  const doubleDecision = parseGraph('0 say 1', '1 say 2');
+  expect(valenceWith(doubleDecision, { 1: 1, 2: 3 })).toMatchObject({
     open: [0, 1, 2],
     critical: [],
     answered: [1, 2],

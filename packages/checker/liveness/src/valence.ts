@@ -1,9 +1,9 @@
-import { type Label, type Paths, type StateGraph, shortestPaths, splitter } from '@synod/spec';
-import { withinReach } from './dead-ends.js';
+import { createSccFinder, type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
+import { statesReachingGoal } from './dead-ends.js';
 import { SearchTree, shortestPath } from './search-tree.js';
 
 /** The maximum number of decisions, because a set of decisions is stored in the bits of an integer. */
-export const mostDecisions = 30;
+export const maxDecisions = 30;
 
 /** An algorithm that should decide one value. */
 export interface ValenceProblem {
@@ -28,7 +28,7 @@ export interface Valence {
   readonly open: readonly number[];
   /** The multivalent states from which every non-stuttering step leaves at most one decision. */
   readonly critical: readonly number[];
-  /** The multivalent states in which a decision has been made, so that a different one may follow. */
+  /** The multivalent states in which a value is already decided, so that agreement can be violated. */
   readonly answered: readonly number[];
   /** A lasso whose cycle consists of multivalent states, if there is one. */
   readonly loop:
@@ -43,28 +43,29 @@ export function valenceOf({ graph, decided, decisions, isCrash = () => false }: 
   const possible = new Int32Array(graph.size);
   for (let decision = 0; decision < decisions; decision++) {
     const bit = 1 << decision;
-    const canReach = withinReach({ graph, goal: (state) => (decided(state) & bit) !== 0, allowed });
+    const canReach = statesReachingGoal({ graph, goal: (state) => (decided(state) & bit) !== 0, allowed });
     for (let state = 0; state < graph.size; state++) {
       if (canReach[state] === 1) possible[state] = (possible[state] as number) | bit;
     }
   }
   const paths = shortestPaths(withoutCrashes(graph, allowed));
   const isMultivalent = (state: number): boolean => hasMultipleBits(possible[state] as number);
-  const open = Array.from(paths.order.filter(isMultivalent));
-  const critical = open.filter((state) => {
+  const multivalent = Array.from(paths.order.filter(isMultivalent));
+  const critical = multivalent.filter((state) => {
     const targets = successorsOf(graph, state, allowed);
     return targets.length > 0 && !targets.some(isMultivalent);
   });
-  const answered = open.filter((state) => decided(state) !== 0);
-  const loop = findMultivalentCycle(graph, open, isMultivalent, allowed);
-  const stem = loop === undefined ? undefined : { start: paths.start(loop.at), prefix: paths.to(loop.at) };
+  const decidedMultivalent = multivalent.filter((state) => decided(state) !== 0);
+  const loop = findMultivalentCycle(graph, multivalent, isMultivalent, allowed);
+  const stem =
+    loop === undefined ? undefined : { start: paths.start(loop.entry), prefix: paths.to(loop.entry) };
   return {
     possible,
     paths,
     states: paths.order.length,
-    open,
+    open: multivalent,
     critical,
-    answered,
+    answered: decidedMultivalent,
     loop: loop === undefined || stem === undefined ? undefined : { ...stem, cycle: loop.cycle },
   };
 }
@@ -101,11 +102,11 @@ function successorsOf(
 /** A cycle of multivalent states, starting at the one that is closest to an initial state. */
 function findMultivalentCycle(
   graph: StateGraph,
-  open: readonly number[],
+  multivalent: readonly number[],
   isMultivalent: (state: number) => boolean,
   allowed: (step: number) => boolean,
-): { readonly at: number; readonly cycle: readonly number[] } | undefined {
-  const { states, ends } = splitter(graph, allowed)(Int32Array.from(open), isMultivalent);
+): { readonly entry: number; readonly cycle: readonly number[] } | undefined {
+  const { states, ends } = createSccFinder(graph, allowed)(Int32Array.from(multivalent), isMultivalent);
   const component = new Int32Array(graph.size).fill(-1);
   const size = new Int32Array(ends.length);
   let first = 0;
@@ -115,10 +116,10 @@ function findMultivalentCycle(
     first = end;
   }
   // An SCC of one state has no non-stuttering cycle.
-  const at = open.find((state) => (size[component[state] as number] as number) > 1);
-  if (at === undefined) return undefined;
-  const mayTake = (step: number): boolean =>
-    allowed(step) && component[graph.targets[step] as number] === component[at];
-  const cycle = shortestPath(graph, new SearchTree(graph.size), at, mayTake, (_, to) => to === at);
-  return cycle === undefined ? undefined : { at, cycle };
+  const entry = multivalent.find((state) => (size[component[state] as number] as number) > 1);
+  if (entry === undefined) return undefined;
+  const isAllowed = (step: number): boolean =>
+    allowed(step) && component[graph.targets[step] as number] === component[entry];
+  const cycle = shortestPath(graph, new SearchTree(graph.size), entry, isAllowed, (_, to) => to === entry);
+  return cycle === undefined ? undefined : { entry, cycle };
 }

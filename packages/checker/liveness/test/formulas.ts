@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { Lasso } from '../src/lasso.js';
-import type { Steps } from '../src/predicates.js';
+import type { GraphStructure } from '../src/predicates.js';
 import type { GraphAtoms, Temporal } from '../src/temporal-formula.js';
 import { graphOf, type Triple } from './graphs.js';
 
@@ -38,7 +38,7 @@ const { formula } = fc.letrec<{ formula: Temporal }>((tie) => ({
 }));
 
 export interface SmallClaim {
-  readonly graph: Steps;
+  readonly graph: GraphStructure;
   readonly atoms: GraphAtoms;
   readonly given: readonly Temporal[];
   readonly property: Temporal;
@@ -51,17 +51,17 @@ export const smallClaims: fc.Arbitrary<SmallClaim> = fc.integer({ min: 1, max: 4
     minLength: 1,
     maxLength: 7,
   });
-  const truths = fc.array(fc.array(fc.boolean(), { minLength: size, maxLength: size }), {
+  const stateValues = fc.array(fc.array(fc.boolean(), { minLength: size, maxLength: size }), {
     minLength: 3,
     maxLength: 3,
   });
-  const more = fc.array(fc.tuple(fc.nat({ max: 2 }), node));
+  const extraEnabled = fc.array(fc.tuple(fc.nat({ max: 2 }), node));
   return fc
     .record({
       steps,
-      truths,
+      stateValues,
       // States in which an action is enabled without a step in the graph, as at the boundary of a CONSTRAINT.
-      more,
+      extraEnabled,
       given: fc.array(fc.oneof(fair, fair, formula), { maxLength: 2 }),
       property: formula,
     })
@@ -74,14 +74,14 @@ function claimOf(
   size: number,
   {
     steps,
-    truths,
-    more,
+    stateValues,
+    extraEnabled,
     given,
     property,
   }: {
     readonly steps: readonly Triple[];
-    readonly truths: readonly (readonly boolean[])[];
-    readonly more: readonly (readonly [number, number])[];
+    readonly stateValues: readonly (readonly boolean[])[];
+    readonly extraEnabled: readonly (readonly [number, number])[];
     readonly given: readonly Temporal[];
     readonly property: Temporal;
   },
@@ -94,29 +94,30 @@ function claimOf(
     given,
     property,
     atoms: {
-      state: (atom, number) => truths[atom]?.[number] ?? false,
+      state: (atom, number) => stateValues[atom]?.[number] ?? false,
       step: isStep,
       enabled: (atom, from) =>
-        all.some((to) => isStep(atom, from, to)) || more.some(([a, at]) => a === atom && at === from),
+        all.some((to) => isStep(atom, from, to)) ||
+        extraEnabled.some(([a, index]) => a === atom && index === from),
     },
   };
 }
 
 /** The lassos of a graph, shortest first. A cycle may visit a state several times. */
-export function lassos({ initial, offsets, targets }: Steps, maxCount: number): readonly Lasso[] {
-  const found: Lasso[] = [];
+export function lassos({ initial, offsets, targets }: GraphStructure, maxCount: number): readonly Lasso[] {
+  const result: Lasso[] = [];
   const walks = initial.map((start) => ({ start, states: [start], steps: [] as readonly number[] }));
   for (const { start, states, steps } of walks) {
     const last = states.at(-1) as number;
-    found.push({ start, prefix: steps, cycle: [] });
-    for (const [at, other] of states.slice(0, -1).entries()) {
-      if (other === last) found.push({ start, prefix: steps.slice(0, at), cycle: steps.slice(at) });
+    result.push({ start, prefix: steps, cycle: [] });
+    for (const [index, other] of states.slice(0, -1).entries()) {
+      if (other === last) result.push({ start, prefix: steps.slice(0, index), cycle: steps.slice(index) });
     }
-    if (found.length > maxCount || steps.length === 9) break;
+    if (result.length > maxCount || steps.length === 9) break;
     for (let edge = offsets[last] as number; edge < (offsets[last + 1] as number); edge++) {
       const to = targets[edge] as number;
       if (to !== last) walks.push({ start, states: [...states, to], steps: [...steps, edge] });
     }
   }
-  return found;
+  return result;
 }

@@ -8,15 +8,15 @@ import type { LivenessProblem } from '../src/problem.js';
  * @returns -1 if there is no such lasso
  */
 export function shortestPrefixByBruteForce(problem: LivenessProblem): number {
-  const distances = distancesAvoiding(problem);
+  const distances = distancesWithGoalPending(problem);
   const lengths = [...distances]
-    .filter(([state]) => closesFairly(problem, state))
+    .filter(([state]) => hasFairCycle(problem, state))
     .map(([, distance]) => distance);
   return lengths.length === 0 ? -1 : Math.min(...lengths);
 }
 
 /** All allowed, non-stuttering steps, as pairs of states. */
-function moves({
+function allowedSteps({
   graph,
   allowed = () => true,
 }: LivenessProblem): readonly { from: number; to: number; step: number }[] {
@@ -31,12 +31,12 @@ function moves({
 }
 
 /** The distance to each state in which the goal can be pending, by relaxing edges until nothing changes. */
-function distancesAvoiding(problem: LivenessProblem): ReadonlyMap<number, number> {
+function distancesWithGoalPending(problem: LivenessProblem): ReadonlyMap<number, number> {
   const { goal, graph } = problem;
   const start = Object.fromEntries(graph.initial.map((state) => [state, 0]));
   if (goal.type === 'eventually') return relax(problem, start, (state) => !goal.holds(state));
-  const anywhere = relax(problem, start, () => true);
-  const triggered = [...anywhere].filter(([state]) => goal.from(state) && !goal.to(state));
+  const reachable = relax(problem, start, () => true);
+  const triggered = [...reachable].filter(([state]) => goal.from(state) && !goal.to(state));
   return relax(problem, Object.fromEntries(triggered), (state) => !goal.to(state));
 }
 
@@ -50,7 +50,7 @@ function relax(
     if (isAllowed(Number(state))) distances.set(Number(state), distance);
   for (let changed = true; changed; ) {
     changed = false;
-    for (const { from, to } of moves(problem)) {
+    for (const { from, to } of allowedSteps(problem)) {
       const distance = (distances.get(from) ?? Number.POSITIVE_INFINITY) + 1;
       if (!isAllowed(to) || distance >= (distances.get(to) ?? Number.POSITIVE_INFINITY)) continue;
       distances.set(to, distance);
@@ -61,10 +61,10 @@ function relax(
 }
 
 /** Whether some fair walk from a state returns to it, or stutters in it, without reaching the goal. */
-function closesFairly(problem: LivenessProblem, start: number): boolean {
+function hasFairCycle(problem: LivenessProblem, start: number): boolean {
   const { fairness, goal } = problem;
   const reached = goal.type === 'eventually' ? goal.holds : goal.to;
-  const all = moves(problem).filter(({ to }) => !reached(to));
+  const all = allowedSteps(problem).filter(({ to }) => !reached(to));
   // Two bits for each condition: its action was taken; it was enabled somewhere (strong) or disabled somewhere (weak).
   const seenAt = (state: number): number =>
     fairness.reduce(
@@ -79,11 +79,11 @@ function closesFairly(problem: LivenessProblem, start: number): boolean {
       return taken || seen === (kind === 'weak');
     });
 
-  const known = new Set<string>();
+  const visited = new Set<string>();
   const queue = [{ state: start, bits: seenAt(start) }];
   for (const { state, bits } of queue) {
-    if (known.has(`${state} ${bits}`)) continue;
-    known.add(`${state} ${bits}`);
+    if (visited.has(`${state} ${bits}`)) continue;
+    visited.add(`${state} ${bits}`);
     if (state === start && isFair(bits)) return true;
     for (const { from, to, step } of all) {
       if (from === state) queue.push({ state: to, bits: bits | takenBy(step) | seenAt(to) });

@@ -11,9 +11,9 @@ const Door: Specification<unknown, { readonly at: string }> = {
     yield { at: 'shut' };
   },
   *Next(_, s) {
-    if (s.at === 'shut') yield { action: 'Turn', parameters: [], state: { at: 'open' } };
-    if (s.at === 'open') yield { action: 'Turn', parameters: [], state: { at: 'shut' } };
-    if (s.at === 'open') yield { action: 'Go', parameters: [], state: { at: 'through' } };
+    if (s.at === 'shut') yield { action: 'Toggle', parameters: [], state: { at: 'open' } };
+    if (s.at === 'open') yield { action: 'Toggle', parameters: [], state: { at: 'shut' } };
+    if (s.at === 'open') yield { action: 'Enter', parameters: [], state: { at: 'through' } };
   },
   actions: {},
   operators: {},
@@ -23,14 +23,14 @@ const Door: Specification<unknown, { readonly at: string }> = {
 
 const { graph, states } = explore(instantiate(Door, {}));
 const goal = { type: 'eventually', holds: (state: number) => states[state]?.at === 'through' } as const;
-const Turn = weakFairness(graph, 'WF_vars(Turn)', ({ action }) => action === 'Turn');
-const Go = strongFairness(graph, 'SF_vars(Go)', ({ action }) => action === 'Go');
+const Toggle = weakFairness(graph, 'WF_vars(Toggle)', ({ action }) => action === 'Toggle');
+const Enter = strongFairness(graph, 'SF_vars(Enter)', ({ action }) => action === 'Enter');
 
-/** With weak fairness the door may always be shut again before `Go` happens. With strong fairness `Go` must happen. */
-export const weakly: readonly string[] = check([Turn, { ...Go, kind: 'weak' }]);
-export const strongly: readonly string[] = check([Turn, Go]);
+/** With weak fairness the door may always be shut again before `Enter` happens. With strong fairness `Enter` must happen. */
+export const withWeakFairness: readonly string[] = check([Toggle, { ...Enter, kind: 'weak' }]);
+export const withStrongFairness: readonly string[] = check([Toggle, Enter]);
 
-function check(fairness: readonly (typeof Go)[]): readonly string[] {
+function check(fairness: readonly (typeof Enter)[]): readonly string[] {
   const verdict = findLasso({ graph, fairness, goal });
   if (verdict.holds) return ['holds'];
   const { labels, backTo } = unroll(graph, verdict.lasso);

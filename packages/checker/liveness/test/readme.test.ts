@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { strongly, weakly } from './readme-example.js';
+import { withStrongFairness, withWeakFairness } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
@@ -10,6 +10,6 @@ test('the README shows the example that is tested here', () => {
 });
 
 test('the example has the results that the README states', () => {
-  expect(weakly).toEqual(['Turn', 'Turn', 'back to state 0']);
-  expect(strongly).toEqual(['holds']);
+  expect(withWeakFairness).toEqual(['Toggle', 'Toggle', 'back to state 0']);
+  expect(withStrongFairness).toEqual(['holds']);
 });

@@ -4,7 +4,7 @@ import type { Theory } from '@synod/compiler/internal';
 import { EvaluationError, key, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
 import { mixedEquality } from './encode/core.js';
 import { ownerOf } from './encode/encoding.js';
-import { exploreModel, type Visit } from './explore.js';
+import { exploreModel, type VisitedState } from './explore.js';
 import type { Claim } from './proof/claim.js';
 import { actionName, type Conjunct, distinctConjuncts } from './proof/conjuncts.js';
 import type { Refutation } from './proof/counterexample.js';
@@ -22,30 +22,30 @@ export interface Source {
 
 export const placeOf = ({ file, line, column }: Span): Place => ({ file, line, column });
 
-/** Names of definitions keep their case. */
-export const sentence = (text: string): string =>
+/** Capitalizes a message and adds a full stop. A leading definition name keeps its case. */
+export const toSentence = (text: string): string =>
   `${text.replace(/^(?:the|a|this|cannot) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
 
-export const openReason = 'Could not prove';
+export const openReasonPrefix = 'Could not prove';
 
 /** Describes an obligation that was neither proved nor refuted. */
 export function describeOpen(obligation: Obligation): Diagnosis {
   const { kind, scenario, subject, conditions = [] } = obligation;
   const { label, unassigned } = scenario.path;
-  const where = { constants: '', state: '', initial: ' in the initial states', step: ` across ${label}` }[
+  const context = { constants: '', state: '', initial: ' in the initial states', step: ` across ${label}` }[
     scenario.kind
   ];
   const descriptions = [...new Set(conditions.map(({ description }) => description))].slice(0, 3).join('; ');
-  const what =
+  const goalText =
     kind === 'defined'
-      ? `that ${subject.name} is well defined${where} (${descriptions})`
-      : `${subject.name}${where}`;
+      ? `that ${subject.name} is well defined${context} (${descriptions})`
+      : `${subject.name}${context}`;
   const cause =
     unassigned.length === 0 ? overlapHint(obligation) : ` Nothing constrains ${unassigned.join(', ')} here.`;
   const span = (conditions.length === 1 ? conditions[0]?.span : undefined) ?? subject.span;
   return {
     outcome: 'unknown',
-    reason: `${openReason} ${what}, and found no small counterexample.${cause}`,
+    reason: `${openReasonPrefix} ${goalText}, and found no small counterexample.${cause}`,
     at: placeOf(span),
   };
 }
@@ -99,7 +99,7 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
     },
   });
   // A formula's counterexample has arbitrary values for the variables that it does not read.
-  const reads = claim.kind === 'formula' ? theory.facts.reads(claim.formula) : undefined;
+  const reads = claim.kind === 'formula' ? theory.analysis.reads(claim.formula) : undefined;
   const states = [
     stateOf(theory, now, undefined, reads?.now),
     ...(next ? [stateOf(theory, next, reads ? undefined : scenario.path.label, reads?.next)] : []),
@@ -109,7 +109,7 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
     return failedDiagnosis(
       'state',
       violation,
-      sentence(
+      toSentence(
         `${describeViolation(violation)}${states.length + theory.constants.length > 0 ? ' for these values' : ''}`,
       ),
     );
@@ -117,7 +117,7 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
     return failedDiagnosis(
       'reachable',
       violation,
-      sentence(`${describeViolation(violation)} in an initial state`),
+      toSentence(`${describeViolation(violation)} in an initial state`),
     );
   const search = findViolation(source, claim, refutation);
   if (typeof search === 'object')
@@ -126,16 +126,16 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
       search,
       `Reachable violation: ${describeViolation(search)} at the end of this behaviour.`,
     );
-  const searched =
+  const searchSummary =
     search === 'none'
       ? 'With these constants, no behaviour violates the theorem, so it may still be true.'
       : 'It is not known whether a violation is reachable with these constants.';
-  const where = next ? `by a step of ${scenario.path.label} from a state` : 'in a state';
+  const context = next ? `by a step of ${scenario.path.label} from a state` : 'in a state';
   const advice = 'Strengthen the invariant so that it excludes the first state';
   return failedDiagnosis(
     'induction',
     violation,
-    `Counterexample to induction: ${describeViolation(violation)} ${where} that satisfies the invariant. ${searched} ${advice}.`,
+    `Counterexample to induction: ${describeViolation(violation)} ${context} that satisfies the invariant. ${searchSummary} ${advice}.`,
   );
 }
 
@@ -180,21 +180,21 @@ function findViolation(
     formula,
     span: formula.span,
   }));
-  const behaviour = (last: Visit | undefined): CounterexampleState[] => {
+  const behaviour = (last: VisitedState | undefined): CounterexampleState[] => {
     const states: CounterexampleState[] = [];
     for (let visit = last; visit !== undefined; visit = visit.parent)
       states.push(stateOf(theory, visit.values, visit.parent && visit.action));
     return states.toReversed();
   };
-  const evaluate = (formula: Formula, before: Visit, after: Visit): TlaValue =>
+  const evaluate = (formula: Formula, before: VisitedState, after: VisitedState): TlaValue =>
     theory.evaluate(
       formula,
       [...before.values, ...refutation.constants],
       [...after.values, ...refutation.constants],
     );
   let violation: Violation | undefined;
-  /** The state in which something is being evaluated. */
-  let current: Visit | undefined;
+  /** The state that is being evaluated, for the trace of an evaluation error. */
+  let current: VisitedState | undefined;
   try {
     const outcome = exploreModel(
       modules,

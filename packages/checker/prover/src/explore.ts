@@ -2,15 +2,15 @@ import { compileModel, type Modules } from '@synod/compiler';
 import type { Config, TlaValue } from '@synod/tla';
 
 /** A reachable state, with the step by which a breadth-first search found it. */
-export interface Visit {
+export interface VisitedState {
   readonly values: readonly TlaValue[];
   readonly action: string | undefined;
-  readonly parent: Visit | undefined;
+  readonly parent: VisitedState | undefined;
   /** False if the state has been visited before, by another step. */
   readonly isNew: boolean;
 }
 
-/** The search checks facts that the solver suggested, so it has to be quick rather than complete. */
+/** The search only cross-checks the solver's counterexamples and samples states, so it must be fast rather than complete. */
 const maxStates = 20_000;
 const maxTransitions = 200_000;
 
@@ -23,14 +23,14 @@ export function exploreModel(
   modules: Modules,
   root: string,
   config: Config,
-  visit: (reached: Visit) => boolean,
-  onExpand?: (state: Visit) => void,
+  visit: (reached: VisitedState) => boolean,
+  onExpand?: (state: VisitedState) => void,
 ): 'stopped' | 'complete' | 'incomplete' {
   const { engine } = compileModel({ modules, root, config, labels: true });
-  const seen = new Map<string, { readonly words: Int32Array; readonly visit: Visit }>();
+  const seen = new Map<string, { readonly words: Int32Array; readonly visit: VisitedState }>();
   let transitions = 0;
-  const add = (parent: Visit | undefined, label: number): void => {
-    if (++transitions > maxTransitions || seen.size > maxStates) throw new Stop('incomplete');
+  const add = (parent: VisitedState | undefined, label: number): void => {
+    if (++transitions > maxTransitions || seen.size > maxStates) throw new StopSearch('incomplete');
     const words = engine.successor.slice();
     const known = seen.get(words.join());
     const action = label < 0 ? undefined : engine.label(label).action;
@@ -40,7 +40,7 @@ export function exploreModel(
       parent,
       isNew: known === undefined,
     };
-    if (visit(reached)) throw new Stop('stopped');
+    if (visit(reached)) throw new StopSearch('stopped');
     if (known === undefined && engine.constraints.every(({ holds }) => holds(words, 0)))
       seen.set(words.join(), { words, visit: reached });
   };
@@ -52,12 +52,12 @@ export function exploreModel(
     }
     return 'complete';
   } catch (error) {
-    if (error instanceof Stop) return error.outcome;
+    if (error instanceof StopSearch) return error.outcome;
     throw error;
   }
 }
 
-class Stop extends Error {
+class StopSearch extends Error {
   readonly outcome: 'stopped' | 'incomplete';
 
   constructor(outcome: 'stopped' | 'incomplete') {

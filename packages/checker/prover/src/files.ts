@@ -4,7 +4,7 @@ import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadModules } from '@synod/compiler';
 import { lowerTheory } from '@synod/compiler/internal';
-import { type Config, InputError, parseConfig, whyUnreadable } from '@synod/tla';
+import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
 import type { Source } from './diagnose.js';
 import type { ProveOptions } from './options.js';
@@ -21,7 +21,7 @@ async function read(file: string, description: string): Promise<string> {
     if (cause instanceof InputError) throw cause;
     throw new InputError(
       'no-file',
-      `cannot read ${description}: ${whyUnreadable(cause)}`,
+      `cannot read ${description}: ${describeFileError(cause)}`,
       { file },
       { cause },
     );
@@ -79,7 +79,7 @@ export async function saveHints(module: string, hints: Hints): Promise<void> {
   } catch (cause) {
     throw new InputError(
       'no-file',
-      `cannot write the recorded strategies: ${whyUnreadable(cause)}`,
+      `cannot write the recorded strategies: ${describeFileError(cause)}`,
       { file },
       { cause },
     );

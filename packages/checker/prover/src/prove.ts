@@ -1,6 +1,6 @@
 import type { Formula } from '@synod/compiler';
 import { type Config, counted } from '@synod/tla';
-import { type Diagnosis, openReason, placeOf } from './diagnose.js';
+import { type Diagnosis, openReasonPrefix, placeOf } from './diagnose.js';
 import { loadConfig, loadHints, loadSource, saveHints, toPath } from './files.js';
 import { proveByInference } from './infer/infer.js';
 import { type ProveOptions, validateOptions } from './options.js';
@@ -57,7 +57,7 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
     theorem = task.name;
     onProgress(0, 0);
     const start = performance.now();
-    const findings =
+    const claimResult =
       'outcome' in claim
         ? claim
         : await untilAborted(signal, timeout, () => proveClaim(session, task.name, claim, config));
@@ -68,8 +68,8 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
       hasLiveness:
         'kind' in claim && (claim.kind === 'liveness' || (claim.kind === 'safety' && claim.hasLiveness)),
       using: [],
-      ...findings,
-      assuming: findings.outcome === 'not attempted' ? [] : implicitAssumptions(session.uses),
+      ...claimResult,
+      assuming: claimResult.outcome === 'not attempted' ? [] : implicitAssumptions(session.uses),
       seconds: Math.round(performance.now() - start) / 1000,
     };
     theorems.push(result);
@@ -106,37 +106,39 @@ function claimOf({ source: { theory } }: Session, { lower, isSequent, span }: Ta
   }
 }
 
-type Findings = Diagnosis & Partial<Pick<TheoremResult, 'using' | 'inferred'>>;
+type ClaimResult = Diagnosis & Partial<Pick<TheoremResult, 'using' | 'inferred'>>;
 
 async function proveClaim(
   session: Session,
   name: string,
   claim: Claim,
   config: Config | undefined,
-): Promise<Findings> {
+): Promise<ClaimResult> {
   if (claim.kind === 'liveness')
     return { outcome: 'not attempted', reason: 'Liveness properties are not proved.' };
   if (claim.kind === 'formula') return proveFormula(session, name, claim.formula);
-  let findings: Findings = await proveSafety(session, name, claim);
+  let claimResult: ClaimResult = await proveSafety(session, name, claim);
   const mayBeTrue =
-    (findings.outcome === 'unknown' && findings.reason?.startsWith(openReason) === true) ||
-    findings.counterexample?.kind === 'induction';
+    (claimResult.outcome === 'unknown' && claimResult.reason?.startsWith(openReasonPrefix) === true) ||
+    claimResult.counterexample?.kind === 'induction';
   if (config !== undefined && mayBeTrue) {
     const inference = await proveByInference(session, name, claim, config);
-    findings =
-      typeof inference === 'string' ? { ...findings, reason: `${findings.reason} ${inference}` } : inference;
+    claimResult =
+      typeof inference === 'string'
+        ? { ...claimResult, reason: `${claimResult.reason} ${inference}` }
+        : inference;
   }
   const auxiliary = session
     .invariantsOf(claim.system)
     .filter(({ formulas }) => formulas !== claim.safety.always);
-  return { ...findings, using: auxiliary.map((invariant) => invariant.name) };
+  return { ...claimResult, using: auxiliary.map((invariant) => invariant.name) };
 }
 
 async function untilAborted(
   signal: AbortSignal,
   timeout: readonly AbortSignal[],
-  work: () => Promise<Findings>,
-): Promise<Findings> {
+  work: () => Promise<ClaimResult>,
+): Promise<ClaimResult> {
   try {
     return await work();
   } catch (error) {

@@ -29,10 +29,10 @@ export async function selectTasks(
     const all = theory.theorems.map(taskOf);
     const unknown = names?.find((name) => !all.some((task) => task.name === name));
     if (unknown !== undefined) {
-      const known = all.map(({ name }) => name).join(', ') || 'none';
+      const available = all.map(({ name }) => name).join(', ') || 'none';
       throw new InputError(
         'tla-unknown-name',
-        `${root} has no theorem ${unknown}; its theorems are: ${known}`,
+        `${root} has no theorem ${unknown}; its theorems are: ${available}`,
         place,
       );
     }
@@ -60,7 +60,7 @@ export async function selectTasks(
   for (const name of invariants) {
     const invariant = await lookUp(name);
     const { span } = invariant;
-    if (theory.facts.isTemporal(invariant) || theory.facts.reads(invariant).next.size > 0)
+    if (theory.analysis.isTemporal(invariant) || theory.analysis.reads(invariant).next.size > 0)
       throw new InputError('tla-level', `${name} is not a state predicate; state it as a THEOREM instead`, {
         file: span.file,
         line: span.line,

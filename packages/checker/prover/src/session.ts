@@ -6,7 +6,7 @@ import {
   describeRefutation,
   placeOf,
   type Source,
-  sentence,
+  toSentence,
 } from './diagnose.js';
 import { type ConstantUses, UnsupportedError, withEncoding } from './encode/encoding.js';
 import { UnassignedError } from './encode/evaluate.js';
@@ -45,8 +45,8 @@ export class Session {
   readonly warnings: Set<string> = new Set();
   readonly #lemmas: ProvedFormula[] = [];
   readonly #invariants: (Invariant & { readonly system: System })[] = [];
-  /** The auxiliary invariants that could not be proved, with the number of invariants that were known then. */
-  readonly #failures: { readonly name: string; readonly known: number; readonly system: System }[] = [];
+  /** The auxiliary invariants that could not be proved, with the number of proved invariants at that time. */
+  readonly #failures: { readonly name: string; readonly provedCount: number; readonly system: System }[] = [];
 
   constructor(source: Source, options: Omit<DischargeOptions, 'name'>) {
     this.source = source;
@@ -60,8 +60,8 @@ export class Session {
     );
   }
 
-  /** Whether each conjunct of these formulas is literally one of a proved invariant. */
-  isKnown(system: System, formulas: readonly Formula[]): boolean {
+  /** Whether each conjunct of these formulas is syntactically a conjunct of a proved invariant. */
+  isProved(system: System, formulas: readonly Formula[]): boolean {
     return includesConjuncts(
       this.invariantsOf(system).flatMap((invariant) => invariant.formulas),
       formulas,
@@ -74,30 +74,33 @@ export class Session {
       formulaObligations(background, name, formula, this.#lemmas);
     const attempt = await this.#run(name, [], build, this.options.rounds);
     // The assumptions of a refined module usually repeat this module's own.
-    const isLemma = !name.includes('!') && this.source.theory.facts.reads(formula).next.size === 0;
+    const isLemma = !name.includes('!') && this.source.theory.analysis.reads(formula).next.size === 0;
     if (attempt.kind === 'proved' && isLemma) this.#lemmas.push({ name, formula });
     return this.#diagnose({ kind: 'formula', formula }, attempt);
   }
 
-  /** Proves an invariant from the known ones if possible, and otherwise by induction. */
+  /** Proves an invariant from the proved ones if possible, and otherwise by induction. */
   async proveInvariant(claim: SafetyClaim, invariant: Invariant): Promise<Diagnosis> {
     return this.#diagnose(claim, await this.#proveInvariant(claim.system, invariant, this.options.rounds));
   }
 
-  /** Tries an auxiliary invariant, with less effort. */
-  async tryInvariant({ system }: SafetyClaim, invariant: Invariant): Promise<boolean> {
-    const known = this.invariantsOf(system).length;
+  /** Attempts to prove an auxiliary invariant, with a lower resource limit. */
+  async proveAuxiliaryInvariant({ system }: SafetyClaim, invariant: Invariant): Promise<boolean> {
+    const provedCount = this.invariantsOf(system).length;
     const isRepeated = this.#failures.some(
-      (other) => other.name === invariant.name && other.known === known && other.system.next === system.next,
+      (other) =>
+        other.name === invariant.name &&
+        other.provedCount === provedCount &&
+        other.system.next === system.next,
     );
     if (!isRepeated && (await this.#proveInvariant(system, invariant, 1)).kind === 'proved') return true;
-    this.#failures.push({ name: invariant.name, known, system });
+    this.#failures.push({ name: invariant.name, provedCount, system });
     return false;
   }
 
   async #proveInvariant(system: System, invariant: Invariant, rounds: number): Promise<Attempt> {
     const { name, formulas } = invariant;
-    if (this.isKnown(system, formulas)) return { kind: 'proved' };
+    if (this.isProved(system, formulas)) return { kind: 'proved' };
     const implied =
       this.invariantsOf(system).length > 0 &&
       (await this.#runSafety(`${name} implied`, system, { implied: formulas }, 1));
@@ -109,7 +112,7 @@ export class Session {
     return attempt;
   }
 
-  /** Proves the initial condition and the action properties of a claim from the known invariants. */
+  /** Proves the initial condition and the action properties of a claim from the proved invariants. */
   async proveSteps(name: string, claim: SafetyClaim): Promise<Diagnosis> {
     const { initial, steps } = claim.safety;
     if (initial.length + steps.length === 0) return proved;
@@ -142,12 +145,12 @@ export class Session {
   #runSafety(
     name: string,
     system: System,
-    goals: Omit<SafetyGoals, 'known' | 'lemmas'>,
+    goals: Omit<SafetyGoals, 'provedInvariants' | 'lemmas'>,
     rounds: number,
   ): Promise<Attempt> {
-    const known = this.invariantsOf(system).flatMap(({ formulas }) => formulas);
+    const provedInvariants = this.invariantsOf(system).flatMap(({ formulas }) => formulas);
     const build = (background: Background): Problem =>
-      safetyObligations(background, system, { known, lemmas: this.#lemmas, ...goals });
+      safetyObligations(background, system, { provedInvariants, lemmas: this.#lemmas, ...goals });
     return this.#run(name, system.premises, build, rounds);
   }
 
@@ -186,11 +189,11 @@ export function describeUnsupported(error: unknown): Diagnosis {
   if (error instanceof UnsupportedError)
     return {
       outcome: 'unknown',
-      reason: sentence(error.message),
+      reason: toSentence(error.message),
       ...(error.span ? { at: placeOf(error.span) } : {}),
     };
   if (error instanceof InputError && /^tla-(?:unsupported|too-large|level)$/.test(error.code))
-    return { outcome: 'unknown', reason: sentence(error.message), at: error.place };
+    return { outcome: 'unknown', reason: toSentence(error.message), at: error.place };
   if (error instanceof RangeError && /call stack/.test(error.message))
     return { outcome: 'unknown', reason: 'The formula is nested too deeply for the prover.' };
   throw error;

@@ -9,12 +9,15 @@ const typeInvariantName = /Type_?(?:OK|Ok|Inv\w*|Correct\w*)$/;
 const invariantName = /^(?!.*Type)\w*Inv(?:ariants?)?\d*$/;
 
 /** The module's state predicates whose names match. They are tried as auxiliary invariants. */
-async function candidates({ source: { theory } }: Session, pattern: RegExp): Promise<readonly Invariant[]> {
+async function candidateInvariants(
+  { source: { theory } }: Session,
+  pattern: RegExp,
+): Promise<readonly Invariant[]> {
   const invariants: Invariant[] = [];
   for (const name of theory.definitions.filter((candidate) => pattern.test(candidate))) {
     try {
       const formula = await theory.parse(name);
-      if (!theory.facts.isTemporal(formula) && theory.facts.reads(formula).next.size === 0)
+      if (!theory.analysis.isTemporal(formula) && theory.analysis.reads(formula).next.size === 0)
         invariants.push({ name, formulas: [formula] });
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -26,7 +29,7 @@ async function candidates({ source: { theory } }: Session, pattern: RegExp): Pro
 /** Proves a formula for all values of the variables. If that fails, the type invariant may yield a counterexample. */
 export async function proveFormula(session: Session, name: string, formula: Formula): Promise<Diagnosis> {
   const diagnosis = await session.proveFormula(name, formula);
-  const [types] = await candidates(session, typeInvariantName);
+  const [types] = await candidateInvariants(session, typeInvariantName);
   const [premise] = types?.formulas ?? [];
   const readsState = !isConstantLevel(session.source.theory, formula);
   if (diagnosis.outcome !== 'unknown' || premise === undefined || !readsState) return diagnosis;
@@ -46,20 +49,21 @@ export async function proveSafety(session: Session, name: string, claim: SafetyC
     formulas: safety.always,
   };
   const proveAuxiliary = async (invariant: Invariant): Promise<boolean> =>
-    !session.isKnown(system, invariant.formulas) && (await session.tryInvariant(claim, invariant));
+    !session.isProved(system, invariant.formulas) &&
+    (await session.proveAuxiliaryInvariant(claim, invariant));
   const attempt = async (): Promise<Diagnosis> => {
     const diagnosis = await session.proveInvariant(claim, goal);
     return diagnosis.outcome === 'proved' ? session.proveSteps(name, claim) : diagnosis;
   };
-  const types = await candidates(session, typeInvariantName);
+  const types = await candidateInvariants(session, typeInvariantName);
   for (const invariant of types)
     if (!includesConjuncts(goal.formulas, invariant.formulas)) await proveAuxiliary(invariant);
   const first = await attempt();
   if (first.outcome === 'proved' || (first.counterexample && first.counterexample.kind !== 'induction'))
     return first;
-  const unproved = types.filter(({ formulas }) => !session.isKnown(system, formulas));
+  const unproved = types.filter(({ formulas }) => !session.isProved(system, formulas));
   const count = session.invariantsOf(system).length;
-  for (const invariant of [...(await candidates(session, invariantName)), goal]) {
+  for (const invariant of [...(await candidateInvariants(session, invariantName)), goal]) {
     const isGoal =
       includesConjuncts(invariant.formulas, goal.formulas) &&
       includesConjuncts(goal.formulas, invariant.formulas);

@@ -32,7 +32,7 @@ export async function createTranslator(): Promise<(text: string) => Promise<Tran
     return withEncoding(uses, (encoding) => {
       const { evaluator, constants } = encodeConstants(encoding, theory, []);
       const now = typeVariables(evaluator, types, scopeOf([]));
-      const [term, conditions] = encoding.collect(() => evaluator.truth(partial, scopeOf(now)));
+      const [term, conditions] = encoding.collect(() => evaluator.predicate(partial, scopeOf(now)));
       return {
         encoding,
         state: [...now, ...constants],

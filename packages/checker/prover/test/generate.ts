@@ -12,7 +12,7 @@ ASSUME IsFiniteSet(Node)
 TypeOK == /\ n \in 0..3 /\ d \in 0..3 /\ p \in BOOLEAN /\ a \in Node
           /\ s \subseteq 0..3 /\ t \subseteq Node
           /\ f \in [Node -> 0..3] /\ q \in Seq(0..3)
-          /\ msgs \subseteq [type : {"ask"}, from : Node] \cup [type : {"tell"}, from : Node, val : 0..3]
+          /\ msgs \subseteq [type : {"request"}, from : Node] \cup [type : {"response"}, from : Node, val : 0..3]
 PartialAt(g, i) == g[i]
 TotalAt(g, i) == IF i \in DOMAIN g THEN g[i] ELSE d
 PartialDiv(i, j) == i \div j
@@ -53,7 +53,7 @@ const leaves: Grammar = {
   list: lines('q; q; <<>>; <<n>>; <<2, n>>'),
   seq: lines('q; <<>>; <<1, n>>'),
   fn: lines('q; <<n, 1>>; (2 :> n); [z \\in 0..1 |-> n + z]'),
-  msg: lines('[type |-> "ask", from |-> a]; [type |-> "tell", from |-> a, val |-> n]'),
+  msg: lines('[type |-> "request", from |-> a]; [type |-> "response", from |-> a, val |-> n]'),
   msgs: ['msgs'],
 };
 
@@ -63,11 +63,11 @@ export const exact: Grammar = {
     ~$bool; $bool /\ $bool; $bool \/ $bool; $bool => $bool; $bool <=> $bool; $bool = $bool
     $int = $int; $int # $int; $int < $int; $int <= $int; $int > $int; $int >= $int
     $int \in $ints; $int \notin $ints; $ints \subseteq $ints; $ints = $ints; $nodes = $nodes; $node \in $nodes
-    $seq = $seq; $fn = $fn; $msg \in $msgs; $msg = $msg; $msgs \subseteq $msgs; $msg.type = "tell"
+    $seq = $seq; $fn = $fn; $msg \in $msgs; $msg = $msg; $msgs \subseteq $msgs; $msg.type = "response"
     \A @int \in $$ints : $bool; \E @int \in $$ints : $bool; \A @node \in $$nodes : $bool; \E @node \in $$nodes : $bool
     \A @msg \in $$msgs : $bool; \E @msg \in $$msgs : $bool; \E <<@int, @node>> \in $$ints \X $$nodes : $bool
     $ints \in SUBSET $ints; $seq \in Seq($ints); $fn \in [$ints -> $ints]; <<$int, $node>> \in $ints \X $nodes
-    $msg \in [type : {"tell"}, from : $nodes, val : $ints]; $ints \in {$ints, $ints}
+    $msg \in [type : {"response"}, from : $nodes, val : $ints]; $ints \in {$ints, $ints}
     Cardinality($ints) <= 1; Cardinality($nodes) = 2; Cardinality($msgs) > 2; IF $bool THEN $bool ELSE $bool`),
   int: lines(String.raw`
     $int + $int; $int - $int; $int * $int; -$int; $int ^ 2; PartialDiv($int, $int); PartialMod($int, $int)
@@ -89,9 +89,9 @@ export const exact: Grammar = {
     $seq; [@int \in $$ints |-> $int]; [$fn EXCEPT ![$int] = @ + $int]; $fn @@ $fn; $int :> $int
     IF $bool THEN $fn ELSE $fn`),
   msg: lines(String.raw`
-    [type |-> "tell", from |-> $node, val |-> $int]; [$msg EXCEPT !.from = $node]; IF $bool THEN $msg ELSE $msg`),
+    [type |-> "response", from |-> $node, val |-> $int]; [$msg EXCEPT !.from = $node]; IF $bool THEN $msg ELSE $msg`),
   msgs: lines(
-    String.raw`$msgs \cup {$msg}; $msgs \ {$msg}; {@msg \in $$msgs : $bool}; [type : {"ask"}, from : $nodes]`,
+    String.raw`$msgs \cup {$msg}; $msgs \ {$msg}; {@msg \in $$msgs : $bool}; [type : {"request"}, from : $nodes]`,
   ),
 };
 
@@ -140,8 +140,8 @@ export function generateState(pick: Pick): readonly TlaValue[] {
   const number = (): number => pick([0, 1, 2, 3]);
   const randomSubset = (items: readonly TlaValue[]): TlaValue => set(items.filter(() => pick([true, false])));
   const messages = nodes.flatMap((from): TlaValue[] => [
-    { type: 'ask', from },
-    { type: 'tell', from, val: number() },
+    { type: 'request', from },
+    { type: 'response', from, val: number() },
   ]);
   return [
     number(),

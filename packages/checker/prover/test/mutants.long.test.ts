@@ -63,7 +63,7 @@ async function refutedTheorems(module: string, { text }: Mutant): Promise<readon
       `CONSTANTS ${constants} SPECIFICATION Spec INVARIANTS ${names.join(' ')} PROPERTY CheckImplementation CHECK_DEADLOCK FALSE`,
     );
     const { ending } = await exploreEngine(compileModel({ modules, root, config }).engine, { limit: 20_000 });
-    // The prover takes long to give up on a variable that a step leaves unassigned, so the default sample has none.
+    // The prover is slow to fail on a variable that a step leaves unassigned, so the default sample has none.
     if (ending.type === 'error' && mutantsSetting !== undefined)
       return [...Object.keys(invariants).slice(0, 1), ...(refines ? ['Implementation'] : [])];
     if (ending.type !== 'assumption' && 'name' in ending) return [ending.name.replace('Check', '')];

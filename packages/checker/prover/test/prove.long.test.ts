@@ -35,7 +35,7 @@ THEOREM FALSE`,
     expect(result).toMatchObject({ verdict: 'unknown', message: expect.stringContaining('contradictory') });
   });
 
-  test('nor does an unsatisfiable Init', async () => {
+  test('an unsatisfiable Init proves nothing', async () => {
     const result = await proveFiles(
       moduleFile(
         'M',
@@ -110,7 +110,7 @@ THEOREM Intersect == \A P, Q \in Majorities : P \cap Q # {}`,
   expect(result.verdict).toBe('proved');
 });
 
-test('halves need not intersect, and an infinite constant is not assumed to be finite', async () => {
+test('two halves of a set need not intersect, and an infinite constant is not assumed to be finite', async () => {
   const result = await proveFiles(
     moduleFile(
       'M',

@@ -93,7 +93,7 @@ test.for(instances)(
     });
     const modelFor = (state: Values): Model =>
       modelOf([...background.constants, ...system.now], [...constantValues, ...state], [-1, 0, 1, 2]);
-    const truths = new Set<TlaValue>();
+    const seenValues = new Set<TlaValue>();
     expect(
       keysOf(
         encodedSuccessors(
@@ -109,11 +109,15 @@ test.for(instances)(
         keysOf(explicitSuccessors(engine, state)),
       );
       for (const { name, formula, term } of facts) {
-        const truth = theory.evaluate(formula, [...state, ...constantValues], [...state, ...constantValues]);
-        expect(interpret(term, model), `${name} in ${key(state)}`).toBe(truth);
-        truths.add(truth);
+        const expected = theory.evaluate(
+          formula,
+          [...state, ...constantValues],
+          [...state, ...constantValues],
+        );
+        expect(interpret(term, model), `${name} in ${key(state)}`).toBe(expected);
+        seenValues.add(expected);
       }
     }
-    expect(truths).toEqual(new Set([true, false]));
+    expect(seenValues).toEqual(new Set([true, false]));
   },
 );

@@ -18,7 +18,7 @@ export const moduleFile = (name: string, body: string): Files => ({
   [`${name}.tla`]: `---- MODULE ${name} ----\nEXTENDS Integers, FiniteSets, Sequences, TLC\n${body.replace(/^\n/, '')}\n====\n`,
 });
 
-/** Writes the files to a temporary directory, and passes on the path of the first. */
+/** Writes the files to a temporary directory, and calls `use` with the path of the first. */
 export async function withFiles<Result>(
   files: Files,
   use: (root: string) => Promise<Result>,

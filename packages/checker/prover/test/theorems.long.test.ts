@@ -151,8 +151,8 @@ Shift == Start(0) /\ [][x' = y /\ y' = IF y = 0 THEN 0 ELSE 1]_vars`,
   `,
 );
 
-describe('what has been proved is not reused', () => {
-  test('for another specification, other premises, or a state that it is undefined in', async () => {
+describe('a proved result is not reused', () => {
+  test('for another specification, other premises, or a state in which it is undefined', async () => {
     const result = await proveFiles(
       moduleFile(
         'Reuse',

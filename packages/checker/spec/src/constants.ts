@@ -2,8 +2,9 @@ import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
 
 /** The expected type of a constant. */
 export interface Shape {
-  /** For the error message: "a set of acceptors". */
+  /** A description for error messages, such as "a set of acceptors". */
   readonly what: string;
+  /** Whether a value has this type. */
   readonly fits: (value: TlaValue) => boolean;
 }
 

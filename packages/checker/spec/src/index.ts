@@ -5,13 +5,14 @@
  */
 
 export * from './constants.js';
+export * from './deprecated.js';
 export { type Exploration, type ExploreOptions, explore } from './explore.js';
 export { instantiate } from './instantiate.js';
 export * from './memoized-operator.js';
 export { randomNumbers } from './random.js';
-export { type Components, countComponents, type Splitter, splitter } from './scc.js';
+export { type Components, countComponents, createSccFinder, type SccFinder } from './scc.js';
 export { depth, type Paths, shortestPaths } from './shortest-paths.js';
 export * from './specification.js';
 export { GraphBuilder, type StateGraph } from './state-graph.js';
 export * from './transition-system.js';
-export { IntList, TupleTable, withRoom } from './tuple-table.js';
+export { ensureCapacity, IntList, TupleTable } from './tuple-table.js';

@@ -87,10 +87,10 @@ function bindRefinement<K, S>(
   constants: K,
   formals: readonly Formal[],
 ): readonly Refinement<S>[] {
-  const above = bind(refinement.above, refinement.constants(constants));
+  const abstractSystem = bind(refinement.above, refinement.constants(constants));
   return parameterCombinations(formals).map((parameters) => ({
     name: labelKey(refinement.name, parameters),
-    above,
+    above: abstractSystem,
     map: (state) => refinement.mapping(constants, state, ...parameters),
   }));
 }

@@ -1,12 +1,12 @@
 /** The key of the method through which a state, or part of a state, memoizes predicates. See {@link operator}. */
-export const answer: unique symbol = Symbol('answer');
+export const evaluateMemoized: unique symbol = Symbol('evaluateMemoized');
 
 /** A Boolean-valued operator (a predicate). */
-export type Truth = (k: unknown, of: unknown, ...formals: readonly unknown[]) => boolean;
+export type PurePredicate = (k: unknown, state: unknown, ...formals: readonly unknown[]) => boolean;
 
 /** A state, or part of a state, that memoizes the results of predicates. */
-export interface Answering {
-  [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean;
+export interface PredicateMemoizer {
+  [evaluateMemoized](operator: PurePredicate, k: unknown, formals: readonly unknown[]): boolean;
 }
 
 /**
@@ -17,13 +17,13 @@ export interface Answering {
 export function operator<K, S, A extends [unknown?, unknown?, unknown?]>(
   value: (k: K, s: S, ...formals: A) => boolean,
 ): (k: K, s: S, ...formals: A) => boolean {
-  const predicate = value as Truth;
+  const predicate = value as PurePredicate;
   // Fixed arity, because allocating a rest array for each call costs more than evaluating many operators.
   const memoized = (k: unknown, s: unknown, x?: unknown, y?: unknown, z?: unknown): boolean => {
-    const lookUp = (s as Partial<Answering>)[answer];
+    const lookUp = (s as Partial<PredicateMemoizer>)[evaluateMemoized];
     return lookUp === undefined
       ? predicate(k, s, x, y, z)
-      : lookUp.call(s as Answering, predicate, k, [x, y, z]);
+      : lookUp.call(s as PredicateMemoizer, predicate, k, [x, y, z]);
   };
   return memoized;
 }

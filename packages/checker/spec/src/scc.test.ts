@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { splitter } from './scc.js';
+import { createSccFinder } from './scc.js';
 import { GraphBuilder } from './state-graph.js';
 
 const graphs = fc.integer({ min: 1, max: 8 }).chain((size) => {
@@ -19,7 +19,7 @@ it('two states share a component iff each is reachable from the other, also when
       const builder = new GraphBuilder('Small', ['x']);
       for (let state = 0; state < size; state++) builder.state([state]);
       for (const [from, label, to] of steps) builder.step(from, builder.label(label, []), to);
-      const split = splitter(builder.build(), () => true);
+      const split = createSccFinder(builder.build(), () => true);
       for (const subset of [first, second]) {
         const { states, ends } = split(Int32Array.from(subset), (state) => subset.includes(state));
         expect([...states].toSorted()).toEqual(subset.toSorted());

@@ -13,9 +13,9 @@ export interface Components {
  * An SCC finder: partitions a subgraph into its strongly connected components.
  *
  * @param states the states of the subgraph, without duplicates
- * @param belongs tests membership in `states`
+ * @param isMember tests membership in `states`
  */
-export type Splitter = (states: Int32Array, belongs: (state: number) => boolean) => Components;
+export type SccFinder = (states: Int32Array, isMember: (state: number) => boolean) => Components;
 
 /**
  * Creates an SCC finder that uses Tarjan's algorithm (Depth-first search and linear graph algorithms, 1972). It keeps
@@ -23,12 +23,12 @@ export type Splitter = (states: Int32Array, belongs: (state: number) => boolean)
  *
  * @param allowed selects the transitions to follow, given a transition's index and source state
  */
-export function splitter(
+export function createSccFinder(
   graph: Pick<StateGraph, 'size' | 'offsets' | 'targets'>,
   allowed: (step: number, from: number) => boolean,
-): Splitter {
+): SccFinder {
   const { offsets, targets, size } = graph;
-  // DFS preorder index, from 1. It is 0 for an unvisited state, and `finished` once the state has been assigned to a component.
+  // DFS preorder index, from 1. It is 0 for an unvisited state, and `finishedIndex` once the state has been assigned to a component.
   const preorder = new Int32Array(size);
   // The frames of the DFS are indexed by depth and not by state, because cache misses dominate the cost.
   const path = new Int32Array(size);
@@ -36,7 +36,7 @@ export function splitter(
   const lowlinks = new Int32Array(size);
   const stack = new Int32Array(size);
 
-  return (states, belongs) => {
+  return (states, isMember) => {
     for (let i = 0; i < states.length; i++) preorder[states[i] as number] = 0;
     const result = new Int32Array(states.length);
     const ends = new Int32Array(states.length);
@@ -52,20 +52,20 @@ export function splitter(
       let member: number;
       do {
         member = stack[--stackSize] as number;
-        preorder[member] = finished;
+        preorder[member] = finishedIndex;
         result[assigned++] = member;
       } while (member !== state);
       ends[components++] = assigned;
     };
     const isSearching = (): boolean => depth >= 0;
-    /** Follows the steps of the deepest state until one leads to an unvisited state, or else leaves it. */
+    /** Follows the steps of the deepest state until one leads to an unvisited state, or else backtracks. */
     const advance = (): void => {
       const state = path[depth] as number;
       const end = offsets[state + 1] as number;
       let lowlink = lowlinks[depth] as number;
       for (let step = nextSteps[depth] as number; step < end; step++) {
         const to = targets[step] as number;
-        if (!belongs(to) || !allowed(step, state)) continue;
+        if (!isMember(to) || !allowed(step, state)) continue;
         if (preorder[to] === 0) {
           nextSteps[depth] = step + 1;
           lowlinks[depth] = lowlink;
@@ -87,10 +87,10 @@ export function splitter(
 }
 
 /** Greater than every preorder index, so that a step into a finished component does not affect a lowlink. */
-const finished = 2 ** 31 - 1;
+const finishedIndex = 2 ** 31 - 1;
 
 /** Counts the strongly connected components of a graph. A state that is on no cycle is a component by itself. */
 export function countComponents(graph: StateGraph): number {
   const states = Int32Array.from({ length: graph.size }, (_, state) => state);
-  return splitter(graph, () => true)(states, () => true).ends.length;
+  return createSccFinder(graph, () => true)(states, () => true).ends.length;
 }

@@ -52,6 +52,7 @@ export interface RefinementDefinition<K = unknown, S = unknown> {
   readonly name: string;
   /** The formals of a parameterized instance, `V(s) == INSTANCE Voting`. Each of `V(1)`, `V(2)`, … must be refined. */
   readonly formals?: Formals;
+  /** The abstract specification. */
   readonly above: Specification;
   /** Derives the constants of the abstract specification (`above`) from those of this one. */
   constants(constants: K): unknown;
@@ -98,8 +99,8 @@ export interface Specification<K = unknown, S = unknown, V extends Vocabulary = 
  * types they have in traces, so model values are strings. `synod types` generates this type for a TLA+ module.
  *
  *     interface TwoPhase {
- *       readonly actions: { readonly AskAll: {}; readonly CountYes: { readonly p: 'p1' | 'p2' } };
- *       readonly variables: 'coordinator' | 'mail';
+ *       readonly actions: { readonly Prepare: {}; readonly ReceiveYes: { readonly p: 'p1' | 'p2' } };
+ *       readonly variables: 'coordinator' | 'messages';
  *     }
  */
 export interface Vocabulary {
@@ -126,7 +127,7 @@ export function* steps<S>(
  * Strips the operators, invariants and refinements from a specification, for use as the target of a refinement. They
  * are checked in that specification's own models.
  */
-export function onlySteps<K, S>(specification: Specification<K, S>): Specification<K, S> {
+export function withoutProperties<K, S>(specification: Specification<K, S>): Specification<K, S> {
   return { ...specification, operators: {}, invariants: [], refinements: [] };
 }
 

@@ -71,7 +71,7 @@ export class GraphBuilder {
 
   /** The values of a state. They are interned: equal values are the same object. */
   values(state: number): readonly TlaValue[] {
-    return this.#valueTables.map((component, i) => component.values[this.#states.at(state, i)] as TlaValue);
+    return this.#valueTables.map((table, i) => table.values[this.#states.at(state, i)] as TlaValue);
   }
 
   /** The id of a value of the given variable, or -1 if no state has that value. */
@@ -122,7 +122,7 @@ export class GraphBuilder {
     const valueTables = this.#valueTables;
     const states = this.#states;
     const tuple = new Int32Array(states.width);
-    for (const component of valueTables) component.finish();
+    for (const table of valueTables) table.finish();
     return {
       name: this.#name,
       variables: this.variables,
@@ -131,7 +131,7 @@ export class GraphBuilder {
       labels: this.#labels,
       generated: this.#initialGenerated + this.#from.length,
       ...this.#sortedSteps(),
-      values: (state) => valueTables.map((component, i) => component.values[states.at(state, i)] as TlaValue),
+      values: (state) => valueTables.map((table, i) => table.values[states.at(state, i)] as TlaValue),
       find(values) {
         for (let i = 0; i < tuple.length; i++) {
           tuple[i] = (valueTables[i] as ValueTable).find(values[i] as TlaValue);

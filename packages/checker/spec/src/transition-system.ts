@@ -56,13 +56,13 @@ export interface TransitionSystem<S = unknown> {
 }
 
 /** Filters the states of a system by a predicate, preserving their order. */
-export type PickStates = <S>(
+export type StateFilter = <S>(
   system: TransitionSystem<S>,
   states: Iterable<S>,
   condition: (state: S) => boolean,
 ) => Iterable<S>;
 
-const filterStates: PickStates = function* (_, states, condition) {
+const filterStates: StateFilter = function* (_, states, condition) {
   for (const state of states) if (condition(state)) yield state;
 };
 
@@ -71,15 +71,15 @@ const filterStates: PickStates = function* (_, states, condition) {
  * corresponds to `INIT TypeOK` or `INIT Inv` in a cfg file.
  *
  * @param operator the name of an operator without parameters
- * @param steps false disables all transitions, so that each state is checked in isolation
- * @param pick filters the states; the default evaluates the operator on each of them
+ * @param hasTransitions false disables all transitions, so that each state is checked in isolation
+ * @param filter filters the states; the default evaluates the operator on each of them
  * @throws InputError if the system cannot enumerate its type-correct states, or has no such operator
  */
-export function startWhere<S>(
+export function withInitialPredicate<S>(
   system: TransitionSystem<S>,
   operator: string,
-  steps: boolean,
-  pick: PickStates = filterStates,
+  hasTransitions: boolean,
+  filter: StateFilter = filterStates,
 ): TransitionSystem<S> {
   const { typeCorrect, operators, name } = system;
   const condition = operators.find(
@@ -91,7 +91,7 @@ export function startWhere<S>(
   }
   return {
     ...system,
-    init: () => pick(system, typeCorrect(), (state) => condition.value(state, []) === true),
-    next: (state) => (steps ? system.next(state) : []),
+    init: () => filter(system, typeCorrect(), (state) => condition.value(state, []) === true),
+    next: (state) => (hasTransitions ? system.next(state) : []),
   };
 }

@@ -29,7 +29,7 @@ export class TupleTable {
     const known = this.#slots[slot] as number;
     if (known >= 0) return known;
     const row = this.#size++;
-    this.#tuples = withRoom(this.#tuples, (row + 1) * this.width);
+    this.#tuples = ensureCapacity(this.#tuples, (row + 1) * this.width);
     // For a few elements, a loop is faster than `set`.
     for (let i = 0; i < this.width; i++) this.#tuples[row * this.width + i] = tuple[i] as number;
     this.#slots[slot] = row;
@@ -88,7 +88,7 @@ export class IntList {
   }
 
   push(number: number): void {
-    this.#numbers = withRoom(this.#numbers, this.#length + 1);
+    this.#numbers = ensureCapacity(this.#numbers, this.#length + 1);
     this.#numbers[this.#length++] = number;
   }
 
@@ -103,7 +103,7 @@ export class IntList {
 }
 
 /** Ensures a capacity: returns the array itself if it is long enough, and otherwise a larger copy. */
-export function withRoom(numbers: Int32Array, capacity: number): Int32Array {
+export function ensureCapacity(numbers: Int32Array, capacity: number): Int32Array {
   if (capacity <= numbers.length) return numbers;
   const larger = new Int32Array(Math.max(capacity, numbers.length * 2));
   larger.set(numbers);

@@ -1,12 +1,12 @@
 import type { Specification } from '@synod/spec';
 import { set, type TlaSet } from '@synod/tla';
 
-/** A test specification: a lift with a door. It refines `Place`, which has only a position. */
+/** A test specification: a lift with a door. It refines `Position`, which has only a position. */
 export type Constants = { readonly Floor: TlaSet<number>; readonly Button: TlaSet };
 export type State = { readonly floor: number; readonly open: boolean };
 
-const Place: Specification<{ readonly Floor: TlaSet<number> }, { readonly at: number }> = {
-  name: 'Place',
+const Position: Specification<{ readonly Floor: TlaSet<number> }, { readonly at: number }> = {
+  name: 'Position',
   constantNames: ['Floor'],
   variables: ['at'],
   constants: (assignment) => assignment as { readonly Floor: TlaSet<number> },
@@ -14,10 +14,10 @@ const Place: Specification<{ readonly Floor: TlaSet<number> }, { readonly at: nu
     for (const floor of k.Floor) yield { at: floor };
   },
   *Next(k) {
-    for (const floor of k.Floor) yield { action: 'Be', parameters: [floor], state: { at: floor } };
+    for (const floor of k.Floor) yield { action: 'MoveTo', parameters: [floor], state: { at: floor } };
   },
   actions: {
-    Be: {
+    MoveTo: {
       formals: { f: 'Floor' },
       *next(_, __, f) {
         yield { at: f as number };
@@ -64,7 +64,12 @@ export const Lift: Specification<Constants, State> = {
   },
   invariants: ['Open'],
   refinements: [
-    { name: 'P', above: Place, constants: (k) => ({ Floor: k.Floor }), mapping: (_, s) => ({ at: s.floor }) },
+    {
+      name: 'P',
+      above: Position,
+      constants: (k) => ({ Floor: k.Floor }),
+      mapping: (_, s) => ({ at: s.floor }),
+    },
   ],
 };
 

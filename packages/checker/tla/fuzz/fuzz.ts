@@ -50,28 +50,28 @@ async function runJob({ seed, from, to, progress }: Job): Promise<void> {
 }
 
 /** Runs a job in a child process under a watchdog. Returns its outcome, or the run at which it hung. */
-function runWithWatchdog(job: Job): Promise<Outcome | { readonly hung: number }> {
+function runWithWatchdog(job: Job): Promise<Outcome | { readonly hungRun: number }> {
   return new Promise((resolve, reject) => {
     const child = fork(fileURLToPath(import.meta.url), ['--job', JSON.stringify(job)], {
       execArgv: process.execArgv,
     });
     let last = -1;
-    let since = Date.now();
+    let lastProgressAt = Date.now();
     const timer = setInterval(() => {
       const run = readFileSync(job.progress).readUInt32LE(0);
       if (run !== last) {
         last = run;
-        since = Date.now();
+        lastProgressAt = Date.now();
         if (process.stderr.isTTY) process.stderr.write(`\r${run} of ${job.to}`);
-      } else if (Date.now() - since > hangTimeoutMs) {
+      } else if (Date.now() - lastProgressAt > hangTimeoutMs) {
         finish();
         child.kill('SIGKILL');
-        resolve({ hung: run });
+        resolve({ hungRun: run });
       }
     }, 500);
-    let ended = false;
+    let hasEnded = false;
     const finish = (): void => {
-      ended = true;
+      hasEnded = true;
       clearInterval(timer);
     };
     child.on('message', (outcome) => {
@@ -80,10 +80,10 @@ function runWithWatchdog(job: Job): Promise<Outcome | { readonly hung: number }>
     });
     child.on('error', reject);
     child.on('exit', () => {
-      if (ended) return;
+      if (hasEnded) return;
       finish();
       // A crash of the process, such as running out of memory, is a failure of the current run.
-      resolve({ hung: readFileSync(job.progress).readUInt32LE(0) });
+      resolve({ hungRun: readFileSync(job.progress).readUInt32LE(0) });
     });
   });
 }
@@ -105,9 +105,9 @@ async function main(runs: number, seed: number, only: number | undefined): Promi
   const outcome = await runWithWatchdog({ seed, from, to, progress });
   const seconds = (Date.now() - start) / 1000;
   rmSync(dir, { recursive: true });
-  if ('hung' in outcome) {
+  if ('hungRun' in outcome) {
     console.log(
-      `seed ${seed}, run ${outcome.hung}: hung or crashed the process; saved as ${save(seed, outcome.hung)}`,
+      `seed ${seed}, run ${outcome.hungRun}: hung or crashed the process; saved as ${save(seed, outcome.hungRun)}`,
     );
     return 1;
   }

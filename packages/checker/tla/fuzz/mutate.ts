@@ -202,7 +202,7 @@ const maxInputBytes = 40_000;
 /** Applies one to four mutations, usually one. */
 export function mutate(input: Uint8Array, other: Uint8Array, random: Random): Uint8Array {
   let result = input;
-  for (let left = 1 + random.below(random.pick([1, 1, 4])); left > 0; left--) {
+  for (let remaining = 1 + random.below(random.pick([1, 1, 4])); remaining > 0; remaining--) {
     result = random.pick(mutations)(result, random, other).slice(0, maxInputBytes);
   }
   return result;

@@ -71,20 +71,20 @@ function toChunks(input: Uint8Array, text: string, rng: Random): (Uint8Array | s
 /**
  * Executes the runs from `from` (inclusive) to `to` (exclusive), and stops at the first failure.
  *
- * @param before called before each run, so that a watchdog can tell which run hangs
+ * @param onRunStart called before each run, so that a watchdog can tell which run hangs
  */
 export async function fuzz(
   seed: number,
   from: number,
   to: number,
-  before?: (run: number) => void,
+  onRunStart?: (run: number) => void,
 ): Promise<Outcome> {
   const generate = inputs(seed);
   const decoder = new TextDecoder();
   let [accepted, rejected] = [0, 0];
   let slowest = { run: from, milliseconds: 0 };
   for (let run = from; run < to; run++) {
-    before?.(run);
+    onRunStart?.(run);
     const { target, input, rng } = generate(run);
     const start = performance.now();
     try {

@@ -68,10 +68,10 @@ export const targets: readonly Target[] = [
       const components = parseState(text);
       const read = stateReader();
       const first = read(text);
-      const again = read.entries(text);
+      const second = read.entries(text);
       if (
         components.length !== first.length ||
-        again.some(({ value }, i) => !equal(value, first[i] as TlaValue))
+        second.some(({ value }, i) => !equal(value, first[i] as TlaValue))
       ) {
         throw new Error('parsing the same input twice gave different results');
       }

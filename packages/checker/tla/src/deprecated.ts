@@ -1,10 +1,24 @@
 // Exports of earlier releases, kept for compatibility.
 
 export {
+  /** @deprecated Renamed to `assertExactExport`. */
+  assertExactExport as exactExport,
+} from './config/parser.js';
+export {
+  /** @deprecated Renamed to `describeFileError`. */
+  describeFileError as whyUnreadable,
   /** @deprecated Renamed to `formatError`. */
   formatError as describe,
 } from './error.js';
-export type {
+export {
+  /** @deprecated Renamed to `describeInvalidCharacter`. */
+  describeInvalidCharacter as foreignCharacter,
+} from './text/characters.js';
+export {
+  /** @deprecated Renamed to `findJsonSyntaxError`. */
+  findJsonSyntaxError as jsonFault,
+} from './text/json-scanner.js';
+export {
   /** @deprecated Renamed to `ValueInterner`. */
-  ValueInterner as Understand,
+  type ValueInterner as Understand,
 } from './tlc-output/printed-column.js';

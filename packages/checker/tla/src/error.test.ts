@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { whyUnreadable } from './error.js';
+import { describeFileError } from './error.js';
 import { isOutOfMemory } from './index.js';
 
 /** Returns the error that `act` throws. */
@@ -34,7 +34,7 @@ function readFailure(path: string): string {
   try {
     readFileSync(path);
   } catch (cause) {
-    return whyUnreadable(cause);
+    return describeFileError(cause);
   }
   return 'it can be read';
 }
@@ -48,7 +48,7 @@ test.each([
   expect(readFailure(join(import.meta.dirname, name))).toBe(reason);
 });
 
-test('whyUnreadable passes unknown errors through', () => {
-  expect(whyUnreadable(new Error('the disk is on fire'))).toBe('the disk is on fire');
-  expect(whyUnreadable('a string')).toBe('a string');
+test('describeFileError passes unknown errors through', () => {
+  expect(describeFileError(new Error('the disk is on fire'))).toBe('the disk is on fire');
+  expect(describeFileError('a string')).toBe('a string');
 });

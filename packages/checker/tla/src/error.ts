@@ -62,7 +62,7 @@ const reasons: { readonly [code: string]: string } = {
 };
 
 /** Turns an error of Node's file system API into a short reason for a message. */
-export function whyUnreadable(cause: unknown): string {
+export function describeFileError(cause: unknown): string {
   if (!(cause instanceof Error)) return String(cause);
   const code = 'code' in cause && typeof cause.code === 'string' ? cause.code : '';
   return reasons[code] ?? cause.message;

@@ -5,20 +5,20 @@
  */
 
 export { configValue, type Substitution } from './config/constants.js';
-export { type Config, exactExport, parseConfig } from './config/parser.js';
+export { assertExactExport, type Config, parseConfig } from './config/parser.js';
 export { endOfComment } from './config/tokenizer.js';
 export * from './deprecated.js';
 export { type DotValuesHandler, type DotValuesOptions, readDot, readDotValues } from './dot/read.js';
 export type { DotEdgeKind } from './dot/statement.js';
 export type { DotCounts, DotHandler, DotNode, DotOptions, DotSummary } from './dot/types.js';
 export {
+  describeFileError,
   EvaluationError,
   formatError,
   InputError,
   isOutOfMemory,
   type Place,
   SynodError,
-  whyUnreadable,
 } from './error.js';
 export { type ActionLabel, parseActionLabel } from './parse/action-label.js';
 export { parseState, type StateComponent, type StateReader, stateReader } from './parse/state.js';
@@ -26,11 +26,17 @@ export { splitTuple, type TupleReader, tupleReader } from './parse/tuple.js';
 export { parseValue } from './parse/value.js';
 export { type ValueReader, valueReader } from './parse/value-reader.js';
 export { ByteMemo, type ByteSpan, ByteTable, hashBytes } from './text/byte-table.js';
-export { foreignCharacter, quote } from './text/characters.js';
+export { describeInvalidCharacter, quote } from './text/characters.js';
 export type { Chunks, ReadOptions } from './text/chunks.js';
 export { decodeText } from './text/encoding.js';
 export { counted, thousands } from './text/format.js';
-export { type JsonFault, JsonScanner, jsonFault, parseJson, type Scanned } from './text/json-scanner.js';
+export {
+  findJsonSyntaxError,
+  JsonScanner,
+  type JsonSyntaxError as JsonFault,
+  parseJson,
+  type ScanResult as Scanned,
+} from './text/json-scanner.js';
 export { type DumpHandler, readDump } from './tlc-output/dump.js';
 export {
   type ErrorTrace,
@@ -43,7 +49,12 @@ export * from './tlc-output/messages.js';
 export * from './tlc-output/outcome.js';
 export { type PrintedHandler, readPrinted, readPrintedBytes } from './tlc-output/printed.js';
 export { PrintedColumn, type ValueInterner } from './tlc-output/printed-column.js';
-export * from './tlc-output/transitions.js';
+export {
+  readTransitions,
+  type TransitionAction as ExplainingAction,
+  type TransitionCounts,
+  type TransitionHandler,
+} from './tlc-output/transitions.js';
 export {
   mapping,
   product,

@@ -28,13 +28,13 @@ export const manifest: Manifest = {
 };
 
 /** Writes an export and its specification into two subdirectories. */
-export function writeExport(folder: string): { readonly folder: string; readonly specs: string } {
-  const dirs = { folder: join(folder, 'export'), specs: join(folder, 'specs') };
-  mkdirSync(dirs.folder);
+export function writeExport(dir: string): { readonly dir: string; readonly specs: string } {
+  const dirs = { dir: join(dir, 'export'), specs: join(dir, 'specs') };
+  mkdirSync(dirs.dir);
   mkdirSync(dirs.specs);
-  writeFileSync(join(dirs.folder, 'steps.dot.gz'), gzipSync(steps));
-  writeFileSync(join(dirs.folder, 'states.txt.gz'), gzipSync(states));
-  writeFileSync(join(dirs.folder, 'manifest.json'), manifestText(manifest));
+  writeFileSync(join(dirs.dir, 'steps.dot.gz'), gzipSync(steps));
+  writeFileSync(join(dirs.dir, 'states.txt.gz'), gzipSync(states));
+  writeFileSync(join(dirs.dir, 'manifest.json'), manifestText(manifest));
   writeFileSync(join(dirs.specs, 'M.tla'), moduleText);
   writeFileSync(join(dirs.specs, 'M.cfg'), 'INIT Init');
   return dirs;

@@ -15,18 +15,18 @@ const work = {
   },
   list: () => done,
   memory: () => new Uint8Array(8),
-  refuse: () => {
+  reject: () => {
     throw new InputError('bad-job', 'invalid job', { file: 'a.tla', line: 3 });
   },
-  break: () => {
+  crash: () => {
     throw new TypeError('a bug');
   },
-  leave: () => process.exit(3),
+  exit: () => process.exit(3),
   // Runs until the thread is terminated.
-  never: () => new Promise(() => {}),
+  hang: () => new Promise(() => {}),
 };
 
 serveJobs(
-  (job, report) => work[job.what](job, report),
+  (job, report) => work[job.type](job, report),
   (result) => (result instanceof Uint8Array ? [result.buffer] : []),
 );

@@ -46,12 +46,12 @@ export function mavenSource(environment: Environment): TlcSource {
 }
 
 /** The official release on GitHub, over HTTPS. */
-export function githubSource(get: typeof globalThis.fetch): TlcSource {
+export function githubSource(fetchUrl: typeof globalThis.fetch): TlcSource {
   return {
     name: 'GitHub',
     release: githubRelease,
     async fetch(dir) {
-      const response = await get(githubUrl, { signal: AbortSignal.timeout(githubTimeoutMs) });
+      const response = await fetchUrl(githubUrl, { signal: AbortSignal.timeout(githubTimeoutMs) });
       if (!response.ok) throw new Error(`HTTP ${response.status}`);
       const file = join(dir, githubRelease.file);
       await writeFile(file, new Uint8Array(await response.arrayBuffer()));
@@ -63,19 +63,19 @@ export function githubSource(get: typeof globalThis.fetch): TlcSource {
 /**
  * Downloads a jar to a temporary directory and then renames it, so that the cache never holds a partial file.
  *
- * @param accept throws if the jar must not be used
+ * @param verify throws if the jar must not be used
  * @returns the jar's path in the cache
  */
 export async function fetchInto(
   cache: string,
   source: TlcSource,
-  accept: (file: string) => Promise<void>,
+  verify: (file: string) => Promise<void>,
 ): Promise<string> {
   await mkdir(cache, { recursive: true });
   const dir = await mkdtemp(join(cache, '.fetch-'));
   try {
     const file = await source.fetch(dir);
-    await accept(file);
+    await verify(file);
     const cached = join(cache, source.release.file);
     await rename(file, cached);
     return cached;

@@ -6,7 +6,7 @@ import { delimiter, join, resolve } from 'node:path';
 export type Environment = { readonly [name: string]: string | undefined };
 
 /** The cache directory for downloads: `SYNOD_CACHE`, or else `synod` in `XDG_CACHE_HOME` or `~/.cache`. */
-export function cacheFolder(environment: Environment): string {
+export function cacheDirectory(environment: Environment): string {
   const explicit = environment['SYNOD_CACHE'];
   if (explicit) return explicit;
   const xdgCache = environment['XDG_CACHE_HOME'];

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { fakeProgram, temporaryDir } from '../test/temporary-dir.js';
-import { cacheFolder } from './environment.js';
+import { cacheDirectory } from './environment.js';
 import { type FindTlcOptions, findTlc } from './find.js';
 import { sha256 } from './model-sources.js';
 
@@ -29,13 +29,13 @@ async function findError(options: FindTlcOptions): Promise<InputError> {
   return error;
 }
 
-describe('cacheFolder', () => {
+describe('cacheDirectory', () => {
   it.each([
     [{ SYNOD_CACHE: '/a', XDG_CACHE_HOME: '/b', HOME: '/c' }, '/a'],
     [{ SYNOD_CACHE: '', XDG_CACHE_HOME: '/b', HOME: '/c' }, '/b/synod'],
     [{ HOME: '/c' }, '/c/.cache/synod'],
   ])('%j', (environment, expected) => {
-    expect(cacheFolder(environment)).toBe(expected);
+    expect(cacheDirectory(environment)).toBe(expected);
   });
 });
 

@@ -7,7 +7,7 @@ import { InputError } from '@synod/tla';
 import type { TlcOrigin } from '@synod/tla/node';
 import { runProcess } from './child-process.js';
 import { fetchInto, githubSource, mavenSource, releases, type TlcSource } from './download.js';
-import { cacheFolder, type Environment, findOnPath } from './environment.js';
+import { cacheDirectory, type Environment, findOnPath } from './environment.js';
 
 /** A TLC installation: a verified jar, and the Java executable to run it with. */
 export interface Tlc {
@@ -45,14 +45,14 @@ export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
   const explicitJar = environment['TLA2TOOLS_JAR'];
   if (explicitJar) return { java, ...(await verifyExplicitJar(resolve(explicitJar), environment)) };
 
-  const cache = resolve(cacheFolder(environment));
+  const cache = resolve(cacheDirectory(environment));
   for (const release of releases) {
     const jar = join(cache, release.file);
     if (!(await isFile(jar))) continue;
     await verify(jar, release.sha256, 'delete the file to download it again');
     return { java, jar, sha256: release.sha256, origin: release.origin };
   }
-  const tried = ['TLA2TOOLS_JAR is not set', `no jar is cached in ${cache}`];
+  const failures = ['TLA2TOOLS_JAR is not set', `no jar is cached in ${cache}`];
   const sources =
     options.offline === true
       ? []
@@ -60,10 +60,10 @@ export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
   for (const source of sources) {
     const outcome = await tryDownload(source, cache, options.log);
     if (typeof outcome !== 'string') return { java, ...outcome };
-    tried.push(outcome);
+    failures.push(outcome);
   }
   const advice = 'download tla2tools.jar from TLA+ v1.7.4 and set TLA2TOOLS_JAR to its path';
-  throw new InputError('no-tlc', `TLC was not found: ${tried.join(', ')}; ${advice}`);
+  throw new InputError('no-tlc', `TLC was not found: ${failures.join(', ')}; ${advice}`);
 }
 
 /** Downloads the jar, or returns the reason why that failed. A wrong hash throws instead. */
@@ -75,9 +75,9 @@ async function tryDownload(
   const { origin, sha256 } = source.release;
   log?.(`Downloading TLC (${origin}) from ${source.name} …`);
   try {
-    const accept = (file: string): Promise<void> =>
+    const verifyDownload = (file: string): Promise<void> =>
       verify(file, sha256, `the download from ${source.name} was discarded; investigate the mismatch`);
-    return { jar: await fetchInto(cache, source, accept), sha256, origin };
+    return { jar: await fetchInto(cache, source, verifyDownload), sha256, origin };
   } catch (error) {
     if (error instanceof InputError) throw error;
     const reason = error instanceof Error ? error.message : String(error);
@@ -151,13 +151,13 @@ async function findJava(environment: Environment): Promise<string> {
   for (const candidate of candidates) {
     if (candidate !== undefined && (await isRunnable(candidate, environment))) return candidate;
   }
-  const tried = [
+  const failures = [
     home ? `JAVA_HOME (${home}) has no working bin/java` : 'JAVA_HOME is not set',
     onPath === undefined ? 'java is not on PATH' : `${onPath} failed to run`,
   ];
   throw new InputError(
     'no-java',
-    `TLC requires Java, which was not found: ${tried.join(', ')}; install Java 11 or later, or set JAVA_HOME`,
+    `TLC requires Java, which was not found: ${failures.join(', ')}; install Java 11 or later, or set JAVA_HOME`,
   );
 }
 

@@ -5,7 +5,8 @@
  */
 
 export { untilInterrupted } from '@synod/signals/internal';
-export { cacheFolder, type Environment } from './environment.js';
+export * from './deprecated.js';
+export { cacheDirectory, type Environment } from './environment.js';
 export { type ExportOptions, exportModel } from './export/model.js';
 export type { ExportedInstance, ExportPlan } from './export/plan.js';
 export { exportWrapper, type Wrapper } from './export/wrapper.js';

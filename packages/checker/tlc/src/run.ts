@@ -32,7 +32,7 @@ export const mainClass = 'tlc2.TLC';
  * @returns TLC's exit code (see {@link exitMeaning}), or 128 plus the number of the signal that terminated it
  */
 export async function runTlc(request: RunTlcRequest): Promise<number> {
-  return untilInterrupted((signal) => runTlcUntil({ ...request, signal }), request.signal);
+  return untilInterrupted((signal) => runTlcWithSignal({ ...request, signal }), request.signal);
 }
 
 /**
@@ -53,19 +53,19 @@ export async function passThrough(
 const metadirOptions = new Set(['-metadir', '-checkpoint', '-recover']);
 
 /** {@link runTlc} for a caller that handles termination signals itself. */
-export async function runTlcUntil(request: RunTlcRequest): Promise<number> {
+export async function runTlcWithSignal(request: RunTlcRequest): Promise<number> {
   const scratch = await mkdtemp(join(tmpdir(), 'synod-tlc-'));
   try {
     // TLC extracts the standard modules to Java's temporary directory, so concurrent runs must not share it.
     const temporary = join(scratch, 'java');
     await mkdir(temporary);
     const keepsMetadir = request.arguments.some((argument) => metadirOptions.has(argument));
-    const added = keepsMetadir ? [] : ['-metadir', join(scratch, 'states')];
+    const metadirArguments = keepsMetadir ? [] : ['-metadir', join(scratch, 'states')];
     const options = [...javaOptions, ...(request.java ?? [])];
     const java = [...options, `-Djava.io.tmpdir=${temporary}`, '-cp', request.tlc.jar, mainClass];
     const processRequest: ProcessRequest = {
       command: request.tlc.java,
-      arguments: [...java, ...added, ...request.arguments],
+      arguments: [...java, ...metadirArguments, ...request.arguments],
       cwd: request.cwd,
       // TLC writes in the platform's encoding.
       environment: { ...process.env, LC_ALL: 'C.UTF-8' },
@@ -79,7 +79,7 @@ export async function runTlcUntil(request: RunTlcRequest): Promise<number> {
   }
 }
 
-const meanings: { readonly [code: number]: string } = {
+const exitCodeDescriptions: { readonly [code: number]: string } = {
   0: 'no error was found',
   1: 'TLC rejected its arguments, or failed to start',
   10: 'an ASSUME is false',
@@ -100,7 +100,8 @@ const meanings: { readonly [code: number]: string } = {
 /** Describes TLC's exit code in a short clause. */
 export function exitMeaning(code: number): string {
   return (
-    meanings[code] ?? (code > 128 && code < 150 ? 'TLC was terminated by a signal' : `exit code ${code}`)
+    exitCodeDescriptions[code] ??
+    (code > 128 && code < 150 ? 'TLC was terminated by a signal' : `exit code ${code}`)
   );
 }
 

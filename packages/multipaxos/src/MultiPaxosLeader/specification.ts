@@ -1,10 +1,10 @@
 import {
   type Constants as Assignment,
   assume,
-  onlySteps,
   readConstants,
   type Specification,
   scalar,
+  withoutProperties,
 } from '@synod/spec';
 import type { Ballot, Quorum } from '@synod/voting';
 import type { Command } from '../Log/index.js';
@@ -68,7 +68,7 @@ export const MultiPaxosLeader: Specification<Constants, State, MultiPaxosVocabul
     ...MultiPaxos.refinements,
     {
       name: 'MultiPaxos',
-      above: onlySteps(MultiPaxos),
+      above: withoutProperties(MultiPaxos),
       constants: (k: Constants) => k,
       mapping: (_, state) => state,
     },

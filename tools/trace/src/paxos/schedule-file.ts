@@ -6,7 +6,7 @@ import {
   type Schedule,
   ScheduleError,
 } from '@synod/simulator';
-import { InputError, whyUnreadable } from '@synod/tla';
+import { describeFileError, InputError } from '@synod/tla';
 import { readTextSync } from '@synod/tla/node';
 
 /** About the size of a schedule with the maximum number of moves. */
@@ -38,7 +38,7 @@ function parseFile<T>(file: string, parse: (text: string) => T): T {
     }
     throw new InputError(
       'cannot-read',
-      `cannot read the schedule: ${whyUnreadable(cause)}`,
+      `cannot read the schedule: ${describeFileError(cause)}`,
       { file },
       { cause },
     );

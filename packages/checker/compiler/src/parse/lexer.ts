@@ -1,4 +1,4 @@
-import { endOfComment, foreignCharacter, InputError } from '@synod/tla';
+import { describeInvalidCharacter, endOfComment, InputError } from '@synod/tla';
 import { operators, spellingsIn } from './operators.js';
 
 export interface Token {
@@ -122,7 +122,9 @@ function describeLexicalError(text: string, offset: number): string {
   const character = String.fromCodePoint(text.codePointAt(offset) as number);
   if (character === '(') return 'unterminated comment';
   if (character === '"') return 'unterminated string, or invalid `\\` escape in a string';
-  return /[!-~]/.test(character) ? `unexpected character \`${character}\`` : foreignCharacter(character);
+  return /[!-~]/.test(character)
+    ? `unexpected character \`${character}\``
+    : describeInvalidCharacter(character);
 }
 
 function blank(text: string): string {

@@ -1,4 +1,4 @@
-import { withRoom } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
 
 /**
  * The parent of each state, for reconstructing counterexamples. In breadth-first order parents never decrease, so they
@@ -14,7 +14,7 @@ export class ParentLinks {
   add(parent: number): void {
     this.#end += parent - this.#parent;
     this.#parent = parent;
-    if (this.#end >>> 5 >= this.#bits.length) this.#bits = withRoom(this.#bits, (this.#end >>> 5) + 1);
+    if (this.#end >>> 5 >= this.#bits.length) this.#bits = ensureCapacity(this.#bits, (this.#end >>> 5) + 1);
     this.#bits[this.#end >>> 5] = (this.#bits[this.#end >>> 5] as number) | (1 << (this.#end & 31));
     this.#end++;
     this.#rows++;

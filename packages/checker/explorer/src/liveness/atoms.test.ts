@@ -1,11 +1,11 @@
 import type { Behaviour } from '@synod/compiler';
-import type { FoundGraph } from '@synod/compiler/explore';
+import type { ExploredGraph } from '@synod/compiler/explore';
 import { expect, it } from 'vitest';
 import { AtomCache, bindAtoms } from './atoms.js';
 
 /** A graph in which a state is encoded as its number. */
-function graphOf(engine: object): FoundGraph {
-  return { engine, words: (state: number) => Int32Array.of(state), at: () => 0 } as unknown as FoundGraph;
+function graphOf(engine: object): ExploredGraph {
+  return { engine, words: (state: number) => Int32Array.of(state), at: () => 0 } as unknown as ExploredGraph;
 }
 
 it('evaluates an atom once per state across the graphs of a search, and again after a restart', () => {

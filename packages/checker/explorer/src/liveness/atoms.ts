@@ -1,10 +1,10 @@
 import type { Behaviour } from '@synod/compiler';
-import type { FoundGraph } from '@synod/compiler/explore';
+import type { ExploredGraph } from '@synod/compiler/explore';
 import type { GraphAtoms } from '@synod/liveness';
-import { withRoom } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
 
 /** Adapts the engine's predicates, which take encoded states, to the state numbers of a graph. */
-export function bindAtoms(atoms: Behaviour['atoms'], graph: FoundGraph): GraphAtoms {
+export function bindAtoms(atoms: Behaviour['atoms'], graph: ExploredGraph): GraphAtoms {
   return {
     state: (atom, state) => atoms.state(atom, graph.words(state), graph.at(state)),
     enabled: (atom, state) => atoms.enabled(atom, graph.words(state), graph.at(state)),
@@ -18,26 +18,26 @@ export function bindAtoms(atoms: Behaviour['atoms'], graph: FoundGraph): GraphAt
  * Otherwise the check of a partial graph could double the work.
  */
 export class AtomCache {
-  #engine: FoundGraph['engine'] | undefined;
+  #engine: ExploredGraph['engine'] | undefined;
   /** For each atom, two bits per state: the low bit is the value, and the high bit marks it as known. */
   #state: Int32Array[] = [];
   #enabled: Int32Array[] = [];
 
-  bind(atoms: Behaviour['atoms'], graph: FoundGraph): GraphAtoms {
+  bind(atoms: Behaviour['atoms'], graph: ExploredGraph): GraphAtoms {
     // A different engine means that the search has restarted.
     if (graph.engine !== this.#engine) [this.#engine, this.#state, this.#enabled] = [graph.engine, [], []];
     const { state, enabled, step } = bindAtoms(atoms, graph);
-    return { state: cached(this.#state, state), enabled: cached(this.#enabled, enabled), step };
+    return { state: memoize(this.#state, state), enabled: memoize(this.#enabled, enabled), step };
   }
 }
 
 const empty = new Int32Array(0);
 
-function cached(values: Int32Array[], evaluate: GraphAtoms['state']): GraphAtoms['state'] {
+function memoize(values: Int32Array[], evaluate: GraphAtoms['state']): GraphAtoms['state'] {
   return (atom, state) => {
     const word = state >>> 4;
     const shift = (state & 15) << 1;
-    const words = withRoom(values[atom] ?? empty, word + 1);
+    const words = ensureCapacity(values[atom] ?? empty, word + 1);
     values[atom] = words;
     const bits = ((words[word] as number) >>> shift) & 3;
     if (bits !== 0) return bits === 3;

@@ -3,11 +3,11 @@ import type { Behaviour, Temporal } from '@synod/compiler';
 import {
   type CompiledModel,
   type EngineExploration,
-  type FoundGraph,
-  inTime,
+  type ExploredGraph,
   type PathState,
+  withTimeLimit,
 } from '@synod/compiler/explore';
-import { type GraphAtoms, type Lasso, temporalChecker, trueAlong } from '@synod/liveness';
+import { evaluateOnLasso, type GraphAtoms, type Lasso, temporalChecker } from '@synod/liveness';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from '../job.js';
 import { AtomCache, bindAtoms } from './atoms.js';
@@ -35,7 +35,7 @@ export interface LivenessResult {
   readonly violation: LivenessViolation | undefined;
   readonly undecided: readonly { readonly name: string; readonly reason: string }[];
   /** With `explainFairness`: one for each property that holds only because of fairness. */
-  readonly unfair: readonly UnfairLasso[];
+  readonly unfairLassos: readonly UnfairLasso[];
   /** Whether a constraint removed steps, so that some behaviours were not examined. */
   readonly isConstrained: boolean;
 }
@@ -44,10 +44,10 @@ export interface LivenessResult {
 export function checkTemporalProperties(
   { model: { unchecked, engine }, options, deadline }: Job,
   {
-    ending,
+    ending: outcome,
     graph,
     judged: alreadyDecided = [],
-    left,
+    left: unexplored,
     atomCache,
   }: EngineExploration & Partial<Pick<PartialGraphChecker, 'atomCache'>>,
 ): LivenessResult {
@@ -55,10 +55,10 @@ export function checkTemporalProperties(
   const undecided = (reason: string): LivenessResult => ({
     violation: undefined,
     undecided: properties.map(({ name }) => ({ name, reason })),
-    unfair: [],
+    unfairLassos: [],
     isConstrained: false,
   });
-  if (properties.length === 0 || ending.type !== 'complete' || left !== undefined)
+  if (properties.length === 0 || outcome.type !== 'complete' || unexplored !== undefined)
     return undecided('not all states were explored');
   const reduction = engine.view !== undefined ? 'VIEW' : engine.representative ? 'SYMMETRY' : undefined;
   if (graph === undefined && reduction !== undefined)
@@ -67,10 +67,10 @@ export function checkTemporalProperties(
     );
   if (graph === undefined) return undecided('the transitions were not stored');
   try {
-    const done = inTime({ deadline })(() =>
+    const completed = withTimeLimit({ deadline })(() =>
       checkGraph(graph, { skip: alreadyDecided, explainFairness: options.explainFairness, atomCache }),
     );
-    return done?.value ?? undecided('timed out');
+    return completed?.value ?? undecided('timed out');
   } catch (error) {
     if (isModelError(error)) return undecided(formatError(error));
     throw error;
@@ -80,7 +80,7 @@ export function checkTemporalProperties(
 /** Checks temporal properties on random walks, one batch at a time. */
 export interface WalkChecker {
   /** Returns whether the simulation should continue. */
-  readonly onWalks: (graph: FoundGraph) => boolean;
+  readonly onWalks: (graph: ExploredGraph) => boolean;
   readonly result: () => LivenessResult;
 }
 
@@ -109,7 +109,7 @@ export function walkChecker({ unchecked }: CompiledModel, depthOption: string): 
     result: () => ({
       violation,
       undecided: unchecked.flatMap(({ name }) => (reason === undefined ? [] : [{ name, reason }])),
-      unfair: [],
+      unfairLassos: [],
       isConstrained: false,
     }),
   };
@@ -118,15 +118,15 @@ export function walkChecker({ unchecked }: CompiledModel, depthOption: string): 
 /** Looks for violations while the search is still running, because it may never end. */
 export interface PartialGraphChecker {
   /** Returns whether the search should continue. */
-  readonly onPartialGraph: (graph: FoundGraph) => boolean;
+  readonly onPartialGraph: (graph: ExploredGraph) => boolean;
   readonly violation: () => LivenessResult | undefined;
-  /** For the check of the complete graph. */
+  /** The cached atom values, which the check of the complete graph reuses. */
   readonly atomCache: AtomCache | undefined;
 }
 
 /** As on random walks, a fair lasso in a partial graph is a behaviour of the model. Finding none proves nothing. */
 export function partialGraphChecker(): PartialGraphChecker {
-  let violated: LivenessResult | undefined;
+  let violatedResult: LivenessResult | undefined;
   let atomCache: AtomCache | undefined;
   return {
     get atomCache() {
@@ -136,14 +136,14 @@ export function partialGraphChecker(): PartialGraphChecker {
       atomCache ??= new AtomCache();
       try {
         const result = checkGraph(graph, { atomCache });
-        if (result.violation !== undefined) violated = result;
+        if (result.violation !== undefined) violatedResult = result;
       } catch (error) {
         // The check of the complete graph reports the error.
         if (!isModelError(error)) throw error;
       }
-      return violated === undefined;
+      return violatedResult === undefined;
     },
-    violation: () => violated,
+    violation: () => violatedResult,
   };
 }
 
@@ -151,7 +151,7 @@ function isModelError(error: unknown): error is EvaluationError | InputError {
   return error instanceof EvaluationError || error instanceof InputError;
 }
 
-function hasFairLasso(graph: FoundGraph): boolean {
+function hasFairLasso(graph: ExploredGraph): boolean {
   const formulas = graph.engine.behaviour?.();
   if (formulas === undefined) return false;
   const check = temporalChecker(graph, bindAtoms(formulas.atoms, graph));
@@ -161,7 +161,7 @@ function hasFairLasso(graph: FoundGraph): boolean {
 
 /** A state graph on which temporal formulas can be evaluated. */
 interface TemporalGraph {
-  readonly graph: FoundGraph;
+  readonly graph: ExploredGraph;
   readonly atoms: GraphAtoms;
   readonly fairness: Behaviour['fairness'];
   readonly check: ReturnType<typeof temporalChecker>;
@@ -177,7 +177,7 @@ interface GraphCheckOptions {
 }
 
 function checkGraph(
-  graph: FoundGraph,
+  graph: ExploredGraph,
   { skip = [], explainFairness = false, atomCache }: GraphCheckOptions = {},
 ): LivenessResult {
   const formulas = graph.engine.behaviour?.();
@@ -187,7 +187,7 @@ function checkGraph(
   const atoms = atomCache?.bind(formulas.atoms, graph) ?? bindAtoms(formulas.atoms, graph);
   const temporal: TemporalGraph = { graph, atoms, fairness, check: temporalChecker(graph, atoms) };
   const isConstrained = graph.offsets.subarray(1).some((_, state) => graph.isCut(state));
-  const unfair: UnfairLasso[] = [];
+  const unfairLassos: UnfairLasso[] = [];
   for (const property of properties) {
     if (skip.includes(property.name)) continue;
     const verdict = temporal.check({ given: fairness, property: property.formula });
@@ -195,14 +195,14 @@ function checkGraph(
       return {
         violation: toViolation(temporal, property, verdict.lasso),
         undecided: [],
-        unfair,
+        unfairLassos,
         isConstrained,
       };
-    const excluded = explainFairness ? findUnfairLasso(temporal, property) : undefined;
-    if (excluded !== undefined) unfair.push(excluded);
+    const unfairLasso = explainFairness ? findUnfairLasso(temporal, property) : undefined;
+    if (unfairLasso !== undefined) unfairLassos.push(unfairLasso);
   }
   for (const condition of fairness) probeFairness(temporal, condition);
-  return { violation: undefined, undecided: [], unfair, isConstrained };
+  return { violation: undefined, undecided: [], unfairLassos, isConstrained };
 }
 
 function toViolation(
@@ -215,7 +215,7 @@ function toViolation(
   const stutters = cycle.length === 0;
   // The last step of a cycle returns to a state that is already on the path.
   if (!stutters) states.pop();
-  const reasons = explainViolation(formula, trueAlong(graph, atoms, lasso), prefix.length);
+  const reasons = explainViolation(formula, evaluateOnLasso(graph, atoms, lasso), prefix.length);
   const path = states.map((state) => graph.engine.decode(graph.words(state), graph.at(state)));
   return { type: 'liveness', name, path, loopStart: stutters ? undefined : prefix.length, reasons };
 }
@@ -244,21 +244,21 @@ function probeFairness(temporal: TemporalGraph, condition: Temporal): void {
 function findUnfairLasso(temporal: TemporalGraph, property: Property): UnfairLasso | undefined {
   const { graph, atoms, fairness, check } = temporal;
   const { formula } = property;
-  const needed = fairness.flatMap((dropped) => {
+  const necessary = fairness.flatMap((dropped) => {
     const verdict = check({
       given: fairness.filter((condition) => condition !== dropped),
       property: formula,
     });
     return verdict.holds ? [] : [{ dropped, lasso: verdict.lasso }];
   });
-  const withoutFairness = needed.length === 0 ? check({ given: [], property: formula }) : undefined;
-  const lasso = needed[0]?.lasso ?? (withoutFairness?.holds === false ? withoutFairness.lasso : undefined);
+  const withoutFairness = necessary.length === 0 ? check({ given: [], property: formula }) : undefined;
+  const lasso = necessary[0]?.lasso ?? (withoutFairness?.holds === false ? withoutFairness.lasso : undefined);
   if (lasso === undefined) return undefined;
-  const truthAlong = trueAlong(graph, atoms, lasso);
+  const valuesOnLasso = evaluateOnLasso(graph, atoms, lasso);
   return {
     lasso: toViolation(temporal, property, lasso),
-    excludedBy: sourceTexts(fairness.filter((condition) => truthAlong(condition)[0] === false)),
-    alsoNeeded: sourceTexts(needed.slice(1).map(({ dropped }) => dropped)),
+    excludedBy: sourceTexts(fairness.filter((condition) => valuesOnLasso(condition)[0] === false)),
+    alsoNeeded: sourceTexts(necessary.slice(1).map(({ dropped }) => dropped)),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Temporal } from '@synod/compiler';
 
 /** The truth value of a formula at each position of a lasso. */
-type TruthAlong = (formula: Temporal) => readonly boolean[];
+type LassoEvaluator = (formula: Temporal) => readonly boolean[];
 
 const maxQuoteLength = 80;
 
@@ -12,7 +12,7 @@ const maxQuoteLength = 80;
  */
 export function explainViolation(
   formula: Temporal,
-  truthAlong: TruthAlong,
+  valuesOnLasso: LassoEvaluator,
   loopStart: number,
 ): readonly string[] {
   /** Explains why `part` has the truth value `value` at `position`. */
@@ -25,7 +25,7 @@ export function explainViolation(
       case 'and':
       case 'or': {
         // One operand explains a true disjunction or a false conjunction. The other two cases need all operands.
-        const decisive = part.items.filter((item) => truthAlong(item)[position] === value);
+        const decisive = part.items.filter((item) => valuesOnLasso(item)[position] === value);
         const shown = (part.type === 'or') === value ? decisive.slice(0, 1) : decisive;
         return shown.flatMap((item) => explain(item, value, position));
       }
@@ -33,16 +33,18 @@ export function explainViolation(
       case 'eventually': {
         if ((part.type === 'always') === value) return [describeSuffix(part.of, value, position)];
         // A single position decides. For a false `[]<>P`, it is one after which P is never true again.
-        const truth = truthAlong(part.of);
-        const decisive = positionsFrom(position, loopStart, truth.length).find((at) => truth[at] === value);
+        const values = valuesOnLasso(part.of);
+        const decisive = positionsFrom(position, loopStart, values.length).find(
+          (index) => values[index] === value,
+        );
         return explain(part.of, value, decisive ?? position);
       }
       case 'fair': {
-        const when = part.kind === 'weak' ? 'continuously from some state on' : 'infinitely often';
+        const frequency = part.kind === 'weak' ? 'continuously from some state on' : 'infinitely often';
         return [
           value
             ? `${text} is satisfied`
-            : `${text} is violated: the action is enabled ${when}, but is never taken`,
+            : `${text} is violated: the action is enabled ${frequency}, but is never taken`,
         ];
       }
       case 'enabled':
@@ -61,7 +63,7 @@ function positionsFrom(position: number, loopStart: number, length: number): rea
   return [...all.slice(position), ...all.slice(loopStart, position)];
 }
 
-/** Says that a formula has the same truth value at every position from `position` on. */
+/** Describes a formula that has the same truth value at every position from `position` on. */
 function describeSuffix(formula: Temporal, value: boolean, position: number): string {
   if (formula.type === 'not') return describeSuffix(formula.of, !value, position);
   // `<>[]P` is false: P is false infinitely often.

@@ -5,7 +5,17 @@ import { isConflicting } from './decisions.js';
 import type { ValenceGraph } from './graph.js';
 import { type Path, shortestPath } from './paths.js';
 
-/** The classification of a consensus algorithm. These strings appear in the JSON of `synod valence`. */
+/**
+ * The classification of a consensus algorithm. These strings appear in the JSON of `synod valence`.
+ *
+ * - `two-answers`: two different values can be decided.
+ * - `undecided`: a fair behaviour stays bivalent forever (a livelock).
+ * - `last-ballot`: the critical states exist only because the ballots are bounded.
+ * - `critical`: there is a critical state.
+ * - `unfair`: there are bivalent states, but no critical state and no fair livelock.
+ * - `settled`: the initial state already determines the decision.
+ * - `none`: no decision is reachable.
+ */
 export type ValenceOutcome =
   | 'two-answers'
   | 'undecided'
@@ -15,7 +25,7 @@ export type ValenceOutcome =
   | 'settled'
   | 'none';
 
-/** How long the decision of a consensus algorithm stays open, and which step determines it. */
+/** The valence analysis of a consensus algorithm: how long it stays bivalent, and which step determines the decision. */
 export interface ValenceReport {
   readonly outcome: ValenceOutcome;
   readonly critical: CriticalState | undefined;
@@ -27,14 +37,14 @@ export interface ValenceReport {
 }
 
 /** Classifies an algorithm by the valence of its states, and finds the runs that show why. */
-export function analyzeValence(annotated: ValenceGraph): ValenceReport {
+export function analyzeValence(valenceGraph: ValenceGraph): ValenceReport {
   const evidence = {
-    critical: nearestCriticalState(annotated),
-    bound: findBallotBound(annotated),
-    conflict: findConflict(annotated),
-    livelock: findLivelock(annotated),
+    critical: nearestCriticalState(valenceGraph),
+    bound: findBallotBound(valenceGraph),
+    conflict: findConflict(valenceGraph),
+    livelock: findLivelock(valenceGraph),
   };
-  return { outcome: classify(annotated, evidence), ...evidence };
+  return { outcome: classify(valenceGraph, evidence), ...evidence };
 }
 
 function classify(

@@ -20,8 +20,8 @@ const maxStatesToExtend = 10_000;
 const maxExtendedStates = 400_000;
 
 /** Detects critical states that may be an artifact of bounding the ballots, and tests this by adding a ballot. */
-export function findBallotBound(annotated: ValenceGraph): BallotBound | undefined {
-  const { valence, model, graph } = annotated;
+export function findBallotBound(valenceGraph: ValenceGraph): BallotBound | undefined {
+  const { valence, model, graph } = valenceGraph;
   const candidates = Object.entries(model.spec.constants ?? {}).flatMap(([constant, value]) => {
     // Other sets of numbers, such as node ids, could match by coincidence.
     if (!/ballot/i.test(constant)) return [];
@@ -31,13 +31,13 @@ export function findBallotBound(annotated: ValenceGraph): BallotBound | undefine
   });
   const bound = candidates.find(({ last }) =>
     valence.critical.every((state) =>
-      decidingSteps(annotated, state).every(({ process }) => process === `${last}`),
+      decidingSteps(valenceGraph, state).every(({ process }) => process === `${last}`),
     ),
   );
   if (valence.critical.length === 0 || bound === undefined) return undefined;
   if (graph.size > maxStatesToExtend) return { ...bound, stillCritical: undefined };
   try {
-    return { ...bound, stillCritical: countStillCritical(annotated, bound) };
+    return { ...bound, stillCritical: countStillCritical(valenceGraph, bound) };
   } catch (error) {
     // The specification may not allow another ballot.
     if (error instanceof InputError || error instanceof EvaluationError)

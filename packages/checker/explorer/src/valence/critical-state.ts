@@ -23,12 +23,12 @@ export interface DecidingStep {
 }
 
 /** The critical state that is nearest to an initial state, if there is one. */
-export function nearestCriticalState(annotated: ValenceGraph): CriticalState | undefined {
-  const { graph, valence } = annotated;
+export function nearestCriticalState(valenceGraph: ValenceGraph): CriticalState | undefined {
+  const { graph, valence } = valenceGraph;
   const [state] = valence.critical;
   if (state === undefined) return undefined;
   const transitions = valence.paths.to(state).map((step) => transitionAt(graph, step));
-  const steps = decidingSteps(annotated, state);
+  const steps = decidingSteps(valenceGraph, state);
   const processes = [...new Set(steps.flatMap(({ process }) => process ?? []))];
   const [first] = processes;
   return {
@@ -36,13 +36,13 @@ export function nearestCriticalState(annotated: ValenceGraph): CriticalState | u
     path: { start: valence.paths.start(state), transitions },
     processes,
     steps,
-    withoutProcess: first === undefined ? undefined : decideWithout(annotated, state, first),
+    withoutProcess: first === undefined ? undefined : runWithoutProcess(valenceGraph, state, first),
   };
 }
 
 /** One step per decision, from a single process if its own steps lead to different decisions. Otherwise one per process and decision. */
-export function decidingSteps(annotated: ValenceGraph, state: number): readonly DecidingStep[] {
-  const { graph, valence, decisions, isCrash, processOf } = annotated;
+export function decidingSteps(valenceGraph: ValenceGraph, state: number): readonly DecidingStep[] {
+  const { graph, valence, decisions, isCrash, processOf } = valenceGraph;
   const steps = transitionsFrom(graph, state)
     .filter(({ label }) => !isCrash(label))
     .map((transition): DecidingStep => {
@@ -51,11 +51,11 @@ export function decidingSteps(annotated: ValenceGraph, state: number): readonly 
     });
   const stepsOf = (process: string | undefined): readonly DecidingStep[] =>
     steps.filter((step) => step.process === process);
-  const decider = steps.find(
+  const decidingStep = steps.find(
     ({ process, decision }) =>
       process !== undefined && stepsOf(process).some((step) => step.decision !== decision),
   );
-  const candidates = decider === undefined ? steps : stepsOf(decider.process);
+  const candidates = decidingStep === undefined ? steps : stepsOf(decidingStep.process);
   return candidates.filter(
     (step) =>
       step ===
@@ -64,12 +64,12 @@ export function decidingSteps(annotated: ValenceGraph, state: number): readonly 
 }
 
 /** The process crashes, or takes no further step if the specification has no crash action for it. */
-function decideWithout(
-  annotated: ValenceGraph,
+function runWithoutProcess(
+  valenceGraph: ValenceGraph,
   state: number,
   process: string,
 ): CriticalState['withoutProcess'] {
-  const { graph, isCrash, processOf, decidedIn, decisions } = annotated;
+  const { graph, isCrash, processOf, decidedIn, decisions } = valenceGraph;
   const crash = transitionsFrom(graph, state).find(
     ({ label }) => isCrash(label) && processOf(label) === process,
   );

@@ -1,5 +1,5 @@
 // A set of decisions is represented as a bit mask.
-import { mostDecisions } from '@synod/liveness';
+import { maxDecisions } from '@synod/liveness';
 import { InputError, parseValue, TlaSet } from '@synod/tla';
 
 /**
@@ -25,8 +25,8 @@ export function encodeDecisions(
       return mask | (1 << (bit < 0 ? decisions.push(decision) - 1 : bit));
     }, 0);
   });
-  if (decisions.length <= mostDecisions) return { decisions, masks };
-  const message = `${name} has ${decisions.length} distinct decisions, but the limit is ${mostDecisions}: use a cfg file with fewer values`;
+  if (decisions.length <= maxDecisions) return { decisions, masks };
+  const message = `${name} has ${decisions.length} distinct decisions, but the limit is ${maxDecisions}: use a cfg file with fewer values`;
   throw new InputError('decided', message);
 }
 

@@ -89,15 +89,15 @@ export async function findValence(file: string, options: ValenceOptions = {}): P
   };
 }
 
-function decisionsName({ engine }: OpenedEngine, given: string | undefined, file: string): string {
-  const name = (given === undefined ? defaults.decided : [given]).find(
+function decisionsName({ engine }: OpenedEngine, requestedName: string | undefined, file: string): string {
+  const name = (requestedName === undefined ? defaults.decided : [requestedName]).find(
     (candidate) => engine.variables.includes(candidate) || engine.operator(candidate)?.formals.length === 0,
   );
   if (name !== undefined) return name;
   const message =
-    given === undefined
+    requestedName === undefined
       ? `cannot determine the decisions of ${engine.name}: use --decided to name a variable or definition whose value is the set of decisions made so far`
-      : `${engine.name} has no variable or parameterless definition named ${given}`;
+      : `${engine.name} has no variable or parameterless definition named ${requestedName}`;
   throw new InputError('decided', message, { file });
 }
 

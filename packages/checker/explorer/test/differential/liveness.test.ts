@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { live } from '../../../compiler/test/differential/generate/temporal.js';
+import { livenessSpec } from '../../../compiler/test/differential/generate/temporal.js';
 import { holdsInSynod } from './liveness.js';
 
 // TLC's recorded verdicts for generated specifications, by number. `liveness.long.test.ts` runs TLC on others.
@@ -16,7 +16,7 @@ const violated = [
 it("agrees with TLC's recorded liveness verdicts", async () => {
   const wrong: number[] = [];
   for (const number of [...holding, ...violated]) {
-    if ((await holdsInSynod(live(1, number))) !== holding.includes(number)) wrong.push(number);
+    if ((await holdsInSynod(livenessSpec(1, number))) !== holding.includes(number)) wrong.push(number);
   }
   expect(wrong).toEqual([]);
 });

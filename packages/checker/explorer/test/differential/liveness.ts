@@ -1,10 +1,10 @@
-import { type Live, liveModel } from '../../../compiler/test/differential/generate/temporal.js';
+import { type LivenessSpec, livenessModel } from '../../../compiler/test/differential/generate/temporal.js';
 import { checkModel } from '../../src/index.js';
 import { writeModel } from '../write-model.js';
 
 /** Whether `checkModel` finds that the property of a generated specification holds. */
-export async function holdsInSynod(generated: Live): Promise<boolean> {
-  const { root, texts, cfg } = liveModel([generated]);
+export async function holdsInSynod(generated: LivenessSpec): Promise<boolean> {
+  const { root, texts, cfg } = livenessModel([generated]);
   const { verdict, violation, message } = await checkModel(writeModel(root, texts, cfg));
   if (verdict === 'holds') return true;
   if (violation?.kind === 'liveness' || violation?.kind === 'property') return false;

@@ -19,7 +19,7 @@ const models: Readonly<Record<ModelName, (initial: unknown) => Model>> = {
   set: valueSet,
 };
 
-/** The names that Knossos uses for some of them. */
+/** Knossos's names for some of the models. */
 const aliases: Readonly<Record<string, ModelName>> = {
   'cas-register': 'register',
   'multi-register': 'store',
@@ -68,7 +68,8 @@ function appendedValue(value: unknown): unknown {
 function inferModelName(history: readonly HistoryEvent[]): ModelName {
   const events = history.filter(({ process }) => process !== 'nemesis');
   const names = new Set(events.filter(({ type }) => type === 'invoke').map(({ f }) => f));
-  const hasOnly = (...known: readonly string[]): boolean => [...names].every((name) => known.includes(name));
+  const hasOnly = (...supported: readonly string[]): boolean =>
+    [...names].every((name) => supported.includes(name));
   if (hasOnly('read', 'add', 'remove') && (names.has('add') || names.has('remove'))) return 'set';
   if (hasOnly('enqueue', 'dequeue', 'drain')) return 'queue';
   if (hasOnly('acquire', 'release', 'lock', 'unlock', 'holds')) {

@@ -24,12 +24,12 @@ function queueStep(
   values: readonly unknown[],
   f: string,
   args: unknown,
-  answer: unknown,
+  result: unknown,
 ): readonly unknown[] | undefined {
   if (f === 'enqueue') return [...values, args];
-  if (f === 'drain') return answer === undefined || isSame(answer, values) ? [] : undefined;
+  if (f === 'drain') return result === undefined || isSame(result, values) ? [] : undefined;
   if (f !== 'dequeue') throw unknownOperation('queue', f, 'enqueue, dequeue and drain');
-  return answer === undefined || isSame(answer, values[0] ?? null) ? values.slice(1) : undefined;
+  return result === undefined || isSame(result, values[0] ?? null) ? values.slice(1) : undefined;
 }
 
 /**
@@ -40,15 +40,15 @@ export function isQueue(model: Model): boolean {
   return model.step === queueStep && !isChanged && isSame(model.init, []);
 }
 
-function isEmptyDequeue(f: string, _args: unknown, answer: unknown): boolean {
-  return f === 'dequeue' && answer === null;
+function isEmptyDequeue(f: string, _args: unknown, result: unknown): boolean {
+  return f === 'dequeue' && result === null;
 }
 
 /** Ranks enqueues by when their values are dequeued. Dequeues can safely take effect as early as possible. */
 function rankByDequeue(operations: readonly Operation[]): ReadonlyMap<Operation, number> {
   const dequeuedAt = new Map<string, number>();
-  for (const { f, answer, returned } of operations) {
-    if (f === 'dequeue' && answer !== undefined) dequeuedAt.set(canonical(answer), returned);
+  for (const { f, answer: result, returned } of operations) {
+    if (f === 'dequeue' && result !== undefined) dequeuedAt.set(canonical(result), returned);
   }
   return new Map(
     operations.map((operation) => [
@@ -64,15 +64,15 @@ export function unorderedQueue(): Model<readonly unknown[]> {
     name: 'unordered queue',
     init: [],
     reads: isEmptyDequeue,
-    step(values, f, args, answer) {
+    step(values, f, args, result) {
       if (f === 'enqueue') return sorted([...values, args]);
       if (f === 'drain') {
-        const isAll = answer === undefined || (Array.isArray(answer) && hasSameValues(answer, values));
+        const isAll = result === undefined || (Array.isArray(result) && hasSameValues(result, values));
         return isAll ? [] : undefined;
       }
       if (f !== 'dequeue') throw unknownOperation('queue', f, 'enqueue, dequeue and drain');
-      if (answer === null) return values.length === 0 ? values : undefined;
-      const index = values.findIndex((value) => isSame(value, answer));
+      if (result === null) return values.length === 0 ? values : undefined;
+      const index = values.findIndex((value) => isSame(value, result));
       return index < 0 ? undefined : values.toSpliced(index, 1);
     },
     outcomes(values, f, args) {
@@ -94,17 +94,17 @@ export function valueSet(): Model<readonly unknown[]> {
     name: 'set',
     init: [],
     reads: (f) => f === 'read',
-    step(values, f, args, answer) {
+    step(values, f, args, result) {
       const remaining = f === 'read' ? values : values.filter((value) => !isSame(value, args));
       if (f === 'add') return sorted([...remaining, args]);
       if (f === 'remove') return remaining;
       if (f !== 'read') throw unknownOperation('set', f, 'add, remove and read');
-      if (answer === undefined) return values;
-      if (answer !== null && !Array.isArray(answer)) {
-        const message = `"read" on a set must return a list of values, got ${canonical(answer)}; a counter needs a custom model`;
+      if (result === undefined) return values;
+      if (result !== null && !Array.isArray(result)) {
+        const message = `"read" on a set must return a list of values, got ${canonical(result)}; a counter needs a custom model`;
         throw new HistoryError('operation', message);
       }
-      return hasSameValues(answer ?? [], values) ? values : undefined;
+      return hasSameValues(result ?? [], values) ? values : undefined;
     },
     answer: (values, f) => (f === 'read' ? values : undefined),
   };
@@ -113,8 +113,8 @@ export function valueSet(): Model<readonly unknown[]> {
 /**
  * Whether a result has exactly the sorted values of a state. Most mismatches differ in length, which avoids the sort.
  */
-function hasSameValues(answer: readonly unknown[], values: readonly unknown[]): boolean {
-  return answer.length === values.length && isSame(sorted(answer), values);
+function hasSameValues(result: readonly unknown[], values: readonly unknown[]): boolean {
+  return result.length === values.length && isSame(sorted(result), values);
 }
 
 function sorted(values: readonly unknown[]): readonly unknown[] {

@@ -3,7 +3,7 @@ import { checkLinearizability } from '../check.js';
 import { readHistory } from '../read/formats.js';
 import { lock } from './lock.js';
 
-const verdictOn = (text: string): string => checkLinearizability(readHistory(text).events, lock()).type;
+const verdictOf = (text: string): string => checkLinearizability(readHistory(text).events, lock()).type;
 
 const held = '1 :invoke :acquire nil\n1 :ok :acquire 5\n';
 
@@ -11,22 +11,22 @@ it.each([
   ['holds', 'holds'],
   ['release', 'holds'],
   ['holds', 'release'],
-])('an expired lease (%s → false) does not come back (%s → true)', (first, second) => {
+])('an expired lease (%s → false) is never held again (%s → true)', (first, second) => {
   const ended = `${held}1 :invoke :${first} 5\n1 :ok :${first} false\n`;
-  expect(verdictOn(ended)).toBe('linearizable');
-  expect(verdictOn(`${ended}1 :invoke :${second} 5\n1 :ok :${second} true`)).toBe('not-linearizable');
+  expect(verdictOf(ended)).toBe('linearizable');
+  expect(verdictOf(`${ended}1 :invoke :${second} 5\n1 :ok :${second} true`)).toBe('not-linearizable');
 });
 
 it('a token that no result reported must belong to an acquire of unknown outcome', () => {
   const holds = '2 :invoke :holds 7\n2 :ok :holds true\n';
-  expect(verdictOn(`${held}${holds}`)).toBe('not-linearizable');
+  expect(verdictOf(`${held}${holds}`)).toBe('not-linearizable');
   const lost = `${held}3 :invoke :acquire nil\n3 :info :acquire nil\n`;
-  expect(verdictOn(`${lost}${holds}`)).toBe('linearizable');
+  expect(verdictOf(`${lost}${holds}`)).toBe('linearizable');
   // After that, no lower token can hold the lock.
-  expect(verdictOn(`${lost}${holds}1 :invoke :holds 5\n1 :ok :holds true`)).toBe('not-linearizable');
+  expect(verdictOf(`${lost}${holds}1 :invoke :holds 5\n1 :ok :holds true`)).toBe('not-linearizable');
 });
 
 it('a token is the same as a string and as a number', () => {
   const text = '1 :invoke :acquire nil\n1 :ok :acquire "5"\n1 :invoke :holds 5\n1 :ok :holds true';
-  expect(verdictOn(text)).toBe('linearizable');
+  expect(verdictOf(text)).toBe('linearizable');
 });

@@ -13,7 +13,7 @@ interface LockState {
 }
 
 /**
- * A lock with leases and fencing tokens. When a lease expires, the lock passes on while its holder may still believe
+ * A lock with leases and fencing tokens. When a lease expires, the lock can be acquired again while its holder may still believe
  * that it holds it. So two clients may appear to hold it at once, and only the tokens show which came later.
  *
  * - `acquire`: returns a token higher than all earlier ones, also as `{ token }`; or false if the lock is held
@@ -24,23 +24,23 @@ export function lock(): Model<LockState> {
   return {
     name: 'lock',
     init: { token: null, held: 'no' },
-    step(state, f, args, answer) {
-      if (f === 'acquire' || f === 'lock') return acquire(state, answer);
+    step(state, f, args, result) {
+      if (f === 'acquire' || f === 'lock') return acquire(state, result);
       const isRelease = f === 'release' || f === 'unlock';
       if (!isRelease && f !== 'holds') throw unknownOperation('lock', f, 'acquire, release and holds');
       const token = tokenOf(args);
       const mayHold = state.held !== 'no' && (token === undefined || isHighest(token, state));
-      if (answer === true) {
+      if (result === true) {
         if (!mayHold) return undefined;
         return {
           token: token ?? state.token,
           held: isRelease ? 'no' : token === undefined ? state.held : 'yes',
         };
       }
-      // Without a token, the caller may not be the holder. With one, a lease that was seen to have expired does not
-      // come back.
+      // Without a token, the caller may not be the holder. With one, a lease that was observed to have expired
+      // stays expired.
       const isHolder = mayHold && token !== undefined && state.held === 'yes';
-      return isHolder && (isRelease || answer === false) ? { ...state, held: 'no' } : state;
+      return isHolder && (isRelease || result === false) ? { ...state, held: 'no' } : state;
     },
     answer(state, f) {
       if (f !== 'acquire' && f !== 'lock') return undefined;
@@ -49,12 +49,12 @@ export function lock(): Model<LockState> {
   };
 }
 
-function acquire(state: LockState, answer: unknown): LockState | undefined {
-  if (answer === undefined) return { token: nextToken(state.token), held: 'perhaps' };
-  if (answer === false) return state.held === 'no' ? undefined : state;
-  const token = tokenOf(answer);
+function acquire(state: LockState, result: unknown): LockState | undefined {
+  if (result === undefined) return { token: nextToken(state.token), held: 'perhaps' };
+  if (result === false) return state.held === 'no' ? undefined : state;
+  const token = tokenOf(result);
   if (token === undefined) {
-    const message = `"acquire" must return an integer token, got ${canonical(answer)}; for locks without tokens, use the "mutex" model`;
+    const message = `"acquire" must return an integer token, got ${canonical(result)}; for locks without tokens, use the "mutex" model`;
     throw new HistoryError('operation', message);
   }
   return state.token === null || BigInt(token) > BigInt(state.token) ? { token, held: 'yes' } : undefined;
@@ -87,13 +87,13 @@ export function mutex(): Model<boolean> {
   return {
     name: 'mutex',
     init: false,
-    step(isHeld, f, _args, answer) {
+    step(isHeld, f, _args, result) {
       if (f === 'acquire' || f === 'lock') {
-        if (answer === false) return isHeld ? isHeld : undefined;
+        if (result === false) return isHeld ? isHeld : undefined;
         return isHeld ? undefined : true;
       }
       if (f !== 'release' && f !== 'unlock') throw unknownOperation('mutex', f, 'acquire and release');
-      if (answer === false) return isHeld ? undefined : isHeld;
+      if (result === false) return isHeld ? undefined : isHeld;
       return isHeld ? false : undefined;
     },
     answer: (isHeld, f) => (f === 'acquire' || f === 'lock' ? !isHeld : isHeld),

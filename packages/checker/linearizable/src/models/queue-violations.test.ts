@@ -8,7 +8,7 @@ import { findQueueViolation } from './queue-violations.js';
 
 interface Call {
   readonly event: HistoryEvent;
-  answer?: unknown;
+  result?: unknown;
 }
 
 /**
@@ -33,16 +33,16 @@ function randomQueueHistory(seed: number, wrongOneIn: number, unknownOneIn: numb
       const event: HistoryEvent = { process, type: 'invoke', f, value: f === 'enqueue' ? count++ : null };
       events.push(event);
       open.set(process, { event });
-    } else if (call.answer === undefined && below(8) > 0) {
+    } else if (call.result === undefined && below(8) > 0) {
       const { f, value } = call.event;
       if (f === 'enqueue') values.push(value as number);
-      call.answer = f === 'enqueue' ? value : f === 'drain' ? values : (values.shift() ?? null);
+      call.result = f === 'enqueue' ? value : f === 'drain' ? values : (values.shift() ?? null);
       if (f === 'drain') values = [];
       if (f === 'dequeue' && below(wrongOneIn) === 0)
-        call.answer = [null, ...Array(count).keys()][below(count + 1)];
+        call.result = [null, ...Array(count).keys()][below(count + 1)];
     } else {
-      const isLost = call.answer === undefined || (unknownOneIn > 0 && below(unknownOneIn) === 0);
-      events.push({ ...call.event, type: isLost ? 'info' : 'ok', value: isLost ? null : call.answer });
+      const isLost = call.result === undefined || (unknownOneIn > 0 && below(unknownOneIn) === 0);
+      events.push({ ...call.event, type: isLost ? 'info' : 'ok', value: isLost ? null : call.result });
       open.delete(process);
     }
   }
@@ -53,7 +53,7 @@ it.each([
   ['known', 50],
   ['often unknown', 4],
 ])('reports a queue violation only if no linearization exists: outcomes are %s', (_, unknownOneIn) => {
-  const falseAlarms: string[] = [];
+  const falsePositives: string[] = [];
   const counts = { right: 0, wrong: 0, proved: 0 };
   for (let seed = 1; seed <= 150; seed++) {
     const history = randomQueueHistory(seed, 2, unknownOneIn);
@@ -65,16 +65,16 @@ it.each([
     counts.proved++;
     // The counterexample must be non-linearizable by itself.
     if (isLinearizable || isLinearizableByBruteForce(violation.part, queue()))
-      falseAlarms.push(`seed ${seed}: ${canonical(history)}`);
+      falsePositives.push(`seed ${seed}: ${canonical(history)}`);
   }
-  expect(falseAlarms).toEqual([]);
+  expect(falsePositives).toEqual([]);
   expect(counts.right).toBeGreaterThan(50);
   // An operation of unknown outcome can hide a violation from this check, but rarely does.
   expect(counts.proved).toBeGreaterThan(counts.wrong * 0.9);
   expect(counts.wrong).toBeGreaterThan(15);
 });
 
-it.each<[what: string, change: (values: unknown[]) => void, wrong: unknown, part: readonly string[]]>([
+it.each<[description: string, change: (values: unknown[]) => void, wrong: unknown, part: readonly string[]]>([
   [
     'a value overtakes another',
     (values) => values.splice(10, 3, 12, 11, 10),
@@ -107,7 +107,7 @@ it.each<[what: string, change: (values: unknown[]) => void, wrong: unknown, part
   const verdict = checkLinearizability(events, queue(), { configurations: 20_000 });
   expect(verdict).toMatchObject({ type: 'not-linearizable', operation: { f: 'dequeue', answer: wrong } });
   const shown = verdict.type === 'not-linearizable' ? verdict.part : [];
-  expect(shown.map(({ f, answer }) => `${f} ${String(answer)}`)).toEqual(part);
+  expect(shown.map(({ f, answer: result }) => `${f} ${String(result)}`)).toEqual(part);
 });
 
 it('leaves a model that is derived from the queue to the search', () => {

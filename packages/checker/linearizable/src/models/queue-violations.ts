@@ -17,19 +17,19 @@ interface Item {
  * The interval in which a value is certainly in the queue: from the completion of its enqueue to the first possible
  * dequeue.
  */
-interface Residence {
+interface QueuedInterval {
   readonly enqueued: Operation;
   readonly dequeued: Operation | undefined;
   readonly from: number;
   readonly to: number;
 }
 
-interface Contents {
+interface QueueHistory {
   readonly items: readonly Item[];
   /** Sorted by their start. */
-  readonly residences: readonly Residence[];
+  readonly intervals: readonly QueuedInterval[];
   /** Operations that found the queue empty, or drained it. */
-  readonly empty: readonly Operation[];
+  readonly emptyResults: readonly Operation[];
 }
 
 /**
@@ -39,13 +39,13 @@ interface Contents {
  * @returns the first violation. If there is none, the history may still be non-linearizable
  */
 export function findQueueViolation(operations: readonly Operation[]): QueueViolation | undefined {
-  const contents = contentsOf(operations);
-  if (contents === undefined) return undefined;
-  const { items, residences, empty } = contents;
+  const history = toQueueHistory(operations);
+  if (history === undefined) return undefined;
+  const { items, intervals, emptyResults } = history;
   const violations = [
     ...items.flatMap(phantomDequeues),
-    ...overtaking(items, residences),
-    ...falseEmptyResults(empty, residences),
+    ...fifoViolations(items, intervals),
+    ...falseEmptyResults(emptyResults, intervals),
   ];
   // One result can be wrong in several ways, so prefer the smallest counterexample.
   return violations.toSorted(
@@ -54,7 +54,7 @@ export function findQueueViolation(operations: readonly Operation[]): QueueViola
 }
 
 /** @returns undefined if a value is enqueued twice, or is the `null` that means an empty queue */
-function contentsOf(operations: readonly Operation[]): Contents | undefined {
+function toQueueHistory(operations: readonly Operation[]): QueueHistory | undefined {
   const items = new Map<string, Item>();
   const itemOf = (value: unknown): Item => {
     const name = canonical(value);
@@ -62,38 +62,38 @@ function contentsOf(operations: readonly Operation[]): Contents | undefined {
     items.set(name, item);
     return item;
   };
-  const empty: Operation[] = [];
+  const emptyResults: Operation[] = [];
   /** From this time on, an operation of unknown outcome may have removed any value. */
   let unknownRemovalFrom = Infinity;
   for (const operation of operations) {
-    const { f, arguments: value, answer, called } = operation;
+    const { f, arguments: value, answer: result, called } = operation;
     if (f === 'enqueue') {
       const item = itemOf(value);
       if (item.enqueued !== undefined || canonical(value) === 'null') return undefined;
       item.enqueued = operation;
     } else if (f !== 'dequeue' && f !== 'drain') return undefined;
-    else if (answer === undefined) unknownRemovalFrom = Math.min(unknownRemovalFrom, called);
+    else if (result === undefined) unknownRemovalFrom = Math.min(unknownRemovalFrom, called);
     else if (f === 'drain') {
-      if (!Array.isArray(answer)) return undefined;
-      for (const a of answer) itemOf(a).dequeues.push(operation);
-      empty.push(operation);
-    } else if (canonical(answer) === 'null') empty.push(operation);
-    else itemOf(answer).dequeues.push(operation);
+      if (!Array.isArray(result)) return undefined;
+      for (const a of result) itemOf(a).dequeues.push(operation);
+      emptyResults.push(operation);
+    } else if (canonical(result) === 'null') emptyResults.push(operation);
+    else itemOf(result).dequeues.push(operation);
   }
-  const residences: Residence[] = [];
+  const intervals: QueuedInterval[] = [];
   for (const { enqueued, dequeues } of items.values()) {
     dequeues.sort((a, b) => a.returned - b.returned);
     if (enqueued === undefined) continue;
     // If the outcome of the enqueue is unknown, this starts at `Infinity`.
-    const residence = {
+    const interval = {
       enqueued,
       dequeued: dequeues[0],
       from: enqueued.returned,
       to: dequeues[0]?.called ?? unknownRemovalFrom,
     };
-    if (residence.from < residence.to) residences.push(residence);
+    if (interval.from < interval.to) intervals.push(interval);
   }
-  return { items: [...items.values()], residences: residences.sort((a, b) => a.from - b.from), empty };
+  return { items: [...items.values()], intervals: intervals.sort((a, b) => a.from - b.from), emptyResults };
 }
 
 /** A value that was never enqueued, or was already dequeued. */
@@ -105,63 +105,66 @@ function phantomDequeues({ enqueued, dequeues: [first, second] }: Item): QueueVi
 }
 
 /** Values that were dequeued while an earlier one was still in the queue. */
-function overtaking(items: readonly Item[], residences: readonly Residence[]): QueueViolation[] {
+function fifoViolations(items: readonly Item[], intervals: readonly QueuedInterval[]): QueueViolation[] {
   const violations: QueueViolation[] = [];
-  const later = items
+  const byEnqueueOrder = items
     .flatMap(({ enqueued, dequeues: [dequeued] }) => (enqueued && dequeued ? [{ enqueued, dequeued }] : []))
     .sort((a, b) => a.enqueued.called - b.enqueued.called);
   let next = 0;
-  let longest: Residence | undefined;
-  for (const { enqueued, dequeued } of later) {
+  let lastToEnd: QueuedInterval | undefined;
+  for (const { enqueued, dequeued } of byEnqueueOrder) {
     for (
-      let residence = residences[next];
-      residence !== undefined && residence.from < enqueued.called;
-      residence = residences[++next]
+      let interval = intervals[next];
+      interval !== undefined && interval.from < enqueued.called;
+      interval = intervals[++next]
     )
-      if (longest === undefined || residence.to > longest.to) longest = residence;
-    if (longest !== undefined && dequeued.returned < longest.to)
+      if (lastToEnd === undefined || interval.to > lastToEnd.to) lastToEnd = interval;
+    if (lastToEnd !== undefined && dequeued.returned < lastToEnd.to)
       violations.push({
         operation: dequeued,
-        part: inInvocationOrder([...callsOf(longest), enqueued, dequeued]),
+        part: inInvocationOrder([...operationsIn(lastToEnd), enqueued, dequeued]),
       });
   }
   return violations;
 }
 
 /** Operations that found the queue empty, although it held a value throughout their interval. */
-function falseEmptyResults(empty: readonly Operation[], residences: readonly Residence[]): QueueViolation[] {
+function falseEmptyResults(
+  emptyResults: readonly Operation[],
+  intervals: readonly QueuedInterval[],
+): QueueViolation[] {
   const violations: QueueViolation[] = [];
   let next = 0;
-  let longest: Residence | undefined;
-  for (const operation of empty.toSorted((a, b) => a.called - b.called)) {
+  let lastToEnd: QueuedInterval | undefined;
+  for (const operation of emptyResults.toSorted((a, b) => a.called - b.called)) {
     for (
-      let residence = residences[next];
-      residence !== undefined && residence.from < operation.called;
-      residence = residences[++next]
+      let interval = intervals[next];
+      interval !== undefined && interval.from < operation.called;
+      interval = intervals[++next]
     )
-      if (longest === undefined || residence.to > longest.to) longest = residence;
-    const cover: Residence[] = [];
-    let last = longest;
+      if (lastToEnd === undefined || interval.to > lastToEnd.to) lastToEnd = interval;
+    const cover: QueuedInterval[] = [];
+    let last = lastToEnd;
     let cursor = next;
     for (let until = operation.called; last !== undefined && last.to > until; ) {
       cover.push(last);
       until = last.to;
       if (until > operation.returned) {
-        violations.push({ operation, part: inInvocationOrder([operation, ...cover.flatMap(callsOf)]) });
+        violations.push({ operation, part: inInvocationOrder([operation, ...cover.flatMap(operationsIn)]) });
         break;
       }
       for (
-        let residence = residences[cursor];
-        residence !== undefined && residence.from < until;
-        residence = residences[++cursor]
+        let interval = intervals[cursor];
+        interval !== undefined && interval.from < until;
+        interval = intervals[++cursor]
       )
-        if (residence.to > last.to) last = residence;
+        if (interval.to > last.to) last = interval;
     }
   }
   return violations;
 }
 
-function callsOf({ enqueued, dequeued }: Residence): Operation[] {
+function operationsIn({ enqueued, dequeued }: QueuedInterval): Operation[] {
   return dequeued === undefined ? [enqueued] : [enqueued, dequeued];
 }
 

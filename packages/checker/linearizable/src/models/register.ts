@@ -19,17 +19,17 @@ export function register(initial: unknown = null): Model {
     init: initial,
     reads: isRead,
     order: rankByReads,
-    step(state, f, args, answer) {
-      if (isRead(f)) return answer === undefined || isSame(answer, state) ? state : undefined;
+    step(state, f, args, result) {
+      if (isRead(f)) return result === undefined || isSame(result, state) ? state : undefined;
       if (f === 'write' || f === 'put' || f === 'set') return args;
       if (f === 'delete') return null;
       if (f === 'append') return append(state, args);
       if (f !== 'cas') throw unknownOperation('register', f, 'read, write, cas, append and delete');
       const [expected, next] = parseCas(args);
       const swaps = isSame(expected, state);
-      if (answer === false) return swaps ? undefined : state;
+      if (result === false) return swaps ? undefined : state;
       if (swaps) return next;
-      return answer === undefined ? state : undefined;
+      return result === undefined ? state : undefined;
     },
     answer(state, f, args) {
       if (isRead(f)) return state;
@@ -53,10 +53,10 @@ function rankByReads(operations: readonly Operation[]): ReadonlyMap<Operation, n
   const ranks = new Map<Operation, number>();
   if (!operations.some(({ f }) => f === 'append')) return ranks;
   const reads = operations
-    .filter(({ f, answer }) => isRead(f) && (typeof answer === 'string' || Array.isArray(answer)))
+    .filter(({ f, answer: result }) => isRead(f) && (typeof result === 'string' || Array.isArray(result)))
     .sort((a, b) => a.returned - b.returned);
-  const results = reads.map(({ answer }) =>
-    typeof answer === 'string' ? answer : (answer as readonly unknown[]).map(canonical),
+  const results = reads.map(({ answer: result }) =>
+    typeof result === 'string' ? result : (result as readonly unknown[]).map(canonical),
   );
   for (const read of reads) ranks.set(read, read.returned);
   let next = 0;
@@ -65,12 +65,12 @@ function rankByReads(operations: readonly Operation[]): ReadonlyMap<Operation, n
     const { f, arguments: value, called } = operation;
     if (isRead(f)) continue;
     while (next < reads.length && (reads[next] as Operation).returned < called) next++;
-    for (const [index, answer] of results.slice(next, next + maxReadsSearched).entries()) {
-      const position = answer.indexOf(typeof answer === 'string' ? String(value) : canonical(value));
+    for (const [index, result] of results.slice(next, next + maxReadsSearched).entries()) {
+      const position = result.indexOf(typeof result === 'string' ? String(value) : canonical(value));
       if (position < 0) continue;
       ranks.set(
         operation,
-        (reads[next + index] as Operation).returned - 1 + (position + 1) / (answer.length + 2),
+        (reads[next + index] as Operation).returned - 1 + (position + 1) / (result.length + 2),
       );
       break;
     }

@@ -1,5 +1,5 @@
 import { HistoryError } from '../history.js';
-import type { Observation, ObservedState, OnPart, Revision } from '../model.js';
+import type { Observation, ObservedState, Projection, Revision } from '../model.js';
 import { canonical, isRecord, unknownOperation } from '../values.js';
 
 /** One operation within a request to a store. */
@@ -87,9 +87,9 @@ export function keysOf({ compare, success, failure }: Request): string[] {
 }
 
 /** The response to each action; undefined if the result does not have one. */
-export function responsesOf({ isSingle }: Request, answer: unknown): readonly unknown[] {
-  if (isSingle) return [answer];
-  const list = isRecord(answer) ? answer['responses'] : answer;
+export function responsesOf({ isSingle }: Request, result: unknown): readonly unknown[] {
+  if (isSingle) return [result];
+  const list = isRecord(result) ? result['responses'] : result;
   if (!Array.isArray(list)) return [];
   // Jepsen's transactions repeat the request, with the values that were read. Any other list is a value.
   return list.map((response: unknown) =>
@@ -98,22 +98,22 @@ export function responsesOf({ isSingle }: Request, answer: unknown): readonly un
 }
 
 /** Projects a request onto one key. */
-export function projectOntoKey(key: string, request: Request, answer: unknown): OnPart {
+export function projectOntoKey(key: string, request: Request, result: unknown): Projection {
   const { compare, success, failure } = request;
   const isOnKey = (item: { readonly key: string }): boolean => item.key === key;
-  const isDecidedHere = compare.every(isOnKey);
-  if (answer === undefined) {
+  const comparesOnlyThisKey = compare.every(isOnKey);
+  if (result === undefined) {
     const [first, second] = [success.filter(isOnKey), failure.filter(isOnKey)];
-    const operations = isDecidedHere
+    const operations = comparesOnlyThisKey
       ? [txn({ compare, success: first, failure: second }, undefined)]
       : // Either branch may have run.
         [first, second].map((actions) => txn({ success: actions }, undefined));
     return { operations, isWhole: false };
   }
-  const fields = isRecord(answer) ? answer : {};
+  const fields = isRecord(result) ? result : {};
   const succeeded = compare.length === 0 || fields['succeeded'] !== false;
   const branch = succeeded ? success : failure;
-  const responses = responsesOf(request, answer)
+  const responses = responsesOf(request, result)
     .filter((_, index) => branch[index]?.key === key)
     .map((response) => ['get', key, response]);
   const actions = branch.filter(isOnKey);
@@ -124,12 +124,12 @@ export function projectOntoKey(key: string, request: Request, answer: unknown): 
       isWhole: true,
     };
   }
-  const args = isDecidedHere ? { compare, success: [], failure: actions } : { success: actions };
-  return { operations: [txn(args, projectedResult)], isWhole: isDecidedHere };
+  const args = comparesOnlyThisKey ? { compare, success: [], failure: actions } : { success: actions };
+  return { operations: [txn(args, projectedResult)], isWhole: comparesOnlyThisKey };
 }
 
-function txn(args: object, answer: unknown): OnPart['operations'][number] {
-  return { f: 'txn', args, answer };
+function txn(args: object, result: unknown): Projection['operations'][number] {
+  return { f: 'txn', args, answer: result };
 }
 
 function parseListAction(action: unknown): Action {
@@ -162,11 +162,11 @@ function parseAction(f: string, args: unknown): Action {
 
 function parseComparison(input: unknown): Comparison {
   const { key, target = 'value', result = '=', value = null } = isRecord(input) ? input : {};
-  const known = Object.hasOwn(targets, String(target)) ? targets[String(target)] : undefined;
-  if (key === undefined || known === undefined || !['=', '!=', '<', '>'].includes(String(result))) {
+  const knownTarget = Object.hasOwn(targets, String(target)) ? targets[String(target)] : undefined;
+  if (key === undefined || knownTarget === undefined || !['=', '!=', '<', '>'].includes(String(result))) {
     throw invalidRequest('a comparison needs "key", "target", "result" (=, !=, < or >) and "value"', input);
   }
-  return { key: keyToString(key), target: known, result: String(result), value };
+  return { key: keyToString(key), target: knownTarget, result: String(result), value };
 }
 
 function keyToString(key: unknown): string {
@@ -183,13 +183,13 @@ function invalidRequest(reason: string, input: unknown): HistoryError {
 /** The states of keys that a result reports, if it has a revision. */
 export function observationsOf(
   request: Request,
-  answer: unknown,
+  result: unknown,
   revision: Revision | undefined,
 ): readonly Observation[] {
   if (revision?.isNew === undefined) return [];
   // A request that writes observes the previous revision.
   const observedAt = revision.isNew ? revision.number - 1 : revision.number;
-  const succeeded = !isRecord(answer) || answer['succeeded'] !== false;
+  const succeeded = !isRecord(result) || result['succeeded'] !== false;
   const { compare, success, failure } = request;
   // If one of several conditions failed, it is unknown which.
   const decided = succeeded || compare.length === 1 ? compare : [];
@@ -200,7 +200,7 @@ export function observationsOf(
   }
   const changed = new Set<string>();
   const branch = succeeded ? success : failure;
-  for (const [index, response] of responsesOf(request, answer).entries()) {
+  for (const [index, response] of responsesOf(request, result).entries()) {
     const action = branch[index];
     if (action === undefined) break;
     const { type, key } = action;
@@ -231,13 +231,13 @@ function toObservedState({
 }: Readonly<Record<string, unknown>>): ObservedState {
   return {
     value,
-    created: numberIn(createRevision),
-    changed: numberIn(modRevision),
-    version: numberIn(version),
+    created: asNumber(createRevision),
+    changed: asNumber(modRevision),
+    version: asNumber(version),
   };
 }
 
-const numberIn = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined);
+const asNumber = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined);
 
 /** An equality that holds reveals the value. */
 function observedByComparison(

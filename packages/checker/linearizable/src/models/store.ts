@@ -37,19 +37,19 @@ export function store(initial: unknown = null): Model<Entries> {
         .sort()
         .join(),
     parts: (f, args) => keysOf(parseRequest(f, args)),
-    on: (key, f, args, answer) => projectOntoKey(key, parseRequest(f, args), answer),
-    revision: (f, args, answer) => revisionOf(parseRequest(f, args), answer),
-    reads: (f, args, answer) => {
+    on: (key, f, args, result) => projectOntoKey(key, parseRequest(f, args), result),
+    revision: (f, args, result) => revisionOf(parseRequest(f, args), result),
+    reads: (f, args, result) => {
       const { success, failure } = parseRequest(f, args);
       // A read with a revision is not read-only for the model, which records the key's revisions from it.
       return (
-        reportedRevision(answer) === undefined && [...success, ...failure].every(({ type }) => type === 'get')
+        reportedRevision(result) === undefined && [...success, ...failure].every(({ type }) => type === 'get')
       );
     },
-    step(state, f, args, answer) {
+    step(state, f, args, result) {
       const request = parseRequest(f, args);
-      const branch = branchOf(request, state, answer);
-      return branch && run(state, branch, responsesOf(request, answer), reportedRevision(answer), initial);
+      const branch = branchOf(request, state, result);
+      return branch && run(state, branch, responsesOf(request, result), reportedRevision(result), initial);
     },
     outcomes(state, f, args) {
       const request = parseRequest(f, args);
@@ -57,17 +57,17 @@ export function store(initial: unknown = null): Model<Entries> {
       const branches = [holds !== false ? request.success : [], holds !== true ? request.failure : []];
       return branches.map((branch) => run(state, branch, [], undefined, initial) ?? state);
     },
-    reportedChanges: (f, args, answer) => changesInResult(parseRequest(f, args), answer),
-    observations: (f, args, answer) => {
+    reportedChanges: (f, args, result) => changesInResult(parseRequest(f, args), result),
+    observations: (f, args, result) => {
       const request = parseRequest(f, args);
-      return observationsOf(request, answer, revisionOf(request, answer));
+      return observationsOf(request, result, revisionOf(request, result));
     },
     answer(state, f, args) {
       const { success, compare, isSingle } = parseRequest(f, args);
       if (compare.length > 0) return allHold({ compare }, state);
       const read = success
         .filter(({ type }) => type === 'get')
-        .map(({ key }) => valueIn(state, key, initial));
+        .map(({ key }) => valueAt(state, key, initial));
       return isSingle ? read[0] : read;
     },
   };
@@ -75,9 +75,9 @@ export function store(initial: unknown = null): Model<Entries> {
 }
 
 /** The create and mod revisions of keys that a result reports. */
-function changesInResult(request: Request, answer: unknown): readonly Change[] {
-  const branch = isRecord(answer) && answer['succeeded'] === false ? request.failure : request.success;
-  return responsesOf(request, answer).flatMap((response, index) => {
+function changesInResult(request: Request, result: unknown): readonly Change[] {
+  const branch = isRecord(result) && result['succeeded'] === false ? request.failure : request.success;
+  return responsesOf(request, result).flatMap((response, index) => {
     const { kvs, prevKv } = isRecord(response) ? response : {};
     const part = branch[index]?.key;
     const keyValues: readonly unknown[] = Array.isArray(kvs) ? kvs : [prevKv];
@@ -89,7 +89,7 @@ function changesInResult(request: Request, answer: unknown): readonly Change[] {
   });
 }
 
-function valueIn(entries: Entries, key: string, initial: unknown): unknown {
+function valueAt(entries: Entries, key: string, initial: unknown): unknown {
   const entry = entries.get(key);
   return entry === undefined ? initial : entry.value;
 }
@@ -105,7 +105,7 @@ function run(
   const entries = new Map(before);
   for (const [index, action] of actions.entries()) {
     const current = checkResponse(entries.get(action.key), action, responses[index], initial);
-    if (current === 'wrong') return undefined;
+    if (current === 'mismatch') return undefined;
     // A result cannot observe a later change.
     if (revision !== undefined && current?.changed !== undefined && current.changed > revision)
       return undefined;
@@ -125,9 +125,9 @@ function allHold({ compare }: Pick<Request, 'compare'>, entries: Entries): boole
 }
 
 /** The branch that ran; undefined if the result contradicts the conditions. */
-function branchOf(request: Request, state: Entries, answer: unknown): readonly Action[] | undefined {
+function branchOf(request: Request, state: Entries, result: unknown): readonly Action[] | undefined {
   if (request.compare.length === 0) return request.success;
-  const succeeded = isRecord(answer) ? answer['succeeded'] : answer;
+  const succeeded = isRecord(result) ? result['succeeded'] : result;
   if (typeof succeeded !== 'boolean') {
     throw new HistoryError('operation', 'the response to a conditional transaction is missing "succeeded"');
   }
@@ -136,16 +136,16 @@ function branchOf(request: Request, state: Entries, answer: unknown): readonly A
   return succeeded ? request.success : request.failure;
 }
 
-function reportedRevision(answer: unknown): number | undefined {
-  const revision = isRecord(answer) ? answer['revision'] : undefined;
+function reportedRevision(result: unknown): number | undefined {
+  const revision = isRecord(result) ? result['revision'] : undefined;
   return typeof revision === 'number' ? revision : undefined;
 }
 
-function revisionOf(request: Request, answer: unknown): Revision | undefined {
-  const number = reportedRevision(answer);
+function revisionOf(request: Request, result: unknown): Revision | undefined {
+  const number = reportedRevision(result);
   if (number === undefined) return undefined;
-  const succeeded = !isRecord(answer) || answer['succeeded'] !== false;
-  const responses = responsesOf(request, answer);
+  const succeeded = !isRecord(result) || result['succeeded'] !== false;
+  const responses = responsesOf(request, result);
   const effects = new Set(
     (succeeded ? request.success : request.failure).map(({ type }, index) => {
       if (type !== 'delete') return type !== 'get';
@@ -200,19 +200,19 @@ function applyAction(
 /**
  * Checks the response to an action against the current entry.
  *
- * @returns the entry, completed with what the response reports, or `wrong`
+ * @returns the entry, completed with what the response reports, or `mismatch`
  */
 function checkResponse(
   before: Entry | undefined,
   { type }: Action,
   response: unknown,
   initial: unknown,
-): Entry | undefined | 'wrong' {
+): Entry | undefined | 'mismatch' {
   if (response === undefined) return before;
   if (type === 'delete') {
     const deleted = isRecord(response) ? response['deleted'] : response;
     const isCounted = typeof deleted === 'number' || typeof deleted === 'boolean';
-    return isCounted && Boolean(deleted) !== (before !== undefined) ? 'wrong' : before;
+    return isCounted && Boolean(deleted) !== (before !== undefined) ? 'mismatch' : before;
   }
   if (type !== 'get') {
     const previous = isRecord(response) ? response['prevKv'] : undefined;
@@ -221,32 +221,32 @@ function checkResponse(
   if (isRecord(response) && Array.isArray(response['kvs'])) {
     const [keyValue] = response['kvs'] as readonly unknown[];
     if (isRecord(keyValue)) return mergeKeyValue(before, keyValue);
-    return before === undefined ? before : 'wrong';
+    return before === undefined ? before : 'mismatch';
   }
   const value = isRecord(response) && 'revision' in response ? (response['value'] ?? null) : response;
-  if (before !== undefined) return isSame(value, before.value) ? before : 'wrong';
+  if (before !== undefined) return isSame(value, before.value) ? before : 'mismatch';
   // A list without appends may be reported as empty or as missing.
   const isEmpty = initial === null && Array.isArray(value) && value.length === 0;
-  return isEmpty || isSame(value, initial) ? before : 'wrong';
+  return isEmpty || isSame(value, initial) ? before : 'mismatch';
 }
 
 /** Merges an etcd-style key-value pair, which has the key's revisions, into the entry. */
 function mergeKeyValue(
   before: Entry | undefined,
   keyValue: Readonly<Record<string, unknown>>,
-): Entry | 'wrong' {
+): Entry | 'mismatch' {
   if (before === undefined || ('value' in keyValue && !isSame(keyValue['value'], before.value)))
-    return 'wrong';
-  const { text: _, ...known } = before;
+    return 'mismatch';
+  const { text: _, ...knownFields } = before;
   const reported = {
     created: keyValue['createRevision'],
     changed: keyValue['modRevision'],
     version: keyValue['version'],
   } as const;
-  const next: Record<string, unknown> = { ...known };
+  const next: Record<string, unknown> = { ...knownFields };
   for (const [name, number] of Object.entries(reported)) {
     if (typeof number !== 'number') continue;
-    if (next[name] !== undefined && next[name] !== number) return 'wrong';
+    if (next[name] !== undefined && next[name] !== number) return 'mismatch';
     next[name] = number;
   }
   return createEntry(next as unknown as Omit<Entry, 'text'>);

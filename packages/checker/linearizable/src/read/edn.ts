@@ -8,7 +8,7 @@ interface Cursor {
   readonly starts: Map<unknown, number>;
 }
 
-export interface Edn {
+export interface EdnDocument {
   readonly values: readonly unknown[];
   /** The line on which an array or object among these values starts. */
   readonly lineOf: (value: unknown) => number | undefined;
@@ -26,7 +26,7 @@ const closing: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}'
  *
  * @throws HistoryError `syntax`, with the line
  */
-export function parseEdn(text: string): Edn {
+export function parseEdn(text: string): EdnDocument {
   const cursor: Cursor = { text, offset: 0, starts: new Map() };
   const values: unknown[] = [];
   while (skip(cursor)) {
@@ -159,8 +159,13 @@ function atom(text: string): unknown {
 }
 
 function character(name: string): string {
-  const known: Readonly<Record<string, string>> = { newline: '\n', space: ' ', tab: '\t', return: '\r' };
-  return known[name] ?? name;
+  const namedCharacters: Readonly<Record<string, string>> = {
+    newline: '\n',
+    space: ' ',
+    tab: '\t',
+    return: '\r',
+  };
+  return namedCharacters[name] ?? name;
 }
 
 /** The integer as a number, or as its digits if a number would lose precision. */

@@ -110,7 +110,7 @@ it('skips annotations and nemesis events, and lets a process continue after an u
 0 :invoke :read nil
 0 :fail :read :timed-out
 0 :invoke :read nil`;
-  expect(operationsOf(readHistory(text).events).map(({ f, answer }) => [f, answer])).toEqual([
+  expect(operationsOf(readHistory(text).events).map(({ f, answer: result }) => [f, result])).toEqual([
     ['write', undefined],
     ['read', undefined],
   ]);

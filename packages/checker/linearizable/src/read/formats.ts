@@ -146,9 +146,9 @@ function readLines(text: string): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     if (comment.test(line)) continue;
-    const read = parse(withoutComma(line));
-    if (read === undefined) throw notJson(line, index + 1);
-    events.push(parseEvent(read.value, index + 1));
+    const parsed = parse(withoutComma(line));
+    if (parsed === undefined) throw notJson(line, index + 1);
+    events.push(parseEvent(parsed.value, index + 1));
   }
   return events;
 }
@@ -160,9 +160,9 @@ function withoutComma(line: string): string {
 /** Reads multi-line objects, and arrays that are truncated or have comments or a trailing comma. */
 function readFragments(text: string): HistoryEvent[] {
   return Array.from(splitFragments(text.replaceAll(/^[ \t]*(?:#|;).*/gm, ''), 0), ({ source, line }) => {
-    const read = parse(source);
-    if (read === undefined) throw notJson(source, line);
-    return parseEvent(read.value, line);
+    const parsed = parse(source);
+    if (parsed === undefined) throw notJson(source, line);
+    return parseEvent(parsed.value, line);
   });
 }
 
@@ -194,8 +194,8 @@ function* splitFragments(text: string, from: number): Generator<Fragment> {
     }
   }
   if (depth > 0 || outerDepth > 0) {
-    const what = depth > 0 ? `"${text[start.at]}"` : 'the array of events';
-    const message = `${what} is not closed; the file may be truncated`;
+    const unclosed = depth > 0 ? `"${text[start.at]}"` : 'the array of events';
+    const message = `${unclosed} is not closed; the file may be truncated`;
     throw new HistoryError('syntax', message, { line: start.line });
   }
 }

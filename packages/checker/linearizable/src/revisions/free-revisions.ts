@@ -1,6 +1,6 @@
 import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
-import type { Chosen } from '../search/linearize.js';
+import type { PlacedOperation } from '../search/linearize.js';
 import { inCompletionOrder, type Span } from '../search/schedule.js';
 import { canonical } from '../values.js';
 
@@ -16,25 +16,29 @@ export interface RevisionWindow {
 /**
  * Bounds the revision of each change of unknown outcome by its neighbours on the same parts in a linearization.
  *
- * @param chosen the changes, in order
+ * @param placed the changes, in order
  */
 export function revisionWindows(
   spans: readonly Span[],
-  chosen: readonly Chosen[],
+  placed: readonly PlacedOperation[],
   model: Model,
 ): RevisionWindow[] {
-  if (chosen.length === 0) return [];
+  if (placed.length === 0) return [];
   const partsOf = ({ operation }: Span): readonly string[] => constrainedParts(operation, model);
   const completions = inCompletionOrder(spans);
   /** For each part, the last revision that accessed it (forward pass), and the next one (backward pass). */
   const latest = new Map<string, number>();
   const earliestNext = new Map<string, number>();
   let next = 0;
-  const lowerBounds = chosen.map(({ span, before }) => {
-    for (let done = completions[next]; done !== undefined && done.to < before; done = completions[++next])
+  const lowerBounds = placed.map(({ span, before }) => {
+    for (
+      let completed = completions[next];
+      completed !== undefined && completed.to < before;
+      completed = completions[++next]
+    )
       // Revision n is created at time 2n.
-      for (const part of partsOf(done))
-        latest.set(part, Math.max(latest.get(part) ?? 0, Math.floor(done.to / 2)));
+      for (const part of partsOf(completed))
+        latest.set(part, Math.max(latest.get(part) ?? 0, Math.floor(completed.to / 2)));
     const parts = partsOf(span);
     const after = Math.max(Math.floor(span.from / 2), ...parts.map((part) => latest.get(part) ?? 0));
     for (const part of parts) latest.set(part, after + 1);
@@ -42,9 +46,16 @@ export function revisionWindows(
   });
   next = completions.length - 1;
   const windows = lowerBounds.toReversed().map(({ parts, after, before }): RevisionWindow => {
-    for (let done = completions[next]; done !== undefined && done.to >= before; done = completions[--next])
-      for (const part of partsOf(done))
-        earliestNext.set(part, Math.min(earliestNext.get(part) ?? Infinity, Math.floor(done.to / 2) + 1));
+    for (
+      let completed = completions[next];
+      completed !== undefined && completed.to >= before;
+      completed = completions[--next]
+    )
+      for (const part of partsOf(completed))
+        earliestNext.set(
+          part,
+          Math.min(earliestNext.get(part) ?? Infinity, Math.floor(completed.to / 2) + 1),
+        );
     const upTo = Math.min(...parts.map((part) => earliestNext.get(part) ?? Infinity)) - 1;
     for (const part of parts) earliestNext.set(part, upTo);
     return { after, upTo };
@@ -53,15 +64,21 @@ export function revisionWindows(
 }
 
 /** The parts for which the time of an operation matters. */
-function constrainedParts({ f, arguments: args, answer }: Operation, model: Model): readonly string[] {
+function constrainedParts(
+  { f, arguments: args, answer: result }: Operation,
+  model: Model,
+): readonly string[] {
   const names = model.parts?.(f, args) ?? [''];
-  if (answer !== undefined || names.length < 2) return names;
-  const parts = names.map((name) => ({ name, on: model.on?.(name, f, args, answer).operations ?? [] }));
+  if (result !== undefined || names.length < 2) return names;
+  const parts = names.map((name) => ({
+    name,
+    projections: model.on?.(name, f, args, result).operations ?? [],
+  }));
   // If it has conditions, its effect on one part depends on the others.
-  if (parts.some(({ on }) => on.length !== 1)) return names;
+  if (parts.some(({ projections }) => projections.length !== 1)) return names;
   // Its reads are unconstrained, because their results are unknown.
-  const isRead = ({ on }: (typeof parts)[number]): boolean =>
-    on.every((projection) => model.reads?.(projection.f, projection.args, answer) === true);
+  const isRead = ({ projections }: (typeof parts)[number]): boolean =>
+    projections.every((projection) => model.reads?.(projection.f, projection.args, result) === true);
   return parts.filter((part) => !isRead(part)).map(({ name }) => name);
 }
 
@@ -89,8 +106,8 @@ export function findOversubscribed<Item extends RevisionWindow>(
     for (let a = sorted[next]; a !== undefined && a.after < revision; a = sorted[++next]) waiting.push(a);
     const first = waiting.reduce((a, b) => (b.upTo < a.upTo ? b : a));
     if (first.upTo < revision) {
-      const free = assigned.findLastIndex(({ upTo }) => upTo > first.upTo);
-      return [...assigned.slice(free + 1), first];
+      const lastMovable = assigned.findLastIndex(({ upTo }) => upTo > first.upTo);
+      return [...assigned.slice(lastMovable + 1), first];
     }
     waiting.splice(waiting.indexOf(first), 1);
     assigned.push(first);
@@ -101,7 +118,7 @@ export function findOversubscribed<Item extends RevisionWindow>(
 /** A state, and for each part the number of free revisions that had passed when an operation last accessed it. */
 export interface StateWithGaps {
   readonly state: unknown;
-  readonly free: ReadonlyMap<string, number>;
+  readonly freeCounts: ReadonlyMap<string, number>;
 }
 
 /**
@@ -124,43 +141,50 @@ export function withFreeRevisions(model: Model, usedRevisions: readonly number[]
   };
   const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
   const partsOf = (f: string, args: unknown): readonly string[] => model.parts?.(f, args) ?? [''];
-  const withCount = (
-    free: StateWithGaps['free'],
+  const withFreeCount = (
+    freeCounts: StateWithGaps['freeCounts'],
     parts: readonly string[],
     count: number,
-  ): StateWithGaps['free'] => {
-    const next = new Map(free);
+  ): StateWithGaps['freeCounts'] => {
+    const next = new Map(freeCounts);
     for (const part of parts) next.set(part, count);
     return next;
   };
-  const after = ({ state, free }: StateWithGaps, next: unknown, f: string, args: unknown): StateWithGaps => {
-    if (keyOf(next) === keyOf(state)) return { state, free };
+  const afterUnknownChange = (
+    { state, freeCounts }: StateWithGaps,
+    next: unknown,
+    f: string,
+    args: unknown,
+  ): StateWithGaps => {
+    if (keyOf(next) === keyOf(state)) return { state, freeCounts };
     const parts = partsOf(f, args);
-    const count = Math.max(...parts.map((part) => free.get(part) ?? 0)) + 1;
-    return { state: next, free: withCount(free, parts, count) };
+    const count = Math.max(...parts.map((part) => freeCounts.get(part) ?? 0)) + 1;
+    return { state: next, freeCounts: withFreeCount(freeCounts, parts, count) };
   };
   return {
     ...model,
     name: model.name,
-    init: { state: model.init, free: new Map() },
-    key: ({ state, free }) => {
-      const counts = Array.from(free, ([part, count]) => `${JSON.stringify(part)}${count}`);
+    init: { state: model.init, freeCounts: new Map() },
+    key: ({ state, freeCounts }) => {
+      const counts = Array.from(freeCounts, ([part, count]) => `${JSON.stringify(part)}${count}`);
       return `${counts.sort().join('')} ${keyOf(state)}`;
     },
-    reads: (f, args, answer) => answer === undefined && model.reads?.(f, args, answer) === true,
-    step(before, f, args, answer) {
-      const next = model.step(before.state, f, args, answer);
+    reads: (f, args, result) => result === undefined && model.reads?.(f, args, result) === true,
+    step(before, f, args, result) {
+      const next = model.step(before.state, f, args, result);
       if (next === undefined) return undefined;
-      const revision = answer === undefined ? undefined : model.revision?.(f, args, answer);
-      if (revision === undefined) return after(before, next, f, args);
+      const revision = result === undefined ? undefined : model.revision?.(f, args, result);
+      if (revision === undefined) return afterUnknownChange(before, next, f, args);
       const parts = partsOf(f, args);
       const count = freeUpTo(revision.number);
-      if (parts.some((part) => (before.free.get(part) ?? 0) > count)) return undefined;
-      return { state: next, free: withCount(before.free, parts, count) };
+      if (parts.some((part) => (before.freeCounts.get(part) ?? 0) > count)) return undefined;
+      return { state: next, freeCounts: withFreeCount(before.freeCounts, parts, count) };
     },
     outcomes(before, f, args) {
       const all = model.outcomes?.(before.state, f, args) ?? [model.step(before.state, f, args, undefined)];
-      return all.filter((next) => next !== undefined).map((next) => after(before, next, f, args));
+      return all
+        .filter((next) => next !== undefined)
+        .map((next) => afterUnknownChange(before, next, f, args));
     },
     answer: ({ state }, f, args) => model.answer?.(state, f, args),
   };

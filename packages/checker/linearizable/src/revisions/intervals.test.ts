@@ -17,9 +17,9 @@ it('agrees with a brute-force check on transactions with revisions', () => {
       operations: 6,
       keys: 3,
       clients: 4,
-      lost: 3,
+      lostOneIn: 3,
       revisions: true,
-      wrong: seed % 2 === 0 || seed === 545 ? 5 : 0,
+      wrongOneIn: seed % 2 === 0 || seed === 545 ? 5 : 0,
     });
     const operations = operationsOf(history).map((operation) =>
       operation.key === undefined
@@ -37,13 +37,13 @@ it('agrees with a brute-force check on transactions with revisions', () => {
 });
 
 it('checks 10,000 operations on 100 keys with five unknown outcomes per key in little memory', () => {
-  const history = simulateHistory({ seed: 1, operations: 10_000, keys: 100, clients: 100, lost: 14 });
+  const history = simulateHistory({ seed: 1, operations: 10_000, keys: 100, clients: 100, lostOneIn: 14 });
   const verdict = checkLinearizability(history, register(), { configurations: 2000 });
   expect(verdict).toMatchObject({ type: 'linearizable', operations: 10_000, unknown: 471, objects: 100 });
 });
 
 it('places multi-key transactions of unknown outcome', () => {
-  const shape = { operations: 500, keys: 20, clients: 8, lost: 14, revisions: true };
+  const shape = { operations: 500, keys: 20, clients: 8, lostOneIn: 14, revisions: true };
   const verdict = checkLinearizability(simulateHistory({ seed: 1, ...shape }), store(), {
     configurations: 20_000,
   });
@@ -63,9 +63,9 @@ it.each<[verdict: string, revision: number, lost: 'before' | 'after']>([
       f,
       value,
     });
-    const done = (process: number, f: string, value: unknown, answer: object): HistoryEvent[] => [
+    const done = (process: number, f: string, value: unknown, result: object): HistoryEvent[] => [
       call(process, f, value),
-      { process, type: 'ok', f, value: answer },
+      { process, type: 'ok', f, value: result },
     ];
     const puts = [call(1, 'put', ['a', 1]), call(2, 'put', ['b', 1])];
     const known = done(3, 'put', ['c', 1], { revision });

@@ -12,7 +12,7 @@ export interface Timing {
   readonly usedRevisions: ReadonlySet<number> | undefined;
 }
 
-interface WithRevision {
+interface RevisionedOperation {
   readonly operation: Operation;
   readonly revision: Revision | undefined;
 }
@@ -25,12 +25,12 @@ interface WithRevision {
  * @returns the first two operations whose revisions conflict, if there are any
  */
 export function assignIntervals(operations: readonly Operation[], model: Model): Timing | Conflict {
-  const numbered = operations.map((operation): WithRevision => {
-    const { f, arguments: args, answer } = operation;
-    return { operation, revision: answer === undefined ? undefined : model.revision?.(f, args, answer) };
+  const revisioned = operations.map((operation): RevisionedOperation => {
+    const { f, arguments: args, answer: result } = operation;
+    return { operation, revision: result === undefined ? undefined : model.revision?.(f, args, result) };
   });
-  const known = numbered.filter(({ operation }) => operation.answer !== undefined);
-  if (known.length === 0 || known.some(({ revision }) => revision === undefined)) {
+  const completed = revisioned.filter(({ operation }) => operation.answer !== undefined);
+  if (completed.length === 0 || completed.some(({ revision }) => revision === undefined)) {
     const spans = operations.map((operation) => ({
       operation,
       from: operation.called,
@@ -38,11 +38,13 @@ export function assignIntervals(operations: readonly Operation[], model: Model):
     }));
     return { spans, model, usedRevisions: undefined };
   }
-  const conflict = findRevisionConflict(known, model) ?? findDisagreement(known, model);
+  const conflict = findRevisionConflict(completed, model) ?? findDisagreement(completed, model);
   if (conflict !== undefined) return conflict;
-  const spans = spansByRevision(numbered);
+  const spans = spansByRevision(revisioned);
   if ('earlier' in spans) return spans;
-  const usedRevisions = known.flatMap(({ revision }) => (revision?.isNew === true ? [revision.number] : []));
+  const usedRevisions = completed.flatMap(({ revision }) =>
+    revision?.isNew === true ? [revision.number] : [],
+  );
   return { spans, model: withFreeRevisions(model, usedRevisions), usedRevisions: new Set(usedRevisions) };
 }
 
@@ -51,17 +53,17 @@ export function assignIntervals(operations: readonly Operation[], model: Model):
  * part.
  */
 function findRevisionConflict(
-  known: readonly WithRevision[],
+  completed: readonly RevisionedOperation[],
   model: Model & Partial<RevisionedModel>,
 ): Conflict | undefined {
   const changes = new Map<number, Operation>();
-  for (const { operation, revision } of known) {
+  for (const { operation, revision } of completed) {
     if (revision?.isNew !== true) continue;
     const earlier = changes.get(revision.number);
     if (earlier !== undefined) return { earlier, later: operation };
     changes.set(revision.number, operation);
   }
-  for (const { operation } of known) {
+  for (const { operation } of completed) {
     for (const { part, revision } of model.reportedChanges?.(
       operation.f,
       operation.arguments,
@@ -76,12 +78,12 @@ function findRevisionConflict(
   return undefined;
 }
 
-/** Finds two results that report different things about the same state. */
+/** Finds two results that disagree about the same state. */
 function findDisagreement(
-  known: readonly WithRevision[],
+  completed: readonly RevisionedOperation[],
   model: Partial<RevisionedModel>,
 ): Conflict | undefined {
-  const observations = known.flatMap(({ operation }) =>
+  const observations = completed.flatMap(({ operation }) =>
     (model.observations?.(operation.f, operation.arguments, operation.answer) ?? []).map((observation) => ({
       ...observation,
       operation,
@@ -91,15 +93,15 @@ function findDisagreement(
 }
 
 /** Revision n is created at time 2n, and lasts until the next one. */
-function spansByRevision(numbered: readonly WithRevision[]): readonly Span[] | Conflict {
-  const returns = numbered
+function spansByRevision(revisioned: readonly RevisionedOperation[]): readonly Span[] | Conflict {
+  const completions = revisioned
     .filter(({ operation }) => operation.answer !== undefined)
     .sort((a, b) => a.operation.returned - b.operation.returned);
   const spans: Span[] = [];
   let latest: Span | undefined;
   let next = 0;
-  for (const { operation, revision } of numbered) {
-    for (let end = returns[next]; end !== undefined; end = returns[++next]) {
+  for (const { operation, revision } of revisioned) {
+    for (let end = completions[next]; end !== undefined; end = completions[++next]) {
       if (end.operation.returned > operation.called) break;
       const span = spanOf(end.operation, end.revision);
       if (latest === undefined || span.from > latest.from) latest = span;

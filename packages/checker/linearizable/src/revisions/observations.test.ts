@@ -18,12 +18,12 @@ const none = { kvs: [] };
 const get = 'x';
 
 /** The verdict on sequential results, while other operations of unknown outcome write the key. */
-function verdictOn(...results: readonly (readonly [args: unknown, answer: object])[]): string {
-  const calls = results.flatMap(([value, answer]): HistoryEvent[] => {
+function verdictOf(...results: readonly (readonly [args: unknown, result: object])[]): string {
+  const calls = results.flatMap(([value, result]): HistoryEvent[] => {
     const f = typeof value === 'string' ? 'get' : 'txn';
     return [
       { process: 1, type: 'invoke', f, value },
-      { process: 1, type: 'ok', f, value: answer },
+      { process: 1, type: 'ok', f, value: result },
     ];
   });
   const verdict = checkLinearizability([...unknownPuts, ...calls], store());
@@ -31,19 +31,19 @@ function verdictOn(...results: readonly (readonly [args: unknown, answer: object
 }
 
 it('all results must agree on a state that operations of unknown outcome created', () => {
-  expect(verdictOn([get, { revision: 2, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 3) }])).toBe(
+  expect(verdictOf([get, { revision: 2, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 3) }])).toBe(
     'linearizable',
   );
-  expect(verdictOn([get, { revision: 1, ...none }], [get, { revision: 3, ...kv(2, 3, 2) }])).toBe(
+  expect(verdictOf([get, { revision: 1, ...none }], [get, { revision: 3, ...kv(2, 3, 2) }])).toBe(
     'linearizable',
   );
-  expect(verdictOn([get, { revision: 1, ...none }], [get, { revision: 3, ...kv(1, 3, 2) }])).toMatch(
+  expect(verdictOf([get, { revision: 1, ...none }], [get, { revision: 3, ...kv(1, 3, 2) }])).toMatch(
     /contradicts that of/,
   );
-  expect(verdictOn([get, { revision: 3, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 3) }])).toMatch(
+  expect(verdictOf([get, { revision: 3, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 3) }])).toMatch(
     /contradicts that of/,
   );
-  expect(verdictOn([get, { revision: 2, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 2) }])).toMatch(
+  expect(verdictOf([get, { revision: 2, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 2) }])).toMatch(
     /contradicts that of/,
   );
 });
@@ -51,8 +51,8 @@ it('all results must agree on a state that operations of unknown outcome created
 it('a condition reveals the state of a key', () => {
   const ifNew = { compare: [{ key: 'x', target: 'create', value: 0 }], success: [] };
   const later = [get, { revision: 3, ...kv(1, 1, 1) }] as const;
-  expect(verdictOn([ifNew, { revision: 2, succeeded: false, responses: [] }], later)).toBe('linearizable');
-  expect(verdictOn([ifNew, { revision: 2, succeeded: true, responses: [] }], later)).toMatch(
+  expect(verdictOf([ifNew, { revision: 2, succeeded: false, responses: [] }], later)).toBe('linearizable');
+  expect(verdictOf([ifNew, { revision: 2, succeeded: true, responses: [] }], later)).toMatch(
     /contradicts that of/,
   );
 });
@@ -62,8 +62,8 @@ it.each([
   ['changed after the revision of the result', kv(1, 5, 2)],
   ['changed more often than there are revisions', kv(2, 3, 3)],
   ['changed, but still at version 1', kv(1, 3, 1)],
-])('detects a self-contradictory result: %s', (_, answer) => {
-  expect(verdictOn([get, { revision: 4, ...answer }])).toMatch(
+])('detects a self-contradictory result: %s', (_, result) => {
+  expect(verdictOf([get, { revision: 4, ...result }])).toMatch(
     /: the revisions in get .* contradict each other$/,
   );
 });

@@ -30,9 +30,9 @@ export function findContradiction(all: readonly SourcedObservation[]): Conflict 
       next.revision === before.revision ||
       (next.observed?.changed !== undefined && next.observed.changed <= before.revision);
     if (isUnchanged) {
-      const seen = mergeObserved(before.observed, next.observed);
-      if (seen === 'contradiction') return inOrder(before.operation, next.operation);
-      latest.set(next.part, { ...next, observed: seen });
+      const merged = mergeObserved(before.observed, next.observed);
+      if (merged === 'contradiction') return inOrder(before.operation, next.operation);
+      latest.set(next.part, { ...next, observed: merged });
     } else if (!canBecome(before, next.observed)) return inOrder(before.operation, next.operation);
   }
   return undefined;

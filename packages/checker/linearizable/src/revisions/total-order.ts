@@ -4,7 +4,7 @@ import type { Span } from '../search/schedule.js';
 import { canonical } from '../values.js';
 
 /** A state, and the revision that created it. */
-interface Ordered {
+interface RevisionedState {
   readonly state: unknown;
   readonly revision: number;
 }
@@ -35,14 +35,14 @@ export function mergeObjects(objects: readonly (readonly Span[])[]): MergedObjec
  *
  * @param usedRevisions the revisions created by operations of known outcome
  */
-export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>): Model<Ordered> {
+export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>): Model<RevisionedState> {
   const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
   const nextFreeRevision = (after: number): number => {
     let revision = after + 1;
     while (usedRevisions.has(revision)) revision++;
     return revision;
   };
-  const outcomes = (before: Ordered, f: string, wrappedArgs: unknown): readonly Ordered[] => {
+  const outcomes = (before: RevisionedState, f: string, wrappedArgs: unknown): readonly RevisionedState[] => {
     const [after, args] = wrappedArgs as [number, unknown];
     const all = model.outcomes?.(before.state, f, args) ?? [model.step(before.state, f, args, undefined)];
     const text = keyOf(before.state);
@@ -58,14 +58,14 @@ export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>)
     name: model.name,
     init: { state: model.init, revision: 0 },
     key: ({ state, revision }) => `${revision} ${keyOf(state)}`,
-    reads: (f, wrappedArgs, answer) =>
-      answer === undefined && model.reads?.(f, (wrappedArgs as unknown[])[1], answer) === true,
-    step(before, f, wrappedArgs, answer) {
-      if (answer === undefined) return outcomes(before, f, wrappedArgs)[0];
+    reads: (f, wrappedArgs, result) =>
+      result === undefined && model.reads?.(f, (wrappedArgs as unknown[])[1], result) === true,
+    step(before, f, wrappedArgs, result) {
+      if (result === undefined) return outcomes(before, f, wrappedArgs)[0];
       const args = (wrappedArgs as unknown[])[1];
-      const { number = 0, isNew } = model.revision?.(f, args, answer) ?? {};
+      const { number = 0, isNew } = model.revision?.(f, args, result) ?? {};
       if (isNew === true ? number <= before.revision : number < before.revision) return undefined;
-      const state = model.step(before.state, f, args, answer);
+      const state = model.step(before.state, f, args, result);
       return state === undefined ? undefined : { state, revision: number };
     },
     outcomes,

@@ -27,19 +27,19 @@ export type SearchResult = Outcome & {
 };
 
 type Outcome =
-  | { readonly type: 'linearizable'; readonly chosen: readonly Chosen[] }
-  | Stuck
+  | { readonly type: 'linearizable'; readonly placed: readonly PlacedOperation[] }
+  | StuckResult
   | { readonly type: 'unknown'; readonly reason: 'time' | 'memory' | 'steps' };
 
 /** An operation of unknown outcome that takes effect in a linearization. */
-export interface Chosen {
+export interface PlacedOperation {
   readonly span: Span;
   /** It takes effect before the operation that completes at this time. */
   readonly before: number;
 }
 
 /** No linearization allows the result of this operation. */
-export interface Stuck {
+export interface StuckResult {
   readonly type: 'stuck';
   readonly operation: Operation;
   /** The states that the object can be in just before it, and all states that the search has reached. */
@@ -51,11 +51,11 @@ export interface Stuck {
 interface Configuration {
   readonly state: number;
   /** The slots of those operations, as a multiset id. */
-  readonly done: number;
+  readonly linearized: number;
   /** The kinds of the operations of unknown outcome that have taken effect, as a multiset id. */
   readonly used: number;
-  /** The same operations, latest first. */
-  readonly chosen: Chain | undefined;
+  /** Those operations of unknown outcome as a linked list, latest first. */
+  readonly placed: PlacedList | undefined;
   /**
    * The next alternative to try. -1: an operation that is ranked earlier. 0: the completing operation. n > 0: the nth
    * group of candidates.
@@ -63,16 +63,16 @@ interface Configuration {
   readonly nextAlternative: number;
 }
 
-type Arrival = Omit<Configuration, 'nextAlternative'>;
+type Successor = Omit<Configuration, 'nextAlternative'>;
 
-interface Chain extends Chosen {
-  readonly rest: Chain | undefined;
+interface PlacedList extends PlacedOperation {
+  readonly rest: PlacedList | undefined;
 }
 
 /** The configurations before one completion. */
 interface Level {
   readonly completion: Completion;
-  /** For each state and `done`, the minimal multisets of used operations: none contains another. */
+  /** For each state and `linearized`, the minimal multisets of used operations: none contains another. */
   readonly seen: Map<number, readonly number[]>;
   /** The operations that can take effect first, computed on demand. */
   candidates: readonly Candidates[] | undefined;
@@ -93,45 +93,45 @@ const maxSlotSets = 2 ** 26;
  *
  * The search is depth-first with backtracking, because most histories are linearizable in many ways.
  *
- * @param starts the possible initial states
+ * @param initialStates the possible initial states
  */
 export function linearize(
   spans: readonly Span[],
   model: Model,
   budget: Budget,
-  starts: readonly unknown[] = [model.init],
+  initialStates: readonly unknown[] = [model.init],
 ): SearchResult {
   const states = new StateTable(model);
   const levels = new Levels(completionsOf(spans, model, states), states, spans.length + 1);
-  return { ...search(levels, budget, starts), steps: levels.steps };
+  return { ...search(levels, budget, initialStates), steps: levels.steps };
 }
 
-function search(levels: Levels, budget: Budget, starts: readonly unknown[]): Outcome {
-  for (const start of starts) {
-    if (levels.addInitial(start)) return { type: 'linearizable', chosen: [] };
+function search(levels: Levels, budget: Budget, initialStates: readonly unknown[]): Outcome {
+  for (const start of initialStates) {
+    if (levels.addInitial(start)) return { type: 'linearizable', placed: [] };
     // Minimization can pass thousands of initial states.
-    if (starts.length > 1 && budget.isExpired()) return { type: 'unknown', reason: 'time' };
+    if (initialStates.length > 1 && budget.isExpired()) return { type: 'unknown', reason: 'time' };
   }
   let depth = 0;
-  for (let turn = 1; ; turn++) {
-    if (levels.expand(depth)) return { type: 'linearizable', chosen: levels.chosen };
-    if (levels.weight > budget.maxConfigurations) return { type: 'unknown', reason: 'memory' };
+  for (let iteration = 1; ; iteration++) {
+    if (levels.expand(depth)) return { type: 'linearizable', placed: levels.placed };
+    if (levels.memoryUsage > budget.maxConfigurations) return { type: 'unknown', reason: 'memory' };
     if (levels.steps > budget.maxSteps) return { type: 'unknown', reason: 'steps' };
-    if (turn % 16 === 0 && budget.isExpired()) return { type: 'unknown', reason: 'time' };
+    if (iteration % 16 === 0 && budget.isExpired()) return { type: 'unknown', reason: 'time' };
     if (levels.size(depth + 1) > 0) levels.release(++depth);
-    while (depth >= levels.lowest && levels.size(depth) === 0) depth--;
-    if (depth < levels.lowest) return levels.stuck();
+    while (depth >= levels.firstLiveDepth && levels.size(depth) === 0) depth--;
+    if (depth < levels.firstLiveDepth) return levels.stuck();
   }
 }
 
 class Levels {
   /** All levels below this one are exhausted. */
-  lowest = 0;
+  firstLiveDepth = 0;
   /** The number of configurations in memory. */
   configurationCount = 0;
   steps = 0;
   /** The operations of unknown outcome that the linearization needs, in order. */
-  chosen: readonly Chosen[] = [];
+  placed: readonly PlacedOperation[] = [];
   readonly #levels: (Level | undefined)[] = [];
   readonly #completions: Iterator<Completion, unknown>;
   readonly #states: StateTable;
@@ -146,8 +146,8 @@ class Levels {
   }
 
   /** The memory in use, in units of configurations. */
-  get weight(): number {
-    return this.configurationCount + this.#states.weight;
+  get memoryUsage(): number {
+    return this.configurationCount + this.#states.memoryUsage;
   }
 
   size(depth: number): number {
@@ -157,91 +157,92 @@ class Levels {
   /** Adds an initial state. @returns true if the history has no completions */
   addInitial(start: unknown): boolean {
     const state = this.#states.intern(start);
-    return this.#arrive(0, { state, done: this.#slots.empty, used: this.#used.empty, chosen: undefined });
+    return this.#add(0, { state, linearized: this.#slots.empty, used: this.#used.empty, placed: undefined });
   }
 
   /** Expands one configuration of a level. Returns true if that completes a linearization. */
   expand(depth: number): boolean {
     const level = this.#levels[depth] as Level;
     const { completion } = level;
-    const { state, done, used, chosen, nextAlternative } = dequeue(level);
-    if (this.#slots.has(done, completion.slot)) {
-      return this.#arrive(depth + 1, {
+    const { state, linearized, used, placed, nextAlternative } = dequeue(level);
+    if (this.#slots.has(linearized, completion.slot)) {
+      return this.#add(depth + 1, {
         state,
-        done: this.#slots.without(done, completion.slot),
+        linearized: this.#slots.without(linearized, completion.slot),
         used,
-        chosen,
+        placed,
       });
     }
-    const lowerRanked = nextAlternative < 0 ? this.#lowestRanked(completion, state, done) : undefined;
+    const lowerRanked = nextAlternative < 0 ? this.#lowestRanked(completion, state, linearized) : undefined;
     if (lowerRanked !== undefined) {
-      this.#enqueue(level, { state, done, used, chosen, nextAlternative: 0 });
+      this.#enqueue(level, { state, linearized, used, placed, nextAlternative: 0 });
       this.steps++;
       const next = this.#states.step(state, lowerRanked.kind);
-      return this.#arrive(depth, {
+      return this.#add(depth, {
         state: next,
-        done: this.#slots.with(done, lowerRanked.slot),
+        linearized: this.#slots.with(linearized, lowerRanked.slot),
         used,
-        chosen,
+        placed,
       });
     }
     if (nextAlternative <= 0) {
       // Most histories are linearizable, so the alternatives are rarely needed.
       if (completion.pending.length + completion.unknown.length > 0)
-        this.#enqueue(level, { state, done, used, chosen, nextAlternative: 1 });
+        this.#enqueue(level, { state, linearized, used, placed, nextAlternative: 1 });
       this.steps++;
       const after = this.#states.step(state, completion.kind);
-      return after >= 0 && this.#arrive(depth + 1, { state: after, done, used, chosen });
+      return after >= 0 && this.#add(depth + 1, { state: after, linearized, used, placed });
     }
     level.candidates ??= candidatesByDistance(completion);
     const group = level.candidates[nextAlternative - 1];
     if (group === undefined) return false;
     if (nextAlternative < level.candidates.length)
-      this.#enqueue(level, { state, done, used, chosen, nextAlternative: nextAlternative + 1 });
-    this.#tryCandidates(group, depth, { state, done, used, chosen, nextAlternative });
+      this.#enqueue(level, { state, linearized, used, placed, nextAlternative: nextAlternative + 1 });
+    this.#expandCandidates(group, depth, { state, linearized, used, placed, nextAlternative });
     return false;
   }
 
   /** Linearizes other operations before the completing one. */
-  #tryCandidates({ pending, unknown }: Candidates, depth: number, from: Configuration): void {
-    const { state, done, used, chosen } = from;
-    const { completesAt: before, kind: returning } = (this.#levels[depth] as Level).completion;
+  #expandCandidates({ pending, unknown }: Candidates, depth: number, from: Configuration): void {
+    const { state, linearized, used, placed } = from;
+    const { completesAt: before, kind: completingKind } = (this.#levels[depth] as Level).completion;
     this.steps += pending.length + unknown.length;
     const kinds = new Set<number>();
-    const successors: Arrival[] = [];
+    const successors: Successor[] = [];
     for (const { kind, slot } of pending) {
       // Of several equal operations, it suffices to try the one that completes first.
-      if (kinds.has(kind) || this.#slots.has(done, slot)) continue;
+      if (kinds.has(kind) || this.#slots.has(linearized, slot)) continue;
       kinds.add(kind);
       const next = this.#states.step(state, kind);
-      if (next >= 0) successors.push({ state: next, done: this.#slots.with(done, slot), used, chosen });
+      if (next >= 0)
+        successors.push({ state: next, linearized: this.#slots.with(linearized, slot), used, placed });
     }
     // The last one added is expanded first, so add last those that enable the completing operation.
-    const isNeeded = this.#states.step(state, returning) < 0;
-    const isGoal = (successor: Arrival): boolean =>
-      isNeeded && this.#states.step(successor.state, returning) >= 0;
-    for (const successor of successors) if (!isGoal(successor)) this.#arrive(depth, successor);
-    for (const successor of successors) if (isGoal(successor)) this.#arrive(depth, successor);
+    const isNeeded = this.#states.step(state, completingKind) < 0;
+    const isGoal = (successor: Successor): boolean =>
+      isNeeded && this.#states.step(successor.state, completingKind) >= 0;
+    for (const successor of successors) if (!isGoal(successor)) this.#add(depth, successor);
+    for (const successor of successors) if (isGoal(successor)) this.#add(depth, successor);
     for (const { kind, count, spans } of unknown) {
       const usedCount = this.#used.count(used, kind);
       if (usedCount === count) continue;
-      const chain = { span: spans[usedCount] as Span, before, rest: chosen };
+      const chain = { span: spans[usedCount] as Span, before, rest: placed };
       for (const next of this.#states.outcomes(state, kind)) {
-        this.#arrive(depth, { state: next, done, used: this.#used.with(used, kind), chosen: chain });
+        this.#add(depth, { state: next, linearized, used: this.#used.with(used, kind), placed: chain });
       }
     }
   }
 
   /** Frees the levels that can no longer be reached. */
   release(below: number): void {
-    for (; this.lowest < below && this.size(this.lowest) === 0; this.lowest++) {
-      this.configurationCount -= this.#levels[this.lowest]?.seen.size ?? 0;
-      this.#levels[this.lowest] = undefined;
+    for (; this.firstLiveDepth < below && this.size(this.firstLiveDepth) === 0; this.firstLiveDepth++) {
+      this.configurationCount -= this.#levels[this.firstLiveDepth]?.seen.size ?? 0;
+      this.#levels[this.firstLiveDepth] = undefined;
     }
   }
 
-  /** The operation that no configuration got past. */
-  stuck(): Stuck {
+  /** The result of a failed search: the first operation that no configuration could linearize. */
+  stuck(): StuckResult {
     const { completion, seen } = this.#levels.at(-1) as Level;
     const stateIds = new Set([...seen.keys()].map((key) => Math.floor(key / maxSlotSets)));
     const reachedStates = this.#states.all;
@@ -250,30 +251,34 @@ class Levels {
   }
 
   /** Adds a configuration to a level. Returns true if there is no such level, because all operations have completed. */
-  #arrive(depth: number, { state, done: before, used, chosen }: Arrival): boolean {
-    const level = this.#levels[depth] ?? this.#open();
+  #add(depth: number, { state, linearized: before, used, placed }: Successor): boolean {
+    const level = this.#levels[depth] ?? this.#nextLevel();
     if (level === undefined) {
-      const all: Chosen[] = [];
-      for (let link = chosen; link !== undefined; link = link.rest) all.push(link);
-      this.chosen = all.toReversed();
+      const all: PlacedOperation[] = [];
+      for (let link = placed; link !== undefined; link = link.rest) all.push(link);
+      this.placed = all.toReversed();
       return true;
     }
-    const done = this.#withReads(level.completion, state, before);
-    const key = state * maxSlotSets + done;
+    const linearized = this.#withReads(level.completion, state, before);
+    const key = state * maxSlotSets + linearized;
     const known = level.seen.get(key) ?? [];
     if (known.some((usedSet) => this.#used.isSubset(usedSet, used))) return false;
     if (known.length === 0) this.configurationCount++;
     level.seen.set(key, [...known.filter((usedSet) => !this.#used.isSubset(used, usedSet)), used]);
-    this.#enqueue(level, { state, done, used, chosen, nextAlternative: -1 });
+    this.#enqueue(level, { state, linearized, used, placed, nextAlternative: -1 });
     return false;
   }
 
   /** The enabled operation with the lowest rank, unless that is the completing one. */
-  #lowestRanked({ rank, pending }: Completion, state: number, done: number): PendingOperation | undefined {
+  #lowestRanked(
+    { rank, pending }: Completion,
+    state: number,
+    linearized: number,
+  ): PendingOperation | undefined {
     let first: PendingOperation | undefined;
     for (const candidate of pending) {
       const isLowerRanked = candidate.rank === -Infinity || candidate.rank < (first?.rank ?? rank);
-      if (!isLowerRanked || this.#slots.has(done, candidate.slot)) continue;
+      if (!isLowerRanked || this.#slots.has(linearized, candidate.slot)) continue;
       if (this.#states.step(state, candidate.kind) >= 0) first = candidate;
       if (first?.rank === -Infinity) return first;
     }
@@ -287,19 +292,20 @@ class Levels {
   }
 
   /**
-   * Linearizes all reads that match the state. That is always safe: they change nothing, and no later state could suit
-   * them better.
+   * Linearizes all reads that match the state. That is always safe: they do not change the state, so deferring them
+   * cannot help.
    */
   #withReads({ kind, slot, pending }: Completion, state: number, before: number): number {
-    let done = before;
+    let linearized = before;
     for (const candidate of [{ kind, slot }, ...pending]) {
-      if (!this.#states.reads(candidate.kind) || this.#slots.has(done, candidate.slot)) continue;
-      if (this.#states.step(state, candidate.kind) === state) done = this.#slots.with(done, candidate.slot);
+      if (!this.#states.reads(candidate.kind) || this.#slots.has(linearized, candidate.slot)) continue;
+      if (this.#states.step(state, candidate.kind) === state)
+        linearized = this.#slots.with(linearized, candidate.slot);
     }
-    return done;
+    return linearized;
   }
 
-  #open(): Level | undefined {
+  #nextLevel(): Level | undefined {
     const { done = false, value } = this.#completions.next();
     if (done) return undefined;
     const completion = value as Completion;

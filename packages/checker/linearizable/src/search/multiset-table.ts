@@ -14,43 +14,43 @@ export class MultisetTable {
     this.#width = width;
   }
 
-  members(bag: number): readonly number[] {
-    return this.#members[bag] as readonly number[];
+  members(multiset: number): readonly number[] {
+    return this.#members[multiset] as readonly number[];
   }
 
-  size(bag: number): number {
-    return this.members(bag).length;
+  size(multiset: number): number {
+    return this.members(multiset).length;
   }
 
-  has(bag: number, member: number): boolean {
-    return this.members(bag).includes(member);
+  has(multiset: number, member: number): boolean {
+    return this.members(multiset).includes(member);
   }
 
-  count(bag: number, member: number): number {
+  count(multiset: number, member: number): number {
     let count = 0;
-    for (const element of this.members(bag)) if (element === member) count++;
+    for (const element of this.members(multiset)) if (element === member) count++;
     return count;
   }
 
-  with(bag: number, member: number): number {
-    const step = bag * this.#width + member;
-    const known = this.#insertions.get(step);
+  with(multiset: number, member: number): number {
+    const cacheKey = multiset * this.#width + member;
+    const known = this.#insertions.get(cacheKey);
     if (known !== undefined) return known;
-    const next = this.#intern([...this.members(bag), member].sort((a, b) => a - b));
-    this.#insertions.set(step, next);
+    const next = this.#intern([...this.members(multiset), member].sort((a, b) => a - b));
+    this.#insertions.set(cacheKey, next);
     return next;
   }
 
-  without(bag: number, member: number): number {
-    return this.#intern(this.members(bag).filter((element) => element !== member));
+  without(multiset: number, member: number): number {
+    return this.#intern(this.members(multiset).filter((element) => element !== member));
   }
 
   /** Whether this multiset is a subset of the other, counting multiplicities. */
-  isSubset(bag: number, other: number): boolean {
-    if (bag === other || bag === this.empty) return true;
+  isSubset(multiset: number, other: number): boolean {
+    if (multiset === other || multiset === this.empty) return true;
     const larger = this.members(other);
     let index = 0;
-    for (const member of this.members(bag)) {
+    for (const member of this.members(multiset)) {
       while (index < larger.length && (larger[index] as number) < member) index++;
       if (larger[index] !== member) return false;
       index++;

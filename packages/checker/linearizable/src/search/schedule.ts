@@ -51,16 +51,16 @@ export function* completionsOf(
   states: StateTable,
 ): Generator<Completion> {
   const calls = spans.toSorted((a, b) => a.from - b.from);
-  const returns = inCompletionOrder(spans);
+  const completions = inCompletionOrder(spans);
   const order = model.order?.(spans.map(({ operation }) => operation));
   const active = new Map<Span, PendingOperation>();
   const slots: number[] = [];
   let unknown: readonly UnknownGroup[] = [];
   let next = 0;
-  for (const span of returns) {
+  for (const span of completions) {
     for (let call = calls[next]; call !== undefined && call.from <= span.to; call = calls[++next]) {
-      const { f, arguments: args, answer } = call.operation;
-      const kind = states.kind(f, args, answer);
+      const { f, arguments: args, answer: result } = call.operation;
+      const kind = states.kind(f, args, result);
       const parts = model.parts?.(f, args);
       if (call.to < Infinity) {
         const rank = order?.get(call.operation) ?? Infinity;
@@ -81,11 +81,11 @@ function addUnknown(
   unknown: readonly UnknownGroup[],
   { kind, parts, span }: Pick<UnknownGroup, 'kind' | 'parts'> & { readonly span: Span },
 ): UnknownGroup[] {
-  const known = unknown.find((group) => group.kind === kind);
-  const spans = (known?.spans ?? []) as Span[];
+  const existing = unknown.find((group) => group.kind === kind);
+  const spans = (existing?.spans ?? []) as Span[];
   // Earlier completions share the array, with a smaller count.
   spans.push(span);
-  return [...unknown.filter((group) => group !== known), { kind, count: spans.length, spans, parts }];
+  return [...unknown.filter((group) => group !== existing), { kind, count: spans.length, spans, parts }];
 }
 
 /** Operations that can take effect before another. */
@@ -93,25 +93,28 @@ export type Candidates = Pick<Completion, 'pending' | 'unknown'>;
 
 /**
  * Groups the operations that can affect the completing one by distance: first those that share a part with it, then
- * those that share a part with these, and so on. The rest can just as well take effect after it.
+ * those that share a part with these, and so on. The rest commute with it, so they can take effect after it.
  */
 export function candidatesByDistance({ parts, pending, unknown }: Completion): readonly Candidates[] {
   if (parts === undefined) return [{ pending, unknown }];
   const touched = new Set(parts);
   const groups: Candidates[] = [];
-  let far: Candidates = { pending, unknown };
+  let remaining: Candidates = { pending, unknown };
   for (;;) {
-    const isNear = (candidate: PendingOperation | UnknownGroup): boolean =>
+    const sharesPart = (candidate: PendingOperation | UnknownGroup): boolean =>
       candidate.parts === undefined || candidate.parts.some((part) => touched.has(part));
-    const near = { pending: far.pending.filter(isNear), unknown: far.unknown.filter(isNear) };
-    const all = [...near.pending, ...near.unknown];
-    if (all.length === 0) return groups;
-    groups.push(near);
-    far = {
-      pending: far.pending.filter((candidate) => !isNear(candidate)),
-      unknown: far.unknown.filter((candidate) => !isNear(candidate)),
+    const adjacent = {
+      pending: remaining.pending.filter(sharesPart),
+      unknown: remaining.unknown.filter(sharesPart),
     };
-    if (all.some((candidate) => candidate.parts === undefined)) return [...groups, far];
+    const all = [...adjacent.pending, ...adjacent.unknown];
+    if (all.length === 0) return groups;
+    groups.push(adjacent);
+    remaining = {
+      pending: remaining.pending.filter((candidate) => !sharesPart(candidate)),
+      unknown: remaining.unknown.filter((candidate) => !sharesPart(candidate)),
+    };
+    if (all.some((candidate) => candidate.parts === undefined)) return [...groups, remaining];
     for (const candidate of all) for (const part of candidate.parts ?? []) touched.add(part);
   }
 }

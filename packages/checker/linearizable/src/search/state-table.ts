@@ -1,12 +1,12 @@
 import type { Model } from '../model.js';
 import { canonical } from '../values.js';
 
-/** An operation as the search sees it. Equal operations share one id. */
-export interface Kind {
+/** The name, arguments and result of an operation. Operations that are equal in all three share one id. */
+export interface OperationKind {
   readonly f: string;
   readonly args: unknown;
   /** Undefined if the outcome is unknown. */
-  readonly answer: unknown;
+  readonly result: unknown;
   readonly reads: boolean;
 }
 
@@ -15,7 +15,7 @@ export class StateTable {
   readonly #model: Model;
   readonly #states: unknown[] = [];
   readonly #ids = new Map<string, number>();
-  readonly #kinds: Kind[] = [];
+  readonly #kinds: OperationKind[] = [];
   readonly #kindIds = new Map<string, number>();
   readonly #steps: Map<number, number>[] = [];
   #characters = 0;
@@ -31,18 +31,18 @@ export class StateTable {
   }
 
   /** Interns an operation, and returns its id. */
-  kind(f: string, args: unknown, answer: unknown): number {
-    const text = `${f} ${canonical(args)} ${answer === undefined ? '' : canonical(answer)}`;
+  kind(f: string, args: unknown, result: unknown): number {
+    const text = `${f} ${canonical(args)} ${result === undefined ? '' : canonical(result)}`;
     const known = this.#kindIds.get(text);
     if (known !== undefined) return known;
     const id = this.#kinds.length;
-    this.#kinds.push({ f, args, answer, reads: this.#model.reads?.(f, args, answer) ?? false });
+    this.#kinds.push({ f, args, result, reads: this.#model.reads?.(f, args, result) ?? false });
     this.#kindIds.set(text, id);
     return id;
   }
 
   reads(kind: number): boolean {
-    return (this.#kinds[kind] as Kind).reads;
+    return (this.#kinds[kind] as OperationKind).reads;
   }
 
   /** The state after an operation; -1 if its result is impossible. */
@@ -50,8 +50,8 @@ export class StateTable {
     const steps = this.#steps[state] as Map<number, number>;
     const known = steps.get(kind);
     if (known !== undefined) return known;
-    const { f, args, answer } = this.#kinds[kind] as Kind;
-    const next = this.#model.step(this.#states[state], f, args, answer);
+    const { f, args, result } = this.#kinds[kind] as OperationKind;
+    const next = this.#model.step(this.#states[state], f, args, result);
     const id = next === undefined ? -1 : this.intern(next);
     steps.set(kind, id);
     return id;
@@ -62,8 +62,8 @@ export class StateTable {
     const key = `${state} ${kind}`;
     let successors = this.#outcomes.get(key);
     if (successors === undefined) {
-      const { f, args, answer } = this.#kinds[kind] as Kind;
-      const next = answer === undefined ? this.#model.outcomes?.(this.#states[state], f, args) : undefined;
+      const { f, args, result } = this.#kinds[kind] as OperationKind;
+      const next = result === undefined ? this.#model.outcomes?.(this.#states[state], f, args) : undefined;
       successors = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
         (successor) => successor >= 0 && successor !== state,
       );
@@ -75,7 +75,7 @@ export class StateTable {
   /**
    * The memory used by states, in search configurations. One configuration is about the size of 100 characters of state.
    */
-  get weight(): number {
+  get memoryUsage(): number {
     return this.#characters / 100;
   }
 

@@ -6,7 +6,7 @@ import { type Generator, opaqueSort, type Scalar, scalar, type Value } from './v
  * A term that determines a value: values with the same description are equal. Its symbols are only markers, and it never
  * reaches the solver.
  */
-export function describe(encoding: Encoding, value: Value): Term {
+export function structuralTerm(encoding: Encoding, value: Value): Term {
   const marker = (label: string, terms: readonly Term[]): Term =>
     encoding.apply(
       `marker ${label}`,
@@ -16,8 +16,8 @@ export function describe(encoding: Encoding, value: Value): Term {
   const elements = (generators: readonly Generator[], parts: (element: Value) => readonly Value[]): Term =>
     anyOf(
       generators.map(({ variables, guard, value: element }) => {
-        const terms = encoding.under(variables, guard, () =>
-          parts(element).map((part) => describe(encoding, part)),
+        const terms = encoding.withGuard(variables, guard, () =>
+          parts(element).map((part) => structuralTerm(encoding, part)),
         );
         return exists(variables, and(guard, marker('element', terms)));
       }),
@@ -29,7 +29,7 @@ export function describe(encoding: Encoding, value: Value): Term {
       const label = JSON.stringify([value.isTuple, ...value.fields.keys()]);
       return marker(
         label,
-        [...value.fields.values()].map((field) => describe(encoding, field)),
+        [...value.fields.values()].map((field) => structuralTerm(encoding, field)),
       );
     }
     case 'set':
@@ -41,7 +41,7 @@ export function describe(encoding: Encoding, value: Value): Term {
         'union',
         value.cases.flatMap(([guard, item]) => [
           guard,
-          encoding.under([], guard, () => describe(encoding, item)),
+          encoding.withGuard([], guard, () => structuralTerm(encoding, item)),
         ]),
       );
     default:
@@ -56,15 +56,15 @@ export function abstractionOf(
   value: Value,
   variant = '',
 ): { readonly name: string; readonly isNew: boolean; readonly args: readonly Scalar[] } {
-  const description = describe(encoding, value);
+  const description = structuralTerm(encoding, value);
   const variables = freeIn(description);
   const owner = encoding.owner(prefix, variant + keyOf(quantifier('forall', variables, description)));
   return { ...owner, args: variables.map((variable) => scalar(variable.sort, variable)) };
 }
 
 /**
- * Applies an uninterpreted function to any values. This is sound, because the solver has to consider the true meaning of
- * the operation among all others.
+ * Applies an uninterpreted function to any values. This is sound, because a proof must hold for every interpretation
+ * of the function, including the actual operation.
  */
 export function uninterpreted(
   encoding: Encoding,

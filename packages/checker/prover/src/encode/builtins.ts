@@ -34,7 +34,7 @@ import { boolean, integer, opaqueSort, type SetValue, tuple, type Value } from '
 interface Operands {
   readonly encoding: Encoding;
   readonly value: (index: number) => Value;
-  readonly truth: (index: number) => Term;
+  readonly predicate: (index: number) => Term;
   readonly set: (index: number) => SetValue;
   readonly number: (index: number) => Term;
   readonly list: (index: number) => Sequence;
@@ -45,9 +45,9 @@ type Operator = (operands: Operands) => Value;
 const infinite = { isFinite: (): Term => false };
 
 const operators: Readonly<Record<string, Operator>> = {
-  '~': ({ truth }) => boolean(not(truth(0))),
-  '=>': ({ encoding, truth }) => boolean(not(andThen(encoding, truth(0), () => not(truth(1))))),
-  '<=>': ({ truth }) => boolean(iff(truth(0), truth(1))),
+  '~': ({ predicate }) => boolean(not(predicate(0))),
+  '=>': ({ encoding, predicate }) => boolean(not(andThen(encoding, predicate(0), () => not(predicate(1))))),
+  '<=>': ({ predicate }) => boolean(iff(predicate(0), predicate(1))),
   '=': ({ encoding, value }) => boolean(equal(encoding, value(0), value(1))),
   '#': ({ encoding, value }) => boolean(not(equal(encoding, value(0), value(1)))),
   '\\in': ({ encoding, value, set }) => boolean(member(encoding, value(0), set(1))),
@@ -67,14 +67,14 @@ const operators: Readonly<Record<string, Operator>> = {
   Nat: ({ encoding }) => setOfSort(encoding, 'Int', (term) => atMost(0, term), infinite),
   Int: ({ encoding }) => setOfSort(encoding, 'Int', () => true, infinite),
   IsFiniteSet: ({ encoding, set }) => {
-    const tested = set(0);
-    encoding.tracksFiniteness ||= tested.constant === undefined;
-    return boolean(tested.isFinite());
+    const operand = set(0);
+    encoding.tracksFiniteness ||= operand.constant === undefined;
+    return boolean(operand.isFinite());
   },
   Cardinality: ({ encoding, set }) => {
-    const counted = set(0);
-    requireFinite(encoding, counted);
-    return integer(cardinality(encoding, counted));
+    const operand = set(0);
+    requireFinite(encoding, operand);
+    return integer(cardinality(encoding, operand));
   },
   Seq: ({ encoding, set }) => sequenceSet(encoding, set(0)),
   Len: ({ list }) => integer(list(0).length),
@@ -94,8 +94,8 @@ const operators: Readonly<Record<string, Operator>> = {
   },
   '@@': ({ encoding, value }) =>
     merge(encoding, requireFunction(encoding, value(0)), requireFunction(encoding, value(1))),
-  Assert: ({ encoding, truth }) => {
-    encoding.require(truth(0), 'the assertion holds');
+  Assert: ({ encoding, predicate }) => {
+    encoding.require(predicate(0), 'the assertion holds');
     return boolean(true);
   },
   Print: ({ value }) => value(1),
@@ -133,7 +133,7 @@ const numericOperators: Readonly<Record<string, (encoding: Encoding, a: Term, b:
   },
 };
 
-/** A remainder by a variable is nonlinear. Rings only step to a neighbour, so those cases are spelled out. */
+/** A remainder by a variable is nonlinear. Indices in a ring only move to a neighbour, so those cases are encoded linearly. */
 function remainder(a: Term, b: Term): Term {
   const general = arithmetic('mod', a, b);
   if (typeof b === 'number') return general;
@@ -177,7 +177,7 @@ export function evaluateBuiltin(
   return operate({
     encoding,
     value,
-    truth: (index) => asBoolean(encoding, value(index)),
+    predicate: (index) => asBoolean(encoding, value(index)),
     set: (index) => asSet(encoding, value(index)),
     number: (index) => asInteger(encoding, value(index)),
     list: (index) => asSequence(encoding, value(index)),

@@ -48,7 +48,7 @@ export function requireFinite(encoding: Encoding, set: SetValue): void {
   // An ASSUME could make a set of numbers or strings infinite.
   const hasAtoms = (): boolean =>
     set.shapes().every((shape) => shape.kind === 'scalar' && isAtomSort(shape.sort));
-  if (constant !== undefined && hasAtoms() && set.isFinite() !== true) encoding.learn('finite', constant);
+  if (constant !== undefined && hasAtoms() && set.isFinite() !== true) encoding.recordUse('finite', constant);
   encoding.require(set.isFinite(), 'the set is finite');
 }
 
@@ -78,15 +78,15 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
   if (!isNew) return size;
   const parameters = args.map(({ term }) => term as Variable);
   const family = encoding.unchecked(() => describeFamily(encoding, set, { owner: name, parameters, size }));
-  const known = [...(families.get(encoding) ?? []), family];
-  families.set(encoding, known);
+  const allFamilies = [...(families.get(encoding) ?? []), family];
+  families.set(encoding, allFamilies);
   const axioms = forall(parameters, basicAxioms(family));
   encoding.addAxiom({
     owners: [name],
     term: axioms,
     inFiniteModel: (domains) => countElements(family, domains),
   });
-  for (const other of known) {
+  for (const other of allFamilies) {
     if (other.elementKey !== family.elementKey || (other === family && parameters.length === 0)) continue;
     const copy = rename(other, family.element);
     const term = forall(
@@ -101,7 +101,7 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
 function describeFamily(
   encoding: Encoding,
   set: SetValue,
-  head: Pick<Family, 'owner' | 'parameters' | 'size'>,
+  signature: Pick<Family, 'owner' | 'parameters' | 'size'>,
 ): Family {
   const shapes = joinShapes(encoding, set.shapes());
   const [only, second] = shapes;
@@ -116,7 +116,7 @@ function describeFamily(
       },
   );
   return {
-    ...head,
+    ...signature,
     isFinite: set.isFinite(),
     elementKey: shapeKey(encoding, shapes),
     element: variables,

@@ -43,7 +43,7 @@ import {
 
 export const string = (text: string): Scalar => scalar('String', literal('String', text));
 
-/** An operation that has no value here. */
+/** The result of an operation that is undefined in the current context. */
 export function fail(encoding: Encoding, description: string): Value {
   encoding.require(false, description);
   return undefinedValue;
@@ -56,7 +56,7 @@ export function conjoin<T>(encoding: Encoding, items: Iterable<T>, evaluate: (it
     if (result === false) break;
     result = and(
       result,
-      encoding.under([], result, () => evaluate(item)),
+      encoding.withGuard([], result, () => evaluate(item)),
     );
   }
   return result;
@@ -67,7 +67,7 @@ export function disjoin<T>(encoding: Encoding, items: Iterable<T>, evaluate: (it
 }
 
 export function andThen(encoding: Encoding, first: Term, second: () => Term): Term {
-  return first !== false && and(first, encoding.under([], first, second));
+  return first !== false && and(first, encoding.withGuard([], first, second));
 }
 
 /** Applies an operation to each case of a union. */
@@ -75,7 +75,7 @@ export function mapCases(encoding: Encoding, value: Value, operate: (value: Valu
   if (value.kind === 'undefined') return value;
   if (value.kind !== 'union') return operate(value);
   return value.cases
-    .map(([guard, item]) => [guard, encoding.under([], guard, () => operate(item))] as const)
+    .map(([guard, item]) => [guard, encoding.withGuard([], guard, () => operate(item))] as const)
     .reduceRight<Value>((rest, [guard, result]) => choice(encoding, guard, result, rest), undefinedValue);
 }
 
@@ -87,7 +87,12 @@ export function testCases(encoding: Encoding, value: Value, test: (value: Value)
 /** IF, which evaluates only the branches that can be taken. */
 export function branch(encoding: Encoding, condition: Term, a: () => Value, b: () => Value): Value {
   if (typeof condition === 'boolean') return condition ? a() : b();
-  return choice(encoding, condition, encoding.under([], condition, a), encoding.under([], not(condition), b));
+  return choice(
+    encoding,
+    condition,
+    encoding.withGuard([], condition, a),
+    encoding.withGuard([], not(condition), b),
+  );
 }
 
 const isFunction = (value: Value): value is FunctionValue | RecordValue =>
@@ -131,8 +136,8 @@ export function choice(encoding: Encoding, condition: Term, a: Value, b: Value):
 
 function choiceOfSets(encoding: Encoding, condition: Term, a: SetValue, b: SetValue): SetValue {
   const both = <T>(evaluate: (set: SetValue, guard: Term) => T): [T, T] => [
-    encoding.under([], condition, () => evaluate(a, condition)),
-    encoding.under([], not(condition), () => evaluate(b, not(condition))),
+    encoding.withGuard([], condition, () => evaluate(a, condition)),
+    encoding.withGuard([], not(condition), () => evaluate(b, not(condition))),
   ];
   return {
     kind: 'set',
@@ -217,7 +222,7 @@ export function unknownFiniteness(encoding: Encoding, set: SetValue): Term {
   return uninterpreted(encoding, 'finite$', [set], 'Bool');
 }
 
-/** Evaluates something for a generic element of each generator of a set. */
+/** Calls `evaluate` for a generic element of each generator of a set. */
 export function forEachGenerator<T>(
   encoding: Encoding,
   set: SetValue,
@@ -227,7 +232,7 @@ export function forEachGenerator<T>(
     .generators()
     .filter(({ guard }) => guard !== false)
     .map((generator) =>
-      encoding.under(generator.variables, generator.guard, () => evaluate(generator.value, generator)),
+      encoding.withGuard(generator.variables, generator.guard, () => evaluate(generator.value, generator)),
     );
 }
 
@@ -309,7 +314,9 @@ export function asSet(encoding: Encoding, value: Value): SetValue {
     if (item.kind === 'set') return item;
     if (!isAtom(item) || (value.kind === 'union' && item.sort !== opaqueSort))
       return fail(encoding, 'the value is a set');
-    return item.constant === undefined ? opaqueSet(encoding, item) : encoding.learn('sets', item.constant);
+    return item.constant === undefined
+      ? opaqueSet(encoding, item)
+      : encoding.recordUse('sets', item.constant);
   });
   return result.kind === 'set' ? result : enumeratedSet(encoding, []);
 }
@@ -349,7 +356,7 @@ export function asInteger(encoding: Encoding, value: Value): Term {
   );
   if (isAtom(value)) {
     const constant = value.constant ?? /^atom:in:(.+)/.exec(value.sort)?.[1];
-    if (constant !== undefined) encoding.learn('integers', constant);
+    if (constant !== undefined) encoding.recordUse('integers', constant);
   }
   return result.kind === 'scalar' ? result.term : 0;
 }

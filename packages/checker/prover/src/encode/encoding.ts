@@ -40,16 +40,16 @@ export interface ConstantUses {
   readonly finite: Set<string>;
 }
 
-class Restart extends Error {}
+class RestartEncoding extends Error {}
 
-/** Runs `encode`, and runs it again whenever it learns something about the constants that invalidates its terms. */
+/** Runs `encode`, and runs it again whenever a newly inferred fact about the constants invalidates its terms. */
 export function withEncoding<Result>(uses: ConstantUses, encode: (encoding: Encoding) => Result): Result {
   const merged = new Map<Sort, Sort>();
   for (;;) {
     try {
       return encode(new Encoding(uses, merged));
     } catch (error) {
-      if (!(error instanceof Restart)) throw error;
+      if (!(error instanceof RestartEncoding)) throw error;
     }
   }
 }
@@ -79,7 +79,7 @@ export class Encoding {
   readonly uses: ConstantUses;
   /** The formula that is being evaluated. */
   span: Span | undefined;
-  /** Whether the specification itself states that a set of its state is finite. */
+  /** Whether the specification applies `IsFiniteSet` to a set that is not a constant. */
   tracksFiniteness = false;
   /** Union-find over sorts: atoms that are compared with each other must have one sort. */
   readonly #merged: Map<Sort, Sort>;
@@ -99,11 +99,11 @@ export class Encoding {
   }
 
   /** Records how a constant is used, and restarts the encoding. */
-  learn(use: keyof ConstantUses, constant: string): never {
+  recordUse(use: keyof ConstantUses, constant: string): never {
     if (this.uses[use].has(constant)) this.unsupported(`this use of the constant ${constant}`);
     this.uses[use].add(constant);
     this.#merged.clear();
-    throw new Restart();
+    throw new RestartEncoding();
   }
 
   sortOf(sort: Sort): Sort {
@@ -115,7 +115,7 @@ export class Encoding {
   merge(a: Sort, b: Sort): never {
     const keepsSecond = b === opaqueSort || (a.startsWith('atom:is:') && !b.startsWith('atom:is:'));
     this.#merged.set(keepsSecond ? a : b, keepsSecond ? b : a);
-    throw new Restart();
+    throw new RestartEncoding();
   }
 
   /** Applies the symbol with this name and signature, which is declared on first use. */
@@ -145,7 +145,7 @@ export class Encoding {
     this.#axioms.push(axiom);
   }
 
-  /** The axioms about the symbols of these terms. @param domains asks for the axioms of a finite model */
+  /** The axioms about the symbols of these terms. @param domains if given, selects the axioms for a finite model */
   axiomsFor(terms: readonly Term[], domains?: Domains): readonly Term[] {
     const owners = new Set<string>();
     const included = new Map<Axiom, Term>();
@@ -163,7 +163,7 @@ export class Encoding {
   }
 
   /** Evaluates under a quantifier or a guard, which well-definedness conditions may assume. */
-  under<Result>(variables: readonly Variable[], guard: Term, evaluate: () => Result): Result {
+  withGuard<Result>(variables: readonly Variable[], guard: Term, evaluate: () => Result): Result {
     this.#context.push({ variables, guard });
     try {
       return evaluate();

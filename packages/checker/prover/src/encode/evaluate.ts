@@ -98,7 +98,7 @@ export class Evaluator {
     }
   }
 
-  truth(formula: Formula, scope: Scope): Term {
+  predicate(formula: Formula, scope: Scope): Term {
     return this.#at(formula, () => asBoolean(this.encoding, this.value(formula, scope)));
   }
 
@@ -141,7 +141,7 @@ export class Evaluator {
     if (formula.op === 'let') return [formula.body, scope];
     if (formula.op === 'call') {
       const { definition } = formula;
-      if (this.theory.facts.isRecursive(definition))
+      if (this.theory.analysis.isRecursive(definition))
         this.encoding.unsupported(`the recursive operator ${definition.name}`);
       return enter(definition.body, scope.locals, definition.parameters, formula.arguments);
     }
@@ -171,7 +171,7 @@ export class Evaluator {
     const expanded = this.expand(formula, scope);
     if (expanded !== undefined) return this.value(...expanded);
     const value = (inner: Formula): Value => this.value(inner, scope);
-    const truth = (inner: Formula): Term => this.truth(inner, scope);
+    const predicate = (inner: Formula): Term => this.predicate(inner, scope);
     const primed = (inner: Formula): Value => this.value(inner, { ...scope, isPrimed: true });
     switch (formula.op) {
       case 'constant':
@@ -181,13 +181,13 @@ export class Evaluator {
       case 'local':
         return this.#local(formula, scope);
       case 'and':
-        return boolean(conjoin(encoding, formula.items, truth));
+        return boolean(conjoin(encoding, formula.items, predicate));
       case 'or':
-        return boolean(disjoin(encoding, formula.items, truth));
+        return boolean(disjoin(encoding, formula.items, predicate));
       case 'if':
         return branch(
           encoding,
-          truth(formula.condition),
+          predicate(formula.condition),
           () => value(formula.consequent),
           () => value(formula.alternative),
         );
@@ -242,7 +242,7 @@ export class Evaluator {
 
   /** The conditions of a CASE. TLA+ does not say which of two true arms is taken, so they must be exclusive. */
   caseConditions({ arms }: Formula<'case'>, scope: Scope): readonly Term[] {
-    const conditions = arms.map(({ condition }) => this.truth(condition, scope));
+    const conditions = arms.map(({ condition }) => this.predicate(condition, scope));
     conditions.forEach((condition, index) =>
       this.encoding.require(
         not(and(condition, anyOf(conditions.slice(0, index)))),
@@ -293,11 +293,15 @@ export class Evaluator {
       return from(0, scope);
     };
     if (formula.op === 'forall' || formula.op === 'exists')
-      return boolean(nest<Term>(formula.op === 'forall' ? every : some, (inner) => this.truth(body, inner)));
+      return boolean(
+        nest<Term>(formula.op === 'forall' ? every : some, (inner) => this.predicate(body, inner)),
+      );
     if (formula.op === 'map')
       return checkElements(nest(flatMap, (inner) => enumeratedSet(encoding, [this.value(body, inner)])));
     if (formula.op !== 'function') {
-      const matches = filter(encoding, set, (element) => this.truth(body, this.bind(scope, bound, element)));
+      const matches = filter(encoding, set, (element) =>
+        this.predicate(body, this.bind(scope, bound, element)),
+      );
       return formula.op === 'filter' ? matches : choose(encoding, matches, 'CHOOSE has a value to choose');
     }
     if (bounds.length === 1)

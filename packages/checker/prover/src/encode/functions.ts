@@ -29,7 +29,7 @@ import {
  * Applies an operation on functions. On an atom it is uninterpreted, except that the placeholder of a union, such as
  * `None`, must not reach it.
  */
-function onFunction(
+function mapFunctionCases(
   encoding: Encoding,
   value: Value,
   operate: (f: Extract<Value, { kind: 'function' | 'record' }>) => Value,
@@ -51,11 +51,11 @@ export function applyFunction(encoding: Encoding, value: Value, argument: Value)
   };
   const onAtom = (atom: Value): Value =>
     mapCases(encoding, argument, (item) => opaque(encoding, 'apply$', [atom, item]));
-  return onFunction(encoding, value, (f) => at(asFunction(encoding, f)), onAtom);
+  return mapFunctionCases(encoding, value, (f) => at(asFunction(encoding, f)), onAtom);
 }
 
 export function domainOf(encoding: Encoding, value: Value): Value {
-  return onFunction(
+  return mapFunctionCases(
     encoding,
     value,
     (f) => asFunction(encoding, f).domain,
@@ -79,7 +79,7 @@ export function update(
 ): Value {
   if (key === undefined) return change(value);
   const updated = (old: Value): Value => update(encoding, old, path, change);
-  return onFunction(
+  return mapFunctionCases(
     encoding,
     value,
     (f) => {
@@ -96,7 +96,7 @@ export function update(
       }
       const isInDomain = member(encoding, key, f.domain);
       if (isInDomain === false) return f;
-      const result = encoding.under([], isInDomain, () => updated(f.at(key)));
+      const result = encoding.withGuard([], isInDomain, () => updated(f.at(key)));
       const at = (argument: Value): Value =>
         branch(
           encoding,
@@ -112,7 +112,7 @@ export function update(
 
 /** A value as one function. A union of functions is merged, and anything else is undefined. */
 export function requireFunction(encoding: Encoding, value: Value): FunctionValue {
-  const result = onFunction(
+  const result = mapFunctionCases(
     encoding,
     value,
     (f) => asFunction(encoding, f),

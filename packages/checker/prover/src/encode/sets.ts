@@ -56,14 +56,14 @@ export function filter(encoding: Encoding, set: SetValue, test: (element: Value)
       })),
     has: (value) => andThen(encoding, member(encoding, value, set), () => test(value)),
     shapes: set.shapes,
-    isFinite: (): Term => orUnknown(encoding, set.isFinite(), result),
+    isFinite: (): Term => finiteIf(encoding, set.isFinite(), result),
     superset: set.superset ?? set,
   });
   return result;
 }
 
 /** Finiteness, given a sufficient condition for it. */
-function orUnknown(encoding: Encoding, sufficient: Term, set: SetValue): Term {
+function finiteIf(encoding: Encoding, sufficient: Term, set: SetValue): Term {
   return sufficient === true || or(sufficient, unknownFiniteness(encoding, set));
 }
 
@@ -81,7 +81,7 @@ export function flatMap(encoding: Encoding, set: SetValue, image: (element: Valu
           })),
       ).flat(),
     isFinite: (): Term =>
-      orUnknown(
+      finiteIf(
         encoding,
         and(
           set.isFinite(),
@@ -175,7 +175,7 @@ export function recordSet(
         isTuple,
         mapFields(sets, (set) => set.shapes()),
       ),
-    isFinite: (): Term => orUnknown(encoding, allOf(factors.map((set) => set.isFinite())), result),
+    isFinite: (): Term => finiteIf(encoding, allOf(factors.map((set) => set.isFinite())), result),
   });
   return result;
 }
@@ -190,7 +190,7 @@ function higherOrderSet(
     generators: () =>
       shapes().map((shape) => {
         const { variables, value } = genericValue(encoding, shape);
-        return { variables, guard: encoding.under(variables, true, () => has(value)), value };
+        return { variables, guard: encoding.withGuard(variables, true, () => has(value)), value };
       }),
     // An atom is in the set only if it equals one of the elements.
     has: (value): Term =>
@@ -198,7 +198,7 @@ function higherOrderSet(
         ? uninterpreted(encoding, `${mixedEquality}.element`, [value, result], 'Bool')
         : has(value),
     shapes,
-    isFinite: (): Term => orUnknown(encoding, isFinite(), result),
+    isFinite: (): Term => finiteIf(encoding, isFinite(), result),
   });
   return result;
 }
@@ -233,7 +233,7 @@ export function functionSet(encoding: Encoding, domain: SetValue, range: SetValu
   return higherOrderSet(encoding, { shapes, has }, () => and(domain.isFinite(), range.isFinite()));
 }
 
-/** The solver does not know that the length of a symbolic sequence is a natural number. */
+/** The length of a symbolic sequence is an unconstrained integer, so it must be asserted to be non-negative. */
 const hasValidLength = ({ length }: FunctionValue): Term => length === undefined || atMost(0, length);
 
 export function sequenceSet(encoding: Encoding, range: SetValue): SetValue {

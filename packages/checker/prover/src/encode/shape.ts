@@ -1,5 +1,5 @@
 import { freeIn, is, keyOf, tuples } from '../smt/term.js';
-import { describe } from './abstraction.js';
+import { structuralTerm } from './abstraction.js';
 import type { Encoding } from './encoding.js';
 import { haveSameFields, isAtomSort, mapFields, type SetValue, type Shape, type Value } from './value.js';
 
@@ -66,12 +66,12 @@ export function functionShape(encoding: Encoding, domain: SetValue, range: reado
 
 /** A shape outlives the quantifiers around it, so it can only refer to a set that has no free variables. */
 export function ifClosed(encoding: Encoding, set: SetValue): SetValue | undefined {
-  return freeIn(encoding.unchecked(() => describe(encoding, set))).length === 0 ? set : undefined;
+  return freeIn(encoding.unchecked(() => structuralTerm(encoding, set))).length === 0 ? set : undefined;
 }
 
 /** A structural key: sets that were built in the same way have the same key. */
 export function setKey(encoding: Encoding, set: SetValue | undefined): string {
-  return set === undefined ? '' : keyOf(encoding.unchecked(() => describe(encoding, set)));
+  return set === undefined ? '' : keyOf(encoding.unchecked(() => structuralTerm(encoding, set)));
 }
 
 /** A canonical key for a shape. */
@@ -132,7 +132,7 @@ type RecordShape = Extract<Shape, { kind: 'record' }>;
 const tagOf = (shape: Shape | undefined): string | undefined =>
   shape?.kind === 'scalar' ? shape.text : undefined;
 
-/** Records that differ in a string, such as the type of a message, stay apart: each gets its own relation. */
+/** Records that differ in a string, such as the type of a message, are not merged: each gets its own relation. */
 function joinRecords(encoding: Encoding, a: RecordShape, b: RecordShape): Shape | undefined {
   if (!haveSameFields(a, b)) return undefined;
   const differsInTag = [...a.fields].some(([name, field]) => {

@@ -73,7 +73,7 @@ function symbolicOfShape(encoding: Encoding, shape: Shape, name: string, args: r
     return { kind: 'record', isTuple: shape.isTuple, fields };
   }
   if (shape.kind === 'set') return symbolicSet(encoding, shape, name, args);
-  // Each layout of the argument has its own symbols, and each of them can be read as a part of the true function.
+  // Each layout of the argument has its own symbols, which represent the corresponding part of the actual function.
   const at = (argument: Value): Value =>
     mapCases(encoding, argument, (key) => {
       const { layout, leaves } = flatten(encoding, [key]);
@@ -151,7 +151,7 @@ export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: 
   return { variables: [variable], value: unbox(variable) };
 }
 
-/** States that the boxes of a sort are all subsets of their superset. Only a finite model needs to know this. */
+/** States that the boxes of a sort are all subsets of their superset. Only the search for finite models needs this axiom. */
 function comprehension(encoding: Encoding, sort: Sort, unbox: (index: Term) => Value): Term {
   const [i, j] = [newVariable('box', sort), newVariable('box', sort)];
   const [a, b] = [unbox(i) as SetValue, unbox(j) as SetValue];

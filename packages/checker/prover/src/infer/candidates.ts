@@ -45,7 +45,7 @@ export async function findCandidates(theory: Theory, sample: Sample): Promise<re
           name === first.name ? second.name : first.name,
         )
       : text;
-  const normal = (clause: readonly string[]): string =>
+  const canonical = (clause: readonly string[]): string =>
     clause
       .map((part) => (part === `${second?.name} = ${first?.name}` ? swap(part) : part))
       .sort()
@@ -55,8 +55,8 @@ export async function findCandidates(theory: Theory, sample: Sample): Promise<re
     .filter(
       (clause) =>
         !clause.includes(`${first?.name} # ${second?.name}`) &&
-        !seen.has(normal(clause.map(swap))) &&
-        seen.add(normal(clause)),
+        !seen.has(canonical(clause.map(swap))) &&
+        seen.add(canonical(clause)),
     )
     .slice(0, maxCandidates)
     .map((clause) => {
@@ -93,15 +93,15 @@ function validClauses(columns: ReadonlyMap<string, string>): readonly (readonly 
   const rows = new Set(Array.from(texts[0] ?? '', (_, row) => texts.map((column) => column[row]).join('')));
   const all = (1n << BigInt(rows.size)) - 1n;
   const literals = [...columns.keys()].flatMap((atom, index) => {
-    const trueIn = BigInt(`0b0${[...rows].map((row) => row[index]).join('')}`);
+    const trueRows = BigInt(`0b0${[...rows].map((row) => row[index]).join('')}`);
     return [
-      { index, text: atom, rows: trueIn },
-      { index, text: negate(atom), rows: all ^ trueIn },
+      { index, text: atom, rows: trueRows },
+      { index, text: negate(atom), rows: all ^ trueRows },
     ];
   });
   type Literal = (typeof literals)[number];
   const valid: (readonly Literal[])[] = [];
-  const grow = (clause: readonly Literal[], covered: bigint, length: number): void => {
+  const extend = (clause: readonly Literal[], covered: bigint, length: number): void => {
     if (clause.length === length) {
       const isMinimal = (): boolean =>
         clause.every(
@@ -110,10 +110,10 @@ function validClauses(columns: ReadonlyMap<string, string>): readonly (readonly 
       if (covered === all && isMinimal()) valid.push(clause);
     } else if (covered !== all) {
       for (const next of literals)
-        if (next.index > (clause.at(-1)?.index ?? -1)) grow([...clause, next], covered | next.rows, length);
+        if (next.index > (clause.at(-1)?.index ?? -1)) extend([...clause, next], covered | next.rows, length);
     }
   };
-  for (let length = 1; length <= maxLiterals; length++) grow([], 0n, length);
+  for (let length = 1; length <= maxLiterals; length++) extend([], 0n, length);
   return valid.map((clause) => clause.map(({ text }) => text));
 }
 
@@ -140,10 +140,10 @@ async function bindersFor(theory: Theory, { constants, states }: Sample): Promis
   for (const name of theory.definitions) {
     try {
       const formula = await theory.parse(name);
-      const { now, next } = theory.facts.reads(formula);
+      const { now, next } = theory.analysis.reads(formula);
       const isParameterized =
         now.size > 0 && next.size === 0 && [...now].every((index) => index >= theory.variables.length);
-      if (isParameterized && !theory.facts.isTemporal(formula))
+      if (isParameterized && !theory.analysis.isTemporal(formula))
         sets.set(name, theory.evaluate(formula, state, state));
     } catch (error) {
       if (!(error instanceof SynodError)) throw error;

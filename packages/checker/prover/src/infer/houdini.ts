@@ -16,7 +16,7 @@ interface Candidate {
 
 export interface HoudiniProblem {
   readonly background: Background;
-  readonly known: readonly Term[];
+  readonly provedInvariants: readonly Term[];
   readonly branches: readonly { readonly isInitial: boolean; readonly guards: readonly Term[] }[];
   /** The goals come first. */
   readonly candidates: readonly Candidate[];
@@ -27,26 +27,30 @@ export interface HoudiniProblem {
 export function encodeHoudini(
   background: Background,
   system: System,
-  known: readonly Formula[],
+  provedInvariants: readonly Formula[],
   { always: goals, steps }: Safety,
   candidates: readonly Formula[],
 ): HoudiniProblem {
   const { evaluator } = background;
-  const { now, init, next } = encodeSystem(background, system, distinctConjuncts([...known, ...goals], ''));
-  const truth = (formula: Formula, state: State, after?: State): Term =>
-    evaluator.encoding.unchecked(() => evaluator.truth(formula, scopeOf(state, after)));
+  const { now, init, next } = encodeSystem(
+    background,
+    system,
+    distinctConjuncts([...provedInvariants, ...goals], ''),
+  );
+  const predicate = (formula: Formula, state: State, after?: State): Term =>
+    evaluator.encoding.unchecked(() => evaluator.predicate(formula, scopeOf(state, after)));
   const invariant = (formula: Formula): Candidate => ({
-    before: truth(formula, now),
-    after: ends.map((state) => truth(formula, state)),
+    before: predicate(formula, now),
+    after: endStates.map((state) => predicate(formula, state)),
   });
   const stepGoal = (formula: Formula): Candidate => ({
     before: true,
-    after: ends.map((state, index) => index < init.paths.length || truth(formula, now, state)),
+    after: endStates.map((state, index) => index < init.paths.length || predicate(formula, now, state)),
   });
-  const ends = [...init.paths.map((path) => path.now), ...next.paths.map((path) => path.next)];
+  const endStates = [...init.paths.map((path) => path.now), ...next.paths.map((path) => path.next)];
   return {
     background,
-    known: known.map((formula) => truth(formula, now)),
+    provedInvariants: provedInvariants.map((formula) => predicate(formula, now)),
     branches: [...init.paths, ...next.paths].map(({ guards }, index) => ({
       guards,
       isInitial: index < init.paths.length,
@@ -62,7 +66,7 @@ export async function houdini(
   solver: Solver,
 ): Promise<readonly number[] | undefined> {
   const { goalCount, candidates } = problem;
-  let survivors = await largestInductive(
+  let survivors = await maximalInductiveSubset(
     problem,
     candidates.map((_, index) => index),
     solver,
@@ -79,49 +83,49 @@ export async function houdini(
       const dropped = new Set(order.slice(start, start + chunk));
       const rest: readonly number[] = survivors.filter((index) => !dropped.has(index));
       if (rest.length < survivors.length)
-        survivors = (await largestInductive(problem, rest, solver)) ?? survivors;
+        survivors = (await maximalInductiveSubset(problem, rest, solver)) ?? survivors;
     }
   }
   return survivors.slice(goalCount).map((index) => index - goalCount);
 }
 
 /** Removes the candidates that some step violates, until none does. Undefined if that removes a goal. */
-async function largestInductive(
+async function maximalInductiveSubset(
   problem: HoudiniProblem,
   start: readonly number[],
   solver: Solver,
 ): Promise<readonly number[] | undefined> {
-  let alive = start;
+  let survivors = start;
   for (let branch = 0, stable = 0; stable < problem.branches.length; ) {
-    const violated = await violatedBy(problem, branch, alive, solver);
+    const violated = await violatedBy(problem, branch, survivors, solver);
     if (violated === undefined || violated.some((index) => index < problem.goalCount)) return undefined;
-    alive = alive.filter((index) => !violated.includes(index));
+    survivors = survivors.filter((index) => !violated.includes(index));
     stable = violated.length === 0 ? stable + 1 : 0;
     if (violated.length === 0) branch = (branch + 1) % problem.branches.length;
   }
-  return alive;
+  return survivors;
 }
 
 /** Some candidates that one step of a branch violates: none if it preserves them all, and undefined if that is unknown. */
 async function violatedBy(
-  { background, known, branches, candidates }: HoudiniProblem,
+  { background, provedInvariants, branches, candidates }: HoudiniProblem,
   branch: number,
-  alive: readonly number[],
+  survivors: readonly number[],
   solver: Solver,
 ): Promise<readonly number[] | undefined> {
   const { isInitial, guards } = branches[branch] as HoudiniProblem['branches'][number];
-  const live = alive.map((index) => ({
+  const activeCandidates = survivors.map((index) => ({
     index,
     ...(candidates[index] as Candidate),
     isViolated: newVariable('violated', 'Bool'),
   }));
-  const changed = live.filter(
+  const changed = activeCandidates.filter(
     ({ before, after }) => isInitial || keyOf(before) !== keyOf(after[branch] as Term),
   );
   if (changed.length === 0) return [];
   const terms = [
     ...background.assumptions.map(({ term }) => term),
-    ...(isInitial ? [] : [...known, ...live.map(({ before }) => before)]),
+    ...(isInitial ? [] : [...provedInvariants, ...activeCandidates.map(({ before }) => before)]),
     ...guards,
     ...changed.map(({ isViolated, after }) => implies(isViolated, not(after[branch] as Term))),
     anyOf(changed.map(({ isViolated }) => isViolated)),

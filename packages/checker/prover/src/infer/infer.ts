@@ -19,11 +19,11 @@ export async function proveByInference(
   const texts = await findCandidates(theory, sampleStates(session.source, config));
   const candidates: Formula[] = [];
   for (const text of texts) candidates.push(await theory.parse(text));
-  const known = session.invariantsOf(system).flatMap(({ formulas }) => formulas);
+  const provedInvariants = session.invariantsOf(system).flatMap(({ formulas }) => formulas);
   let indices: readonly number[] | undefined;
   try {
     const problem = session.encode(system.premises, (background) =>
-      encodeHoudini(background, system, known, safety, candidates),
+      encodeHoudini(background, system, provedInvariants, safety, candidates),
     );
     indices = await houdini(problem, session.options.solver);
   } catch (error) {

@@ -5,7 +5,7 @@ import { isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
 
 /** The safety part of a specification, `Init /\ [][Next]_vars`. */
 export interface System {
-  /** How a cfg file would name it, if it can. */
+  /** The cfg entries that select it (`SPECIFICATION …` or `INIT … NEXT …`). Undefined if it has no such names. */
   readonly cfg: string | undefined;
   /** Constant formulas that are assumed in addition to the ASSUMEs. */
   readonly premises: readonly Formula[];
@@ -31,7 +31,8 @@ export type Claim =
       readonly kind: 'safety';
       readonly system: System;
       readonly safety: Safety;
-      readonly hasLiveness: boolean /** The instances whose actions or specifications the conclusion uses. */;
+      readonly hasLiveness: boolean;
+      /** The instances whose actions or specifications the conclusion uses. */
       readonly refined: readonly number[];
     }
   | { readonly kind: 'liveness' };
@@ -50,25 +51,25 @@ function isLiveness(formula: Formula, isPositive = true): boolean {
   return isPositive && contains(formula, ({ op }) => op === 'eventually' || op === 'fair');
 }
 
-function unsupported(what: string, { span }: Formula): never {
-  throw new UnsupportedError(`${what} is not supported by the prover`, span);
+function unsupported(construct: string, { span }: Formula): never {
+  throw new UnsupportedError(`${construct} is not supported by the prover`, span);
 }
 
 /** @throws UnsupportedError for a temporal formula that is neither `Spec => Property` nor a liveness property */
 export function classify(theory: Theory, theorem: Formula): Claim {
-  if (!theory.facts.isTemporal(theorem)) return { kind: 'formula', formula: theorem };
+  if (!theory.analysis.isTemporal(theorem)) return { kind: 'formula', formula: theorem };
   const premises: Formula[] = [];
-  let [written, isQuantified] = [theorem, false];
+  let [original, isQuantified] = [theorem, false];
   for (;;) {
-    const formula = unfold(written);
+    const formula = unfold(original);
     if (isBuiltin(formula, '=>')) {
       premises.push(formula.arguments[0]);
-      written = formula.arguments[1];
-    } else if (formula.op === 'forall' && !premises.some((premise) => theory.facts.isTemporal(premise))) {
-      [written, isQuantified] = [formula.body, true];
+      original = formula.arguments[1];
+    } else if (formula.op === 'forall' && !premises.some((premise) => theory.analysis.isTemporal(premise))) {
+      [original, isQuantified] = [formula.body, true];
     } else break;
   }
-  const { initial, always, steps, temporal } = theory.split(written);
+  const { initial, always, steps, temporal } = theory.split(original);
   const nested = temporal.find((part) => !isLiveness(part));
   if (nested !== undefined) unsupported('a temporal formula that is not of the form []P or [][A]_v', nested);
   if (initial.length + always.length + steps.length === 0) return { kind: 'liveness' };
@@ -82,14 +83,14 @@ export function classify(theory: Theory, theorem: Formula): Claim {
     system: systemOf(theory, premises, theorem),
     safety,
     hasLiveness: temporal.length > 0,
-    refined: refinedInstances(theory, written),
+    refined: refinedInstances(theory, original),
   };
 }
 
-function refinedInstances({ facts }: Theory, conclusion: Formula): readonly number[] {
+function refinedInstances({ analysis }: Theory, conclusion: Formula): readonly number[] {
   const instances = new Set<number>();
   contains(conclusion, (part) => {
-    if (part.op === 'call' && (facts.isTemporal(part) || facts.reads(part).next.size > 0))
+    if (part.op === 'call' && (analysis.isTemporal(part) || analysis.reads(part).next.size > 0))
       for (const instance of part.enters ?? []) instances.add(instance);
     return false;
   });

@@ -35,7 +35,7 @@ const conjunctsOfDefinition = new WeakMap<object, readonly Conjunct[]>();
 
 /** Splits a formula into conjuncts, through definitions, LET, `\A` and the right-hand side of `=>`. */
 export function splitConjuncts(formula: Formula, name: string): readonly Conjunct[] {
-  const within = (inner: Formula, wrap: (part: Formula) => Formula): readonly Conjunct[] =>
+  const splitInside = (inner: Formula, wrap: (part: Formula) => Formula): readonly Conjunct[] =>
     splitConjuncts(inner, name).map((conjunct) => ({ ...conjunct, formula: wrap(conjunct.formula) }));
   if (isName(formula)) {
     const { definition } = formula;
@@ -52,10 +52,10 @@ export function splitConjuncts(formula: Formula, name: string): readonly Conjunc
       ),
     );
   if (formula.op === 'forall' || formula.op === 'let')
-    return within(formula.body, (body) => ({ ...formula, body }));
+    return splitInside(formula.body, (body) => ({ ...formula, body }));
   if (!isBuiltin(formula, '=>')) return [{ name, formula, span: formula.span }];
   const [premise, conclusion] = formula.arguments;
-  return within(conclusion, (part) => builtin('=>', [premise, part], formula.span));
+  return splitInside(conclusion, (part) => builtin('=>', [premise, part], formula.span));
 }
 
 /** The conjuncts of several formulas, without those that occur twice. */
@@ -67,8 +67,8 @@ export function distinctConjuncts(formulas: readonly Formula[], name: string): r
 export const primed = (formula: Formula): Formula => ({ op: 'prime', of: formula, span: formula.span });
 
 /** Whether a formula reads no variable. */
-export function isConstantLevel({ facts, variables }: Theory, formula: Formula): boolean {
-  const { now, next } = facts.reads(formula);
+export function isConstantLevel({ analysis, variables }: Theory, formula: Formula): boolean {
+  const { now, next } = analysis.reads(formula);
   return [...now, ...next].every((index) => index >= variables.length);
 }
 

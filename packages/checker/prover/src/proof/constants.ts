@@ -52,7 +52,7 @@ export function encodeConstants(
   const warnings: string[] = [];
   const assumptions = conjuncts.flatMap((conjunct): Fact[] => {
     try {
-      const [term, conditions] = encoding.collect(() => evaluator.truth(conjunct.formula, scopeOf([])));
+      const [term, conditions] = encoding.collect(() => evaluator.predicate(conjunct.formula, scopeOf([])));
       return [{ ...conjunct, term, conditions }];
     } catch (error) {
       if (!(error instanceof UnsupportedError)) throw error;

@@ -39,11 +39,11 @@ export async function findRefutation(
   solver: Solver,
 ): Promise<Refutation | undefined> {
   if (obligation.kind === 'shape') return undefined;
-  const { scenario, extra = [], goal } = obligation;
+  const { scenario, extraHypotheses = [], goal } = obligation;
   const terms = [
     ...scenario.assumptions,
     ...scenario.hypotheses,
-    ...extra,
+    ...extraHypotheses,
     ...scenario.path.guards,
     not(goal),
   ];
@@ -61,7 +61,7 @@ export async function findRefutation(
         ) ?? [];
       const integers = model.domains('Int') as readonly number[];
       const exact = confirm(theory, obligation, values, failed, undefined);
-      // The evaluator cannot enumerate Nat. It then checks a range, and the solver checks that the rest changes nothing.
+      // The evaluator cannot enumerate Nat. It then checks a range, and the solver checks that the other integers do not affect the result.
       const bounded =
         exact === 'cannot evaluate' &&
         confirm(theory, obligation, values, failed, [integers[0] ?? 0, Math.min(integers.at(-1) ?? 0, 20)]);

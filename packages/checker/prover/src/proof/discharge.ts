@@ -16,7 +16,7 @@ export type Hints = Map<string, string>;
 
 export interface DischargeOptions {
   readonly solver: Solver;
-  /** Names the proof in hints. */
+  /** The name of the proof, which prefixes the goal names in hints. */
   readonly name: string;
   /** The number of rounds through the strategies. Each has a new seed and a higher resource limit. */
   readonly rounds: number;
@@ -73,14 +73,14 @@ export async function discharge(problem: Problem, options: DischargeOptions): Pr
   let refuted: Outcome | undefined;
   const hard = await filterUnproved(goals, async (goal) => {
     if (refuted !== undefined) return false;
-    if ((await prover.followHint(goal)) || (await prover.attempt(goal, quickStrategy, 0))) return true;
+    if ((await prover.attemptHinted(goal)) || (await prover.attempt(goal, quickStrategy, 0))) return true;
     refuted = await refute([goal], smallSizes);
     return false;
   });
   if (refuted !== undefined) return refuted;
   for (const goal of hard) {
     let isProved = false;
-    // A step that leaves a variable unconstrained is almost always a bug, which more effort cannot prove away.
+    // A step that leaves a variable unconstrained is almost always a bug, so further rounds would be wasted.
     const { kind, path } = goal.obligation.scenario;
     const rounds = kind === 'step' && path.unassigned.length > 0 ? 1 : options.rounds;
     for (let round = 0; round < rounds && !isProved; round++) {
@@ -116,7 +116,7 @@ class GoalProver {
   readonly hints: Hints = new Map();
   readonly #problem: Problem;
   readonly #options: DischargeOptions;
-  readonly #usable = new Map<Obligation, boolean>();
+  readonly #usableLemmas = new Map<Obligation, boolean>();
 
   constructor(problem: Problem, options: DischargeOptions) {
     this.#problem = problem;
@@ -153,7 +153,7 @@ class GoalProver {
     return (await this.#options.solver.check({ text, effort: effortOf(0) })).status === 'unsat';
   }
 
-  async followHint(goal: Goal): Promise<boolean> {
+  async attemptHinted(goal: Goal): Promise<boolean> {
     const [, name, round] = /^(.+), round ([1-5])$/.exec(this.#options.hints.get(goal.name) ?? '') ?? [];
     const strategy = strategiesFor(goal.obligation).find((candidate) => candidate.name === name);
     return strategy !== undefined && this.attempt(goal, strategy, Number(round) - 1);
@@ -179,10 +179,10 @@ class GoalProver {
   async #isUsable({ condition }: Lemma): Promise<boolean> {
     if (condition === undefined) return true;
     const isUsable =
-      this.#usable.get(condition) ??
+      this.#usableLemmas.get(condition) ??
       ((await this.#isProved(condition, strongerGoal(condition))) ||
         (await this.#isProved(condition, condition.goal, quickStrategy)));
-    this.#usable.set(condition, isUsable);
+    this.#usableLemmas.set(condition, isUsable);
     return isUsable;
   }
 }

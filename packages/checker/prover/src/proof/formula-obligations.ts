@@ -13,12 +13,12 @@ import type { Background } from './constants.js';
 import { instantiateLemmas, type ProvedFormula } from './lemmas.js';
 import {
   assumptionObligations,
-  defined,
-  holds,
+  definednessObligations,
   type Obligation,
   type Problem,
   type Scenario,
   translate,
+  validityObligations,
 } from './obligation.js';
 import { type Path, PathFinder, startPath } from './paths.js';
 import { typeVariables } from './typing.js';
@@ -55,8 +55,8 @@ interface Context {
 function scenarioOf({ background, theorem }: Context, path: Path): Scenario {
   const { evaluator, assumptions, formulas } = background;
   const finder = new PathFinder(evaluator);
-  const { facts, variables } = evaluator.theory;
-  const { now, next } = facts.reads(theorem.formula);
+  const { analysis, variables } = evaluator.theory;
+  const { now, next } = analysis.reads(theorem.formula);
   const isAction = next.size > 0;
   const isRead = (name: string): boolean =>
     (name.endsWith("'") ? next : now).has(variables.indexOf(name.replace("'", '')));
@@ -72,11 +72,11 @@ function scenarioOf({ background, theorem }: Context, path: Path): Scenario {
 }
 
 /** Turns outer quantifiers and premises into hypotheses, because a premise may type or assign a variable. */
-function visit(context: Context, written: Formula, path: Path, locals: Locals): readonly Obligation[] {
+function visit(context: Context, original: Formula, path: Path, locals: Locals): readonly Obligation[] {
   const { background, theorem } = context;
   const { evaluator } = background;
   const { encoding, theory } = evaluator;
-  const formula = unfold(written);
+  const formula = unfold(original);
   if (formula.op === 'let') return visit(context, formula.body, path, locals);
   const scope = scopeOf(path.now, path.next, locals);
   const [bound, ...bounds] =
@@ -88,18 +88,18 @@ function visit(context: Context, written: Formula, path: Path, locals: Locals): 
         .generators()
         .map(({ guard, value }) => ({
           guard,
-          inner: encoding.under([], guard, () => evaluator.bind(scope, bound, value)).locals,
+          inner: encoding.withGuard([], guard, () => evaluator.bind(scope, bound, value)).locals,
         })),
     );
     const rest = bounds.length === 0 ? formula.body : { ...formula, bounds };
     return [
-      ...defined(scenarioOf(context, path), { ...theorem, conditions }),
+      ...definednessObligations(scenarioOf(context, path), { ...theorem, conditions }),
       ...generators.flatMap(({ guard, inner }) =>
         visit(context, rest, { ...path, guards: [...path.guards, guard] }, inner),
       ),
     ];
   }
-  if (!isBuiltin(formula, '=>')) return conclude(context, written, scenarioOf(context, path), locals);
+  if (!isBuiltin(formula, '=>')) return conclude(context, original, scenarioOf(context, path), locals);
   const [premise, conclusion] = formula.arguments;
   const facts = distinctConjuncts([premise], theorem.name);
   const typed = { ...path, now: typeVariables(evaluator, facts, scope) };
@@ -109,7 +109,7 @@ function visit(context: Context, written: Formula, path: Path, locals: Locals): 
     [typed],
   );
   return [
-    ...defined(scenarioOf(context, typed), { ...theorem, conditions: finder.conditions }),
+    ...definednessObligations(scenarioOf(context, typed), { ...theorem, conditions: finder.conditions }),
     ...paths.flatMap((inner) => visit(context, conclusion, inner, locals)),
   ];
 }
@@ -126,12 +126,15 @@ function conclude(
   return facts.flatMap((part, index) => {
     const fact = { ...part, formula: theorem.formula };
     const earlier = facts.slice(0, index).map(({ term }) => term);
-    return [...defined(scenario, fact, earlier), ...holds(scenario, fact, { lemmas: instances })];
+    return [
+      ...definednessObligations(scenario, fact, earlier),
+      ...validityObligations(scenario, fact, { lemmas: instances }),
+    ];
   });
 }
 
-function hasPremise(written: Formula): boolean {
-  const formula = unfold(written);
+function hasPremise(original: Formula): boolean {
+  const formula = unfold(original);
   return formula.op === 'forall' || formula.op === 'let'
     ? hasPremise(formula.body)
     : isBuiltin(formula, '=>');

@@ -3,7 +3,7 @@ import { UnsupportedError } from '../encode/encoding.js';
 import { type State, scopeOf } from '../encode/evaluate.js';
 import { anyOf, disjuncts, keyOf, not, type Term } from '../smt/term.js';
 import type { Background } from './constants.js';
-import { defined, keysOf, type Lemma, type Scenario, translate } from './obligation.js';
+import { definednessObligations, keysOf, type Lemma, type Scenario, translate } from './obligation.js';
 
 /** A state formula that has been proved for every state. */
 export interface ProvedFormula {
@@ -28,7 +28,7 @@ export function instantiateLemmas(
   facts: readonly Term[],
 ): readonly Lemma[] {
   const known = keysOf(proved.length === 0 ? [] : facts);
-  const extra = facts === scenario.hypotheses ? [] : facts;
+  const extraHypotheses = facts === scenario.hypotheses ? [] : facts;
   return proved
     .slice(-maxLemmas)
     .toReversed()
@@ -37,7 +37,9 @@ export function instantiateLemmas(
         return translate(background, [{ name, formula, span: formula.span }], scopeOf(state)).flatMap(
           (fact) => {
             const term = anyOf(disjuncts(fact.term).filter((part) => !known.has(keyOf(not(part)))));
-            return term === true ? [] : [{ name, term, condition: defined(scenario, fact, extra)[0] }];
+            return term === true
+              ? []
+              : [{ name, term, condition: definednessObligations(scenario, fact, extraHypotheses)[0] }];
           },
         );
       } catch (error) {

@@ -6,7 +6,7 @@ import type { Conjunct } from './conjuncts.js';
 import type { Background, Fact } from './constants.js';
 import type { Path } from './paths.js';
 
-/** A symbolic state or step, with everything that is known about it. */
+/** A symbolic state or step, with its assumptions and hypotheses. */
 export interface Scenario {
   /** `state` is any state that satisfies the hypotheses, and `step` is a step from such a state. */
   readonly kind: 'constants' | 'initial' | 'state' | 'step';
@@ -19,7 +19,7 @@ export interface Scenario {
 
 /** A first-order formula to prove. */
 export interface Obligation {
-  /** `defined` states well-definedness, and `shape` that a variable without a type invariant keeps its inferred type. */
+  /** `definednessObligations` states well-definedness, and `shape` that a variable without a type invariant keeps its inferred type. */
   readonly kind: 'holds' | 'defined' | 'shape';
   readonly scenario: Scenario;
   /** In a counterexample its formula is FALSE, or has no value. */
@@ -27,12 +27,12 @@ export interface Obligation {
   readonly goal: Term;
   readonly conditions?: readonly Condition[];
   /** Further hypotheses. */
-  readonly extra?: readonly Term[];
+  readonly extraHypotheses?: readonly Term[];
   /** For a step, the hypothesis that is to be preserved. */
   readonly inductionHypothesis?: Term | undefined;
   /** Facts that only some strategies use: conjuncts that were already proved for the next state. */
   readonly earlier?: readonly Term[];
-  /** Likewise, instances of earlier theorems. */
+  /** Instances of earlier theorems, which also only some strategies use. */
   readonly lemmas?: readonly Lemma[];
 }
 
@@ -47,7 +47,7 @@ export interface Lemma {
 export interface Problem {
   readonly background: Background;
   readonly obligations: readonly Obligation[];
-  /** Holds if there is an initial state. Undefined if the proof has none. */
+  /** Holds if there is an initial state. Undefined if the claim has no initial predicate. */
   readonly hasInitialState?: Term;
 }
 
@@ -57,7 +57,7 @@ export function translate(
   scope: Scope,
 ): readonly Fact[] {
   return parts.map((conjunct) => {
-    const [term, conditions] = evaluator.encoding.collect(() => evaluator.truth(conjunct.formula, scope));
+    const [term, conditions] = evaluator.encoding.collect(() => evaluator.predicate(conjunct.formula, scope));
     return { ...conjunct, term, conditions };
   });
 }
@@ -77,16 +77,20 @@ export function newConjuncts(scenario: Scenario, term: Term): readonly Term[] {
 }
 
 /** The obligation that a fact holds, unless it trivially does. */
-export function holds(scenario: Scenario, fact: Fact, more: Partial<Obligation> = {}): readonly Obligation[] {
+export function validityObligations(
+  scenario: Scenario,
+  fact: Fact,
+  overrides: Partial<Obligation> = {},
+): readonly Obligation[] {
   const goal = allOf(newConjuncts(scenario, fact.term));
-  return goal === true ? [] : [{ kind: 'holds', scenario, subject: fact, goal, ...more }];
+  return goal === true ? [] : [{ kind: 'holds', scenario, subject: fact, goal, ...overrides }];
 }
 
 /** The obligation that a fact is well defined. @param known the keys of conditions that are known to hold */
-export function defined(
+export function definednessObligations(
   scenario: Scenario,
   fact: Conjunct & Pick<Fact, 'conditions'>,
-  extra: readonly Term[] = [],
+  extraHypotheses: readonly Term[] = [],
   known: ReadonlySet<string> = new Set(),
 ): readonly Obligation[] {
   const byKey = new Map(fact.conditions.map((condition) => [keyOf(condition.term), condition]));
@@ -99,7 +103,7 @@ export function defined(
       subject: fact,
       goal: allOf(conditions.map(({ term }) => term)),
       conditions,
-      extra,
+      extraHypotheses,
     },
   ];
 }
@@ -109,7 +113,7 @@ export function assumptionObligations({ assumptions }: Background, path: Path): 
   return assumptions.flatMap((fact, index) => {
     const earlier = assumptions.slice(0, index);
     const premises = earlier.map(({ formula }) => formula);
-    return defined(
+    return definednessObligations(
       { kind: 'constants', path, assumptions: earlier.map(({ term }) => term), hypotheses: [], premises },
       fact,
     );

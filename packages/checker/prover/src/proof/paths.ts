@@ -11,7 +11,7 @@ import { allOf, anyOf, not, type Term } from '../smt/term.js';
 import { primed } from './conjuncts.js';
 
 /**
- * One branch of a predicate or an action. As in TLC, `x' = e` gives x' the value of e, whatever its shape. Declaring a
+ * One branch of a predicate or an action. As in TLC, `x' = e` gives x' the value of e, regardless of its shape. Declaring a
  * typed next state instead would silently exclude the steps that break the type invariant.
  */
 export interface Path {
@@ -57,7 +57,9 @@ export class PathFinder {
   complete(path: Path, isPrimed: boolean): Path {
     return this.#evaluator.theory.variables.reduce(
       (result, _, index) =>
-        (isPrimed ? result.next : result.now)[index] ? result : this.#leaveOpen(result, { index, isPrimed }),
+        (isPrimed ? result.next : result.now)[index]
+          ? result
+          : this.#assignArbitrary(result, { index, isPrimed }),
       path,
     );
   }
@@ -74,7 +76,7 @@ export class PathFinder {
     const { encoding } = this.#evaluator;
     const scope = { ...pathScope, now: path.now, next: path.next };
     const [result, conditions] = encoding.collect(() =>
-      encoding.under([], allOf(path.guards), () => evaluate(scope)),
+      encoding.withGuard([], allOf(path.guards), () => evaluate(scope)),
     );
     this.conditions.push(...conditions);
     return result;
@@ -85,7 +87,7 @@ export class PathFinder {
     try {
       return guarded(
         path,
-        this.#evaluateOn(path, pathScope, (scope) => this.#evaluator.truth(formula, scope)),
+        this.#evaluateOn(path, pathScope, (scope) => this.#evaluator.predicate(formula, scope)),
       );
     } catch (error) {
       if (!(error instanceof UnassignedError)) throw error;
@@ -101,7 +103,7 @@ export class PathFinder {
     }
     // The value of a lazily evaluated function or set can still refer to a state in which the variable was unassigned.
     if ((unassigned.isPrimed ? path.next : path.now)[unassigned.index] !== undefined) throw unassigned;
-    return this.#extend(this.#leaveOpen(path, unassigned), formula, pathScope);
+    return this.#extend(this.#assignArbitrary(path, unassigned), formula, pathScope);
   }
 
   #descend(path: Path, formula: Formula, pathScope: PathScope): readonly Path[] | undefined {
@@ -125,7 +127,7 @@ export class PathFinder {
         return branches([], formula.items);
       case 'if': {
         const condition = this.#evaluateOn(path, pathScope, (scope) =>
-          evaluator.truth(formula.condition, scope),
+          evaluator.predicate(formula.condition, scope),
         );
         return branches([condition, not(condition)], [formula.consequent, formula.alternative]);
       }
@@ -214,7 +216,7 @@ export class PathFinder {
     return expanded && this.#target(...expanded);
   }
 
-  #leaveOpen(path: Path, target: Target): Path {
+  #assignArbitrary(path: Path, target: Target): Path {
     const { encoding, theory } = this.#evaluator;
     const value = scalar(opaqueSort, encoding.apply(encoding.owner('any').name, [], opaqueSort));
     const name = `${theory.variables[target.index]}${target.isPrimed ? "'" : ''}`;

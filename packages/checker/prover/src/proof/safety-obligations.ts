@@ -10,14 +10,14 @@ import type { Background, Fact } from './constants.js';
 import { instantiateLemmas, type ProvedFormula } from './lemmas.js';
 import {
   assumptionObligations,
-  defined,
-  holds,
+  definednessObligations,
   type Lemma,
   newConjuncts,
   type Obligation,
   type Problem,
   type Scenario,
   translate,
+  validityObligations,
 } from './obligation.js';
 import { type Path, startPath } from './paths.js';
 import { encodeSystem, type TransitionSystem } from './transition-system.js';
@@ -26,7 +26,7 @@ import { isTypeFact } from './typing.js';
 /** What to prove about a system. */
 export interface SafetyGoals {
   /** Invariants that have already been proved. */
-  readonly known: readonly Formula[];
+  readonly provedInvariants: readonly Formula[];
   readonly lemmas: readonly ProvedFormula[];
   /** Invariants to prove by induction, together. */
   readonly inductive?: readonly Formula[];
@@ -41,9 +41,9 @@ interface Context {
   readonly system: System;
   readonly goals: SafetyGoals;
   readonly encoded: TransitionSystem;
-  /** The known conjuncts, followed by those that are proved by induction. */
+  /** The already proved conjuncts, followed by those that are proved by induction. */
   readonly invariant: readonly Conjunct[];
-  readonly knownCount: number;
+  readonly provedCount: number;
   /** The invariant in the state before a step. */
   readonly before: readonly Fact[];
   /** Its well-definedness conditions, which `hypothesisObligations` covers. */
@@ -57,9 +57,12 @@ const asConjunct = (name: string, formula: Formula): Conjunct => ({ name, formul
 
 export function safetyObligations(background: Background, system: System, goals: SafetyGoals): Problem {
   const { theory } = background.evaluator;
-  const knownCount = distinctConjuncts(goals.known, 'the invariant').length;
-  const written = distinctConjuncts([...goals.known, ...(goals.inductive ?? [])], 'the invariant');
-  const invariant = [written.slice(0, knownCount), written.slice(knownCount)].flatMap((parts) =>
+  const provedCount = distinctConjuncts(goals.provedInvariants, 'the invariant').length;
+  const original = distinctConjuncts(
+    [...goals.provedInvariants, ...(goals.inductive ?? [])],
+    'the invariant',
+  );
+  const invariant = [original.slice(0, provedCount), original.slice(provedCount)].flatMap((parts) =>
     parts.toSorted((a, b) => Number(isTypeFact(theory, b)) - Number(isTypeFact(theory, a))),
   );
   const encoded = encodeSystem(background, system, invariant);
@@ -83,7 +86,7 @@ export function safetyObligations(background: Background, system: System, goals:
     invariant,
     before,
     state,
-    knownCount,
+    provedCount,
     knownConditions: new Set(before.flatMap(({ conditions }) => conditions.map(({ term }) => keyOf(term)))),
     lemmas: instantiateLemmas(background, goals.lemmas, state, now, state.hypotheses),
   };
@@ -102,12 +105,12 @@ export function safetyObligations(background: Background, system: System, goals:
   const usesSteps = goals.inductive !== undefined || goals.steps !== undefined || encoded.inferred.size > 0;
   const obligations = [
     ...assumptionObligations(background, constants.path),
-    ...defined(constants, { ...asConjunct('Init', initFormula), conditions: init.conditions }),
+    ...definednessObligations(constants, { ...asConjunct('Init', initFormula), conditions: init.conditions }),
     ...init.paths.flatMap((path) => initialObligations(context, path)),
     ...hypothesisObligations(context),
     ...impliedObligations(context),
     ...(usesSteps
-      ? defined(
+      ? definednessObligations(
           state,
           { ...asConjunct('Next', system.next), conditions: next.conditions },
           [],
@@ -148,13 +151,18 @@ function shapeObligations(
   const isStep = scenario.kind === 'step';
   const subject: Formula = isStep ? system.next : { op: 'and', items: system.init, span: system.next.span };
   return shapeFacts(background, system, encoded, state).flatMap((fact) => [
-    ...defined(scenario, { ...fact, formula: subject }, [], isStep ? knownConditions : undefined),
-    ...holds(scenario, fact, { kind: 'shape' }),
+    ...definednessObligations(
+      scenario,
+      { ...fact, formula: subject },
+      [],
+      isStep ? knownConditions : undefined,
+    ),
+    ...validityObligations(scenario, fact, { kind: 'shape' }),
   ]);
 }
 
 function initialObligations(context: Context, path: Path): readonly Obligation[] {
-  const { background, system, goals, invariant, knownCount, state } = context;
+  const { background, system, goals, invariant, provedCount, state } = context;
   const premises = [...background.formulas, ...system.init];
   const scenario: Scenario = {
     kind: 'initial',
@@ -163,17 +171,17 @@ function initialObligations(context: Context, path: Path): readonly Obligation[]
     hypotheses: [],
     premises,
   };
-  const parts = [...invariant.slice(knownCount), ...distinctConjuncts(goals.initial ?? [], 'Init')];
+  const parts = [...invariant.slice(provedCount), ...distinctConjuncts(goals.initial ?? [], 'Init')];
   const facts = translate(background, parts, scopeOf(path.now));
   return [
     ...shapeObligations(context, scenario, path.now),
     ...facts.flatMap((fact, index) => [
-      ...defined(
+      ...definednessObligations(
         scenario,
         fact,
         facts.slice(0, index).map(({ term }) => term),
       ),
-      ...holds(scenario, fact),
+      ...validityObligations(scenario, fact),
     ]),
   ];
 }
@@ -200,8 +208,8 @@ function hypothesisObligations({
   const [untyped, typed] = [scenarioAssuming([]), scenarioAssuming(types)];
   return before.flatMap((fact, index) =>
     types.includes(fact)
-      ? defined(untyped, fact)
-      : defined(
+      ? definednessObligations(untyped, fact)
+      : definednessObligations(
           typed,
           fact,
           before.slice(0, index).map(({ term }) => term),
@@ -223,18 +231,18 @@ function impliedObligations({
     scopeOf(state.path.now),
   );
   return facts.flatMap((fact, index) => [
-    ...defined(
+    ...definednessObligations(
       state,
       fact,
       facts.slice(0, index).map(({ term }) => term),
       knownConditions,
     ),
-    ...holds(state, fact, { lemmas }),
+    ...validityObligations(state, fact, { lemmas }),
   ]);
 }
 
 function stepObligations(context: Context, path: Path): readonly Obligation[] {
-  const { background, system, goals, invariant, knownCount, before, knownConditions, state } = context;
+  const { background, system, goals, invariant, provedCount, before, knownConditions, state } = context;
   const scenario: Scenario = { ...state, kind: 'step', path, premises: [...state.premises, system.next] };
   const after = translate(background, invariant, scopeOf(path.next)).map((fact) => ({
     ...fact,
@@ -244,13 +252,16 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
   const induction = after.flatMap((fact, index) => {
     // The conjuncts before this one are known or proved for the next state.
     const earlier = changed.slice(0, index).flat();
-    if (index < knownCount) return defined(scenario, fact, earlier, knownConditions);
+    if (index < provedCount) return definednessObligations(scenario, fact, earlier, knownConditions);
     const extraFacts = {
       inductionHypothesis: before[index]?.term,
       earlier: earlier.filter((term) => alternates(not(term))),
       lemmas: context.lemmas,
     };
-    return [...defined(scenario, fact, earlier, knownConditions), ...holds(scenario, fact, extraFacts)];
+    return [
+      ...definednessObligations(scenario, fact, earlier, knownConditions),
+      ...validityObligations(scenario, fact, extraFacts),
+    ];
   });
   const steps = translate(background, stepGoals(goals), scopeOf(path.now, path.next));
   const lemmas =
@@ -264,8 +275,8 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
           after.map(({ term }) => term),
         );
   const refinement = steps.flatMap((fact) => [
-    ...defined(scenario, fact, changed.flat(), knownConditions),
-    ...holds(scenario, fact, { lemmas, earlier: changed.flat() }),
+    ...definednessObligations(scenario, fact, changed.flat(), knownConditions),
+    ...validityObligations(scenario, fact, { lemmas, earlier: changed.flat() }),
   ]);
   return [...shapeObligations(context, scenario, path.next), ...induction, ...refinement];
 }
@@ -298,7 +309,7 @@ function stutteringObligations({
       : goal,
   );
   return translate(background, reversed, scopeOf(now, now)).flatMap((fact) => [
-    ...defined(scenario, fact, [], knownConditions),
-    ...holds(scenario, fact),
+    ...definednessObligations(scenario, fact, [], knownConditions),
+    ...validityObligations(scenario, fact),
   ]);
 }

@@ -57,14 +57,14 @@ function domainsFor(
     for (const value of [term - 1, term, term + 1]) integers.add(value);
   });
   strings.set('other', literal('String', 'other'));
-  const known = new Map<Sort, readonly Term[]>([
+  const domainsBySort = new Map<Sort, readonly Term[]>([
     ['Bool', [false, true]],
     ['Int', [...integers].sort((a, b) => a - b)],
     ['String', [...strings.values()]],
   ]);
   const prefixes = new Set<string>();
   return (sort) => {
-    const cached = known.get(sort);
+    const cached = domainsBySort.get(sort);
     if (cached !== undefined) return cached;
     // Constants such as None need elements of their own.
     const constantCount = constants.filter((value) => value.kind === 'scalar' && value.sort === sort).length;
@@ -77,11 +77,11 @@ function domainsFor(
     let prefix = name.slice(0, isAtomSort(sort) ? 1 : undefined);
     while (prefixes.has(prefix) || /\d$/.test(prefix)) prefix += name[prefix.length] ?? '_';
     prefixes.add(prefix);
-    known.set(
+    domainsBySort.set(
       sort,
       Array.from({ length: count }, (_, index) => literal(sort, `${prefix}${index + 1}`)),
     );
-    return known.get(sort) as readonly Term[];
+    return domainsBySort.get(sort) as readonly Term[];
   };
 }
 

@@ -20,12 +20,13 @@ import { alternates, guessWitnesses, type WitnessSource } from '../smt/witnesses
 import type { Lemma, Obligation } from './obligation.js';
 
 export interface Strategy {
+  /** Stored in `NAME.proof.json`, so it must not change. */
   readonly name: string;
   /**
-   * Which hypotheses with `\A … \E` are kept: none, the one that is to be preserved, the assumptions, those that were
+   * Which hypotheses with `\A … \E` are kept: none, the induction hypothesis, the assumptions, those that were
    * proved for the next state, or all.
    */
-  readonly keeps: 'none' | 'own' | 'assumptions' | 'earlier' | 'all';
+  readonly keeps: 'none' | 'induction' | 'assumptions' | 'earlier' | 'all';
   readonly witnesses?: WitnessSource;
   readonly usesClauses?: boolean;
   readonly lemma?: Lemma;
@@ -42,7 +43,7 @@ export function strategiesFor({ lemmas = [], earlier = [] }: Obligation): readon
     ...lemmas.map(
       (lemma): Strategy => ({ name: `lemma ${lemma.name}`, keeps: 'none', witnesses: 'goal', lemma }),
     ),
-    { name: 'own', keeps: 'own', witnesses: 'goal and hypotheses' },
+    { name: 'own', keeps: 'induction', witnesses: 'goal and hypotheses' },
     { name: 'step witnesses', keeps: 'all', witnesses: 'step and hypotheses' },
     ...(earlier.length > 0 ? [withEarlier] : []),
     { name: 'all clauses', keeps: 'all', usesClauses: true },
@@ -66,13 +67,13 @@ export function queryText(
   goal: Term,
   strategy: Strategy,
 ): string {
-  const { scenario, extra = [], inductionHypothesis, earlier = [] } = obligation;
+  const { scenario, extraHypotheses = [], inductionHypothesis, earlier = [] } = obligation;
   const { keeps, lemma } = strategy;
-  const keepsOwn = keeps === 'own' || keeps === 'earlier';
+  const keepsInductionHypothesis = keeps === 'induction' || keeps === 'earlier';
   const hypotheses = [
-    ...filterHypotheses(scenario.assumptions, keeps !== 'none' && keeps !== 'own'),
-    ...[...scenario.hypotheses, ...extra].flatMap((term) =>
-      filterHypotheses([term], keeps === 'all' || (keepsOwn && term === inductionHypothesis)),
+    ...filterHypotheses(scenario.assumptions, keeps !== 'none' && keeps !== 'induction'),
+    ...[...scenario.hypotheses, ...extraHypotheses].flatMap((term) =>
+      filterHypotheses([term], keeps === 'all' || (keepsInductionHypothesis && term === inductionHypothesis)),
     ),
     ...(keeps === 'earlier' ? earlier : []),
     ...(lemma ? [lemma.term] : []),

@@ -1,4 +1,4 @@
-import { describe } from '../encode/abstraction.js';
+import { structuralTerm } from '../encode/abstraction.js';
 import { type Condition, UnsupportedError } from '../encode/encoding.js';
 import { type State, scopeOf } from '../encode/evaluate.js';
 import { generalize, shapeKey, shapesOf } from '../encode/shape.js';
@@ -102,7 +102,7 @@ function branchesOf({ evaluator }: Background, find: (finder: PathFinder) => rea
 /** Whether a set is built from the constants alone. */
 function isConstant({ evaluator: { encoding } }: Background, set: SetValue): boolean {
   return !hasSubterm(
-    encoding.unchecked(() => describe(encoding, set)),
+    encoding.unchecked(() => structuralTerm(encoding, set)),
     (term) =>
       is('apply', term) &&
       !term.symbol.name.startsWith(constantPrefix) &&

@@ -6,7 +6,7 @@ import type { Background } from './constants.js';
 import type { Problem } from './obligation.js';
 import { findSmallModel, largerSizes, smallSizes } from './small-models.js';
 
-export type Vacuity = 'no' | 'assumptions' | 'init' | 'unknown';
+export type Vacuity = 'none' | 'assumptions' | 'init' | 'unknown';
 
 /** Checks whether proofs are vacuous because the assumptions are contradictory or there is no initial state. */
 export async function checkVacuity(
@@ -16,7 +16,7 @@ export async function checkVacuity(
   const assumptions = background.assumptions.map(({ term }) => term);
   const init = exists(freeIn(hasInitialState), hasInitialState);
   const status = await satisfiability(background, [...assumptions, init], solver);
-  if (status !== 'unsat') return status === 'sat' ? 'no' : 'unknown';
+  if (status !== 'unsat') return status === 'sat' ? 'none' : 'unknown';
   return (await satisfiability(background, assumptions, solver)) === 'unsat' ? 'assumptions' : 'init';
 }
 

@@ -157,12 +157,12 @@ export async function findModel(
 
 /** Removes elements from the model's relations for as long as it satisfies the terms. */
 export function shrinkModel(model: Model, terms: readonly Term[]): void {
-  const users = terms.map((term) => ({ term, symbols: new Set(symbolsIn([term])) }));
+  const termSymbols = terms.map((term) => ({ term, symbols: new Set(symbolsIn([term])) }));
   for (const cell of [...model.cells.values(), ...model.cells.values()]) {
     const { term: cellTerm } = cell;
     if (cell.value !== true || typeof cellTerm !== 'object' || cellTerm.op !== 'apply') continue;
     cell.value = false;
-    cell.value = users.some(
+    cell.value = termSymbols.some(
       ({ term, symbols }) => symbols.has(cellTerm.symbol) && interpret(term, model) !== true,
     );
   }
@@ -181,10 +181,10 @@ export async function holdsForAllIntegers(
     .filter(({ sort, parameters }) => sort === 'Bool' && parameters.includes('Int'))
     .map((symbol) => {
       const variables = symbol.parameters.map((sort) => newVariable('x', sort));
-      const inside = variables
+      const inRange = variables
         .filter(({ sort }) => sort === 'Int')
         .map((variable) => anyOf(domains('Int').map((value) => equals(variable, value))));
-      return quantifier('forall', variables, implies(not(allOf(inside)), not(apply(symbol, variables))));
+      return quantifier('forall', variables, implies(not(allOf(inRange)), not(apply(symbol, variables))));
     });
   try {
     const values = [...cells.values()].map(({ term, value }) => equals(term, value));

@@ -33,7 +33,7 @@ export class Script {
       : `(${head} ${term.args.map((arg) => this.print(arg, bound)).join(' ')})`;
   }
 
-  /** The literal that the solver calls by this name. */
+  /** The literal that has this name in the script. */
   literalNamed(name: string): Literal | undefined {
     return [...this.#literals.values()].flat().find((candidate) => this.#literal(candidate) === name);
   }

@@ -10,7 +10,7 @@ export interface Query {
   /** Z3's resource limit, in millions of units. Unlike a timeout, it gives the same answer on every machine. */
   readonly effort: number;
   readonly seed?: number;
-  /** Terms, as SMT-LIB text, whose values are wanted if the answer is `sat`. */
+  /** Terms, as SMT-LIB text, whose values are requested if the answer is `sat`. */
   readonly values?: readonly string[];
 }
 
@@ -61,13 +61,16 @@ export function createSolver(signal: AbortSignal): Solver {
 
   const start = async (): Promise<ChildProcess> => {
     const program = new URL('./solver-process.js', import.meta.url);
-    const started = fork(program, [z3], { execArgv: [], stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+    const solverProcess = fork(program, [z3], { execArgv: [], stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     let errors = '';
-    started.stderr?.on('data', (chunk: Buffer) => (errors = (errors + chunk.toString()).slice(0, 4000)));
-    started.on('error', (error) => (errors += error.message));
-    child = started;
-    exited = new Promise((resolve) => started.once('close', resolve)).then(() => (child = undefined));
-    if ((await nextMessage(started)) !== undefined) return started;
+    solverProcess.stderr?.on(
+      'data',
+      (chunk: Buffer) => (errors = (errors + chunk.toString()).slice(0, 4000)),
+    );
+    solverProcess.on('error', (error) => (errors += error.message));
+    child = solverProcess;
+    exited = new Promise((resolve) => solverProcess.once('close', resolve)).then(() => (child = undefined));
+    if ((await nextMessage(solverProcess)) !== undefined) return solverProcess;
     signal.throwIfAborted();
     const cause = /^\w*Error.*/m.exec(errors)?.[0] ?? errors.trim();
     throw new SynodError('solver', `Z3 failed to start (it needs about 13 GB of address space): ${cause}`);

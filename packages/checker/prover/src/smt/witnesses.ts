@@ -34,7 +34,7 @@ export function alternates(term: Term): boolean {
   return result;
 }
 
-/** Where the candidates for witnesses come from. With `hypotheses`, those are instantiated first, and add their own. */
+/** The source of candidate witnesses. With `hypotheses`, the hypotheses are instantiated first, and their instances add candidates. */
 export type WitnessSource = 'goal' | 'goal and hypotheses' | 'step and hypotheses';
 
 /** Closed formulas whose conjunction is to be refuted. */
@@ -93,13 +93,13 @@ export function guessWitnesses(
     source === 'step and hypotheses' ? skolemizedGuards : [...skolemizedGuards, goal],
     source === 'goal',
   );
-  const known = source === 'goal' ? hypotheses : hypotheses.map((term) => instantiate(term, true));
+  const instantiated = source === 'goal' ? hypotheses : hypotheses.map((term) => instantiate(term, true));
   if (source !== 'goal')
     collect(
-      known.filter((_, index) => alternates(hypotheses[index] as Term)),
+      instantiated.filter((_, index) => alternates(hypotheses[index] as Term)),
       false,
     );
-  return [...known, ...skolemizedGuards, instantiate(goal, false)];
+  return [...instantiated, ...skolemizedGuards, instantiate(goal, false)];
 }
 
 /** Replaces the existential quantifiers that are outside all universal ones with new constants. */

@@ -24,7 +24,7 @@ type ConstantEntry =
   | (Pick<Substitution, 'constant' | 'place'> & {
       readonly module: undefined;
       readonly value: TlaValue;
-      readonly sign: '=' | '<-';
+      readonly separator: '=' | '<-';
     });
 
 /** The constants read so far. */
@@ -47,19 +47,19 @@ export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void 
   let name = first.text;
   while (cursor.skip('!')) name += `!${cursor.next().text}`;
   if (!draft.places.has(name)) draft.places.set(name, place);
-  const sign = cursor.peek();
+  const separator = cursor.peek();
   const isSubstitution = cursor.skip('<-');
-  if (!isSubstitution && sign.type === 'symbol' && sign.text === '(') {
+  if (!isSubstitution && separator.type === 'symbol' && separator.text === '(') {
     const message = `assigning to ${name}(...) is not supported: define an operator in the module and write ${name} <- Operator.`;
-    throw new InputError('cfg', message, sign.place);
+    throw new InputError('cfg', message, separator.place);
   }
-  if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(sign, `"=" or "<-" after ${name}`);
+  if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(separator, `"=" or "<-" after ${name}`);
   // `Name = [Module]value` gives a name in that module a model value that a constant of the root module also has.
   const hasModule = cursor.skip('[');
   if (isSubstitution || hasModule) readSubstitution(cursor, name, place, hasModule, draft);
   else
     addEntry(
-      { constant: name, module: undefined, value: readCompleteValue(cursor, name), sign: '=', place },
+      { constant: name, module: undefined, value: readCompleteValue(cursor, name), separator: '=', place },
       draft,
     );
 }
@@ -80,7 +80,7 @@ function readSubstitution(
   if (!isName) throw unexpectedToken(token, 'an operator name');
   const booleanValue = module === undefined ? booleans.get(operator) : undefined;
   if (booleanValue === undefined) addEntry({ constant, operator, module, place }, draft);
-  else addEntry({ constant, module: undefined, value: booleanValue, sign: '<-', place }, draft);
+  else addEntry({ constant, module: undefined, value: booleanValue, separator: '<-', place }, draft);
 }
 
 /**
@@ -98,11 +98,11 @@ function addEntry(entry: ConstantEntry, { entries, warnings }: ConstantsDraft): 
 }
 
 function isAssignment(entry: ConstantEntry): boolean {
-  return 'sign' in entry && entry.sign === '=';
+  return 'separator' in entry && entry.separator === '=';
 }
 
 function entryText(entry: ConstantEntry): string {
-  if ('value' in entry) return `${entry.constant} ${entry.sign} ${key(entry.value)}`;
+  if ('value' in entry) return `${entry.constant} ${entry.separator} ${key(entry.value)}`;
   return `${entry.constant} <- ${entry.module === undefined ? '' : `[${entry.module}] `}${entry.operator}`;
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { failure, fixture } from '../../test/fixture.js';
 import {
+  assertExactExport,
   type Config,
   configValue,
-  exactExport,
   formatError,
   InputError,
   key,
@@ -16,7 +16,7 @@ const constants = (config: Config): Record<string, string> =>
   Object.fromEntries(Object.entries(config.constants).map(([name, value]) => [name, key(value)]));
 
 function check(name: string): Promise<unknown> {
-  return failure(() => exactExport(parseConfig(fixture(`${name}.cfg`), name)));
+  return failure(() => assertExactExport(parseConfig(fixture(`${name}.cfg`), name)));
 }
 
 describe('parseConfig', () => {
@@ -106,7 +106,7 @@ describe('parseConfig', () => {
     ]);
   });
 
-  test('exactExport rejects SYMMETRY and VIEW', async () => {
+  test('assertExactExport rejects SYMMETRY and VIEW', async () => {
     expect(await check('ConL')).toBeUndefined();
     expect(formatError((await check('ConS')) as InputError)).toBe(
       'ConS:6:10: SYMMETRY Sym merges distinct states, so the state graph would not be exact. Export without it.',

@@ -41,7 +41,7 @@ export interface Config {
  *
  * @throws InputError if the cfg has SYMMETRY or VIEW
  */
-export function exactExport({ symmetry, view, places }: Config): void {
+export function assertExactExport({ symmetry, view, places }: Config): void {
   const [keyword, name] = symmetry === undefined ? ['VIEW', view] : ['SYMMETRY', symmetry];
   if (name === undefined) return;
   const message = `${keyword} ${name} merges distinct states, so the state graph would not be exact. Export without it.`;

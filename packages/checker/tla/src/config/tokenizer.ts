@@ -1,5 +1,5 @@
 import { InputError, type Place } from '../error.js';
-import { foreignCharacter } from '../text/characters.js';
+import { describeInvalidCharacter } from '../text/characters.js';
 
 /** A word, string or symbol of a cfg file. */
 export interface ConfigToken {
@@ -34,7 +34,7 @@ const pattern = new RegExp(alternatives.map(({ source }) => source).join('|'), '
  */
 function tokenize(text: string, file: string | undefined): readonly ConfigToken[] {
   const tokens: ConfigToken[] = [];
-  const locate = places(text, file);
+  const locate = createLocator(text, file);
   let offset = 0;
   while (offset < text.length) {
     pattern.lastIndex = offset;
@@ -43,7 +43,7 @@ function tokenize(text: string, file: string | undefined): readonly ConfigToken[
     if (groups === undefined) {
       throw new InputError(
         'cfg',
-        foreignCharacter(String.fromCodePoint(text.codePointAt(offset) as number)),
+        describeInvalidCharacter(String.fromCodePoint(text.codePointAt(offset) as number)),
         place,
       );
     }
@@ -74,7 +74,7 @@ export function endOfComment(text: string, start: number): number | undefined {
   return undefined;
 }
 
-function places(text: string, file: string | undefined): (offset: number) => Place {
+function createLocator(text: string, file: string | undefined): (offset: number) => Place {
   const lineEnd = /\r\n?|\n/g;
   let [line, start, next] = [1, 0, lineEnd.exec(text)];
   return (offset) => {

@@ -4,7 +4,7 @@ import { strictDecoder } from '../text/encoding.js';
 import type { DotEdgeKind, NodeStatement } from './statement.js';
 import type { DotCounts, DotOptions, DotSummary } from './types.js';
 
-/** The check for `strict` gives up after this many distinct edges. */
+/** The check for `strict` is abandoned after this many distinct edges. */
 const maxTrackedEdges = 1_000_000;
 
 /** Counts the nodes and edges of a graph, and checks that it is complete and consistent. */
@@ -23,7 +23,7 @@ export class DotChecks {
    */
   #edgeXors: Set<bigint> | undefined = new Set();
   #selfLoops = 0;
-  #aliased = false;
+  #hasAlias = false;
   readonly #counts = { nodes: 0, initial: 0, edges: 0, stuttering: 0, outside: 0, excluded: 0 };
 
   constructor(options: DotOptions) {
@@ -53,7 +53,7 @@ export class DotChecks {
       this.#counts.nodes += 1;
       if (initial) this.#counts.initial += 1;
       if (outside) this.#counts.outside += 1;
-      if (alias !== undefined) this.#aliased = true;
+      if (alias !== undefined) this.#hasAlias = true;
       return true;
     }
     if (previous === hash) return false;
@@ -93,15 +93,15 @@ export class DotChecks {
       throw new InputError('dot-empty', 'The graph is empty: TLC found no initial state.', { file });
     }
     if (counts) compareCounts(summary, counts, file);
-    const suspicious =
+    const looksStrict =
       writer === 'head' && this.#edgeXors !== undefined && terminal > 0 && this.#selfLoops === 1;
-    if (suspicious && counts?.generated === undefined) {
+    if (looksStrict && counts?.generated === undefined) {
       const message =
         'TLC appears to have dropped transitions (the "strict" option) or stopped early. Export without ' +
         '"strict", or provide the state counts of the run.';
       throw new InputError('dot-strict', message, { file });
     }
-    if (this.#aliased && alias !== true) {
+    if (this.#hasAlias && alias !== true) {
       const message = 'The states were printed with ALIAS (or as differences). Export without that option.';
       throw new InputError('dot-alias', message, { file });
     }
@@ -110,10 +110,10 @@ export class DotChecks {
 }
 
 function compareCounts(summary: DotSummary, counts: DotCounts, file: string | undefined): void {
-  const compare = (what: string, actual: number, expected: number): void => {
+  const compare = (noun: string, actual: number, expected: number): void => {
     if (actual === expected) return;
     const message =
-      `The graph has ${actual} ${what}, but TLC counted ${expected}: the file is incomplete or from another run ` +
+      `The graph has ${actual} ${noun}, but TLC counted ${expected}: the file is incomplete or from another run ` +
       '(the "strict" option also drops transitions).';
     throw new InputError('dot-counts', message, { file });
   };

@@ -1,7 +1,7 @@
 import { InputError } from '../error.js';
 
 const opening = /^(?:strict )?digraph DiskGraph \{$/;
-const headLine =
+const headerLine =
   /^(?:node \[[^\]]*\]|edge \[[^\]]*\]|nodesep=[\d.]+;|subgraph cluster_graph \{|color="white";)$/;
 const rankLine = /^\{rank = same; [-\d;]*\}$/;
 const legendStart = /^subgraph cluster_legend \{.*$/;
@@ -13,7 +13,7 @@ export class DotFrame {
   writer: '1.7' | 'head' = '1.7';
   /** The number of the last line read. The statement reader also updates it. */
   line = 0;
-  #stage: 'first' | 'head' | 'body' | 'closing' | 'legend' | 'end' = 'first';
+  #stage: 'first' | 'header' | 'body' | 'closing' | 'legend' | 'end' = 'first';
   readonly #file: string | undefined;
 
   constructor(file: string | undefined) {
@@ -41,9 +41,9 @@ export class DotFrame {
       const message = 'Not a graph written by TLC with -dump dot: the first line does not match.';
       if (!opening.test(text))
         throw new InputError('dot-foreign', message, { file: this.#file, line: this.line });
-      this.#stage = 'head';
-    } else if (stage === 'head') {
-      if (!headLine.test(text)) this.#fail("TLC's graph header");
+      this.#stage = 'header';
+    } else if (stage === 'header') {
+      if (!headerLine.test(text)) this.#fail("TLC's graph header");
       if (text.startsWith('node ')) this.writer = 'head';
       if (text === 'color="white";') this.#stage = 'body';
     } else if (stage === 'closing') {

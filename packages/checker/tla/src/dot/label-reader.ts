@@ -3,7 +3,7 @@ import { parseState, type StateReader, stateReader } from '../parse/state.js';
 import { readCompleteValue, valueCursor } from '../parse/value.js';
 import { ByteMemo, type ByteSpan } from '../text/byte-table.js';
 import { strictDecoder, utf8 } from '../text/encoding.js';
-import { functionOf, type RankedEntry, ranked, rankedSetOf } from '../values/constructors.js';
+import { assignRank, functionOf, type RankedEntry, rankedSetOf } from '../values/constructors.js';
 import { hashOfKey, key, TlaSet, type TlaValue } from '../values/value.js';
 import { isConjunctSeparator, scanElement, scanValue, skipLabelWhitespace } from './label-scanner.js';
 import type { StateLabels } from './line-reader.js';
@@ -107,7 +107,7 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
   }
 
   /**
-   * Parses a state as text, and learns the label layout from the first state.
+   * Parses a state as text, and infers the label layout from the first state.
    *
    * @throws InputError if the state is malformed or has different variables
    */
@@ -120,7 +120,7 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
     for (const [i, value] of this.state.entries()) {
       this.hash = (this.hash + Math.imul(hashOf(value), 2 * i + 3)) | 0;
     }
-    // Keep the first layout. If the layout keeps changing, relearning it would not help.
+    // Keep the first layout. If the layout keeps changing, inferring it again would not help.
     if (this.#columns.length > 0) return;
     this.#onVariables(variables);
 
@@ -246,14 +246,14 @@ class ValueBytesReader {
     }
     if (!scanElement(bytes, offset, Math.min(limit, offset + maxCachedLength), span)) {
       const value = this.compound(bytes, offset, limit, depth + 1);
-      return value === undefined ? undefined : unranked(value);
+      return value === undefined ? undefined : unrankedEntry(value);
     }
     this.end = span.end;
     const cached = this.#cache.find(bytes, offset, span);
     if (cached >= 0) return this.#cache.at(cached);
     const value = this.#parse(bytes, offset, span.end);
     if (value === undefined) return undefined;
-    const entry = ranked(unranked(value), this.#order);
+    const entry = assignRank(unrankedEntry(value), this.#order);
     this.#cache.add(bytes, offset, span, entry);
     return entry;
   }
@@ -264,7 +264,7 @@ function isClosing(c: number): boolean {
   return c === 93 || c === 125 || c === 41 || c === 62;
 }
 
-function unranked(value: TlaValue): RankedEntry {
+function unrankedEntry(value: TlaValue): RankedEntry {
   const text = key(value);
   return { value, key: text, hash: hashOfKey(text), rank: Number.NaN };
 }

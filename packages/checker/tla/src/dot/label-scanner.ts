@@ -11,13 +11,13 @@ const letterN = 110;
  * Byte classes: 1 opens a bracket, 2 closes one, 3 and 4 open and close one when doubled, 5 is a delimiter, 6 starts an
  * escape.
  */
-const kinds = new Uint8Array(256);
-for (const c of '{[(') kinds[c.charCodeAt(0)] = 1;
-for (const c of '}])') kinds[c.charCodeAt(0)] = 2;
-kinds[60] = 3;
-kinds[62] = 4;
-for (const c of ', "\n') kinds[c.charCodeAt(0)] = 5;
-kinds[backslash] = 6;
+const byteClasses = new Uint8Array(256);
+for (const c of '{[(') byteClasses[c.charCodeAt(0)] = 1;
+for (const c of '}])') byteClasses[c.charCodeAt(0)] = 2;
+byteClasses[60] = 3;
+byteClasses[62] = 4;
+for (const c of ', "\n') byteClasses[c.charCodeAt(0)] = 5;
+byteClasses[backslash] = 6;
 
 /** More deeply nested values are left to the general parser, which enforces the nesting limit. */
 const maxDepth = 100;
@@ -33,7 +33,7 @@ export function scanElement(bytes: Uint8Array, offset: number, limit: number, sp
   let hash = 0;
   for (let i = offset; i < limit; i++) {
     const c = bytes[i] as number;
-    const kind = kinds[c] as number;
+    const kind = byteClasses[c] as number;
     if (kind === 0 || (kind === 5 && depth > 0 && c !== quote && c !== 10)) {
       hash = (Math.imul(hash, 31) + c) | 0;
       continue;
@@ -55,22 +55,22 @@ export function scanElement(bytes: Uint8Array, offset: number, limit: number, sp
       i -= 1;
       continue;
     }
-    let closed = false;
+    let isClosed = false;
     if (kind === 1) depth += 1;
     else if (kind === 2) {
       if (depth === 0) return setSpan(span, i, hash, i > offset);
       depth -= 1;
-      closed = true;
+      isClosed = true;
     } else if (bytes[i + 1] === c) {
       if (kind === 4 && depth === 0) return setSpan(span, i, hash, i > offset);
       depth += kind === 3 ? 1 : -1;
-      closed = kind === 4;
+      isClosed = kind === 4;
       hash = (Math.imul(hash, 31) + c) | 0;
       i += 1;
     }
     hash = (Math.imul(hash, 31) + c) | 0;
     if (depth > maxDepth) return false;
-    if (closed && depth === 0) return setSpan(span, i + 1, hash, true);
+    if (isClosed && depth === 0) return setSpan(span, i + 1, hash, true);
   }
   return false;
 }

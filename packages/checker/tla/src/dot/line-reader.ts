@@ -172,9 +172,11 @@ export class DotReader<State> {
     const text = this.#decode(bytes.subarray(start, end));
     if (text === undefined) return undefined;
     try {
-      const read = readStatement(prefix + text.trimEnd(), this.#file, this.#line) as Statement | undefined;
-      if (read !== undefined) cache.add(bytes, start, span, read);
-      return read;
+      const statement = readStatement(prefix + text.trimEnd(), this.#file, this.#line) as
+        | Statement
+        | undefined;
+      if (statement !== undefined) cache.add(bytes, start, span, statement);
+      return statement;
     } catch {
       // The text path parses the whole line again, and reports the error with the right column.
       return undefined;
@@ -201,16 +203,16 @@ export class DotReader<State> {
     if (pending === undefined && !this.#frame.isStatement(text, this.#line)) return;
     const { line, lines } = pending ?? { line: this.#line, lines: 0 };
     const joined = pending === undefined ? text : `${pending.text}\n${text}`;
-    const read = readStatement(joined, this.#file, line);
-    this.#pending = read === undefined ? { text: joined, line, lines: lines + 1 } : undefined;
-    if (read === undefined) {
+    const statement = readStatement(joined, this.#file, line);
+    this.#pending = statement === undefined ? { text: joined, line, lines: lines + 1 } : undefined;
+    if (statement === undefined) {
       if (lines === 100 || joined.length > 10_000_000) throw this.#unclosedLabel(line);
-    } else if (read.type === 'edge') {
-      const from = this.#intern(read.from, line);
-      this.#reportEdge(from, this.#intern(read.to, line), read);
+    } else if (statement.type === 'edge') {
+      const from = this.#intern(statement.from, line);
+      this.#reportEdge(from, this.#intern(statement.to, line), statement);
     } else {
-      this.#states.readText(read.state, { file: this.#file, line, inOneLine: true });
-      this.#reportNode(this.#intern(read.id, line), read, line);
+      this.#states.readText(statement.state, { file: this.#file, line, inOneLine: true });
+      this.#reportNode(this.#intern(statement.id, line), statement, line);
     }
   }
 

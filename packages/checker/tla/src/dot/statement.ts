@@ -118,9 +118,9 @@ class StatementReader {
     return undefined;
   }
 
-  #attributes(what: string): string {
+  #attributes(owner: string): string {
     const rest = this.#text.slice(this.#offset);
-    return attributes.test(rest) ? rest : this.#fail(`the attributes of ${what}`);
+    return attributes.test(rest) ? rest : this.#fail(`the attributes of ${owner}`);
   }
 
   #unescaped(raw: string): string {
@@ -138,10 +138,10 @@ class StatementReader {
 /** Decodes the escapes `\n`, `\"` and `\\` in a single pass. Returns undefined if there is any other escape. */
 export function unescapeLabel(raw: string): string | undefined {
   if (!raw.includes('\\')) return raw;
-  let unknown = 0;
+  let invalidEscapes = 0;
   const text = raw.replace(/\\([^]?)/gu, (_, c: string) => {
-    if (c === '' || !'n"\\'.includes(c)) unknown += 1;
+    if (c === '' || !'n"\\'.includes(c)) invalidEscapes += 1;
     return c === 'n' ? '\n' : c;
   });
-  return unknown === 0 ? text : undefined;
+  return invalidEscapes === 0 ? text : undefined;
 }

@@ -14,7 +14,7 @@ export interface DotNode {
 /** Callbacks of {@link readDot}. An edge may be reported before its target node. */
 export interface DotHandler {
   /** Called once for each state. Pass `text` to `stateReader` or `parseState`. */
-  node(id: string, text: string, initial: boolean, more: DotNode): void;
+  node(id: string, text: string, initial: boolean, attributes: DotNode): void;
   /**
    * Called for each edge in the file, that is, for every successor that TLC generated. `label` is the action's name,
    * with its arguments in parentheses if TLC printed them. It is undefined without TLC's `actionlabels` option.

@@ -1,13 +1,13 @@
 import { existsSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { InputError, whyUnreadable } from '../error.js';
+import { describeFileError, InputError } from '../error.js';
 import { decodeText } from '../text/encoding.js';
 import { readTextSync } from './read-file.js';
 import { readArchive } from './zip.js';
 
 /** The text and path of a module. */
-export interface FoundModule {
+export interface ModuleFile {
   readonly text: string;
   readonly file: string;
   /** Whether the module has a Java override for TLC. If so, its TLA+ text may not describe all that TLC does. */
@@ -15,7 +15,7 @@ export interface FoundModule {
 }
 
 /** Looks up a module by name. Resolves to undefined if there is none. */
-export type FindModule = (name: string) => Promise<FoundModule | undefined>;
+export type FindModule = (name: string) => Promise<ModuleFile | undefined>;
 
 /** The directories of TLC's Java overrides, relative to the module. */
 const overrideDirs = ['tlc2/overrides', 'tlc2/module'];
@@ -106,7 +106,7 @@ export async function readModuleText(file: string): Promise<string | undefined> 
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
     if ((cause as { readonly code?: unknown }).code === 'ENOENT') return undefined;
-    const message = `cannot read the module: ${whyUnreadable(cause)}`;
+    const message = `cannot read the module: ${describeFileError(cause)}`;
     throw new InputError('no-module', message, { file }, { cause });
   }
 }

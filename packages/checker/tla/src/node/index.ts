@@ -5,7 +5,17 @@
  */
 
 export * from './export/manifest.js';
+export {
+  /** @deprecated Renamed to `SearchStatistics`. */
+  type SearchStatistics as Figures,
+} from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
-export { type FindModule, type FoundModule, findModules, readModuleText, specFile } from './find-modules.js';
+export {
+  type FindModule,
+  findModules,
+  type ModuleFile as FoundModule,
+  readModuleText,
+  specFile,
+} from './find-modules.js';
 export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './job-pool.js';
 export { readBytes, readBytesSync, readText, readTextSync, utf8Bytes } from './read-file.js';

@@ -53,16 +53,16 @@ interface Thread<Job, Result, Progress> {
 }
 
 type WorkerMessage<Result, Progress> =
-  | { readonly type: 'word'; readonly progress: Progress }
-  | { readonly type: 'answer'; readonly result: Result }
-  | { readonly type: 'refused'; readonly code: string; readonly message: string; readonly place: Place };
+  | { readonly type: 'progress'; readonly progress: Progress }
+  | { readonly type: 'result'; readonly result: Result }
+  | { readonly type: 'input-error'; readonly code: string; readonly message: string; readonly place: Place };
 
 /** Creates a pool. Threads are started on demand. */
 export function jobPool<Job, Result, Progress = never>(
   options: JobPoolOptions<Job>,
 ): JobPool<Job, Result, Progress> {
   type PoolThread = Thread<Job, Result, Progress>;
-  const { most, pick = ([first]) => first as Job } = options;
+  const { most: maxThreads, pick = ([first]) => first as Job } = options;
   const waiting: PendingJob<Job, Result, Progress>[] = [];
   const threads = new Set<PoolThread>();
   const idle = new Set<PoolThread>();
@@ -98,7 +98,7 @@ export function jobPool<Job, Result, Progress = never>(
         waiting.push({ job, onProgress, resolve, reject });
         const [first] = idle;
         if (first !== undefined) next(first);
-        else if (threads.size < most) start();
+        else if (threads.size < maxThreads) start();
       }),
     each(job) {
       if (idle.size < threads.size) throw new Error('a worker thread is still running another job');
@@ -119,20 +119,21 @@ export function jobPool<Job, Result, Progress = never>(
 }
 
 function startThread<Job, Result, Progress>(
-  { worker: file, data, nursery, timeout }: JobPoolOptions<Job>,
+  { worker: file, data, nursery: youngGenerationMb, timeout: timeoutSeconds }: JobPoolOptions<Job>,
   onIdle: (thread: Thread<Job, Result, Progress>) => void,
   onCrash: (thread: Thread<Job, Result, Progress>) => void,
 ): Thread<Job, Result, Progress> {
-  const resourceLimits = nursery === undefined ? {} : { maxYoungGenerationSizeMb: nursery };
+  const resourceLimits =
+    youngGenerationMb === undefined ? {} : { maxYoungGenerationSizeMb: youngGenerationMb };
   const worker = new Worker(file, { workerData: data, resourceLimits, execArgv: [] });
   let current: PendingJob<Job, Result, Progress> | undefined;
   let timer: NodeJS.Timeout | undefined;
   let isTerminated = false;
   const finishJob = (): typeof current => {
     clearTimeout(timer);
-    const stopped = current;
+    const finished = current;
     current = undefined;
-    return stopped;
+    return finished;
   };
   const fail = (error: unknown): void => {
     if (isTerminated) return;
@@ -149,9 +150,9 @@ function startThread<Job, Result, Progress>(
       current = pending;
       thread.last = pending.job;
       worker.postMessage(pending.job);
-      if (timeout === undefined) return;
-      const timeoutError = new SynodError('job-timeout', `a job timed out after ${timeout} seconds`);
-      timer = setTimeout(fail, timeout * 1000, timeoutError);
+      if (timeoutSeconds === undefined) return;
+      const timeoutError = new SynodError('job-timeout', `a job timed out after ${timeoutSeconds} seconds`);
+      timer = setTimeout(fail, timeoutSeconds * 1000, timeoutError);
     },
     end() {
       isTerminated = true;
@@ -160,9 +161,9 @@ function startThread<Job, Result, Progress>(
     },
   };
   worker.on('message', (message: WorkerMessage<Result, Progress>) => {
-    if (message.type === 'word') return current?.onProgress?.(message.progress);
+    if (message.type === 'progress') return current?.onProgress?.(message.progress);
     const pending = finishJob();
-    if (message.type === 'answer') pending?.resolve(message.result);
+    if (message.type === 'result') pending?.resolve(message.result);
     else pending?.reject(new InputError(message.code, message.message, message.place));
     onIdle(thread);
   });
@@ -189,12 +190,12 @@ export function serveJobs<Job, Result, Progress = never>(
     parentPort?.postMessage(message, transfer);
   const serve = async (job: Job): Promise<void> => {
     try {
-      const result = await work(job, (progress) => post({ type: 'word', progress }));
-      post({ type: 'answer', result }, transferList(result));
+      const result = await work(job, (progress) => post({ type: 'progress', progress }));
+      post({ type: 'result', result }, transferList(result));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       // Structured cloning does not preserve an error's class.
-      post({ type: 'refused', code: error.code, message: error.message, place: error.place });
+      post({ type: 'input-error', code: error.code, message: error.message, place: error.place });
     }
   };
   parentPort?.on('message', (job: Job) => void serve(job));

@@ -27,7 +27,7 @@ export function readArchive(bytes: Buffer, file: string): Archive {
       readCentralDirectory(bytes).map((entry) => [entry.name, () => extract(bytes, entry, file)]),
     );
   } catch (cause) {
-    throw unreadable(file, 'it is truncated or not a zip archive', cause);
+    throw archiveError(file, 'it is truncated or not a zip archive', cause);
   }
 }
 
@@ -68,11 +68,11 @@ function extract(
     if (content.length !== size) throw new RangeError('size mismatch');
     return content;
   } catch (cause) {
-    throw unreadable(file, `cannot extract ${name}`, cause);
+    throw archiveError(file, `cannot extract ${name}`, cause);
   }
 }
 
-function unreadable(file: string, reason: string, cause: unknown): InputError {
+function archiveError(file: string, reason: string, cause: unknown): InputError {
   const message = `cannot read the module library: ${reason}`;
   return new InputError('archive', message, { file }, { cause });
 }

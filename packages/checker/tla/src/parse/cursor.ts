@@ -73,7 +73,7 @@ function describeToken(text: string, offset: number): string {
     : token;
 }
 
-/** Creates an "Expected …, found …" syntax error at the cursor. */
+/** Creates an "Expected …, got …" syntax error at the cursor. */
 export function unexpected(cursor: Cursor, expected: string): InputError {
   const message = `Expected ${expected}, got ${describeToken(cursor.text, cursor.offset)}.`;
   return new InputError('syntax', message, placeAt(cursor.text, cursor.offset, cursor.place));
@@ -93,8 +93,8 @@ export function stringEnd(text: string, start: number, limit: number): number {
 /** Reads an integer. Returns undefined without advancing if the token is an identifier that starts with digits. */
 export function readInteger(cursor: Cursor): number | bigint | undefined {
   const { text, offset } = cursor;
-  const negative = text.charCodeAt(offset) === 45;
-  let end = negative ? offset + 1 : offset;
+  const isNegative = text.charCodeAt(offset) === 45;
+  let end = isNegative ? offset + 1 : offset;
   const first = end;
   let value = 0;
   for (let c = text.charCodeAt(end); c >= 48 && c <= 57; c = text.charCodeAt(end)) {
@@ -104,11 +104,11 @@ export function readInteger(cursor: Cursor): number | bigint | undefined {
   cursor.offset = end;
   const nextLowercase = text.charCodeAt(end) | 32;
   if (end === first || (nextLowercase >= 97 && nextLowercase <= 122) || text.charCodeAt(end) === 95) {
-    if (negative || end === first) throw unexpected(cursor, 'an integer');
+    if (isNegative || end === first) throw unexpected(cursor, 'an integer');
     cursor.offset = offset;
     return undefined;
   }
-  if (end - first <= 15) return negative && value !== 0 ? -value : value;
+  if (end - first <= 15) return isNegative && value !== 0 ? -value : value;
   if (end - first > 10_000) {
     throw new InputError(
       'too-large',

@@ -14,7 +14,7 @@ export interface Budget {
 }
 
 /** Charges a set to the budget, or throws if it is too large. The parser adds the source location. */
-function spend(budget: Budget, name: string, elements: number, charactersEach: number): void {
+function charge(budget: Budget, name: string, elements: number, charactersEach: number): void {
   if (elements > budget.elements || elements * (charactersEach + 8) > budget.characters) {
     const size = elements < Number.MAX_SAFE_INTEGER ? String(elements) : 'too many';
     const message = `${name} has ${size} elements and cannot be expanded: export a smaller set.`;
@@ -27,7 +27,7 @@ function spend(budget: Budget, name: string, elements: number, charactersEach: n
 /** `low..high` */
 export function expandRange(low: number | bigint, high: number | bigint, budget: Budget): TlaSet {
   const size = high < low ? 0 : Number(BigInt(high) - BigInt(low)) + 1;
-  spend(budget, `${low}..${high}`, size, 8);
+  charge(budget, `${low}..${high}`, size, 8);
   const elements =
     typeof low === 'number' && typeof high === 'number'
       ? Array.from({ length: size }, (_, index) => low + index)
@@ -43,7 +43,7 @@ export function normalizeInteger(value: bigint): number | bigint {
 
 /** `SUBSET base` */
 export function expandSubsets(base: TlaSet, budget: Budget): TlaSet {
-  spend(budget, `SUBSET of ${base.size} elements`, 2 ** base.size, base.key.length / 2);
+  charge(budget, `SUBSET of ${base.size} elements`, 2 ** base.size, base.key.length / 2);
   const subsets: TlaSet[] = [];
   for (let mask = 0; mask < 2 ** base.size; mask++) {
     const elements: TlaValue[] = [];
@@ -98,7 +98,7 @@ function combinations(
     (sum, factor) => sum + factor.key.length / Math.max(1, factor.size) + 4,
     overhead,
   );
-  spend(budget, name, size, average);
+  charge(budget, name, size, average);
   return Array.from({ length: size }, (_, index) => {
     let rest = index;
     return factors.map((factor) => {

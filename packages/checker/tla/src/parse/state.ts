@@ -77,14 +77,14 @@ export function parseState(text: string, place: Place = {}): readonly StateCompo
   const cursor: Cursor = { text, offset: 0, place };
   const components: StateComponent[] = [];
   skipWhitespace(cursor);
-  const conjuncts = text.startsWith('/\\ ', cursor.offset);
+  const hasBullets = text.startsWith('/\\ ', cursor.offset);
   while (cursor.offset < text.length) {
-    if (conjuncts && !consume(cursor, '/\\ ')) throw unexpected(cursor, '"/\\ "');
+    if (hasBullets && !consume(cursor, '/\\ ')) throw unexpected(cursor, '"/\\ "');
     const name = readWord(cursor);
     if (name === '') throw unexpected(cursor, 'a variable name');
     if (!consume(cursor, ' = ')) throw unexpected(cursor, '" = "');
     const start = cursor.offset;
-    const next = conjuncts ? text.indexOf('\n/\\ ', start) : -1;
+    const next = hasBullets ? text.indexOf('\n/\\ ', start) : -1;
     const end = next < 0 ? text.length : next;
     components.push({ name, text: text.slice(start, end), place: placeAt(text, start, place) });
     cursor.offset = next < 0 ? end : end + 1;

@@ -20,12 +20,12 @@ const maxCachedLength = 256;
 const valueCache: (CachedValue | undefined)[] = Array.from({ length: 16_384 }, () => undefined);
 
 /** Character classes: 1 opens a bracket, 2 closes one, 3 and 4 open and close one when doubled, 5 starts a string. */
-const kinds = new Uint8Array(128);
-for (const c of '{[(') kinds[c.charCodeAt(0)] = 1;
-for (const c of '}])') kinds[c.charCodeAt(0)] = 2;
-kinds[60] = 3;
-kinds[62] = 4;
-kinds[34] = 5;
+const characterClasses = new Uint8Array(128);
+for (const c of '{[(') characterClasses[c.charCodeAt(0)] = 1;
+for (const c of '}])') characterClasses[c.charCodeAt(0)] = 2;
+characterClasses[60] = 3;
+characterClasses[62] = 4;
+characterClasses[34] = 5;
 
 /** Whether this character opens a bracketed value. */
 export function isBracket(c: number): boolean {
@@ -50,7 +50,7 @@ export function scanBrackets(
   for (let i = offset; i < limit; i++) {
     const c = text.charCodeAt(i);
     hash = (Math.imul(hash, 31) + c) | 0;
-    const kind = c < 128 ? kinds[c] : 0;
+    const kind = c < 128 ? characterClasses[c] : 0;
     if (kind === 0) continue;
     if (kind === 1) depth += 1;
     else if (kind === 2) depth -= 1;

@@ -36,7 +36,7 @@ const lookalikes: readonly (readonly [RegExp, string, string])[] = [
 ];
 
 /** Returns the error message for a character that is invalid in TLA+ source: its name and what to write instead. */
-export function foreignCharacter(character: string): string {
+export function describeInvalidCharacter(character: string): string {
   const code = `U+${(character.codePointAt(0) as number).toString(16).toUpperCase().padStart(4, '0')}`;
   if (unicodeSpace.test(character)) {
     return `found ${spaceNames[character] ?? 'a non-ASCII space'} (${code}): use an ordinary space`;

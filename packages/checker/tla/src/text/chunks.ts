@@ -25,7 +25,7 @@ export async function* byteBlocks(chunks: Chunks, file: string | undefined): Asy
   // Every block is a view of one plain Uint8Array, which keeps the consumers monomorphic.
   let buffer = new Uint8Array(64 * 1024);
   let length = 0;
-  let first = true;
+  let isFirstBlock = true;
   for await (const chunk of chunks) {
     const bytes = typeof chunk === 'string' ? utf8(chunk) : chunk;
     if (length + bytes.length > buffer.length) {
@@ -41,11 +41,11 @@ export async function* byteBlocks(chunks: Chunks, file: string | undefined): Asy
     length = end - blockEnd;
     if (length > maxLineBytes) throw new InputError('long-line', 'A line is longer than 128 MB.', { file });
     if (blockEnd === 0) continue;
-    yield buffer.subarray(first ? bomLength(buffer, blockEnd) : 0, blockEnd);
-    first = false;
+    yield buffer.subarray(isFirstBlock ? bomLength(buffer, blockEnd) : 0, blockEnd);
+    isFirstBlock = false;
     buffer.copyWithin(0, blockEnd, end);
   }
-  if (length > 0) yield buffer.subarray(first ? bomLength(buffer, length) : 0, length);
+  if (length > 0) yield buffer.subarray(isFirstBlock ? bomLength(buffer, length) : 0, length);
 }
 
 function bomLength(buffer: Uint8Array, length: number): number {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { JsonScanner, jsonFault } from './json-scanner.js';
+import { findJsonSyntaxError, JsonScanner } from './json-scanner.js';
 
 const parses = (text: string): boolean => {
   try {
@@ -38,7 +38,7 @@ describe('JsonScanner', () => {
           json.slice(0, cut),
           json.slice(0, cut) + inserted + json.slice(cut + deleted),
         ])
-          expect(jsonFault(text) === undefined, text).toBe(parses(text));
+          expect(findJsonSyntaxError(text) === undefined, text).toBe(parses(text));
       }),
     );
   });
@@ -46,7 +46,9 @@ describe('JsonScanner', () => {
   it('recognizes truncation at every offset', () => {
     const complete = '{"a":[1.5e+3,true,null,"x\\u00e4\\n"],"b":{}}';
     for (let length = 0; length < complete.length; length++)
-      expect(jsonFault(complete.slice(0, length)), complete.slice(0, length)).toMatchObject({ cut: true });
+      expect(findJsonSyntaxError(complete.slice(0, length)), complete.slice(0, length)).toMatchObject({
+        cut: true,
+      });
   });
 
   it('scans a value across lines, and reports where it ends', () => {
@@ -65,12 +67,12 @@ describe('JsonScanner', () => {
 
   it('handles long strings and deep nesting', () => {
     const long = `"${'x\\n'.repeat(1_000_000)}"`;
-    expect(jsonFault(`{"a":${long}}`)).toBeUndefined();
-    expect(jsonFault(`${'['.repeat(100_000)}${']'.repeat(100_000)}`)).toBeUndefined();
+    expect(findJsonSyntaxError(`{"a":${long}}`)).toBeUndefined();
+    expect(findJsonSyntaxError(`${'['.repeat(100_000)}${']'.repeat(100_000)}`)).toBeUndefined();
   });
 });
 
-describe('jsonFault explains common syntax errors', () => {
+describe('findJsonSyntaxError explains common syntax errors', () => {
   it.each([
     ['{"took":NaN}', 8, 'NaN is not a JSON number'],
     ['{"took":-Infinity}', 8, '-Infinity is not a JSON number'],
@@ -85,6 +87,6 @@ describe('jsonFault explains common syntax errors', () => {
     ['{"a":\u00a01}', 5, 'U+00A0'],
     ['{"a":"x\ty"}', 7, 'U+0009'],
   ])('%j', (text, at, cause) => {
-    expect(jsonFault(text)).toEqual({ at, cut: false, cause: expect.stringContaining(cause) });
+    expect(findJsonSyntaxError(text)).toEqual({ at, cut: false, cause: expect.stringContaining(cause) });
   });
 });

@@ -14,16 +14,16 @@ export function parseJson(text: string, place: Place = {}): Json {
     return JSON.parse(content) as Json;
   } catch (cause) {
     if (content.trim() === '') throw new InputError('json', 'The file is empty.', place, { cause });
-    const fault = jsonFault(content);
-    const where = fault === undefined ? place : placeAt(content, fault.at, place);
+    const syntaxError = findJsonSyntaxError(content);
+    const errorPlace = syntaxError === undefined ? place : placeAt(content, syntaxError.at, place);
     const message =
-      fault?.cause === undefined ? 'Invalid or truncated JSON.' : `Invalid JSON: ${fault.cause}.`;
-    throw new InputError('json', message, where, { cause });
+      syntaxError?.cause === undefined ? 'Invalid or truncated JSON.' : `Invalid JSON: ${syntaxError.cause}.`;
+    throw new InputError('json', message, errorPlace, { cause });
   }
 }
 
 /** The result of scanning one line of a JSON text. */
-export type Scanned =
+export type ScanResult =
   /** The value ends before this index. */
   | { readonly type: 'end'; readonly at: number }
   /** The value may continue on the next line. */
@@ -33,7 +33,7 @@ export type Scanned =
   /** There is a syntax error at this index. */
   | { readonly type: 'wrong'; readonly at: number };
 
-type Expected = 'value' | 'element' | 'first element' | 'name' | 'first name' | 'colon' | 'rest';
+type Expected = 'value' | 'element' | 'first element' | 'name' | 'first name' | 'colon' | 'separator';
 
 const whitespace = /[ \t\r\n]*/y;
 const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/y;
@@ -47,32 +47,32 @@ const escape = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 /** Validates one JSON value incrementally, line by line, without retaining the text. */
 export class JsonScanner {
   /** The stack of open brackets: true for an object, false for an array. */
-  readonly #objects: boolean[] = [];
+  readonly #isObjectStack: boolean[] = [];
   #expected: Expected = 'value';
 
   /** Scans `text` from `start`. The next call continues where this one stopped. */
-  scan(text: string, start: number): Scanned {
+  scan(text: string, start: number): ScanResult {
     for (let at = start; ; ) {
       at = match(whitespace, text, at);
       if (at >= text.length) return { type: 'more' };
       const next = this.#token(text, at);
       if (typeof next !== 'number') return next;
       at = next;
-      if (this.#expected === 'rest' && this.#objects.length === 0) return { type: 'end', at };
+      if (this.#expected === 'separator' && this.#isObjectStack.length === 0) return { type: 'end', at };
     }
   }
 
   /** Consumes the token at index `at`, and returns its end. */
-  #token(text: string, at: number): number | Scanned {
+  #token(text: string, at: number): number | ScanResult {
     const c = text[at] as string;
     const expected = this.#expected;
-    const isObject = this.#objects.at(-1) === true;
-    if (c === (isObject ? '}' : ']') && (expected === 'rest' || expected.startsWith('first'))) {
-      this.#objects.pop();
-      this.#expected = 'rest';
+    const isObject = this.#isObjectStack.at(-1) === true;
+    if (c === (isObject ? '}' : ']') && (expected === 'separator' || expected.startsWith('first'))) {
+      this.#isObjectStack.pop();
+      this.#expected = 'separator';
       return at + 1;
     }
-    if (expected === 'rest') {
+    if (expected === 'separator') {
       if (c !== ',') return { type: 'wrong', at };
       this.#expected = isObject ? 'name' : 'element';
       return at + 1;
@@ -88,11 +88,11 @@ export class JsonScanner {
       return stringEnd(text, at);
     }
     if (c === '{' || c === '[') {
-      this.#objects.push(c === '{');
+      this.#isObjectStack.push(c === '{');
       this.#expected = c === '{' ? 'first name' : 'first element';
       return at + 1;
     }
-    this.#expected = 'rest';
+    this.#expected = 'separator';
     if (c === '"') return stringEnd(text, at);
     const end = Math.max(match(number, text, at), match(keyword, text, at));
     if (end > at) return end;
@@ -100,7 +100,7 @@ export class JsonScanner {
   }
 }
 
-function stringEnd(text: string, quote: number): number | Scanned {
+function stringEnd(text: string, quote: number): number | ScanResult {
   for (let at = quote + 1; ; ) {
     at = match(plain, text, at);
     if (text[at] === '"') return at + 1;
@@ -118,7 +118,7 @@ function match(expression: RegExp, text: string, at: number): number {
 }
 
 /** A JSON syntax error. */
-export interface JsonFault {
+export interface JsonSyntaxError {
   /** The index of the error. */
   readonly at: number;
   /** Whether the text is truncated, that is, a proper prefix of valid JSON. */
@@ -128,12 +128,12 @@ export interface JsonFault {
 }
 
 /** Finds the first syntax error in a JSON text. Returns undefined if the text is valid. */
-export function jsonFault(text: string, start = 0): JsonFault | undefined {
-  const scanned = new JsonScanner().scan(text, start);
-  if (scanned.type === 'more') return { at: text.length, cut: true, cause: undefined };
-  if (scanned.type === 'cut') return { at: scanned.at, cut: true, cause: explainError(text, scanned.at) };
-  if (scanned.type === 'wrong') return { at: scanned.at, cut: false, cause: explainError(text, scanned.at) };
-  const at = match(whitespace, text, scanned.at);
+export function findJsonSyntaxError(text: string, start = 0): JsonSyntaxError | undefined {
+  const result = new JsonScanner().scan(text, start);
+  if (result.type === 'more') return { at: text.length, cut: true, cause: undefined };
+  if (result.type === 'cut') return { at: result.at, cut: true, cause: explainError(text, result.at) };
+  if (result.type === 'wrong') return { at: result.at, cut: false, cause: explainError(text, result.at) };
+  const at = match(whitespace, text, result.at);
   return at >= text.length ? undefined : { at, cut: false, cause: explainError(text, at) };
 }
 

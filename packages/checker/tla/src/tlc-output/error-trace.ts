@@ -184,8 +184,8 @@ function sameElements(elements: readonly TlaValue[], json: readonly Json[]): boo
     (candidates[element] ?? []).some((i) => {
       if (visited.has(i)) return false;
       visited.add(i);
-      const holder = matchedTo[i];
-      if (holder !== undefined && !augment(holder, visited)) return false;
+      const matchedElement = matchedTo[i];
+      if (matchedElement !== undefined && !augment(matchedElement, visited)) return false;
       matchedTo[i] = element;
       return true;
     });

@@ -69,7 +69,8 @@ export function messageReader(emit: (message: TlcMessage) => void): LineReader {
 
 const parserStart = /^(\*\*\*Parse Error\*\*\*|Semantic errors:|Lexical error |Fatal errors while parsing)/;
 const parserEnd = /^(Starting\.\.\.|Parsing file |Semantic processing )/;
-const ordinary = /^(State \d+: |Back to state |Progress\(|Finished |Starting\.\.\.|[\d,]+ states? generated)/;
+const messageStart =
+  /^(State \d+: |Back to state |Progress\(|Finished |Starting\.\.\.|[\d,]+ states? generated)/;
 const backToState = /^Back to state (\d+): /;
 
 type Block = { readonly kind: 'error' | 'parser' | 'state'; readonly lines: string[] };
@@ -89,7 +90,7 @@ function plainReader(emit: (message: TlcMessage) => void): LineReader {
   function continues(text: string): boolean {
     if (block === undefined || text.startsWith('Error: ')) return false;
     if (block.kind === 'parser') return !parserEnd.test(text);
-    return text.trim() !== '' && !ordinary.test(text);
+    return text.trim() !== '' && !messageStart.test(text);
   }
 
   return {

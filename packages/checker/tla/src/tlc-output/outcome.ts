@@ -5,7 +5,7 @@ export interface TlcVersion {
   /** The whole line, `TLC2 Version 2.18 of 20 March 2023`. */
   readonly line: string;
   /**
-   * `release`: version 2.N with a date. `nightly`: version 2.N with a placeholder date. `head`: a date as the version
+   * `release`: version 2.N with a date. `isNightly`: version 2.N with a placeholder date. `head`: a date as the version
    * number.
    */
   readonly kind: 'release' | 'nightly' | 'head';
@@ -46,7 +46,7 @@ const counts =
   /^([\d,]+) states? generated, ([\d,]+) distinct states? found, ([\d,]+) states? left on queue\.$/;
 const depth = /^The depth of the complete state graph search is ([\d,]+)\.$/;
 const initialDistinct = /^Finished computing initial states: ([\d,]+) distinct states? generated/;
-const initialBoth =
+const initialGeneratedAndDistinct =
   /^Finished computing initial states: ([\d,]+) states? generated, with ([\d,]+) of them distinct/;
 
 /**
@@ -87,8 +87,14 @@ function outcomeUpdate({ kind, text }: TlcMessage, previous: TlcOutcome): Partia
   const distinctOnly = initialDistinct.exec(text);
   if (distinctOnly !== null)
     return { initial: { generated: parseCount(distinctOnly[1]), distinct: parseCount(distinctOnly[1]) } };
-  const both = initialBoth.exec(text);
-  if (both !== null) return { initial: { generated: parseCount(both[1]), distinct: parseCount(both[2]) } };
+  const generatedAndDistinct = initialGeneratedAndDistinct.exec(text);
+  if (generatedAndDistinct !== null)
+    return {
+      initial: {
+        generated: parseCount(generatedAndDistinct[1]),
+        distinct: parseCount(generatedAndDistinct[2]),
+      },
+    };
   const depthMatch = depth.exec(text);
   if (depthMatch !== null) return { depth: parseCount(depthMatch[1]) };
   if (text.startsWith('Model checking completed. No error has been found.')) return { success: true };
@@ -99,8 +105,8 @@ function versionUpdate(text: string): Partial<TlcOutcome> {
   const match = version.exec(text);
   if (match === null) return {};
   const number = match[1] as string;
-  const nightly = match[3] !== undefined;
-  const kind = Number(match[2]) > 2000 ? 'head' : nightly ? 'nightly' : 'release';
+  const isNightly = match[3] !== undefined;
+  const kind = Number(match[2]) > 2000 ? 'head' : isNightly ? 'nightly' : 'release';
   return { version: { line: text, kind, number } };
 }
 

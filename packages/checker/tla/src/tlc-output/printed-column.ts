@@ -50,14 +50,14 @@ export class PrintedColumn {
   }
 }
 
-const [plain, opens, closes, less, greater, comma, quote] = [0, 1, 2, 3, 4, 5, 6];
-const kinds = new Uint8Array(256);
-for (const c of '{[(') kinds[c.charCodeAt(0)] = opens;
-for (const c of '}])') kinds[c.charCodeAt(0)] = closes;
-kinds[60] = less;
-kinds[62] = greater;
-kinds[44] = comma;
-kinds[34] = quote;
+const [plain, opener, closer, less, greater, comma, quote] = [0, 1, 2, 3, 4, 5, 6];
+const byteClasses = new Uint8Array(256);
+for (const c of '{[(') byteClasses[c.charCodeAt(0)] = opener;
+for (const c of '}])') byteClasses[c.charCodeAt(0)] = closer;
+byteClasses[60] = less;
+byteClasses[62] = greater;
+byteClasses[44] = comma;
+byteClasses[34] = quote;
 
 /**
  * Skips the tuple element at `start`, up to the following comma or `>>`. Only brackets and strings are tracked; the
@@ -72,13 +72,13 @@ export function skipValue(bytes: Uint8Array, start: number, limit: number, span:
   let offset = start;
   for (; offset < limit; offset++) {
     const c = bytes[offset] as number;
-    const kind = kinds[c] as number;
+    const kind = byteClasses[c] as number;
     if (kind === comma && depth === 0) break;
     if (kind === greater && depth === 0 && bytes[offset + 1] === c) break;
     hash = (Math.imul(hash, 31) + c) | 0;
     if (kind === plain) continue;
-    if (kind === opens) depth++;
-    else if (kind === closes) depth--;
+    if (kind === opener) depth++;
+    else if (kind === closer) depth--;
     else if (kind === quote) {
       const last = closingQuote(bytes, offset, limit);
       while (offset < last) hash = (Math.imul(hash, 31) + (bytes[++offset] as number)) | 0;

@@ -42,19 +42,19 @@ describe('readTransitions', () => {
       node: (id, text) => states.set(id, keys(read.entries(text))),
       edge: (from, to, label, kind) => kind === 'step' && edges.push([from, `${label}`, to]),
     });
-    const drawn = edges.map(
+    const dotEdges = edges.map(
       ([from = '', label, to = '']) => `${states.get(from)} -${label}-> ${states.get(to)}`,
     );
-    expect(printed.toSorted()).toEqual(drawn.toSorted());
+    expect(printed.toSorted()).toEqual(dotEdges.toSorted());
   });
 
   test('a transition may belong to several actions', async () => {
-    const explained: unknown[] = [];
+    const printedEdges: unknown[] = [];
     await readTransitions(['<<"T", <<1>>, {<<"B", <<2, a>>>>, <<"A", <<>>>>}, <<1>>>>'], {
       step: (_, actions) =>
-        explained.push(actions.map(({ name, parameters }) => [name, parameters.map(key)])),
+        printedEdges.push(actions.map(({ name, parameters }) => [name, parameters.map(key)])),
     });
-    expect(explained).toEqual([
+    expect(printedEdges).toEqual([
       [
         ['A', []],
         ['B', ['2', 'a']],

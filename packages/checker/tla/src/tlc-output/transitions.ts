@@ -7,7 +7,7 @@ import { isTuple, TlaSet, type TlaValue } from '../values/value.js';
 import { readPrinted } from './printed.js';
 
 /** An action instance that a transition satisfies. */
-export interface ExplainingAction {
+export interface TransitionAction {
   readonly name: string;
   readonly parameters: readonly TlaValue[];
 }
@@ -22,7 +22,7 @@ export interface TransitionHandler {
    */
   step?(
     from: readonly ValueEntry[],
-    actions: readonly ExplainingAction[],
+    actions: readonly TransitionAction[],
     to: readonly ValueEntry[],
     place: Place,
   ): void;
@@ -75,7 +75,7 @@ export async function readTransitions(
 
 /** Wraps a reader to check that all its results have the same length. */
 function sameLength<Text>(
-  what: string,
+  noun: string,
   read: (text: Text, place?: Place) => readonly ValueEntry[],
 ): (text: Text, place: Place) => readonly ValueEntry[] {
   let length: number | undefined;
@@ -83,14 +83,14 @@ function sameLength<Text>(
     const entries = read(text, place);
     length ??= entries.length;
     if (entries.length === length) return entries;
-    throw invalidLine(`Expected ${length} ${what}, got ${entries.length}`, place);
+    throw invalidLine(`Expected ${length} ${noun}, got ${entries.length}`, place);
   };
 }
 
 /** Parses sets of actions. It caches them, because there are few distinct ones. */
-function actionReader(): (text: string, place: Place) => readonly ExplainingAction[] {
+function actionReader(): (text: string, place: Place) => readonly TransitionAction[] {
   const read = valueReader();
-  const cache = new WeakMap<object, readonly ExplainingAction[]>();
+  const cache = new WeakMap<object, readonly TransitionAction[]>();
   return (text, place) => {
     const { value } = read(text, place);
     if (!(value instanceof TlaSet)) throw invalidLine('Expected a set of actions', place);
@@ -100,9 +100,9 @@ function actionReader(): (text: string, place: Place) => readonly ExplainingActi
   };
 }
 
-function toAction(value: TlaValue, place: Place): ExplainingAction {
-  const [name, parameters, ...more] = isTuple(value) ? value : [];
-  if (typeof name === 'string' && isTuple(parameters) && more.length === 0) return { name, parameters };
+function toAction(value: TlaValue, place: Place): TransitionAction {
+  const [name, parameters, ...rest] = isTuple(value) ? value : [];
+  if (typeof name === 'string' && isTuple(parameters) && rest.length === 0) return { name, parameters };
   throw invalidLine('Expected an action and its arguments, <<"Name", <<…>>>>', place);
 }
 

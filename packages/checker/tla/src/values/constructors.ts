@@ -18,7 +18,7 @@ export function set<T extends TlaValue>(values: Iterable<T>): TlaSet<T> {
 /** Builds a set from entries. May reorder the array. */
 export function setOf<T extends TlaValue>(entries: ValueEntry<T>[]): TlaSet<T> {
   let distinct: readonly ValueEntry<T>[] = entries;
-  if (!ascending(entries)) {
+  if (!isAscending(entries)) {
     entries.sort(compare);
     distinct = entries.filter((entry, index) => index === 0 || entries[index - 1]?.key !== entry.key);
   }
@@ -29,7 +29,7 @@ export function setOf<T extends TlaValue>(entries: ValueEntry<T>[]): TlaSet<T> {
 }
 
 /** Whether the entries are strictly ascending. */
-function ascending(entries: readonly ValueEntry[]): boolean {
+function isAscending(entries: readonly ValueEntry[]): boolean {
   for (let i = 1; i < entries.length; i++) {
     if (compare(entries[i - 1] as ValueEntry, entries[i] as ValueEntry) >= 0) return false;
   }
@@ -55,7 +55,7 @@ const maxRankedEntries = 10_000;
  * @param order all ranked entries, sorted
  * @returns the entry, or an existing entry with the same value
  */
-export function ranked(entry: RankedEntry, order: RankedEntry[]): RankedEntry {
+export function assignRank(entry: RankedEntry, order: RankedEntry[]): RankedEntry {
   if (order.length >= maxRankedEntries) return entry;
   let [low, high] = [0, order.length];
   while (low < high) {
@@ -124,7 +124,7 @@ export function mapping<K extends TlaValue, V extends TlaValue>(
 
 /** Builds a function from parallel arrays. If an argument repeats, the first value wins. */
 export function functionOf(domain: readonly ValueEntry[], values: readonly TlaValue[]): TlaFunction {
-  if (ascending(domain))
+  if (isAscending(domain))
     return new TlaFunction(
       domain.map(({ value }) => value),
       values,

@@ -11,15 +11,15 @@ export function equalSets(left: TlaSet, right: TlaSet): boolean {
 }
 
 /** `within \cup {value}`. Returns the same object if the value is already an element. */
-export function including<T extends TlaValue>(within: TlaSet<T>, value: T): TlaSet<T> {
+export function including<T extends TlaValue>(source: TlaSet<T>, value: T): TlaSet<T> {
   const valueKey = key(value);
-  const position = binarySearch(within, value, valueKey);
-  if (position >= 0) return within;
+  const position = binarySearch(source, value, valueKey);
+  if (position >= 0) return source;
   const index = -1 - position;
   return new TlaSet(
-    within.elements.toSpliced(index, 0, value),
-    within.keys.toSpliced(index, 0, valueKey),
-    (within.hash + hashOfKey(valueKey)) & 0x3fffffff,
+    source.elements.toSpliced(index, 0, value),
+    source.keys.toSpliced(index, 0, valueKey),
+    (source.hash + hashOfKey(valueKey)) & 0x3fffffff,
   );
 }
 
@@ -40,24 +40,24 @@ export function difference<T extends TlaValue>(left: TlaSet<T>, right: TlaSet): 
 
 /** `{x \in within : condition(x)}` */
 export function filter<T extends TlaValue, U extends T>(
-  within: TlaSet<T>,
+  source: TlaSet<T>,
   condition: (element: T) => element is U,
 ): TlaSet<U>;
-export function filter<T extends TlaValue>(within: TlaSet<T>, condition: (element: T) => boolean): TlaSet<T>;
-export function filter<T extends TlaValue>(within: TlaSet<T>, condition: (element: T) => boolean): TlaSet<T> {
-  return within.filter(condition);
+export function filter<T extends TlaValue>(source: TlaSet<T>, condition: (element: T) => boolean): TlaSet<T>;
+export function filter<T extends TlaValue>(source: TlaSet<T>, condition: (element: T) => boolean): TlaSet<T> {
+  return source.filter(condition);
 }
 
 /** `{image(x) : x \in within}` */
 export function map<T extends TlaValue, U extends TlaValue>(
-  within: TlaSet<T>,
+  source: TlaSet<T>,
   image: (element: T) => U,
 ): TlaSet<U> {
   return setOf(
-    within.elements.map((element, index) => {
+    source.elements.map((element, index) => {
       const value = image(element);
       // Reuse the key of an unchanged element.
-      return Object.is(value, element) ? { value, key: within.keys[index] as string } : entryOf(value);
+      return Object.is(value, element) ? { value, key: source.keys[index] as string } : entryOf(value);
     }),
   );
 }
@@ -127,20 +127,20 @@ function tupleExcept(f: readonly TlaValue[], argument: TlaValue, value: TlaValue
 /** Memoizes `except` by function, argument index and new value, because the same updates recur constantly. */
 const exceptCache = new WeakMap<object, Map<TlaValue, WeakRef<object>>[]>();
 
-/** `f \in [domain -> T]`, where `fits` tests membership in T. */
+/** `f \in [domain -> T]`, where `isInRange` tests membership in T. */
 export function isFunctionOn<K extends TlaValue, V extends TlaValue>(
   f: TlaFunction<K, V>,
   domain: TlaSet<K>,
-  fits: (value: V) => boolean,
+  isInRange: (value: V) => boolean,
 ): boolean {
-  if (isTuple(f)) return isTupleOn(f as unknown as readonly V[], domain, fits);
+  if (isTuple(f)) return isTupleOn(f as unknown as readonly V[], domain, isInRange);
   if (f.domain.length !== domain.size || !f.domain.every((argument) => domain.has(argument))) return false;
-  for (let i = 0; i < f.domain.length; i++) if (!fits(f.valueAt(i))) return false;
+  for (let i = 0; i < f.domain.length; i++) if (!isInRange(f.valueAt(i))) return false;
   return true;
 }
 
-function isTupleOn<V>(f: readonly V[], domain: TlaSet, fits: (value: V) => boolean): boolean {
-  return f.length === domain.size && f.every((value, index) => domain.has(index + 1) && fits(value));
+function isTupleOn<V>(f: readonly V[], domain: TlaSet, isInRange: (value: V) => boolean): boolean {
+  return f.length === domain.size && f.every((value, index) => domain.has(index + 1) && isInRange(value));
 }
 
 /** `\E x \in domain : condition(x)` */

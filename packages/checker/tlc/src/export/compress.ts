@@ -16,7 +16,7 @@ export async function compressFile(
 ): Promise<FileDigest> {
   const hash = createHash('sha256');
   let bytes = 0;
-  async function* measured(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  async function* hashChunks(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     let rest: Buffer | undefined;
     for await (const chunk of chunks) {
       hash.update(chunk);
@@ -28,12 +28,12 @@ export async function compressFile(
   }
   const source = createReadStream(file, { highWaterMark: 1 << 20 });
   if (target === undefined) {
-    await pipeline(source, measured, async (chunks) => {
+    await pipeline(source, hashChunks, async (chunks) => {
       for await (const _ of chunks);
     });
   } else {
     // Node writes no timestamp into the gzip header.
-    await pipeline(source, measured, createGzip({ level: 9 }), createWriteStream(target));
+    await pipeline(source, hashChunks, createGzip({ level: 9 }), createWriteStream(target));
   }
   return { sha256: hash.digest('hex'), bytes };
 }

@@ -1,7 +1,7 @@
 import { InputError } from '@synod/tla';
 
 /** The size of an export: the nodes and edges in the DOT file, and the state lines. */
-export interface WrittenCounts {
+export interface ExportCounts {
   nodes: number;
   edges: number;
   states: number;
@@ -9,27 +9,27 @@ export interface WrittenCounts {
 
 const quote = '"'.charCodeAt(0);
 const minus = '-'.charCodeAt(0);
-const edgeMark = Buffer.from(' -> ');
-const labelMark = Buffer.from(' [label="');
+const edgeMarker = Buffer.from(' -> ');
+const labelMarker = Buffer.from(' [label="');
 
 /** Counts the nodes and edges in the lines of TLC's DOT output, and checks that every edge has one of the labels. */
 export function dotCounter(
   labels: Iterable<string>,
-  counts: Pick<WrittenCounts, 'nodes' | 'edges'>,
+  counts: Pick<ExportCounts, 'nodes' | 'edges'>,
 ): (line: Buffer) => void {
   const known = new Set(labels);
   return (line) => {
     const first = line[0] ?? 0;
     if (first !== minus && !(first >= 48 && first <= 57)) return;
-    const label = line.indexOf(labelMark);
+    const label = line.indexOf(labelMarker);
     // Look for the arrow only before the label, which may contain one as text.
-    const isEdge = line.subarray(0, label < 0 ? undefined : label).includes(edgeMark);
+    const isEdge = line.subarray(0, label < 0 ? undefined : label).includes(edgeMarker);
     if (!isEdge) {
       counts.nodes++;
       return;
     }
     counts.edges++;
-    const from = label + labelMark.length;
+    const from = label + labelMarker.length;
     const name = label < 0 ? '' : line.toString('utf8', from, line.indexOf(quote, from));
     if (known.has(name)) return;
     throw new InputError(
@@ -39,12 +39,12 @@ export function dotCounter(
   };
 }
 
-const stateMark = Buffer.from('<<"S", ');
+const stateMarker = Buffer.from('<<"S", ');
 
 /** Counts the state lines that the wrapper module prints. */
-export function stateCounter(counts: Pick<WrittenCounts, 'states'>): (line: Buffer) => void {
+export function stateCounter(counts: Pick<ExportCounts, 'states'>): (line: Buffer) => void {
   return (line) => {
-    if (!line.subarray(0, stateMark.length).equals(stateMark)) {
+    if (!line.subarray(0, stateMarker.length).equals(stateMarker)) {
       const start = line.toString('utf8', 0, 60);
       const message = `the specification prints its own output ("${start}"), which cannot be distinguished from states: remove the Print or PrintT call`;
       throw new InputError('foreign-output', message);

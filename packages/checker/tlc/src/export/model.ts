@@ -4,15 +4,15 @@ import { untilInterrupted } from '@synod/signals/internal';
 import { InputError, isComplete, outcomeReader, SynodError, type TlcOutcome } from '@synod/tla';
 import {
   exportFiles,
-  type Figures,
   type FileDigest,
   type Manifest,
   manifestFile,
   manifestText,
+  type SearchStatistics,
 } from '@synod/tla/node';
 import type { Tlc } from '../find.js';
 import { type SourceFile, sourcesOf } from '../model-sources.js';
-import { exitMeaning, isViolation, javaOptions, mainClass, runTlcUntil } from '../run.js';
+import { exitMeaning, isViolation, javaOptions, mainClass, runTlcWithSignal } from '../run.js';
 import { compressFile } from './compress.js';
 import { dotCounter, stateCounter } from './count-lines.js';
 import { type ExportPlan } from './plan.js';
@@ -45,7 +45,7 @@ export interface ExportOptions {
  * exact and is not compared.
  *
  * @throws InputError `no-model`, `cfg`, `syntax`, `inexact`, `unsupported-cfg`, `unknown-constant`, `violation` (with
- * TLC's message), `tlc-failed`, `unexpected-figures`, `unnamed-steps` or `incomplete-export`. If TLC ran, `cause` is
+ * TLC's message), `tlc-failed`, `unexpected-figures` (the statistics differ), `unnamed-steps` or `incomplete-export`. If TLC ran, `cause` is
  * its `TlcOutcome`.
  * @throws SynodError `interrupted`
  */
@@ -103,7 +103,7 @@ async function runExport(job: Job, checkRun: Run | undefined): Promise<Manifest>
   const { command, outcome } = await run(job, [...runOptions, wrapper.name], workers);
   if (plan.expected === undefined && checkRun !== undefined)
     assertCoversNext(plan, checkRun.outcome, outcome);
-  const files = await collect(job, outcome);
+  const files = await collectOutput(job, outcome);
   return {
     format: 1,
     model: plan.model,
@@ -130,7 +130,7 @@ function checkedProperties({ plan, sources }: Job, checkRun: Run | undefined): M
 async function run(job: Job, tlcArguments: readonly string[], workers: number | 'auto'): Promise<Run> {
   const { plan, staging, options, signal } = job;
   const reader = outcomeReader(options.onProgress);
-  const exitCode = await runTlcUntil({
+  const exitCode = await runTlcWithSignal({
     tlc: options.tlc,
     arguments: tlcArguments,
     cwd: staging.work,
@@ -162,11 +162,11 @@ async function run(job: Job, tlcArguments: readonly string[], workers: number | 
 }
 
 /** TLC's statistics. After a complete run, all of them are present. */
-function statisticsOf({ counts, depth }: TlcOutcome): Figures {
+function statisticsOf({ counts, depth }: TlcOutcome): SearchStatistics {
   return { distinct: counts?.distinct ?? 0, generated: counts?.generated ?? 0, depth: depth ?? 0 };
 }
 
-const formatStatistics = ({ distinct, generated, depth }: Figures): string =>
+const formatStatistics = ({ distinct, generated, depth }: SearchStatistics): string =>
   `${distinct} / ${generated} / ${depth}`;
 
 /**
@@ -175,12 +175,12 @@ const formatStatistics = ({ distinct, generated, depth }: Figures): string =>
 function compareStatistics(
   { expected, model }: ExportPlan,
   outcome: TlcOutcome,
-  exact: boolean,
+  isDepthExact: boolean,
 ): string | undefined {
   if (expected === undefined) return undefined;
   const actual = statisticsOf(outcome);
-  const same = actual.distinct === expected.distinct && actual.generated === expected.generated;
-  if (same && (!exact || actual.depth === expected.depth)) return undefined;
+  const hasSameCounts = actual.distinct === expected.distinct && actual.generated === expected.generated;
+  if (hasSameCounts && (!isDepthExact || actual.depth === expected.depth)) return undefined;
   return `TLC reported ${formatStatistics(actual)} (distinct / generated / depth), expected ${formatStatistics(expected)}: fix the model or its expected statistics; "synod check ${model} --tlc" shows where the TypeScript differs`;
 }
 
@@ -205,7 +205,7 @@ function firstError(outcome: TlcOutcome): string | undefined {
 }
 
 /** Moves or compresses TLC's output into the result directory, and checks it against TLC's statistics. */
-async function collect(job: Job, outcome: TlcOutcome): Promise<Manifest['files']> {
+async function collectOutput(job: Job, outcome: TlcOutcome): Promise<Manifest['files']> {
   const { plan, wrapper, staging, options } = job;
   const actual = { nodes: 0, edges: 0, states: 0 };
   const labels = wrapper.labels.map(({ label }) => label);

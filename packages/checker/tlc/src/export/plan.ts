@@ -1,4 +1,4 @@
-import type { ActionInstance, ExportedOperator, Figures } from '@synod/tla/node';
+import type { ActionInstance, ExportedOperator, SearchStatistics } from '@synod/tla/node';
 
 /** Describes what to export. All names and parameters are TLA+ text. */
 export interface ExportPlan {
@@ -23,7 +23,7 @@ export interface ExportPlan {
    * export run must match the checking run. If that run is skipped too, the consumer of the export must verify that the
    * instances cover all of Next.
    */
-  readonly expected?: Figures;
+  readonly expected?: SearchStatistics;
 }
 
 /** An action instance to export. */

@@ -1,7 +1,7 @@
 import {
+  assertExactExport,
   type Config,
   configValue,
-  exactExport,
   InputError,
   isTuple,
   key,
@@ -43,7 +43,7 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
   };
   const name = fresh(`${plan.model}Export`);
   const labels = plan.instances.map((instance) => ({ label: fresh(labelOf(instance)), instance }));
-  const names = { next: fresh('ExportNext'), emit: fresh('EmitS'), within: fresh('StepOfNext') };
+  const names = { next: fresh('ExportNext'), emit: fresh('EmitS'), stepCheck: fresh('StepOfNext') };
   const definitions: string[] = [];
   // A cfg file accepts only names, so define one for a formula.
   const nameFormula = (formula: string, preferred: string): string => {
@@ -55,11 +55,11 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
   const init = nameFormula(cfg.init ?? plan.init ?? 'Init', 'ModelInit');
   const next = nameFormula(cfg.next ?? plan.next ?? 'Next', 'ModelNext');
   const modelValues = modelValuesOf(cfg);
-  const bound = (formal: string): string => (usedNames.has(formal) ? bound(`${formal}_`) : formal);
+  const boundName = (formal: string): string => (usedNames.has(formal) ? boundName(`${formal}_`) : formal);
   const emitted = [
     '"S"',
     `<<${plan.variables.join(', ')}>>`,
-    ...plan.operators.map((operator) => operatorExpression(operator, bound)),
+    ...plan.operators.map((operator) => operatorExpression(operator, boundName)),
   ];
   const steps = labels.map(({ label }) => label).join(' \\/ ');
   const module = [
@@ -73,7 +73,7 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
     ...definitions,
     `${names.next} == ${steps || `FALSE /\\ UNCHANGED <<${plan.variables.join(', ')}>>`}`,
     `${names.emit} == PrintT(<<${emitted.join(',\n  ')}>>)`,
-    `${names.within} == Assert(${next}, "a step of the export is not a step of ${next}")`,
+    `${names.stepCheck} == Assert(${next}, "a step of the export is not a step of ${next}")`,
     '====',
     '',
   ];
@@ -84,7 +84,7 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
     `INIT ${init}`,
     `NEXT ${names.next}`,
     `INVARIANT ${names.emit}`,
-    `ACTION_CONSTRAINT ${names.within}`,
+    `ACTION_CONSTRAINT ${names.stepCheck}`,
     'CHECK_DEADLOCK FALSE',
     '',
   ];
@@ -101,16 +101,18 @@ export function modelCfg(plan: ExportPlan, sources: readonly SourceFile[]): Conf
   const source = sources.find(({ name }) => name.endsWith('.cfg'));
   const file = source?.name ?? `${plan.model}.cfg`;
   const cfg = parseConfig(source?.text ?? '', file);
-  exactExport(cfg);
+  assertExactExport(cfg);
   const [constraint] = [...cfg.constraints, ...cfg.actionConstraints];
   if (constraint !== undefined) {
     const message = `the constraint ${constraint} excludes states or transitions, but an export must be complete: remove it, and bound the model with its constants`;
     throw new InputError('unsupported-cfg', message, { file, ...cfg.places.get(constraint) });
   }
   const modules = sources.filter(({ name }) => name.endsWith('.tla'));
-  const known = new Set(modules.flatMap(({ text }) => [...identifiers(text)]));
+  const moduleNames = new Set(modules.flatMap(({ text }) => [...identifiers(text)]));
   // TLC silently accepts an assignment to an unknown name, which would hide a misspelt constant.
-  const unknown = Object.keys(cfg.constants).find((name) => name.split('!').some((part) => !known.has(part)));
+  const unknown = Object.keys(cfg.constants).find((name) =>
+    name.split('!').some((part) => !moduleNames.has(part)),
+  );
   if (unknown !== undefined) {
     const message = `${unknown} is not a constant of ${modules.map(({ name }) => name).join(', ')}: correct the name, or remove it`;
     throw new InputError('unknown-constant', message, { file, ...cfg.places.get(unknown) });
@@ -127,15 +129,18 @@ function actionCall({ action, parameters }: ActionInstance): string {
 }
 
 /** The TLA+ expression whose value is exported for an operator. */
-function operatorExpression({ name, formals }: ExportedOperator, bound: (formal: string) => string): string {
+function operatorExpression(
+  { name, formals }: ExportedOperator,
+  boundName: (formal: string) => string,
+): string {
   if (formals.length === 0) return name;
-  const names = formals.map((formal) => bound(formal.name));
+  const names = formals.map((formal) => boundName(formal.name));
   const domain = formals.map((formal) => formal.constant).join(' \\X ');
   const call = `${name}(${names.join(', ')})`;
   // With one formal, `<<x>> \in S` would need a set of 1-tuples, which `\X` cannot build.
   const [only] = names;
   if (only !== undefined && names.length === 1) {
-    const outer = bound(`${only}_`);
+    const outer = boundName(`${only}_`);
     return `{<<${outer}>> : ${outer} \\in {${only} \\in ${domain} : ${call}}}`;
   }
   return `{<<${names.join(', ')}>> \\in ${domain} : ${call}}`;

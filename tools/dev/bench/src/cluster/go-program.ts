@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cacheFolder } from '@synod/tlc';
+import { cacheDirectory } from '@synod/tlc';
 
 const sources = fileURLToPath(new URL('../../etcd', import.meta.url));
 
@@ -29,7 +29,7 @@ export function buildGoProgram(
     /\.(?:go|mod|sum)$/.test(file),
   );
   for (const file of files.toSorted()) hash.update(readFileSync(join(sources, file)));
-  const folder = cacheFolder(process.env);
+  const folder = cacheDirectory(process.env);
   const program = join(folder, `${name}-${hash.digest('hex').slice(0, 16)}`);
   if (existsSync(program)) return program;
   const go = findGo();

@@ -22,7 +22,7 @@ export function reportJson(report: Report): string {
   const exitCode = exitCodeOf(report);
   const trace = mainTrace(result);
   const checked = walks === undefined ? evaluatedChecks(report) : [];
-  const isQuery = until !== undefined || search.ending.type === 'walked';
+  const isQuery = until !== undefined || search.outcome.type === 'walked';
   return resultJson(exitCode, {
     ...(isQuery ? { verdict: exitCode === 2 ? 'could not tell' : 'done' } : {}),
     model: result.model,
@@ -58,8 +58,8 @@ export function reportJson(report: Report): string {
 
 function outcomeName({ result: { violation }, search, flags }: Report): string {
   // For compatibility, this includes a search that `TLCSet("exit", TRUE)` cut short. The exit code is then 2.
-  if (search.ending.type === 'complete' && flags.until !== undefined) return 'unreachable';
-  if (violation === undefined) return search.ending.type;
+  if (search.outcome.type === 'complete' && flags.until !== undefined) return 'unreachable';
+  if (violation === undefined) return search.outcome.type;
   const { kind } = violation;
   if (kind === 'liveness') return 'property';
   if (kind === 'assertion') return 'error';

@@ -25,11 +25,11 @@ export function withTraces(report: Report, summary: string): string {
   return sections.map((lines) => lines.join('\n')).join('\n\n');
 }
 
-function headline({ result, search: { ending }, flags }: Report): string {
+function headline({ result, search: { outcome }, flags }: Report): string {
   if (result.verdict === 'holds') return `${flags.until} is TRUE in the last state of this behaviour`;
   if (result.verdict === 'inconclusive') {
-    if (ending.type === 'error' && ending.assumption !== undefined)
-      return `ASSUME ${ending.assumption} cannot be evaluated`;
+    if (outcome.type === 'error' && outcome.assumption !== undefined)
+      return `ASSUME ${outcome.assumption} cannot be evaluated`;
     if (result.errorTrace?.steps.length === 0) return 'the initial states cannot be computed';
     return 'evaluation failed in the last state of this behaviour, or in a step from it';
   }

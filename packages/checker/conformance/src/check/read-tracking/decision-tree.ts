@@ -1,4 +1,4 @@
-import { withRoom } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
 import type { StateRead } from './state-read.js';
 
 /** Reads with more distinct results than this store their children in a map, because an array would be mostly empty. */
@@ -73,7 +73,7 @@ export class DecisionTree {
     const isDense = read.resultCount <= maxDenseChildren;
     this.#starts.push(isDense ? this.#used : -1);
     if (isDense) this.#used += read.resultCount;
-    this.#children = withRoom(this.#children, this.#used);
+    this.#children = ensureCapacity(this.#children, this.#used);
     return this.#reads.push(read) - 1;
   }
 

@@ -30,8 +30,8 @@ function outcomeOf(text: string): Manifest | InputError {
 
 describe('a manifest', () => {
   it('round-trips through a file', async () => {
-    const { folder } = writeExport(temporaryDir());
-    expect(await readManifest(folder)).toEqual(manifest);
+    const { dir } = writeExport(temporaryDir());
+    expect(await readManifest(dir)).toEqual(manifest);
   });
 
   it('serializes identically regardless of property order', () => {
@@ -42,12 +42,12 @@ describe('a manifest', () => {
   });
 
   it('is reported if it is missing or empty', async () => {
-    const folder = temporaryDir();
-    const missing = { code: 'no-export', place: { file: join(folder, 'manifest.json') } };
-    await expect(readManifest(folder)).rejects.toMatchObject(missing);
-    writeFileSync(join(folder, 'manifest.json'), '');
-    await expect(readManifest(folder)).rejects.toMatchObject({ code: 'wrong-manifest' });
-    await expect(readManifest(join(folder, 'manifest.json'))).rejects.toMatchObject({ code: 'no-export' });
+    const dir = temporaryDir();
+    const missing = { code: 'no-export', place: { file: join(dir, 'manifest.json') } };
+    await expect(readManifest(dir)).rejects.toMatchObject(missing);
+    writeFileSync(join(dir, 'manifest.json'), '');
+    await expect(readManifest(dir)).rejects.toMatchObject({ code: 'wrong-manifest' });
+    await expect(readManifest(join(dir, 'manifest.json'))).rejects.toMatchObject({ code: 'no-export' });
   });
 
   it.each([

@@ -13,8 +13,8 @@ async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
 }
 
 it('verifyManifest accepts an unmodified export', async () => {
-  const { folder, specs } = writeExport(temporaryDir());
-  expect(await verifyManifest(folder, specs)).toEqual(manifest);
+  const { dir, specs } = writeExport(temporaryDir());
+  expect(await verifyManifest(dir, specs)).toEqual(manifest);
 });
 
 describe('verifySources', () => {
@@ -41,11 +41,11 @@ describe('verifySources', () => {
 
 describe('readExportFile', () => {
   it('reads compressed and uncompressed files', async () => {
-    const { folder } = writeExport(temporaryDir());
-    expect(await textOf(readExportFile(folder, manifest, 'steps.dot'))).toBe(steps);
-    rmSync(join(folder, 'states.txt.gz'));
-    writeFileSync(join(folder, 'states.txt'), states);
-    expect(await textOf(readExportFile(folder, manifest, 'states.txt'))).toBe(states);
+    const { dir } = writeExport(temporaryDir());
+    expect(await textOf(readExportFile(dir, manifest, 'steps.dot'))).toBe(steps);
+    rmSync(join(dir, 'states.txt.gz'));
+    writeFileSync(join(dir, 'states.txt'), states);
+    expect(await textOf(readExportFile(dir, manifest, 'states.txt'))).toBe(states);
   });
 
   it.each<[string, string, (file: string) => void]>([
@@ -78,10 +78,10 @@ describe('readExportFile', () => {
       },
     ],
   ])('rejects a file that %s', async (_, code, corrupt) => {
-    const { folder } = writeExport(temporaryDir());
-    const file = join(folder, 'steps.dot.gz');
+    const { dir } = writeExport(temporaryDir());
+    const file = join(dir, 'steps.dot.gz');
     corrupt(file);
-    const reading = textOf(readExportFile(folder, manifest, 'steps.dot'));
+    const reading = textOf(readExportFile(dir, manifest, 'steps.dot'));
     await expect(reading).rejects.toMatchObject({ name: 'InputError', code, place: { file } });
   });
 
@@ -90,14 +90,14 @@ describe('readExportFile', () => {
     [steps.slice(1), `the content is ${steps.length - 1} bytes, but the manifest lists ${steps.length}`],
     [steps.replace('{', '}'), 'the content has SHA-256'],
   ])('reports how the content differs from the manifest', async (content, message) => {
-    const { folder } = writeExport(temporaryDir());
-    writeFileSync(join(folder, 'steps.dot.gz'), gzipSync(content));
-    await expect(textOf(readExportFile(folder, manifest, 'steps.dot'))).rejects.toThrow(message);
+    const { dir } = writeExport(temporaryDir());
+    writeFileSync(join(dir, 'steps.dot.gz'), gzipSync(content));
+    await expect(textOf(readExportFile(dir, manifest, 'steps.dot'))).rejects.toThrow(message);
   });
 
   it('lets the consumer stop early', async () => {
-    const { folder } = writeExport(temporaryDir());
-    for await (const chunk of readExportFile(folder, manifest, 'steps.dot')) {
+    const { dir } = writeExport(temporaryDir());
+    for await (const chunk of readExportFile(dir, manifest, 'steps.dot')) {
       expect(chunk.length).toBeGreaterThan(0);
       break;
     }

@@ -28,8 +28,8 @@ export async function verifySources(
       throw error;
     });
     if (actual === expected) continue;
-    const what = actual === undefined ? 'has been removed' : 'has changed';
-    const message = `${what} since ${manifest.model} was exported: run "${exportCommand}", or undo the change`;
+    const problem = actual === undefined ? 'has been removed' : 'has changed';
+    const message = `${problem} since ${manifest.model} was exported: run "${exportCommand}", or undo the change`;
     throw new InputError('stale-export', message, { file });
   }
 }
@@ -56,7 +56,7 @@ export async function* readExportFile(
   const content =
     file === compressed ? pipeline(source, createGunzip({ chunkSize: 1 << 18 }), () => {}) : source;
   try {
-    yield* verified(content, manifest.files[name], file);
+    yield* verifyChunks(content, manifest.files[name], file);
   } catch (error) {
     throw toInputError(error, file);
   } finally {
@@ -70,17 +70,17 @@ export async function* readExportFile(
  * @param file the file name, for error messages
  * @throws InputError `altered-file`
  */
-async function* verified(
+async function* verifyChunks(
   chunks: AsyncIterable<Uint8Array>,
   expected: FileDigest,
   file: string,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const hash = createHash('sha256');
   let bytes = 0;
-  const altered = (what: string): InputError =>
+  const alteredFileError = (problem: string): InputError =>
     new InputError(
       'altered-file',
-      `${what}: the file was modified after TLC wrote it; restore it, or export again`,
+      `${problem}: the file was modified after TLC wrote it; restore it, or export again`,
       {
         file,
       },
@@ -89,14 +89,14 @@ async function* verified(
     hash.update(chunk);
     bytes += chunk.length;
     if (bytes > expected.bytes)
-      throw altered(`the content exceeds the ${expected.bytes} bytes listed in the manifest`);
+      throw alteredFileError(`the content exceeds the ${expected.bytes} bytes listed in the manifest`);
     yield chunk;
   }
   if (bytes < expected.bytes)
-    throw altered(`the content is ${bytes} bytes, but the manifest lists ${expected.bytes}`);
+    throw alteredFileError(`the content is ${bytes} bytes, but the manifest lists ${expected.bytes}`);
   const actual = hash.digest('hex');
   if (actual !== expected.sha256)
-    throw altered(`the content has SHA-256 ${actual}, but the manifest lists ${expected.sha256}`);
+    throw alteredFileError(`the content has SHA-256 ${actual}, but the manifest lists ${expected.sha256}`);
 }
 
 /** Verifies every file of an export. Throws the errors of {@link readExportFile}. */

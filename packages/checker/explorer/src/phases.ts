@@ -6,10 +6,10 @@ import type { AlwaysPossibleResult } from './result.js';
 import { hasTemporalProperties, type Search, searchStates } from './search.js';
 
 /** The raw results of all phases of a check. */
-export interface Findings {
+export interface PhaseResults {
   readonly search: Search;
   /** How the search ended, unless a liveness violation was found. */
-  readonly ending: Ending | LivenessViolation;
+  readonly outcome: Ending | LivenessViolation;
   readonly liveness: LivenessResult | undefined;
   readonly alwaysPossible: AlwaysPossibleResult | undefined;
   readonly postconditions: readonly PostconditionResult[];
@@ -17,7 +17,7 @@ export interface Findings {
 }
 
 /** Runs the phases of a check in order. Each optional phase is imported on demand, to keep start-up short. */
-export async function runPhases(job: Job): Promise<Findings> {
+export async function runPhases(job: Job): Promise<PhaseResults> {
   const goal = job.options.alwaysPossible;
   // Prepared first, so that an invalid name is rejected before a long search.
   const checkGoal = goal && (await import('./always-possible.js')).prepareAlwaysPossible(job, goal);
@@ -28,27 +28,30 @@ export async function runPhases(job: Job): Promise<Findings> {
     (hasTemporalProperties(job.model)
       ? (await import('./liveness/check.js')).checkTemporalProperties(job, search)
       : undefined);
-  const ending = liveness?.violation ?? search.ending;
+  const outcome = liveness?.violation ?? search.ending;
   const durationMs = performance.now() - job.startTime;
   const postconditions =
     (job.config.postconditions ?? []).length === 0
       ? []
       : (await import('./postcondition.js')).checkPostconditions(
           job,
-          ending.type === 'complete' ? search : undefined,
+          outcome.type === 'complete' ? search : undefined,
           durationMs,
         );
-  return { search, ending, liveness, alwaysPossible, postconditions, durationMs };
+  return { search, outcome, liveness, alwaysPossible, postconditions, durationMs };
 }
 
-/** Why the search had no state to check. Undefined if it had one, or needed none because it only checks assumptions. */
-export function whyNoStates({ model, config, options }: Job, { search }: Findings): string | undefined {
-  const { ending, distinct, generated } = search;
-  if (distinct > 0 || (ending.type !== 'complete' && ending.type !== 'walked')) return undefined;
+/** The reason why the search had no state to check. Undefined if it had one, or needed none because it only checks assumptions. */
+export function noStatesReason(
+  { model, config, options }: Job,
+  { search }: PhaseResults,
+): string | undefined {
+  const { ending: outcome, distinct, generated } = search;
+  if (distinct > 0 || (outcome.type !== 'complete' && outcome.type !== 'walked')) return undefined;
   if (generated > 0) return 'CONSTRAINT excludes every initial state';
   if (model.lowered.variables.length > 0) return 'there is no initial state';
   const needsStates =
-    ending.type === 'walked' ||
+    outcome.type === 'walked' ||
     options.until !== undefined ||
     config.invariants.length > 0 ||
     config.properties.length > 0;
@@ -56,6 +59,6 @@ export function whyNoStates({ model, config, options }: Job, { search }: Finding
 }
 
 /** The first postcondition that is false. Later ones are not evaluated. */
-export function falsePostcondition({ postconditions }: Findings): PostconditionResult | undefined {
+export function violatedPostcondition({ postconditions }: PhaseResults): PostconditionResult | undefined {
   return postconditions.find(({ verdict }) => verdict === 'violated');
 }

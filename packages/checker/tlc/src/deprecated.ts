@@ -1,0 +1,6 @@
+// Exports of earlier releases, kept for compatibility.
+
+export {
+  /** @deprecated Renamed to `cacheDirectory`. */
+  cacheDirectory as cacheFolder,
+} from './environment.js';
