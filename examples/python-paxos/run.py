@@ -101,7 +101,7 @@ class Cluster:
             child.kill()
 
 
-def play(cluster: Cluster, steps: list[Step]) -> None:
+def run_scenario(cluster: Cluster, steps: list[Step]) -> None:
     """Runs a scenario's steps sequentially."""
     for step in steps:
         if step[0] == "restart":
@@ -112,7 +112,7 @@ def play(cluster: Cluster, steps: list[Step]) -> None:
         cluster.end(phase, bal)
 
 
-def race(cluster: Cluster, seed: int) -> None:
+def run_race(cluster: Cluster, seed: int) -> None:
     """Runs both ballots concurrently, with messages in any order. The seed determines which messages are lost."""
     rng = random.Random(seed)
     for phase in ["prepare", "propose"]:
@@ -137,9 +137,9 @@ def main() -> None:
     try:
         cluster.start()
         if args.scenario == "race":
-            race(cluster, args.seed)
+            run_race(cluster, args.seed)
         else:
-            play(cluster, SCENARIOS[args.scenario])
+            run_scenario(cluster, SCENARIOS[args.scenario])
     finally:
         cluster.stop()
 

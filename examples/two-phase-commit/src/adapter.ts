@@ -2,7 +2,7 @@ import type { Adapter, Observed } from 'synod/conformance/fast-check';
 import { type Coordinator, coordinator } from './coordinator.ts';
 import { type Participant, participant } from './participant.ts';
 import type { Broadcast, Rules, Vote } from './protocol.ts';
-import type { Log, Step } from './trace.ts';
+import type { Step, Tracer } from './trace.ts';
 import type { Name, TwoPhase } from './vocabulary.ts';
 
 /**
@@ -17,29 +17,30 @@ export function adapter(rules: Rules): Adapter<TwoPhase> {
       world = createWorld(rules);
     },
     step(action, params) {
-      const { leader, members, mail, recordedSteps } = world;
+      const { coordinatorActor, participantActors, mail, recordedSteps } = world;
       recordedSteps.length = 0;
       switch (action) {
         case 'AskAll':
-          leader.begin();
+          coordinatorActor.begin();
           break;
         case 'CountYes':
-          for (const vote of mail.votes) if (vote.from === params.p) leader.receive(vote);
+          for (const vote of mail.votes) if (vote.from === params.p) coordinatorActor.receive(vote);
           break;
         case 'Decide':
-          leader.decide(params.d);
+          coordinatorActor.decide(params.d);
           break;
         case 'VoteYes':
         case 'VoteNo':
           world.canCommit = action === 'VoteYes';
           for (const message of mail.broadcasts)
-            if (message.type === 'prepare') members[params.p].receive(message);
+            if (message.type === 'prepare') participantActors[params.p].receive(message);
           break;
         case 'Finish':
           for (const message of mail.broadcasts) {
-            if (message.type === 'decision' && message.is === params.d) members[params.p].receive(message);
+            if (message.type === 'decision' && message.is === params.d)
+              participantActors[params.p].receive(message);
           }
-          if (params.d === 'abort') members[params.p].wait();
+          if (params.d === 'abort') participantActors[params.p].wait();
       }
       return recordedSteps.some(
         (step) => step.action === action && includesParams(step.params ?? {}, params),
@@ -51,8 +52,8 @@ export function adapter(rules: Rules): Adapter<TwoPhase> {
 
 /** The actors and the messages between them. */
 interface World {
-  readonly leader: Coordinator;
-  readonly members: Readonly<Record<Name, Participant>>;
+  readonly coordinatorActor: Coordinator;
+  readonly participantActors: Readonly<Record<Name, Participant>>;
   /** Every message that has been sent. */
   readonly mail: { readonly broadcasts: readonly Broadcast[]; readonly votes: readonly Vote[] };
   /** Whether the next participant to vote can commit its part. */
@@ -68,7 +69,7 @@ function createWorld(rules: Rules): World {
   const votes: Vote[] = [];
   let observed: Observed<TwoPhase> = { coordinator: 'idle', yes: { '#set': [] } };
   let states: Readonly<Record<string, string>> = { p1: 'working', p2: 'working', p3: 'working' };
-  const log: Log = {
+  const tracer: Tracer = {
     step(step) {
       recordedSteps.push(step);
       const { participant: changed, ...rest } = step.state as Observed<TwoPhase>;
@@ -78,17 +79,17 @@ function createWorld(rules: Rules): World {
     clock: () => ({}),
     mergeClock: () => {},
   };
-  const member = (name: Name): Participant =>
+  const actor = (name: Name): Participant =>
     participant(
       name,
       () => world.canCommit,
       rules,
-      log,
+      tracer,
       (vote) => votes.push(vote),
     );
   const world: World = {
-    leader: coordinator(['p1', 'p2', 'p3'], rules, log, (message) => broadcasts.push(message)),
-    members: { p1: member('p1'), p2: member('p2'), p3: member('p3') },
+    coordinatorActor: coordinator(['p1', 'p2', 'p3'], rules, tracer, (message) => broadcasts.push(message)),
+    participantActors: { p1: actor('p1'), p2: actor('p2'), p3: actor('p3') },
     mail: { broadcasts, votes },
     canCommit: true,
     recordedSteps,

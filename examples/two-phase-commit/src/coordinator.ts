@@ -1,5 +1,5 @@
 import type { Broadcast, Decision, Rules, Vote } from './protocol.ts';
-import type { Log } from './trace.ts';
+import type { Tracer } from './trace.ts';
 
 /** Collects the participants' votes and decides the outcome. */
 export interface Coordinator {
@@ -15,7 +15,7 @@ export interface Coordinator {
 export function coordinator(
   participants: readonly string[],
   rules: Rules,
-  log: Log,
+  tracer: Tracer,
   broadcast: (message: Broadcast) => void,
 ): Coordinator {
   let state: 'idle' | 'waiting' | Decision = 'idle';
@@ -31,7 +31,7 @@ export function coordinator(
     if (decision === 'commit' && !rules.mayCommit(yes.size, participants.length)) return;
     state = decision;
     const derived = { Decided: { '#set': [decision] } };
-    log.step({ action: 'Decide', params: { d: decision }, state: observe(), derived });
+    tracer.step({ action: 'Decide', params: { d: decision }, state: observe(), derived });
     broadcast({ type: 'decision', is: decision });
   };
 
@@ -39,7 +39,7 @@ export function coordinator(
     begin() {
       if (state !== 'idle') return;
       state = 'waiting';
-      log.step({ action: 'AskAll', state: observe() });
+      tracer.step({ action: 'AskAll', state: observe() });
       broadcast({ type: 'prepare' });
     },
     receive(vote) {
@@ -49,7 +49,7 @@ export function coordinator(
         return;
       }
       yes.add(vote.from);
-      log.step({ action: 'CountYes', params: { p: vote.from }, state: observe() });
+      tracer.step({ action: 'CountYes', params: { p: vote.from }, state: observe() });
     },
     decide,
     maybeDecide() {

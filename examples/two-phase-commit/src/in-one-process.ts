@@ -2,36 +2,36 @@ import { join } from 'node:path';
 import { coordinator } from './coordinator.ts';
 import { type Participant, participant } from './participant.ts';
 import type { Broadcast, Options, Vote } from './protocol.ts';
-import { sharedLog } from './trace.ts';
+import { sharedTracer } from './trace.ts';
 
 /** Runs all actors in one process, delivers messages in an order determined by the seed, and writes one trace file. */
 export function runInOneProcess({ participants, unable, rules, seed, out }: Options): void {
-  const logs = sharedLog(join(out, 'all.ndjson'));
-  const mail: (() => void)[] = [];
-  const members = participants.map((name) =>
+  const tracerFor = sharedTracer(join(out, 'all.ndjson'));
+  const deliveries: (() => void)[] = [];
+  const participantActors = participants.map((name) =>
     participant(
       name,
       () => !unable.includes(name),
       rules,
-      logs(name),
-      (vote) => mail.push(() => deliverToCoordinator(vote)),
+      tracerFor(name),
+      (vote) => deliveries.push(() => deliverToCoordinator(vote)),
     ),
   );
   const deliverToCoordinator = (vote: Vote): void => {
-    leader.receive(vote);
-    leader.maybeDecide();
+    coordinatorActor.receive(vote);
+    coordinatorActor.maybeDecide();
   };
-  const leader = coordinator(participants, rules, logs('coordinator'), (message) => {
-    for (const member of members) mail.push(() => deliverToParticipant(member, message));
+  const coordinatorActor = coordinator(participants, rules, tracerFor('coordinator'), (message) => {
+    for (const actor of participantActors) deliveries.push(() => deliverToParticipant(actor, message));
   });
   const random = createRandom(seed);
-  leader.begin();
-  while (mail.length > 0) mail.splice(Math.floor(random() * mail.length), 1)[0]?.();
+  coordinatorActor.begin();
+  while (deliveries.length > 0) deliveries.splice(Math.floor(random() * deliveries.length), 1)[0]?.();
 }
 
-function deliverToParticipant(member: Participant, message: Broadcast): void {
-  member.receive(message);
-  member.wait();
+function deliverToParticipant(actor: Participant, message: Broadcast): void {
+  actor.receive(message);
+  actor.wait();
 }
 
 /** A seeded linear congruential generator of numbers in [0, 1). */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { coordinator } from './coordinator.ts';
 import { participant } from './participant.ts';
 import type { Broadcast, Options, Vote } from './protocol.ts';
-import { processLog } from './trace.ts';
+import { processTracer } from './trace.ts';
 import { listen, send } from './wire.ts';
 
 /** A process that is still running after this time exits with an error. */
@@ -13,9 +13,9 @@ const maxLifetimeMs = 20_000;
 
 /** Runs each actor in its own process, connected over TCP. Each process writes its own trace file. */
 export async function runInProcesses({ participants }: Options): Promise<void> {
-  const leader = start('coordinator');
-  const [port] = (await once(leader, 'message')) as [number];
-  const all = [leader, ...participants.map((name) => start(name, port))];
+  const coordinatorChild = start('coordinator');
+  const [port] = (await once(coordinatorChild, 'message')) as [number];
+  const all = [coordinatorChild, ...participants.map((name) => start(name, port))];
   const codes = await Promise.all(all.map(async (child) => (await once(child, 'exit'))[0] as number | null));
   if (codes.some((code) => code !== 0)) throw new Error(`a process failed: exit codes ${codes.join(', ')}`);
 }
@@ -33,23 +33,23 @@ export function runRole(role: string, port: number, options: Options): void {
 
 /** Starts the protocol once all participants have connected, and closes the connections after sending the decision. */
 function coordinatorProcess({ participants, rules, out }: Options): void {
-  const log = processLog(join(out, 'coordinator.ndjson'), 'coordinator');
+  const tracer = processTracer(join(out, 'coordinator.ndjson'), 'coordinator');
   const sockets: Socket[] = [];
-  const leader = coordinator(participants, rules, log, (outgoing) => {
+  const coordinatorActor = coordinator(participants, rules, tracer, (outgoing) => {
     for (const socket of sockets) {
-      send(socket, outgoing, log);
+      send(socket, outgoing, tracer);
       if (outgoing.type === 'decision') socket.end();
     }
   });
   const server = createServer((socket) => {
     sockets.push(socket);
-    listen(socket, log, (message) => {
-      leader.receive(message as Vote);
-      leader.maybeDecide();
+    listen(socket, tracer, (message) => {
+      coordinatorActor.receive(message as Vote);
+      coordinatorActor.maybeDecide();
     });
     if (sockets.length < participants.length) return;
     server.close();
-    leader.begin();
+    coordinatorActor.begin();
   });
   server.listen(0, '127.0.0.1', () => {
     process.send?.((server.address() as AddressInfo).port);
@@ -59,12 +59,12 @@ function coordinatorProcess({ participants, rules, out }: Options): void {
 
 function participantProcess(name: string, port: number, { unable, rules, out }: Options): void {
   process.disconnect();
-  const log = processLog(join(out, `${name}.ndjson`), name);
+  const tracer = processTracer(join(out, `${name}.ndjson`), name);
   const socket = connect(port, '127.0.0.1');
   const canCommit = (): boolean => !unable.includes(name);
-  const member = participant(name, canCommit, rules, log, (vote) => send(socket, vote, log));
-  listen(socket, log, (message) => {
-    member.receive(message as Broadcast);
-    member.wait();
+  const actor = participant(name, canCommit, rules, tracer, (vote) => send(socket, vote, tracer));
+  listen(socket, tracer, (message) => {
+    actor.receive(message as Broadcast);
+    actor.wait();
   });
 }

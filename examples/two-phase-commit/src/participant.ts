@@ -1,5 +1,5 @@
 import type { Broadcast, Decision, Rules, Vote } from './protocol.ts';
-import type { Log } from './trace.ts';
+import type { Tracer } from './trace.ts';
 
 /** Votes, then follows the coordinator's decision. */
 export interface Participant {
@@ -16,27 +16,27 @@ export function participant(
   name: string,
   canCommit: () => boolean,
   rules: Rules,
-  log: Log,
+  tracer: Tracer,
   reply: (vote: Vote) => void,
 ): Participant {
   let state: 'working' | 'prepared' | Decision = 'working';
-  const become = (next: typeof state, action: string, params: Readonly<Record<string, string>>): void => {
+  const transition = (next: typeof state, action: string, params: Readonly<Record<string, string>>): void => {
     state = next;
-    log.step({ action, params, state: { participant: { [name]: state } } });
+    tracer.step({ action, params, state: { participant: { [name]: state } } });
   };
 
   const vote = (): void => {
     if (!canCommit()) {
-      become('abort', 'VoteNo', { p: name });
+      transition('abort', 'VoteNo', { p: name });
       reply({ type: 'no', from: name });
       return;
     }
-    become('prepared', 'VoteYes', { p: name });
+    transition('prepared', 'VoteYes', { p: name });
     reply({ type: 'yes', from: name });
   };
 
   const finish = (decision: Decision): void => {
-    if (state === 'working' || state === 'prepared') become(decision, 'Finish', { p: name, d: decision });
+    if (state === 'working' || state === 'prepared') transition(decision, 'Finish', { p: name, d: decision });
   };
 
   return {
@@ -45,7 +45,7 @@ export function participant(
       else if (state === 'working') vote();
     },
     wait() {
-      if (state === 'prepared' && !rules.waits) finish('abort');
+      if (state === 'prepared' && !rules.waitsForDecision) finish('abort');
     },
   };
 }

@@ -13,13 +13,13 @@ export interface Rules {
   /** Whether there are enough yes votes to commit. */
   readonly mayCommit: (yes: number, participants: number) => boolean;
   /** Whether a participant that voted yes waits for the decision. */
-  readonly waits: boolean;
+  readonly waitsForDecision: boolean;
 }
 
 export const rules: Rules = {
   isYes: ({ type }) => type === 'yes',
   mayCommit: (yes, participants) => yes === participants,
-  waits: true,
+  waitsForDecision: true,
 };
 
 /** Variants of the protocol with one bug each. */
@@ -29,7 +29,7 @@ export const broken: Readonly<Record<string, Rules>> = {
   /** Counts every vote as a yes. */
   'deaf-coordinator': { ...rules, isYes: () => true },
   /** Aborts unilaterally after voting yes, to release its locks. */
-  'impatient-participant': { ...rules, waits: false },
+  'impatient-participant': { ...rules, waitsForDecision: false },
 };
 
 /** Options for a run. */

@@ -28,11 +28,17 @@ async function main(): Promise<void> {
       port: { type: 'string', default: '0' },
     },
   });
-  const chosen = values.broken === undefined ? rules : broken[values.broken];
+  const selectedRules = values.broken === undefined ? rules : broken[values.broken];
   const seed = Number(values.seed);
-  const known = values.unable.every((name) => participants.includes(name));
-  if (chosen === undefined || !known || !Number.isSafeInteger(seed)) throw new Error(usage);
-  const options: Options = { participants, unable: values.unable, rules: chosen, out: values.out, seed };
+  const areNamesValid = values.unable.every((name) => participants.includes(name));
+  if (selectedRules === undefined || !areNamesValid || !Number.isSafeInteger(seed)) throw new Error(usage);
+  const options: Options = {
+    participants,
+    unable: values.unable,
+    rules: selectedRules,
+    out: values.out,
+    seed,
+  };
   if (values.role !== undefined) {
     runRole(values.role, Number(values.port), options);
     return;

@@ -12,7 +12,7 @@ export interface Step {
 }
 
 /** Records the steps of one process. */
-export interface Log {
+export interface Tracer {
   /** Records a step. Call it before sending any message that results from the step. */
   readonly step: (step: Step) => void;
   /** The clock to attach to each outgoing message. */
@@ -22,7 +22,7 @@ export interface Log {
 }
 
 /** Writes a separate file for one process. Vector clocks give the causal order across files. */
-export function processLog(file: string, process: string): Log {
+export function processTracer(file: string, process: string): Tracer {
   writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase', order: 'clock' }));
   let clock: Clock = {};
   let seq = 0;
@@ -34,15 +34,15 @@ export function processLog(file: string, process: string): Log {
     },
     clock: () => clock,
     mergeClock(other) {
-      const known = clock;
-      const names = [...Object.keys(known), ...Object.keys(other)];
-      clock = Object.fromEntries(names.map((name) => [name, Math.max(known[name] ?? 0, other[name] ?? 0)]));
+      const current = clock;
+      const names = [...Object.keys(current), ...Object.keys(other)];
+      clock = Object.fromEntries(names.map((name) => [name, Math.max(current[name] ?? 0, other[name] ?? 0)]));
     },
   };
 }
 
 /** Writes one file for all actors, in the order of their steps. The actors must share a thread. */
-export function sharedLog(file: string): (process: string) => Log {
+export function sharedTracer(file: string): (process: string) => Tracer {
   writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase' }));
   return (process) => ({
     step: (step) => appendFileSync(file, line({ process, ...step })),

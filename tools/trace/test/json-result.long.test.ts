@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Replicated, replicate, store } from '@synod/services';
+import { replicate, type ServiceMember, store } from '@synod/services';
 import type { Command } from 'commander';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { program } from '../dist/program.js';
@@ -121,7 +121,7 @@ async function runWithJson(call: string): Promise<{ readonly text: string; reado
   return { text, exitCode };
 }
 
-let member: Pick<Replicated<unknown, unknown, unknown, unknown>, 'stop'>;
+let member: Pick<ServiceMember<unknown, unknown, unknown, unknown>, 'stop'>;
 let address = '';
 
 beforeAll(async () => {

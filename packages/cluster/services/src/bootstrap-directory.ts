@@ -1,6 +1,6 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Configuration, folderOf } from '@synod/log';
+import { type Configuration, logDirectoryOf } from '@synod/log';
 import { nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
 
@@ -31,8 +31,10 @@ export async function bootstrapAtomically(
     await rm(tempDir, { recursive: true, force: true });
     const configuration = await bootstrap(tempDir);
     const { number } = configuration;
-    const dir = folderOf(data, number);
-    await withDiskErrors(dir, 'renamed into place', () => nodeDisk.rename(folderOf(tempDir, number), dir));
+    const dir = logDirectoryOf(data, number);
+    await withDiskErrors(dir, 'renamed into place', () =>
+      nodeDisk.rename(logDirectoryOf(tempDir, number), dir),
+    );
     await withDiskErrors(data, 'synced', () => nodeDisk.syncFolder(data));
     return configuration;
   } finally {

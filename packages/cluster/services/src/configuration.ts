@@ -1,6 +1,6 @@
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { addressText, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { formatAddress, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
 import {
   parseJson,
   readJsonText,
@@ -144,7 +144,7 @@ export function memberConfiguration(
     data: data.replaceAll('{id}', id),
     ...(trace !== undefined && { trace: trace.replaceAll('{id}', id) }),
     ...(tls && { tls: tlsFilesFor(id, tls) }),
-    http: http ?? addressText({ host: '127.0.0.1', port }),
+    http: http ?? formatAddress({ host: '127.0.0.1', port }),
   };
 }
 

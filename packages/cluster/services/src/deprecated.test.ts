@@ -1,7 +1,7 @@
 /* oxlint-disable typescript/no-deprecated */
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import { withCurrentOptionNames } from './deprecated.js';
 import * as services from './index.js';
+import { withCurrentOptionNames } from './server/options.js';
 import { optionalMethods } from './state/application.js';
 import { createStateMachine } from './state/machine.js';
 

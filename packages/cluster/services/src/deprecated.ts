@@ -1,13 +1,36 @@
-// Translates the names of earlier releases in what a program passes in. `index.ts` lists the deprecated exports.
-/* oxlint-disable typescript/no-deprecated */
-import type { ReplicateOptions } from './server/options.js';
+// Exports of earlier releases, kept for compatibility.
 
-/** If an option is given under both names, the new one wins. */
-export function withCurrentOptionNames(options: ReplicateOptions): ReplicateOptions {
-  const { figures, remember, gauges = figures, sessionRetentionMs = remember, ...rest } = options;
-  return {
-    ...rest,
-    ...(gauges && { gauges }),
-    ...(sessionRetentionMs !== undefined && { sessionRetentionMs }),
-  };
-}
+export {
+  /** @deprecated Use `CommandRejectedError`. */
+  CommandRejectedError as Refusal,
+} from './protocol/errors.js';
+export type {
+  /** @deprecated Use `ServiceMember`. */
+  ServiceMember as Replicated,
+} from './replicate.js';
+export type {
+  /** @deprecated Use `Gauges`. */
+  Gauges as Figures,
+} from './server/metrics.js';
+export type {
+  /** @deprecated Use `StateMachine`. */
+  StateMachine as Application,
+} from './state/application.js';
+export type {
+  /** @deprecated Use `StoredKeyValue`. */
+  StoredKeyValue as Stored,
+  /** @deprecated Use `WatchResponse`. */
+  WatchResponse as Changes,
+} from './store/client/key-value.js';
+export {
+  /** @deprecated Use `getMemberStatuses`. */
+  getMemberStatuses as askMembers,
+  /** @deprecated Use `MemberStatusOptions`. */
+  type MemberStatusOptions as AskOptions,
+} from './store/client/member-statuses.js';
+export type {
+  /** @deprecated Use `StoreQuery`. */
+  StoreQuery as StoreQuestion,
+  /** @deprecated Use `StoreResult`. */
+  StoreResult as StoreAnswer,
+} from './store/commands.js';

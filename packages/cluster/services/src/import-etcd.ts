@@ -1,6 +1,6 @@
-import { foundLog } from '@synod/log';
+import { bootstrapLog } from '@synod/log';
 import type { TlsFiles } from '@synod/runtime';
-import { checkOptions, type Kinds } from '@synod/runtime/internal';
+import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
 import type { CopySummary } from './etcd/import/copy-store.js';
 import type { RestoreOptions } from './restore-backup.js';
@@ -19,7 +19,7 @@ export interface EtcdImportOptions extends RestoreOptions {
   readonly timeout?: number | undefined;
 }
 
-const optionKinds: Kinds<EtcdImportOptions> = {
+const optionKinds: OptionKinds<EtcdImportOptions> = {
   id: 'text',
   data: 'text',
   address: 'text',
@@ -57,9 +57,9 @@ export async function importEtcd(endpoint: string, options: EtcdImportOptions): 
     return copyStore(client, quotaBytes);
   };
   const { machine, summary } = await copy().finally(() => client.close());
-  const { identity } = await bootstrapAtomically(data, (folder) =>
-    foundLog(
-      { folder, node: id, cluster, address },
+  const { identity } = await bootstrapAtomically(data, (dir) =>
+    bootstrapLog(
+      { folder: dir, node: id, cluster, address },
       { index: machine.index ?? 0, state: machine.snapshot() },
     ),
   );

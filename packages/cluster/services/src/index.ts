@@ -5,60 +5,98 @@
  * @packageDocumentation
  */
 
-export { type BackedUp, type BackUpOptions, backUp } from './client/backup.js';
+// `X as Y` keeps the name Y under which X was released.
+
+export {
+  type BackupOptions as BackUpOptions,
+  type BackupResult as BackedUp,
+  backUp,
+} from './client/backup.js';
 export type { Send } from './client/command-queue.js';
 export { connectService, type ServiceClient } from './client/connect.js';
 export type { ServiceClientOptions } from './client/options.js';
 export { type ClientSession, openSession, type SessionOptions } from './client/session.js';
 export * from './configuration.js';
+export * from './deprecated.js';
 export type { CopySummary } from './etcd/import/copy-store.js';
 export { type EtcdImport, type EtcdImportOptions, importEtcd } from './import-etcd.js';
 export {
   CommandRejectedError,
-  /** @deprecated Use `CommandRejectedError`. */
-  CommandRejectedError as Refusal,
-  type Known,
+  type OutcomeDetails as Known,
   ServiceError,
   type ServiceErrorCode,
 } from './protocol/errors.js';
-export type { AlarmType, Condition, Difference, ServiceStatus, Space, Trouble } from './protocol/status.js';
-export { type Replicated, replicate } from './replicate.js';
-export { type Restored, type RestoreOptions, restoreBackup } from './restore-backup.js';
+export type {
+  AlarmType,
+  DiskSpace as Space,
+  Divergence as Difference,
+  HealthWarning as Trouble,
+  MemberHealth as Condition,
+  ServiceStatus,
+} from './protocol/status.js';
+export { replicate, type ServiceMember } from './replicate.js';
+export { type RestoreOptions, type RestoreResult as Restored, restoreBackup } from './restore-backup.js';
 export * from './serve-store.js';
 export type { ElectionSettings } from './server/election-timing.js';
-export type {
-  Gauges,
-  /** @deprecated Use `Gauges`. */
-  Gauges as Figures,
-} from './server/metrics.js';
+export type { Gauges } from './server/metrics.js';
 export type { ReplicateOptions, ServiceEvents } from './server/options.js';
 export type {
   CommandContext,
-  QuestionContext,
+  DetachedSessions as Unowned,
+  QueryContext as QuestionContext,
   StateMachine,
-  /** @deprecated Use `StateMachine`. */
-  StateMachine as Application,
-  Unowned,
 } from './state/application.js';
 export type { LockOptions } from './store/client/acquire-lock.js';
 export type { Data, Keys } from './store/client/arguments.js';
 export { connectStore, type StoreClient } from './store/client/connect.js';
-export type { GrantClient } from './store/client/detached-leases.js';
+export type { DetachedLeaseClient as GrantClient } from './store/client/detached-leases.js';
 export type { Election } from './store/client/election.js';
 export type { Lock } from './store/client/held-lock.js';
-export type * from './store/client/key-value.js';
-export type { LockPlace, LockState } from './store/client/lock-queue.js';
+export type {
+  DeleteResponse as DeleteAnswer,
+  KeyValueClient,
+  Lease,
+  NestedOperation as NestedPart,
+  NestedTransaction,
+  NestedTransactionResponse as NestedAnswer,
+  PutOptions,
+  PutResponse as PutAnswer,
+  QuotaLimits,
+  RangeOptions,
+  RangeResponse as RangeAnswer,
+  ReadOptions,
+  StoredKeyValue,
+  Transaction,
+  TransactionOperation as TransactionPart,
+  TransactionResponse as TransactionAnswer,
+  WatchOptions,
+  WatchResponse,
+} from './store/client/key-value.js';
+export type { LockEntry as LockPlace, LockState } from './store/client/lock-queue.js';
 export {
   getMemberStatuses,
-  /** @deprecated Use `getMemberStatuses`. */
-  getMemberStatuses as askMembers,
   type MemberReport,
   type MemberStatusOptions,
-  /** @deprecated Use `MemberStatusOptions`. */
-  type MemberStatusOptions as AskOptions,
 } from './store/client/member-statuses.js';
 export type { Variable } from './store/client/variable.js';
 export { CompactedError } from './store/client/watch.js';
-export type * from './store/commands.js';
+export type {
+  Bytes,
+  Comparison,
+  KeyRange,
+  KeyValue,
+  Operation,
+  RangeQuery as RangeQuestion,
+  RangeReply,
+  RevisionBounds,
+  StoreCommand,
+  StoreEvent,
+  StoreQuery,
+  StoreReply,
+  StoreResult,
+  StoreSettings,
+  StoreSize,
+  WatchReply,
+} from './store/commands.js';
 export { prefixEnd } from './store/keys.js';
 export { store } from './store/state-machine.js';

@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
-import { withCurrentOptionNames } from './deprecated.js';
 import { copyData } from './protocol/data.js';
 import { noQuorumError, ServiceError } from './protocol/errors.js';
 import { bootstrapAdvice, type ServiceStatus } from './protocol/status.js';
@@ -11,7 +10,12 @@ import { createEventReporter, type EventReporter, warnIfJoining } from './server
 import { monitorHealth } from './server/health-monitor.js';
 import type { HealthServer } from './server/health-server.js';
 import type { AdditionalMetrics } from './server/metrics.js';
-import { type ReplicateOptions, type ServiceEvents, toLogOptions } from './server/options.js';
+import {
+  type ReplicateOptions,
+  type ServiceEvents,
+  toLogOptions,
+  withCurrentOptionNames,
+} from './server/options.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service } from './server/service.js';
 import { traceDigests } from './server/trace-digests.js';
@@ -21,7 +25,7 @@ import { createStateMachine } from './state/machine.js';
 import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
 
 /** One member of a replicated application. */
-export interface Replicated<Command, Result, Query, Reply> {
+export interface ServiceMember<Command, Result, Query, Reply> {
   /** Executes a command exactly once on all members. @throws ServiceError */
   execute(command: Command): Promise<Result>;
   /** A linearizable read: the reply reflects every write that was acknowledged before the call. @throws ServiceError */
@@ -61,13 +65,13 @@ const maxPendingReads = 16_384;
 export async function replicate<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
   options: ReplicateOptions,
-): Promise<Replicated<Command, Result, Query, Reply>> {
+): Promise<ServiceMember<Command, Result, Query, Reply>> {
   return (await openMember(create, options)).member;
 }
 
 /** A member, with the internals that a server for another protocol needs. */
-export interface OpenMember<Command, Result, Query, Reply> {
-  readonly member: Replicated<Command, Result, Query, Reply>;
+export interface OpenedMember<Command, Result, Query, Reply> {
+  readonly member: ServiceMember<Command, Result, Query, Reply>;
   readonly service: Service;
   readonly log: Pick<ReplicatedLog, 'transferLeadership'>;
 }
@@ -80,9 +84,9 @@ export interface OpenMember<Command, Result, Query, Reply> {
 export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
   rawOptions: ReplicateOptions,
-  extend: (service: Service, stopped: Promise<void>) => Service = (same) => same,
+  extend: (service: Service, stopped: Promise<void>) => Service = (base) => base,
   metrics?: AdditionalMetrics,
-): Promise<OpenMember<Command, Result, Query, Reply>> {
+): Promise<OpenedMember<Command, Result, Query, Reply>> {
   const logOptions = toLogOptions(rawOptions);
   const options = withCurrentOptionNames(rawOptions);
   const events = new EventEmitter<ServiceEvents>();
@@ -115,16 +119,16 @@ export async function openMember<Command, Result, Query, Reply>(
     throw error;
   });
   monitor.start(log);
-  const different = (): EventReporter['divergence'] => reporter.divergence;
-  const plain = createService(state, log, { ...options, different, condition: monitor.condition });
+  const currentDivergence = (): EventReporter['divergence'] => reporter.divergence;
+  const baseService = createService(state, log, { ...options, currentDivergence, health: monitor.health });
   // Internal entries bypass the metrics. They have no result, and would count as failed requests.
-  const applyLoop = startApplyLoop({ state, log, reporter, send: plain.send, options, ...tracing });
-  const extended = extend(plain, applyLoop.stopped);
+  const applyLoop = startApplyLoop({ state, log, reporter, send: baseService.send, options, ...tracing });
+  const extended = extend(baseService, applyLoop.stopped);
   const instrumented = healthServer?.instrument(extended) ?? extended;
   service = instrumented;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
   const session = createLocalSession(instrumented, lifecycle, options);
-  const member: Replicated<Command, Result, Query, Reply> = {
+  const member: ServiceMember<Command, Result, Query, Reply> = {
     async execute(command) {
       if (lifecycle.error !== undefined) throw lifecycle.error;
       return (await session.current()).execute(command) as Promise<Result>;

@@ -1,4 +1,4 @@
-import { type Backup, foundLog, openBackup, skippedNumbers } from '@synod/log';
+import { type Backup, bootstrapLog, openBackup, recoveryIndexGap } from '@synod/log';
 import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
 import { encodeEntry } from './protocol/entry.js';
@@ -19,7 +19,7 @@ export interface RestoreOptions {
 const optionNames = namesOf<RestoreOptions>()('id data address cluster');
 
 /** The result of `restoreBackup`. */
-export interface Restored {
+export interface RestoreResult {
   /** The cluster that the backup came from, the index of its last command, and when it was taken. */
   readonly from: Pick<Backup, 'cluster' | 'index' | 'taken'>;
   /** The identity of the new cluster. */
@@ -42,7 +42,7 @@ export async function restoreBackup(
   create: () => StateMachine,
   file: string,
   options: RestoreOptions,
-): Promise<Restored> {
+): Promise<RestoreResult> {
   const { id, data, address, cluster = 'log' } = options;
   rejectUnknownOptions(options, optionNames, 'restoreBackup');
   await checkEmpty(data);
@@ -53,24 +53,24 @@ export async function restoreBackup(
   } finally {
     await backup.close();
   }
-  const open = [...state.sessions.keys()];
+  const openSessions = [...state.sessions.keys()];
   // The old cluster may have issued session ids, revisions and fencing tokens after the backup. Skip those numbers
   // first, so that the deletion of leased keys does not reuse one of the revisions.
-  state.skip(skippedNumbers, 'restore');
-  let index = backup.index + skippedNumbers;
-  for (const session of open) {
+  state.skip(recoveryIndexGap, 'restore');
+  let index = backup.index + recoveryIndexGap;
+  for (const session of openSessions) {
     index += 1;
     state.apply(index, encodeEntry({ type: 'close', session }));
   }
   const configuration = await bootstrapAtomically(data, (dir) =>
-    foundLog({ folder: dir, node: id, cluster, address }, { index, state: state.snapshot() }),
+    bootstrapLog({ folder: dir, node: id, cluster, address }, { index, state: state.snapshot() }),
   );
-  const { cluster: old, taken } = backup;
+  const { cluster: oldCluster, taken } = backup;
   return {
-    from: { cluster: old, index: backup.index, ...(taken !== undefined && { taken }) },
+    from: { cluster: oldCluster, index: backup.index, ...(taken !== undefined && { taken }) },
     identity: configuration.identity,
     configuration: configuration.number,
-    sessions: open.length,
+    sessions: openSessions.length,
   };
 }
 

@@ -1,19 +1,19 @@
 import type { NodeLog } from '@synod/runtime';
 import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import type { MemberConfiguration } from './configuration.js';
-import { openMember, type Replicated } from './replicate.js';
+import { openMember, type ServiceMember } from './replicate.js';
 import { limitConnections } from './server/client-limits.js';
 import { electionOptions } from './server/election-timing.js';
 import type { Gauges } from './server/metrics.js';
 import type { ReplicateOptions } from './server/options.js';
-import type { StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from './store/commands.js';
+import type { StoreCommand, StoreQuery, StoreReply, StoreResult } from './store/commands.js';
 import { reportAlarms } from './store/server/alarms.js';
 import { splitSettings } from './store/server/configured-settings.js';
 import { maintainStore } from './store/server/maintenance.js';
 import { maxStoreCommandBytes } from './store/settings.js';
 import { type store, storeV2 } from './store/state-machine.js';
 
-export type StoreMember = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
+export type StoreMember = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 
 /** A member that `serveStore` runs. */
 export interface ServedStore extends StoreMember {

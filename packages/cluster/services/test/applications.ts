@@ -18,6 +18,6 @@ export function list(changes: Partial<StateMachine<string>> = {}): StateMachine<
   };
 }
 
-export function run(session: number, sequence: number, command: unknown, forget = 0): Uint8Array {
-  return encodeEntry({ type: 'run', session, sequence, forget, command: encodeData(command) });
+export function run(session: number, sequence: number, command: unknown, ackedSequence = 0): Uint8Array {
+  return encodeEntry({ type: 'run', session, sequence, ackedSequence, command: encodeData(command) });
 }

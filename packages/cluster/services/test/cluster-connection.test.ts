@@ -60,7 +60,8 @@ describe('the connection of a client', () => {
     const client = connectToCluster(['h1', 'h2'], fake.dial);
     await runTimers(Promise.resolve(client.connection()));
     fake.leader = 'a3';
-    for (const channel of fake.open.keys()) channel.onAnswer(encodeServiceResponse({ type: 'news', id: 0 }));
+    for (const channel of fake.open.keys())
+      channel.onAnswer(encodeServiceResponse({ type: 'leader-changed', id: 0 }));
     // No time passes.
     for (let turns = 0; turns < 10; turns += 1) await turn();
     expect(connectedTo(fake)).toEqual(['a3']);

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type LockPlace, store } from '../src/index.js';
+import { store } from '../src/index.js';
+import type { LockEntry } from '../src/store/client/lock-queue.js';
 import { memoryService, runTimers, runTimersUntil, storeClientOf, turn } from './memory-service.js';
 
 beforeEach(() => {
@@ -82,7 +83,7 @@ describe('an election', () => {
     const first = await runTimers(ann.election('shop').campaign('10.0.0.1:80'));
     const next = bob.election('shop').campaign('10.0.0.2:80');
     await settle();
-    const leader: LockPlace | undefined = await runTimers(bob.election('shop').leader());
+    const leader: LockEntry | undefined = await runTimers(bob.election('shop').leader());
     expect(leader).toMatchObject({ token: first.token, holder: '10.0.0.1:80' });
     await runTimers(first.release());
     await runTimers((await runTimers(next)).release());

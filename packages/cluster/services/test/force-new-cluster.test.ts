@@ -1,8 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { forceLog, memoryNetwork } from '@synod/log';
-import { type CommandContext, type Replicated, replicate, type StateMachine, store } from '@synod/services';
+import { forceNewCluster, memoryNetwork } from '@synod/log';
+import {
+  type CommandContext,
+  replicate,
+  type ServiceMember,
+  type StateMachine,
+  store,
+} from '@synod/services';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 let data: string;
@@ -11,14 +17,15 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(data, { recursive: true }));
 
-async function start<C, A, Q, R>(create: () => StateMachine<C, A, Q, R>): Promise<Replicated<C, A, Q, R>> {
+async function start<C, A, Q, R>(create: () => StateMachine<C, A, Q, R>): Promise<ServiceMember<C, A, Q, R>> {
   const transport = memoryNetwork(['a1']).transport('a1');
   return replicate(create, { id: 'a1', members: ['a1'], data, transport, tick: 5, log: () => {} });
 }
 
-const force = (): Promise<unknown> => forceLog({ folder: data, node: 'a1', cluster: 'log', address: '' });
+const force = (): Promise<unknown> =>
+  forceNewCluster({ folder: data, node: 'a1', cluster: 'log', address: '' });
 
-const jump = 1_000_000_000;
+const skippedCount = 1_000_000_000;
 
 test('a forced cluster reuses no revision, and reports older ones as compacted', async () => {
   const key = Buffer.from('job');
@@ -32,12 +39,12 @@ test('a forced cluster reuses no revision, and reports older ones as compacted',
     const before = { type: 'range', key, revision } as const;
     await expect(member.read(before)).rejects.toMatchObject({ code: 'compacted' });
     const next = await member.execute(put);
-    expect(next.revision).toBe(revision + time * jump + time);
+    expect(next.revision).toBe(revision + time * skippedCount + time);
     await member.stop();
   }
   // Only the first start after forcing skips revisions.
   member = await start(store);
-  expect(await member.execute(put)).toEqual({ type: 'put', revision: revision + 2 * jump + 3 });
+  expect(await member.execute(put)).toEqual({ type: 'put', revision: revision + 2 * skippedCount + 3 });
   await member.stop();
 });
 
@@ -66,7 +73,7 @@ test('a forced cluster reuses no application counter, log index or session id', 
   await force();
   member = await start(tickets);
   const next = await member.execute('x');
-  for (const [i, number] of next.entries()) expect(number).toBeGreaterThan(jump + (first[i] ?? 0));
+  for (const [i, number] of next.entries()) expect(number).toBeGreaterThan(skippedCount + (first[i] ?? 0));
   expect(member.status().different).toBeUndefined();
   await member.stop();
 });

@@ -19,7 +19,7 @@ afterEach(() => {
 });
 
 /** Members at the addresses h1, h2, …, and how each responds to a linearizable read. */
-function fakeMembers(behaviours: Readonly<Record<string, 'answers' | 'refuses' | 'hangs' | 'waits'>>): {
+function fakeMembers(behaviours: Readonly<Record<string, 'responds' | 'rejects' | 'hangs' | 'joining'>>): {
   readonly dial: Dial;
   readonly open: Set<string>;
 } {
@@ -35,7 +35,7 @@ function fakeMembers(behaviours: Readonly<Record<string, 'answers' | 'refuses' |
       async send(bytes) {
         const { id = 0, type } = decodeServiceRequest(bytes) ?? {};
         await turn();
-        if (behaviour === 'waits') return;
+        if (behaviour === 'joining') return;
         const status = {
           member: `a${address.slice(1)}`,
           leader: 'a1',
@@ -44,9 +44,9 @@ function fakeMembers(behaviours: Readonly<Record<string, 'answers' | 'refuses' |
           addresses,
         };
         const body = encodeData({ answer: type === 'status' ? status : { quota: 9 } });
-        if (type === 'status' || behaviour === 'answers')
+        if (type === 'status' || behaviour === 'responds')
           channel.onAnswer(encodeServiceResponse({ type: 'result', id, body }));
-        else if (behaviour === 'refuses')
+        else if (behaviour === 'rejects')
           channel.onAnswer(encodeServiceResponse({ type: 'unavailable', id }));
       },
       onAnswer: () => {},
@@ -80,7 +80,7 @@ const summarize = (reports: readonly MemberReport[]): readonly unknown[] =>
   ]);
 
 it('contacts all members that any member lists, and reports those that cannot complete a linearizable read', async () => {
-  const { dial, open } = fakeMembers({ h1: 'answers', h2: 'hangs' });
+  const { dial, open } = fakeMembers({ h1: 'responds', h2: 'hangs' });
   // The second address is a former one of the cluster.
   const reports = await runTimers(collectReports(['h2', 'h9'], dialersFor(dial)));
   expect(summarize(reports)).toEqual([
@@ -96,13 +96,13 @@ it('reports unreachable members and a missing quorum', async () => {
     [undefined, 'h8', undefined, undefined, 'connection refused at h8'],
     [undefined, 'h9', undefined, undefined, 'connection refused at h9'],
   ]);
-  const { dial } = fakeMembers({ h1: 'refuses' });
+  const { dial } = fakeMembers({ h1: 'rejects' });
   const [first] = await runTimers(collectReports(['h1'], dialersFor(dial)));
   expect(first?.problem).toBe('a majority of the members is unreachable');
 });
 
 it("finds a node that is waiting to be added at a member's address", async () => {
-  const { dial } = fakeMembers({ h1: 'answers', h2: 'answers', h3: 'waits' });
+  const { dial } = fakeMembers({ h1: 'responds', h2: 'responds', h3: 'joining' });
   const [, , third] = await runTimers(collectReports(['h1'], dialersFor(dial)));
   expect(third).toMatchObject({
     id: 'a3',

@@ -127,12 +127,12 @@ export function clientOf(
 
 /** Advances the fake timers until the promise settles. */
 export async function runTimers<T>(work: Promise<T>): Promise<T> {
-  const settled = { is: false };
+  const status = { isSettled: false };
   const end = (): void => {
-    settled.is = true;
+    status.isSettled = true;
   };
   work.then(end, end);
-  await runTimersUntil(() => settled.is);
+  await runTimersUntil(() => status.isSettled);
   return work;
 }
 

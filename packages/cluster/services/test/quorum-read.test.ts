@@ -13,7 +13,7 @@ interface Cluster {
   /** The status of each member. */
   readonly statuses: Record<string, Partial<ServiceStatus>>;
   /** The response to `confirm`: a configuration and a ballot, none if the member is paused, or `unavailable`. */
-  confirms: readonly [configuration: number, ballot: number] | 'paused' | 'unavailable';
+  confirmation: readonly [configuration: number, ballot: number] | 'paused' | 'unavailable';
   /** The requests received, each as "member type". */
   requests: string[];
   readonly open: Set<string>;
@@ -25,7 +25,7 @@ function cluster(): Cluster {
   const common = { identity: 'c', addresses, glances: true } as const;
   const fake: Cluster = {
     statuses: Object.fromEntries(Object.keys(addresses).map((member) => [member, { member, ...common }])),
-    confirms: [2, 7],
+    confirmation: [2, 7],
     requests: [],
     open: new Set(),
     async dial(address) {
@@ -39,25 +39,27 @@ function cluster(): Cluster {
           fake.requests.push(`${member} ${type}`);
           await turn();
           const resultOf = (answer: unknown): Uint8Array => encodeData({ answer });
-          const { confirms } = fake;
+          const { confirmation } = fake;
           if (type === 'status' || type === 'read') {
             const body = resultOf(type === 'read' ? 'ReadIndex' : fake.statuses[member]);
             channel.onAnswer(encodeServiceResponse({ type: 'result', id, body }));
-          } else if (type === 'glance') {
+          } else if (type === 'unconfirmed-read') {
             const response = {
-              type: 'glanced',
+              type: 'ballot-position',
               id,
               configuration: 2,
               ballot: 7,
               body: resultOf('confirmed'),
             } as const;
             channel.onAnswer(encodeServiceResponse(response));
-          } else if (confirms === 'unavailable')
+          } else if (confirmation === 'unavailable')
             channel.onAnswer(encodeServiceResponse({ type: 'unavailable', id }));
-          else if (confirms !== 'paused') {
-            const [configuration, ballot] = confirms;
+          else if (confirmation !== 'paused') {
+            const [configuration, ballot] = confirmation;
             const body = new Uint8Array();
-            channel.onAnswer(encodeServiceResponse({ type: 'glanced', id, configuration, ballot, body }));
+            channel.onAnswer(
+              encodeServiceResponse({ type: 'ballot-position', id, configuration, ballot, body }),
+            );
           }
         },
         onAnswer: () => {},
@@ -106,10 +108,15 @@ it('a client that reads frequently contacts the leader and a second member concu
   expect(await readRepeatedly(reader, leader)).toEqual(['ReadIndex', 'confirmed']);
   fake.requests = [];
   // The second member may be behind, and not have seen the ballot.
-  fake.confirms = [2, 4];
+  fake.confirmation = [2, 4];
   expect(await readRepeatedly(reader, leader, 2)).toEqual(['confirmed']);
   const other = [...fake.open].find((member) => member !== 'a1');
-  expect(fake.requests).toEqual(['a1 glance', `${other} confirm`, 'a1 glance', `${other} confirm`]);
+  expect(fake.requests).toEqual([
+    'a1 unconfirmed-read',
+    `${other} confirm`,
+    'a1 unconfirmed-read',
+    `${other} confirm`,
+  ]);
   await reader.close();
   expect([...fake.open]).toEqual(['a1']);
 });
@@ -120,17 +127,17 @@ it.each([
   ['is in an earlier configuration', [1, 7]],
   ['is not participating', 'unavailable'],
   ['is paused', 'paused'],
-] as const)('falls back to ReadIndex if the second member %s', async (_, confirms) => {
+] as const)('falls back to ReadIndex if the second member %s', async (_, confirmation) => {
   const fake = cluster();
   const reader = createQuorumReader(fake.dial);
   const leader = createMemberConnection(await fake.dial('h1'));
   await readRepeatedly(reader, leader);
-  fake.confirms = confirms;
+  fake.confirmation = confirmation;
   fake.requests = [];
   expect(await readRepeatedly(reader, leader, 40)).toEqual(['ReadIndex']);
   // The client backs off from the second member.
   expect(fake.requests.filter((request) => request.endsWith('confirm')).length).toBeLessThan(10);
-  fake.confirms = [2, 7];
+  fake.confirmation = [2, 7];
   expect(await readRepeatedly(reader, leader, 10, 900)).toContain('confirmed');
 });
 
@@ -158,7 +165,7 @@ it.each<[string, (fake: Cluster) => void]>([
   const reader = createQuorumReader(fake.dial);
   const leader = createMemberConnection(await fake.dial('h1'));
   expect(await readRepeatedly(reader, leader, 50)).toEqual(['ReadIndex']);
-  expect(fake.requests.filter((request) => /confirm|glance/.test(request))).toEqual([]);
+  expect(fake.requests.filter((request) => /confirm/.test(request))).toEqual([]);
   expect([...fake.open]).toEqual(['a1']);
 });
 

@@ -1,15 +1,10 @@
 import { type MemoryLogDisk, memoryLogDisk, memoryNetwork } from '@synod/log';
-import {
-  type Difference,
-  type Replicated,
-  type ReplicateOptions,
-  replicate,
-  type StateMachine,
-} from '@synod/services';
+import { type ReplicateOptions, replicate, type ServiceMember, type StateMachine } from '@synod/services';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import type { Divergence } from '../src/protocol/status.js';
 import { list } from './applications.js';
 
-type Member = Replicated<string, unknown, string, unknown>;
+type Member = ServiceMember<string, unknown, string, unknown>;
 
 /** Starts members in one process. */
 function cluster(): (
@@ -46,18 +41,18 @@ test('all members report the member whose results diverge', async () => {
     start('a2', list, options),
     start('a3', () => list({ apply: (text) => (text === 'y' ? 'mine' : text) }), options),
   ]);
-  const found = Promise.all(
+  const divergences = Promise.all(
     [a1, a2].map(
       (member) =>
-        new Promise<Difference>((resolve) => {
-          member.events.on('different', (difference) => {
-            if (difference.members.length === 1) resolve(difference);
+        new Promise<Divergence>((resolve) => {
+          member.events.on('different', (divergence) => {
+            if (divergence.members.length === 1) resolve(divergence);
           });
         }),
     ),
   );
   await a1.execute('x');
-  const [first, second] = await found;
+  const [first, second] = await divergences;
   expect(first).toEqual({ in: 'answers', index: expect.any(Number), members: ['a3'] });
   expect(second).toEqual(first);
   expect(a1.status()).toMatchObject({ different: first, sessions: 1 });

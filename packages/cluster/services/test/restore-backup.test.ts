@@ -93,15 +93,15 @@ test('rejects a directory with data, a corrupt backup and a backup of another ap
 });
 
 test('history stays readable across two restores and a snapshot, but a watch cannot cross a restore', async () => {
-  const jump = 1_000_000_000;
+  const skippedCount = 1_000_000_000;
   const context = { index: 1, session: 1, isOpen: () => true };
   const original = store();
   const put = (value: string): unknown =>
     original.apply({ type: 'put', key: key('k'), value: key(value) }, context);
   put('first');
-  original.renumber?.(jump);
+  original.renumber?.(skippedCount);
   put('second');
-  original.renumber?.(jump);
+  original.renumber?.(skippedCount);
   const copy = store();
   await copy.restore(original.snapshot() as AsyncIterable<Uint8Array>);
   const compacted = expect.objectContaining({ code: 'compacted' });
@@ -113,24 +113,24 @@ test('history stays readable across two restores and a snapshot, but a watch can
     };
     const watch = (revision: number): unknown =>
       application.subscribe?.({ type: 'watch', key: key('k'), revision }, () => true);
-    expect([1, 2, jump + 2, jump + 3, 2 * jump + 3].map(read)).toEqual([
+    expect([1, 2, skippedCount + 2, skippedCount + 3, 2 * skippedCount + 3].map(read)).toEqual([
       '',
       'first',
       'first',
       'second',
       'second',
     ]);
-    for (const skipped of [3, jump + 1, jump + 4, 2 * jump + 2]) {
+    for (const skipped of [3, skippedCount + 1, skippedCount + 4, 2 * skippedCount + 2]) {
       expect(() => read(skipped)).toThrow(compacted);
       expect(() =>
         application.apply({ type: 'txn', compare: [], success: [range(skipped)] }, context),
       ).toThrow(compacted);
     }
-    for (const revision of [1, 2, 3, jump + 3, 2 * jump + 2])
+    for (const revision of [1, 2, 3, skippedCount + 3, 2 * skippedCount + 2])
       expect(() => watch(revision)).toThrow(compacted);
-    for (const revision of [0, 2 * jump + 3]) expect(() => watch(revision)).not.toThrow();
-    expect(application.query({ type: 'status' })).toMatchObject({ compacted: 2 * jump + 3 });
-    application.apply({ type: 'compact', revision: jump + 3 }, context);
+    for (const revision of [0, 2 * skippedCount + 3]) expect(() => watch(revision)).not.toThrow();
+    expect(application.query({ type: 'status' })).toMatchObject({ compacted: 2 * skippedCount + 3 });
+    application.apply({ type: 'compact', revision: skippedCount + 3 }, context);
     expect(() => read(2)).toThrow(compacted);
   }
 });

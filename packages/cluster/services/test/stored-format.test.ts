@@ -15,7 +15,7 @@ const entries: readonly (readonly [hex: string, entry: Entry])[] = [
       type: 'run',
       session: 1,
       sequence: 1,
-      forget: 0,
+      ackedSequence: 0,
       command: encodeData({ type: 'put', key: Buffer.from('lunch'), value: Buffer.from('olives'), lease: 2 }),
     },
   ],
@@ -25,7 +25,7 @@ const entries: readonly (readonly [hex: string, entry: Entry])[] = [
       type: 'run',
       session: 1,
       sequence: 2,
-      forget: 1,
+      ackedSequence: 1,
       command: encodeData({ type: 'put', key: Buffer.from('dinner'), value: Buffer.from('bread') }),
     },
   ],
@@ -36,7 +36,7 @@ const entries: readonly (readonly [hex: string, entry: Entry])[] = [
   ['07000000000001', { type: 'compare', state: true }],
   [
     '080000000000020000000000090000ee6b2800000000000007',
-    { type: 'digest', member: 2, point: 9, answers: 4_000_000_000, state: 7 },
+    { type: 'digest', member: 2, checkpoint: 9, results: 4_000_000_000, state: 7 },
   ],
   [
     '090000000000010000000000030000000000010000ee6b2800',
@@ -54,7 +54,7 @@ async function snapshotBytes(state: SessionStateMachine): Promise<Buffer> {
   return Buffer.concat(all);
 }
 
-async function restored(bytes: Uint8Array): Promise<SessionStateMachine> {
+async function restoreFrom(bytes: Uint8Array): Promise<SessionStateMachine> {
   const state = createStateMachine(store() as never);
   async function* chunks(): AsyncGenerator<Uint8Array> {
     yield bytes;
@@ -73,7 +73,7 @@ test('reads entries of version 1, and writes them identically', () => {
 });
 
 test('restores a snapshot of version 1, and continues its sessions', async () => {
-  const state = await restored(Buffer.from(snapshot, 'base64'));
+  const state = await restoreFrom(Buffer.from(snapshot, 'base64'));
   expect(state.query({ type: 'range', key: Buffer.from('dinner') })).toMatchObject({
     revision: 4,
     kvs: [{ value: Buffer.from('bread'), modRevision: 3 }],
@@ -87,13 +87,13 @@ test('restores a snapshot of version 1, and continues its sessions', async () =>
   });
   const later = Buffer.from(snapshot, 'base64');
   later[12] = 3;
-  await expect(restored(later)).rejects.toThrow('the state on disk has format version 3');
+  await expect(restoreFrom(later)).rejects.toThrow('the state on disk has format version 3');
 });
 
 test('a restored state produces the same snapshot bytes as the other members', async () => {
   const state = createStateMachine(store() as never);
   for (const [i, [hex]] of entries.entries()) state.apply(i + 1, Buffer.from(hex, 'hex'));
-  let other = await restored(await snapshotBytes(state));
+  let other = await restoreFrom(await snapshotBytes(state));
   for (let index = 12; index < 200; index += 1) {
     const key = Buffer.from(`key ${(index * 7) % 11}`);
     const command =
@@ -105,7 +105,7 @@ test('a restored state produces the same snapshot bytes as the other members', a
     const entry = run(1, index - 9, command, index - 12);
     state.apply(index, entry);
     other.apply(index, entry);
-    if (index % 40 === 0) other = await restored(await snapshotBytes(other));
+    if (index % 40 === 0) other = await restoreFrom(await snapshotBytes(other));
   }
   expect(other.digest).toBe(state.digest);
   expect((await snapshotBytes(other)).equals(await snapshotBytes(state))).toBe(true);

@@ -71,7 +71,7 @@ it('behaves like earlier versions until the log records that all members have up
 it('returns the same results as the previous version, byte for byte, because members of both compare them', () => {
   const { state, propose } = createFixture();
   for (const [i, command] of [...randomCommands(6000)].entries()) {
-    if (i === 4000) propose(encodeEntry({ type: 'room', isShort: true }));
+    if (i === 4000) propose(encodeEntry({ type: 'low-disk', isLowDisk: true }));
     propose(run(1, i + 1, command, i));
   }
   // The result digest and the revision that the store of commit 7b32222d reaches.
@@ -80,7 +80,7 @@ it('returns the same results as the previous version, byte for byte, because mem
 
 it('rejects such a command in the low-disk mode, as earlier versions do', () => {
   const { propose, execute } = createFixture();
-  propose(encodeEntry({ type: 'room', isShort: true }));
+  propose(encodeEntry({ type: 'low-disk', isLowDisk: true }));
   expect(execute({ type: 'renew', id: '7' })).toMatchObject({ refused: { code: 'no-room' } });
   propose(encodeEntry({ type: 'upgrade' }));
   expect(execute({ type: 'renew', id: '7' })).toMatchObject({ refused: { code: 'lease-not-found' } });

@@ -7,7 +7,7 @@ import { fileSink, memorySink, noRecorder, recorder } from '../dist/index.js';
 
 const steps = Number(process.argv[2] ?? 100_000);
 const header = { trace: 1, spec: 'Paxos' };
-const folder = mkdtempSync(join(tmpdir(), 'synod-bench-'));
+const dir = mkdtempSync(join(tmpdir(), 'synod-bench-'));
 const recorderOn = (sink) => recorder({ process: 'a1', header, sink });
 
 /** A step of an acceptor: a message arrives, the step is recorded, and a message is sent. */
@@ -33,12 +33,12 @@ function measure(name, trace, count) {
 try {
   measure('off', noRecorder, steps * 1000);
   measure('in memory', recorderOn(memorySink()), steps);
-  measure('in a file', recorderOn(fileSink(join(folder, 'file'))), steps);
+  measure('in a file', recorderOn(fileSink(join(dir, 'file'))), steps);
   measure(
     'in a file, synced',
-    recorderOn(fileSink(join(folder, 'synced'), { sync: true })),
+    recorderOn(fileSink(join(dir, 'synced'), { sync: true })),
     Math.ceil(steps / 50),
   );
 } finally {
-  rmSync(folder, { recursive: true });
+  rmSync(dir, { recursive: true });
 }

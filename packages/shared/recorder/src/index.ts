@@ -17,6 +17,12 @@ export {
   type SlowFlush,
   type WrittenEvent,
 } from './recorder.js';
-export * from './resume-trace.js';
+export {
+  type ResumedTrace as Resumed,
+  type ResumeOptions,
+  resumeTrace,
+  type TraceResumer,
+  traceResumer,
+} from './resume-trace.js';
 export { type FileSinkOptions, fileSink, type MemorySink, memorySink, type Sink } from './sink.js';
 export { isVectorClock, type VectorClock } from './vector-clock.js';

@@ -4,7 +4,7 @@ import { namesOf } from '@synod/options';
 import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
 import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
 import { recorder, type SlowFlush } from './recorder.js';
-import { type Resumed, traceResumer } from './resume-trace.js';
+import { type ResumedTrace, traceResumer } from './resume-trace.js';
 import { type FileSinkOptions, fileSink, rewriteAtomically, writeError } from './sink.js';
 import { traceJson } from './trace-json.js';
 
@@ -25,7 +25,7 @@ const optionNames = namesOf<OpenRecorderOptions>()('process header onEvent slow 
 export interface OpenedRecorder {
   readonly recorder: Recorder;
   /** What the file contained, without a torn last line. Undefined if it did not exist. */
-  readonly found: Resumed | undefined;
+  readonly found: ResumedTrace | undefined;
 }
 
 const chunkBytes = 1024 * 1024;
@@ -58,7 +58,7 @@ function readExisting(
   path: string,
   process: string,
   onEvent: (event: WrittenEvent) => void,
-): Resumed | undefined {
+): ResumedTrace | undefined {
   const file = openExisting(path);
   if (file === undefined) return undefined;
   const resumer = traceResumer(onEvent, { file: path, process });

@@ -34,8 +34,8 @@ describe('resuming a trace', () => {
     const ends = [...whole.entries()].filter(([, byte]) => byte === 10).map(([offset]) => offset + 1);
     for (let size = 0; size <= whole.length; size += 1) {
       const resumed = resumeTrace(whole.subarray(0, size));
-      const kept = ends.findLast((end) => end <= size) ?? 0;
-      expect(resumed).toMatchObject({ kept, cut: size - kept });
+      const completeBytes = ends.findLast((end) => end <= size) ?? 0;
+      expect(resumed).toMatchObject({ kept: completeBytes, cut: size - completeBytes });
       expect(resumed.events).toHaveLength(Math.max(0, ends.filter((end) => end <= size).length - 1));
       // The resumed trace must be identical to one that was never cut.
       const sink = memorySink();
@@ -43,7 +43,7 @@ describe('resuming a trace', () => {
       a.receive({ b: 2 });
       for (let seq = resumed.seq; seq < 3; seq += 1) a.record({ action: 'Ä' });
       a.close();
-      expect(whole.subarray(0, kept).toString() + sink.text).toBe(whole.toString());
+      expect(whole.subarray(0, completeBytes).toString() + sink.text).toBe(whole.toString());
     }
   });
 

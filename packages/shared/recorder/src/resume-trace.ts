@@ -4,7 +4,7 @@ import type { RecordedHeader, ResumePoint, WrittenEvent } from './recorder.js';
 import { isVectorClock, type VectorClock } from './vector-clock.js';
 
 /** The result of reading an existing trace. */
-export interface Resumed extends ResumePoint {
+export interface ResumedTrace extends ResumePoint {
   /** The process that wrote the trace, or undefined if it has no events. */
   readonly process: string | undefined;
   /** The number of bytes in complete lines. */
@@ -27,7 +27,7 @@ export interface TraceResumer {
   /** @throws RecorderError with the line number, if the trace is corrupt or belongs to another process */
   push(bytes: Uint8Array): void;
   /** Call it after the last chunk. */
-  end(): Resumed;
+  end(): ResumedTrace;
 }
 
 /**
@@ -39,7 +39,7 @@ export interface TraceResumer {
 export function resumeTrace(
   bytes: Uint8Array,
   options: ResumeOptions = {},
-): Resumed & { readonly events: readonly WrittenEvent[] } {
+): ResumedTrace & { readonly events: readonly WrittenEvent[] } {
   const events: WrittenEvent[] = [];
   const resumer = traceResumer((event) => void events.push(event), options);
   resumer.push(bytes);
@@ -116,24 +116,24 @@ function isCount(value: unknown): boolean {
 
 function checkPosition(
   { process, seq, clock }: WrittenEvent,
-  before: {
+  expected: {
     readonly process: string;
     readonly last: { readonly seq: number; readonly clock: VectorClock } | undefined;
   },
   location: string,
 ): void {
-  if (process !== before.process) {
-    const message = `${location}: this event belongs to process ${process}, but the trace belongs to ${before.process}. Use a separate file for each process.`;
+  if (process !== expected.process) {
+    const message = `${location}: this event belongs to process ${process}, but the trace belongs to ${expected.process}. Use a separate file for each process.`;
     throw new RecorderError('other-process', message);
   }
-  const { last } = before;
+  const { last } = expected;
   if (last === undefined) return;
   if (seq !== last.seq + 1) throw corruptionError(location, `seq ${seq} follows seq ${last.seq}`);
-  const [own, earlier] = [clock[process] ?? 0, last.clock[process] ?? 0];
-  if (own <= earlier)
+  const [current, previous] = [clock[process] ?? 0, last.clock[process] ?? 0];
+  if (current <= previous)
     throw corruptionError(
       location,
-      `the process's own clock entry does not increase: ${own} follows ${earlier}`,
+      `the process's own clock entry does not increase: ${current} follows ${previous}`,
     );
 }
 

@@ -63,7 +63,7 @@ const durableDisk: FileOperations = {
   ...disk,
   open(path) {
     const file = disk.open(path);
-    syncFolder(dirname(path));
+    syncDirectory(dirname(path));
     return file;
   },
 };
@@ -126,10 +126,10 @@ const chunkBytes = 1024 * 1024;
  * Makes the entries of a directory durable. Otherwise a crash of the machine may lose a new file even though its bytes
  * are synced.
  */
-function syncFolder(folder: string): void {
+function syncDirectory(dir: string): void {
   // Windows cannot sync directories.
   if (process.platform === 'win32') return;
-  const handle = openSync(folder, 'r');
+  const handle = openSync(dir, 'r');
   try {
     fsyncSync(handle);
   } finally {
@@ -161,7 +161,7 @@ export function rewriteAtomically(path: string, length: number): void {
   } finally {
     closeSync(from);
   }
-  syncFolder(dirname(file));
+  syncDirectory(dirname(file));
 }
 
 /** Not `copyFileSync`, because the two files might then share their blocks on disk. */

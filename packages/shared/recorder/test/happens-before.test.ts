@@ -15,12 +15,12 @@ type Operation =
   /** The process crashes while it writes events, and only some of their bytes are written. */
   | { readonly type: 'crash'; readonly of: number; readonly lines: number; readonly kept: number };
 
-const of = fc.nat(names.length - 1);
+const processIndex = fc.nat(names.length - 1);
 const operation: fc.Arbitrary<Operation> = fc.oneof(
-  fc.record({ type: fc.constant('event' as const), of, lines: fc.integer({ min: 1, max: 3 }) }),
-  fc.record({ type: fc.constant('send' as const), of }),
-  fc.record({ type: fc.constant('receive' as const), of, message: fc.nat(20) }),
-  fc.record({ type: fc.constant('crash' as const), of, lines: fc.nat(3), kept: fc.nat(400) }),
+  fc.record({ type: fc.constant('event' as const), of: processIndex, lines: fc.integer({ min: 1, max: 3 }) }),
+  fc.record({ type: fc.constant('send' as const), of: processIndex }),
+  fc.record({ type: fc.constant('receive' as const), of: processIndex, message: fc.nat(20) }),
+  fc.record({ type: fc.constant('crash' as const), of: processIndex, lines: fc.nat(3), kept: fc.nat(400) }),
 );
 
 /** The explicit set of all events that happened before. A vector clock must describe the same set. */
@@ -32,7 +32,7 @@ interface Process {
   /** The number of bytes that the next write accepts before the process crashes. */
   crashAfterBytes: number;
   recorder: Recorder;
-  known: Predecessors;
+  predecessors: Predecessors;
   /** For each event of the process, the events that happened before it. */
   readonly before: Map<string, Predecessors>;
 }
@@ -49,10 +49,10 @@ function startProcess(name: string, text: string, before: Process['before']): Pr
   };
   for (const key of before.keys()) if (Number(key.split('#')[1]) >= seq) before.delete(key);
   const last = `${name}#${seq - 1}`;
-  const known = new Set(before.get(last));
-  if (seq > 0) known.add(last);
+  const predecessors = new Set(before.get(last));
+  if (seq > 0) predecessors.add(last);
   return Object.assign(process, {
-    known,
+    predecessors,
     recorder: recorder({ process: name, header, sink, resume: { header: resumedHeader, seq, clock } }),
   });
 }
@@ -60,13 +60,13 @@ function startProcess(name: string, text: string, before: Process['before']): Pr
 /** Runs the processes. The result has their traces, and the events that came before each event. */
 function execute(operations: readonly Operation[]): readonly Process[] {
   const processes = names.map((name) => startProcess(name, '', new Map()));
-  const messages: { readonly clock: VectorClock | undefined; readonly known: Predecessors }[] = [];
+  const messages: { readonly clock: VectorClock | undefined; readonly predecessors: Predecessors }[] = [];
   const events = (process: Process, name: string, lines: number): void => {
     for (let line = 0; line < lines; line += 1) {
       const key = `${name}#${process.before.size}`;
       process.recorder.record({ action: 'A', params: { key } });
-      process.before.set(key, process.known);
-      process.known = new Set([...process.known, key]);
+      process.before.set(key, process.predecessors);
+      process.predecessors = new Set([...process.predecessors, key]);
     }
   };
   for (const next of operations) {
@@ -75,11 +75,11 @@ function execute(operations: readonly Operation[]): readonly Process[] {
       events(process, name, next.lines);
       process.recorder.flush();
     } else if (next.type === 'send') {
-      messages.push({ clock: process.recorder.stamp(), known: process.known });
+      messages.push({ clock: process.recorder.stamp(), predecessors: process.predecessors });
     } else if (next.type === 'receive') {
       const message = messages[next.message % Math.max(1, messages.length)];
       process.recorder.receive(message?.clock);
-      process.known = new Set([...process.known, ...(message?.known ?? [])]);
+      process.predecessors = new Set([...process.predecessors, ...(message?.predecessors ?? [])]);
     } else {
       events(process, name, next.lines);
       process.crashAfterBytes = next.kept;
@@ -106,13 +106,13 @@ test('the merged traces order exactly the events that are related by happens-bef
       const counts = processes.map(({ before }) => before.size).toSorted();
       expect(order.logs.map((log) => log.length).toSorted()).toEqual(counts);
       for (const { before } of processes) {
-        for (const [key, known] of before) {
+        for (const [key, predecessors] of before) {
           const [name, seq] = key.split('#') as [string, string];
           const needs = order.needs(order.processes.indexOf(name), Number(seq));
           const earlier = order.processes.flatMap((other, i) =>
             Array.from({ length: needs[i] as number }, (_, index) => `${other}#${index}`),
           );
-          expect(new Set(earlier)).toEqual(known);
+          expect(new Set(earlier)).toEqual(predecessors);
         }
       }
     }),

@@ -4,17 +4,17 @@ import { writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type {
   RangeReply,
-  Replicated,
   ReplicateOptions,
-  StoreAnswer,
+  ServiceMember,
   StoreCommand,
-  StoreQuestion,
+  StoreQuery,
   StoreReply,
+  StoreResult,
 } from '@synod/services';
 import type { MemberMessage, MemberTask, ReadResponse } from './cluster.js';
 import { faultyDisk, faultyTransport, installClockSkew, noFaults } from './faults/in-process.js';
 
-type Store = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
+type Store = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 
 /** The maximum size of a message between members and of the send queue for one peer, in bytes. */
 const transportLimits = { frame: 67_108_864, queue: 134_217_728 };
@@ -163,13 +163,14 @@ async function faultyIo(
 /** Reads a key linearizably, and prints the response on standard output. */
 async function respond(
   member: Store | undefined,
-  { question, key }: Exclude<MemberMessage, { readonly trouble: unknown }>,
+  { question: requestId, key }: Exclude<MemberMessage, { readonly trouble: unknown }>,
 ): Promise<void> {
-  let response: ReadResponse = { question };
+  let response: ReadResponse = { question: requestId };
   try {
     const reply = (await member?.read({ type: 'range', key: Buffer.from(key) })) as RangeReply | undefined;
     const value = reply?.kvs[0]?.value;
-    if (reply !== undefined) response = { question, value: value ? Buffer.from(value).toString() : null };
+    if (reply !== undefined)
+      response = { question: requestId, value: value ? Buffer.from(value).toString() : null };
   } catch {
     // A response without a value means that the read failed.
   }
@@ -178,8 +179,8 @@ async function respond(
 
 /** Dumps this member's local copy of all keys, one per line. */
 function dumpKeys(member: Store): string {
-  const all = Uint8Array.of(0);
-  const { kvs } = member.readStale({ type: 'range', key: all, rangeEnd: all }) as RangeReply;
+  const allKeys = Uint8Array.of(0);
+  const { kvs } = member.readStale({ type: 'range', key: allKeys, rangeEnd: allKeys }) as RangeReply;
   return kvs
     .map((kv) => `${quoted(kv.key)} ${quoted(kv.value)} ${kv.createRevision} ${kv.modRevision} ${kv.lease}\n`)
     .join('');

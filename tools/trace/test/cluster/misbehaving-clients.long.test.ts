@@ -76,7 +76,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
   it('while clients watch large values and read none', async () => {
     const member = await cappedMember();
     const store = await connectClient(member);
-    await flood(member, 30, requestFrames(50, 'follow', { type: 'watch', ...large }));
+    await flood(member, 30, requestFrames(50, 'subscribe', { type: 'watch', ...large }));
     await waitUntil(member, async () => (await member.metric('synod_watches')) === 1500);
     const changes = store.watch({ prefix: 'large/' }, { revision: 1 });
     expect(await member.rejectOnExit(writeAndRead(store))).toBe(7);
@@ -104,8 +104,8 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
     await store.put('opens', 'session 1');
     // Each of these nested arrays claims 30 million elements.
     const bomb = Buffer.from('dd01c9c380'.repeat(100), 'hex');
-    const entry = encodeEntry({ type: 'run', session: 1, sequence: 2, forget: 0, command: bomb });
-    const frames = (['stale', 'read', 'follow'] as const).map((type) => requestFrames(1, type, bomb));
+    const entry = encodeEntry({ type: 'run', session: 1, sequence: 2, ackedSequence: 0, command: bomb });
+    const frames = (['stale-read', 'read', 'subscribe'] as const).map((type) => requestFrames(1, type, bomb));
     await flood(member, 1, Buffer.concat([...frames, requestFrames(1, 'send', entry)]));
     expect(await member.rejectOnExit(writeAndRead(store))).toBe(7);
   });

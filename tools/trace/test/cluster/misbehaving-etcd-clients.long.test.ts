@@ -9,7 +9,7 @@ import {
   openSession,
   startCall,
   statusOf,
-  unfinished,
+  unfinishedMessage,
 } from '../../../../packages/cluster/services/test/etcd/raw-clients.js';
 import { cappedMember, openSocket, write } from './capped-member.js';
 
@@ -54,7 +54,7 @@ describe.runIf(process.platform === 'linux')(
   () => {
     it('while clients leave large requests unfinished', async () => {
       const { member, work, flood } = await start();
-      await flood(10, calls(110, '/etcdserverpb.KV/Put', unfinished(1_000_000), false));
+      await flood(10, calls(110, '/etcdserverpb.KV/Put', unfinishedMessage(1_000_000), false));
       expect(await member.rejectOnExit(work())).toEqual(['0', '0']);
     });
 

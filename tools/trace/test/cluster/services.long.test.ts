@@ -2,14 +2,14 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connectStore, type Replicated, replicate, store } from '@synod/services';
+import { connectStore, replicate, type ServiceMember, store } from '@synod/services';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { program } from '../../src/program.js';
 import { root } from '../synod.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-services-'));
-let member: Pick<Replicated<unknown, unknown, unknown, unknown>, 'stop'>;
+let member: Pick<ServiceMember<unknown, unknown, unknown, unknown>, 'stop'>;
 let address = '';
 
 beforeAll(async () => {

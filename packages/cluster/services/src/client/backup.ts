@@ -2,7 +2,7 @@ import { realpath, stat } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import { createBackup, openBackup, type SnapshotWriter } from '@synod/log';
 import { type ChannelOptions, RuntimeError } from '@synod/runtime';
-import { checkOptions, type Kinds } from '@synod/runtime/internal';
+import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
 import { ServiceError } from '../protocol/errors.js';
 import type { ServiceResponse } from '../protocol/messages.js';
@@ -19,14 +19,14 @@ import { checkAddresses } from './options.js';
 import { streamResponses } from './subscription.js';
 
 /** Options of `backUp`. Durations are in milliseconds. */
-export interface BackUpOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {
+export interface BackupOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {
   /** If a member sends nothing for this long, the next member is tried (default 30000). */
   readonly timeout?: number;
   /** Cancels the backup, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-const optionKinds: Kinds<BackUpOptions> = {
+const optionKinds: OptionKinds<BackupOptions> = {
   timeout: 'time',
   signal: 'signal',
   cluster: 'text',
@@ -35,7 +35,7 @@ const optionKinds: Kinds<BackUpOptions> = {
 };
 
 /** A complete, durable backup. */
-export interface BackedUp extends BackupInfo {
+export interface BackupResult extends BackupInfo {
   readonly file: string;
   /** The size of the state, in bytes. */
   readonly bytes: number;
@@ -52,8 +52,8 @@ export interface BackedUp extends BackupInfo {
 export async function backUp(
   addresses: readonly string[],
   file: string,
-  options: BackUpOptions = {},
-): Promise<BackedUp> {
+  options: BackupOptions = {},
+): Promise<BackupResult> {
   checkAddresses(addresses);
   checkOptions(options, optionKinds, 'backUp');
   const { timeout = 30_000, signal, ...channel } = options;
@@ -61,7 +61,7 @@ export async function backUp(
   return { ...(await backUpFromAny(addresses, createDialer(channel), target)), file };
 }
 
-interface BackupTarget extends Required<Pick<BackUpOptions, 'timeout'>>, Pick<BackUpOptions, 'signal'> {
+interface BackupTarget extends Required<Pick<BackupOptions, 'timeout'>>, Pick<BackupOptions, 'signal'> {
   readonly file: string;
 }
 
@@ -70,22 +70,22 @@ export async function backUpFromAny(
   addresses: readonly string[],
   dial: Dial,
   target: BackupTarget,
-): Promise<BackedUp> {
+): Promise<BackupResult> {
   const { signal } = target;
   const members = connectToCluster(addresses, dial);
   const status = await unlessAborted(
     signal,
     Promise.resolve(members.connection()).then(requestStatus),
   ).finally(() => members.close());
-  const { leader = '', addresses: all = {} } = status ?? {};
-  const { [leader]: leaderAddress, ...followers } = all;
-  const order = new Set([
+  const { leader = '', addresses: addressById = {} } = status ?? {};
+  const { [leader]: leaderAddress, ...followers } = addressById;
+  const candidates = new Set([
     ...Object.values(followers),
     ...(leaderAddress === undefined ? [] : [leaderAddress]),
     ...addresses,
   ]);
   let lastError: unknown;
-  for (const address of order) {
+  for (const address of candidates) {
     try {
       return await download(address, dial, target);
     } catch (error) {
@@ -102,37 +102,39 @@ async function download(
   address: string,
   dial: Dial,
   { file, timeout, signal }: BackupTarget,
-): Promise<BackedUp> {
+): Promise<BackupResult> {
   const channel = await dial(address, signal);
   const connection = createMemberConnection(channel);
-  const timedOut = new AbortController();
-  const startTimer = (): ReturnType<typeof setTimeout> => setTimeout(() => timedOut.abort(), timeout);
+  const timeoutController = new AbortController();
+  const startTimer = (): ReturnType<typeof setTimeout> =>
+    setTimeout(() => timeoutController.abort(), timeout);
   let timer = startTimer();
-  let lastResponse: LastResponse = 'nothing';
+  let lastResponse: LastResponse = 'none';
   const start = (onResponse: (response: ServiceResponse | undefined) => void): ResponseStream => {
     const onMessage = (response: ServiceResponse | undefined): void => {
-      lastResponse = response?.type ?? 'lost';
+      lastResponse = response?.type ?? 'disconnected';
       onResponse(response);
     };
     const stream = connection.stream(new Uint8Array(), onMessage, 'backup');
     // Responses arrive in order. If the status comes first, the member is an earlier version that ignored the request.
     const detectEarlierVersion = async (): Promise<void> => {
       const status = await requestStatus(connection);
-      if (status === undefined || lastResponse !== 'nothing') return;
-      lastResponse = 'older';
-      timedOut.abort();
+      if (status === undefined || lastResponse !== 'none') return;
+      lastResponse = 'unsupported';
+      timeoutController.abort();
     };
     void detectEarlierVersion();
     return stream;
   };
   const output = createBackupWriter(file);
   try {
-    const end = signal === undefined ? timedOut.signal : AbortSignal.any([signal, timedOut.signal]);
-    for await (const message of streamResponses(start, end)) {
+    const stopSignal =
+      signal === undefined ? timeoutController.signal : AbortSignal.any([signal, timeoutController.signal]);
+    for await (const message of streamResponses(start, stopSignal)) {
       // Time spent on the local disk does not count against the member's timeout.
       clearTimeout(timer);
-      const done = await output.handle(message as BackupMessage);
-      if (done !== undefined) return done;
+      const backup = await output.handle(message as BackupMessage);
+      if (backup !== undefined) return backup;
       timer = startTimer();
     }
     throw backupError(channel.node, lastResponse);
@@ -148,7 +150,7 @@ function createBackupWriter(file: string): {
   /**
    * Returns the backup after the last message, once it is durable. @throws RuntimeError if the file cannot be written
    */
-  readonly handle: (message: BackupMessage) => Promise<BackedUp | undefined>;
+  readonly handle: (message: BackupMessage) => Promise<BackupResult | undefined>;
   /** Removes an incomplete backup. */
   readonly discard: () => Promise<void>;
 } {
@@ -179,12 +181,12 @@ function createBackupWriter(file: string): {
 }
 
 /** The last response received from a member. */
-type LastResponse = ServiceResponse['type'] | 'nothing' | 'lost' | 'older';
+type LastResponse = ServiceResponse['type'] | 'none' | 'disconnected' | 'unsupported';
 
 function backupError(member: string, lastResponse: LastResponse): ServiceError {
   const reasons: Readonly<Partial<Record<LastResponse, string>>> = {
-    older: `${member} runs an older version that does not support backups. Upgrade it to this version.`,
-    lost: `lost the connection to ${member} before the backup was complete. Try again.`,
+    unsupported: `${member} runs an older version that does not support backups. Upgrade it to this version.`,
+    disconnected: `lost the connection to ${member} before the backup was complete. Try again.`,
     unavailable: `${member} could not confirm that its state is up to date. Check that a majority of the members is running.`,
     result: `the backup received from ${member} is incomplete or corrupt. Try again.`,
   };
@@ -208,8 +210,8 @@ async function resolveBackupPath(file: string): Promise<string> {
   if (!stats.isFile()) throw notABackup(stats.isDirectory() ? 'a directory' : 'not a regular file');
   const path = await realpath(file);
   if (stats.size === 0) return path;
-  const old = await openBackup(path).catch(() => undefined);
-  if (old === undefined) throw notABackup('not an intact backup');
-  await old.close();
+  const existing = await openBackup(path).catch(() => undefined);
+  if (existing === undefined) throw notABackup('not an intact backup');
+  await existing.close();
   return path;
 }

@@ -86,7 +86,7 @@ function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): Clus
   const prober = createLeaderProbe(discovery, timing);
   let current: ConnectedMember | undefined;
   let connecting: Promise<MemberConnection> | undefined;
-  let isUsed = false;
+  let isUsedSinceProbe = false;
   let isClosed = false;
   const switchTo = (member: ConnectedMember): MemberConnection => {
     if (isClosed) {
@@ -99,7 +99,7 @@ function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): Clus
     else current?.connection.retire();
     current = member;
     member.connection.onLeaderChange = () => {
-      isUsed = true;
+      isUsedSinceProbe = true;
       void monitor.probeNow();
     };
     discovery.recordStatus(member.status);
@@ -111,22 +111,22 @@ function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): Clus
   /** @returns whether the leader is known */
   const probeNow = async (): Promise<boolean> => {
     const probed = current;
-    if (probed?.connection.isOpen !== true || !(isUsed || probed.connection.isBusy)) return true;
-    isUsed = false;
-    const { current: refreshed, better, hasLeader } = await prober.probe(probed);
+    if (probed?.connection.isOpen !== true || !(isUsedSinceProbe || probed.connection.isBusy)) return true;
+    isUsedSinceProbe = false;
+    const { current: refreshed, betterMember, hasLeader } = await prober.probe(probed);
     if (isClosed || current?.connection !== probed.connection) {
-      void better?.connection.close();
+      void betterMember?.connection.close();
       return false;
     }
     current = refreshed;
-    if (better !== undefined) switchTo(better);
+    if (betterMember !== undefined) switchTo(betterMember);
     return hasLeader;
   };
   const monitor = createLeaderMonitor(prober, timing, () => current, probeNow);
   return {
     connection() {
       if (isClosed) return Promise.reject(clientClosedError());
-      isUsed = true;
+      isUsedSinceProbe = true;
       monitor.detectSilence();
       if (current?.connection.isOpen === true) return current.connection;
       connecting ??= discovery
@@ -166,7 +166,7 @@ interface ProbeResult {
   /** The connected member, with its refreshed status. */
   readonly current: ConnectedMember;
   /** A better member to switch to, if any. */
-  readonly better?: ConnectedMember;
+  readonly betterMember?: ConnectedMember;
   readonly hasLeader: boolean;
 }
 
@@ -202,18 +202,19 @@ function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming):
     async probe(current) {
       const { silenceTimeoutMs } = prober;
       const status = await raceTimeout(requestStatus(current.connection), silenceTimeoutMs);
-      if (status !== 'late') return findBetterMember(current, status, discovery);
+      if (status !== 'timeout') return findBetterMember(current, status, discovery);
       // The silent member is dialed again too. If it responds, only the old connection is dead.
-      const other = await discovery.connectBest().catch(() => undefined);
+      const candidate = await discovery.connectBest().catch(() => undefined);
       const { member } = current.status;
       // A member that others still follow may just be busy, and they would forward requests to it anyway.
-      const isFollowed = other?.status.member !== member && other?.status.leader === member;
+      const isFollowed = candidate?.status.member !== member && candidate?.status.leader === member;
       const isBetter = isSilent(
         current.connection,
         isFollowed ? busyLeaderFactor * silenceTimeoutMs : silenceTimeoutMs,
       );
-      const result = choose({ ...current, rank: 0 }, current, other, isBetter);
-      if (result.better !== undefined) switches = { count: recentSwitches() + 1, lastAt: performance.now() };
+      const result = toProbeResult({ ...current, rank: 0 }, current, candidate, isBetter);
+      if (result.betterMember !== undefined)
+        switches = { count: recentSwitches() + 1, lastAt: performance.now() };
       return result;
     },
   };
@@ -229,27 +230,33 @@ async function findBetterMember(
   discovery.recordStatus(status);
   const refreshed = { ...current, status, rank: rankOf(status) };
   if (refreshed.rank === 2) return { current: refreshed, hasLeader: true };
-  const other = await discovery.connectBest(leaderAddress(status)).catch(() => undefined);
-  return choose(refreshed, refreshed, other, other !== undefined && other.rank > refreshed.rank);
+  const candidate = await discovery.connectBest(leaderAddress(status)).catch(() => undefined);
+  return toProbeResult(
+    refreshed,
+    refreshed,
+    candidate,
+    candidate !== undefined && candidate.rank > refreshed.rank,
+  );
 }
 
 /** @param ifSwitching returned as `current` if the other member is better; otherwise `ifStaying` is returned */
-function choose(
+function toProbeResult(
   ifSwitching: ConnectedMember,
   ifStaying: ConnectedMember,
-  other: ConnectedMember | undefined,
+  candidate: ConnectedMember | undefined,
   isBetter: boolean,
 ): ProbeResult {
-  const hasLeader = other?.rank === 2;
-  if (other !== undefined && isBetter) return { current: ifSwitching, better: other, hasLeader };
-  void other?.connection.close();
+  const hasLeader = candidate?.rank === 2;
+  if (candidate !== undefined && isBetter)
+    return { current: ifSwitching, betterMember: candidate, hasLeader };
+  void candidate?.connection.close();
   return { current: ifStaying, hasLeader };
 }
 
-/** @returns `late` on timeout. Input that arrived while this process was paused is read before the timeout fires */
-function raceTimeout<T>(work: Promise<T>, timeoutMs: number): Promise<T | 'late'> {
+/** @returns `timeout` if it expires. Input that arrived while this process was paused is read before the timeout fires */
+function raceTimeout<T>(work: Promise<T>, timeoutMs: number): Promise<T | 'timeout'> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => setImmediate(() => resolve('late')), timeoutMs);
+    const timer = setTimeout(() => setImmediate(() => resolve('timeout')), timeoutMs);
     const end = (): void => clearTimeout(timer);
     work.then(resolve, reject).finally(end);
   });

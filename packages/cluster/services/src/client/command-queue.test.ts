@@ -10,7 +10,7 @@ test('a command that is in flight when its session is abandoned still learns whe
       respond = resolve;
     });
   const noop = (): void => {};
-  const queue = new CommandQueue({ session: 1, send, timeout: 10_000, onAlive: noop, onEnded: noop });
+  const queue = new CommandQueue({ session: 1, send, timeoutMs: 10_000, onAlive: noop, onEnded: noop });
   const result = queue.run(encodeData('a')).catch((error: unknown) => error);
   queue.end(undefined);
   respond({ type: 'ended', last: 1 });
@@ -21,7 +21,7 @@ test('a command that is cancelled while it is queued is never sent', async () =>
   const responders: ((outcome: Outcome) => void)[] = [];
   const send = (): Promise<Outcome> => new Promise((resolve) => void responders.push(resolve));
   const noop = (): void => {};
-  const queue = new CommandQueue({ session: 1, send, timeout: 300_000, onAlive: noop, onEnded: noop });
+  const queue = new CommandQueue({ session: 1, send, timeoutMs: 300_000, onAlive: noop, onEnded: noop });
   let shouldSend = true;
   // The first command fills the window, so the second waits.
   const first = queue.run(new Uint8Array(5_000_000));

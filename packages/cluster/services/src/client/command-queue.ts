@@ -9,14 +9,13 @@ export type Send = (entry: Uint8Array) => Promise<Outcome>;
 export interface QueueOptions {
   readonly session: number;
   readonly send: Send;
-  /** The command timeout, in milliseconds. */
-  readonly timeout: number;
+  readonly timeoutMs: number;
   /** Called when a response shows that the session is open, with the time at which the request was sent. */
   readonly onAlive: (sentAt: number) => void;
   /** Called when the log reports that the session has ended. */
   readonly onEnded: () => void;
   /** Aborted when a new cluster has replaced this one. No command of the session executes there. */
-  readonly over?: AbortSignal | undefined;
+  readonly clusterReplaced?: AbortSignal | undefined;
   readonly maxCommandBytes?: (() => number | undefined) | undefined;
 }
 
@@ -25,7 +24,7 @@ const maxInFlight = 512;
 const maxQueued = 16_384;
 const maxTotalBytes = 134_217_728;
 
-/** Keep-alives would be delayed behind more data than this. */
+/** The size limit of the commands in flight. More data would delay keep-alives. */
 const maxInFlightBytes = 4_194_304;
 
 /** How long `finish` waits while the cluster cannot execute commands. */
@@ -37,7 +36,7 @@ const entryHeaderBytes = 64;
 
 interface Command {
   readonly bytes: Uint8Array;
-  readonly resolve: (answer: unknown) => void;
+  readonly resolve: (result: unknown) => void;
   readonly reject: (error: unknown) => void;
   readonly shouldSend: (() => boolean) | undefined;
   isInFlight: boolean;
@@ -49,9 +48,9 @@ const timeoutMessage =
   'the command timed out, but may still be executed. ' +
   'Before retrying, check whether it was, or await the "outcome" property of this error.';
 
-function settle({ resolve, reject }: Command, answer: Uint8Array): void {
+function settle({ resolve, reject }: Command, result: Uint8Array): void {
   try {
-    resolve(decodeResult(answer));
+    resolve(decodeResult(result));
   } catch (error) {
     reject(error);
   }
@@ -62,12 +61,12 @@ export class CommandQueue {
   readonly #options: QueueOptions;
   /** Sent commands without a result yet, by sequence number. */
   readonly #sent = new Map<number, Command>();
-  /** Commands that have not been sent yet, by ticket. */
+  /** Commands that have not been sent yet, by queue ID. */
   readonly #queued = new Map<number, Command>();
   /** The size of all commands, and of the sent ones. */
   #bytes = 0;
   #sentBytes = 0;
-  #lastTicket = 0;
+  #lastQueueId = 0;
   /** The last sequence number used. All commands before `#firstUnanswered` have their results. */
   #lastSequence = 0;
   #firstUnanswered = 1;
@@ -102,11 +101,11 @@ export class CommandQueue {
   async run(bytes: Uint8Array, shouldSend?: () => boolean): Promise<unknown> {
     const error = this.#admissionError(bytes);
     if (error !== undefined) throw error;
-    this.#lastTicket += 1;
-    const ticket = this.#lastTicket;
+    this.#lastQueueId += 1;
+    const queueId = this.#lastQueueId;
     this.#bytes += bytes.length;
     const outcome = new Promise<unknown>((resolve, reject) => {
-      this.#queued.set(ticket, {
+      this.#queued.set(queueId, {
         bytes,
         resolve,
         reject,
@@ -116,8 +115,8 @@ export class CommandQueue {
       });
     });
     this.#fillWindow();
-    return withTimeout(this.#options.timeout, outcome, () => {
-      if (!this.#queued.delete(ticket))
+    return withTimeout(this.#options.timeoutMs, outcome, () => {
+      if (!this.#queued.delete(queueId))
         return new ServiceError('outcome-unknown', timeoutMessage, { outcome });
       this.#bytes -= bytes.length;
       return new ServiceError(
@@ -142,9 +141,9 @@ export class CommandQueue {
 
   /** Sends queued commands while the window has space. */
   #fillWindow(): void {
-    for (const [ticket, command] of this.#queued) {
+    for (const [queueId, command] of this.#queued) {
       if (this.#sent.size >= maxInFlight || this.#sentBytes >= maxInFlightBytes) return;
-      this.#queued.delete(ticket);
+      this.#queued.delete(queueId);
       if (command.shouldSend?.() === false) {
         this.#bytes -= command.bytes.length;
         command.reject(new ServiceError('not-executed', 'the command was cancelled before it was sent.'));
@@ -167,7 +166,7 @@ export class CommandQueue {
         type: 'run',
         session,
         sequence,
-        forget: this.#firstUnanswered - 1,
+        ackedSequence: this.#firstUnanswered - 1,
         command: command.bytes,
       }),
     );
@@ -222,16 +221,17 @@ export class CommandQueue {
   }
 
   /**
-   * Fails all commands because the session has ended. @param last the sequence number of its last executed command, if
-   * known
+   * Fails all commands because the session has ended.
+   *
+   * @param lastExecuted the sequence number of its last executed command, if known
    */
-  end(last: number | undefined): void {
+  end(lastExecuted: number | undefined): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     clearTimeout(this.#retryTimer);
     for (const [sequence, command] of this.#sent) {
       // Leave a command that is in flight: its own response is more informative.
-      if (last !== undefined || !command.isInFlight) this.#fail(sequence, command, last);
+      if (lastExecuted !== undefined || !command.isInFlight) this.#fail(sequence, command, lastExecuted);
     }
     for (const { reject } of this.#queued.values()) reject(this.#endedError(false));
     this.#queued.clear();
@@ -239,17 +239,19 @@ export class CommandQueue {
   }
 
   /**
-   * Fails a sent command of an ended session. @param last the sequence number of the last executed command, if known
+   * Fails a sent command of an ended session.
+   *
+   * @param lastExecuted the sequence number of the last executed command, if known
    */
-  #fail(sequence: number, command: Command, last?: number): void {
+  #fail(sequence: number, command: Command, lastExecuted?: number): void {
     if (!this.#sent.has(sequence)) return;
     this.#remove(sequence, command);
-    const isKnown = last !== undefined || !command.mayHaveExecuted;
-    command.reject(this.#endedError(isKnown ? sequence <= (last ?? 0) : undefined));
+    const isKnown = lastExecuted !== undefined || !command.mayHaveExecuted;
+    command.reject(this.#endedError(isKnown ? sequence <= (lastExecuted ?? 0) : undefined));
   }
 
   #endedError(executed: boolean | undefined): ServiceError {
-    const { over: clusterReplaced } = this.#options;
+    const { clusterReplaced } = this.#options;
     if (executed === false && clusterReplaced?.aborted === true)
       return clusterReplaced.reason as ServiceError;
     if (executed === undefined) {

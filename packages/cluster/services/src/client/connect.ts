@@ -120,16 +120,16 @@ interface ClusterContext {
 }
 
 function createContext(cluster: ClusterConnection, { ttl, timeout }: ClientTiming): ClusterContext {
-  const replaced = new AbortController();
+  const replacedController = new AbortController();
   const send = (entry: Uint8Array): Promise<Outcome> => sendEntry(cluster, entry);
   cluster.onSuccessor = () => {
-    replaced.abort(newClusterError());
+    replacedController.abort(newClusterError());
     keepAliveBatcherFor(send).end();
   };
   const options = {
     timeout,
     why: () => cluster.unavailableReason?.(),
-    over: replaced.signal,
+    over: replacedController.signal,
     maxCommandBytes: () => cluster.maxCommandBytes?.(),
   };
   return { cluster, send, options, session: createReopeningSession(send, { ...options, ttl }) };
@@ -143,16 +143,16 @@ export function createServiceClient<Command, Result, Query, Reply>(
   dial: Dial,
   timing: ClientTiming,
 ): ServiceClient<Command, Result, Query, Reply> {
-  const closing = new AbortController();
+  const shutdown = new AbortController();
   // Every subscription listens to this signal.
-  setMaxListeners(0, closing.signal);
+  setMaxListeners(0, shutdown.signal);
   // An open connection keeps the process alive. This timer does so between connections.
   const keepProcessAlive = setInterval(() => {}, maxTimerMs);
-  let latest = createContext(initialCluster, timing);
+  let latestContext = createContext(initialCluster, timing);
   const currentContext = (): ClusterContext => {
-    const { successor } = latest.cluster;
-    if (successor !== undefined) latest = createContext(successor, timing);
-    return latest;
+    const { successor } = latestContext.cluster;
+    if (successor !== undefined) latestContext = createContext(successor, timing);
+    return latestContext;
   };
   /** The cluster that this client's commands have been sent to, if there were any. */
   let commandContext: ClusterContext | undefined;
@@ -174,16 +174,16 @@ export function createServiceClient<Command, Result, Query, Reply>(
       }
     },
     read: (query) => runQuery('read', query) as Promise<Reply>,
-    readStale: (query) => runQuery('stale', query) as Promise<Reply>,
+    readStale: (query) => runQuery('stale-read', query) as Promise<Reply>,
     subscribe: (query, signal) => {
-      const end = signal === undefined ? closing.signal : AbortSignal.any([closing.signal, signal]);
-      return subscribe(currentCluster(), query, end) as AsyncIterableIterator<Reply>;
+      const stopSignal = signal === undefined ? shutdown.signal : AbortSignal.any([shutdown.signal, signal]);
+      return subscribe(currentCluster(), query, stopSignal) as AsyncIterableIterator<Reply>;
     },
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     follow: (query, signal) => client.subscribe(query, signal),
     status: () => runQuery('status') as Promise<ServiceStatus>,
     async openSession(ttl) {
-      if (closing.signal.aborted) throw clientClosedError();
+      if (shutdown.signal.aborted) throw clientClosedError();
       const { send, options } = currentContext();
       const lease = await openSession(send, { ...options, ttl }).catch((error: unknown) => {
         // The session had no state to lose yet, so open it in the new cluster.
@@ -198,11 +198,11 @@ export function createServiceClient<Command, Result, Query, Reply>(
       return lease;
     },
     async close() {
-      closing.abort();
+      shutdown.abort();
       // Pending calls may rely on a lock, so release the leases only afterwards.
-      await Promise.all([drain(), latest.session.close()]);
+      await Promise.all([drain(), latestContext.session.close()]);
       await Promise.all([...leases].map((lease) => lease.close()));
-      await Promise.all([quorumReader.close(), latest.cluster.close()]);
+      await Promise.all([quorumReader.close(), latestContext.cluster.close()]);
       clearInterval(keepProcessAlive);
     },
   };
@@ -234,13 +234,13 @@ interface QueryRunner {
   readonly drain: () => Promise<void>;
 }
 
-type RunQuery = (type: 'read' | 'stale' | 'status', query?: unknown) => Promise<unknown>;
+type RunQuery = (type: 'read' | 'stale-read' | 'status', query?: unknown) => Promise<unknown>;
 
 /** Runs queries and retries them, which is safe because they are read-only. */
 function createQueryRunner(
   currentCluster: () => ClusterConnection,
   quorumReader: QuorumReader,
-  timeout: number,
+  timeoutMs: number,
 ): QueryRunner {
   let inFlight = 0;
   /** Called when the last query in flight finishes. */
@@ -273,7 +273,7 @@ function createQueryRunner(
     };
     inFlight += 1;
     try {
-      return await withTimeout(timeout, retry(), () => {
+      return await withTimeout(timeoutMs, retry(), () => {
         caller.isWaiting = false;
         return noQuorumError(
           currentCluster().unavailableReason?.() ??

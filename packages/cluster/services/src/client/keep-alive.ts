@@ -3,7 +3,7 @@ import { semaphore } from '../util/async.js';
 import type { Send } from './command-queue.js';
 
 /** A session that is being kept alive. */
-export interface KeptAliveSession {
+export interface KeepAliveRegistration {
   readonly id: number;
   readonly ttl: number;
   /** When the last acknowledged keep-alive was sent. */
@@ -11,13 +11,13 @@ export interface KeptAliveSession {
   /** Called when a keep-alive is acknowledged, with the time at which it was sent. */
   onAlive(sentAt: number): void;
   /** Called when the log reports that the session has ended, with the sequence number of its last command if known. */
-  onEnded(last: number | undefined): void;
+  onEnded(lastExecuted: number | undefined): void;
 }
 
 /** Sends the keep-alives of all sessions of a client, batching many into one log entry. */
 export interface KeepAliveBatcher {
-  add(session: KeptAliveSession): void;
-  delete(session: KeptAliveSession): void;
+  add(session: KeepAliveRegistration): void;
+  delete(session: KeepAliveRegistration): void;
   /** Reports every session as ended. */
   end(): void;
   /**
@@ -42,7 +42,7 @@ export function keepAliveBatcherFor(send: Send): KeepAliveBatcher {
 }
 
 function createKeepAliveBatcher(send: Send): KeepAliveBatcher {
-  const registered = new Set<KeptAliveSession>();
+  const registered = new Set<KeepAliveRegistration>();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let nextCheckAt = Infinity;
   const scheduleCheck = (delayMs: number): void => {
@@ -55,7 +55,7 @@ function createKeepAliveBatcher(send: Send): KeepAliveBatcher {
   const check = (): void => {
     nextCheckAt = Infinity;
     const now = performance.now();
-    const hasUsedTtlFraction = ({ confirmedAt, ttl }: KeptAliveSession, divisor: number): boolean =>
+    const hasUsedTtlFraction = ({ confirmedAt, ttl }: KeepAliveRegistration, divisor: number): boolean =>
       now - confirmedAt >= Math.min(ttl, 3 * maxIntervalMs) / divisor;
     const sessions = [...registered];
     // Sessions that would be due at the next check join the batch.
@@ -69,7 +69,7 @@ function createKeepAliveBatcher(send: Send): KeepAliveBatcher {
     }
     scheduleCheck(sessions.reduce((min, { ttl }) => Math.min(min, ttl / 6), maxIntervalMs / 2));
   };
-  const renew = async (sessions: readonly KeptAliveSession[]): Promise<void> => {
+  const renew = async (sessions: readonly KeepAliveRegistration[]): Promise<void> => {
     const sentAt = performance.now();
     const outcome = await send(encodeEntry({ type: 'renew', sessions: sessions.map(({ id }) => id) }));
     if (outcome.type === 'open') for (const session of sessions) session.onAlive(sentAt);

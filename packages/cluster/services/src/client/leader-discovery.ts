@@ -23,7 +23,7 @@ export interface ConnectedMember {
   readonly address: string;
   readonly connection: MemberConnection;
   readonly status: ServiceStatus;
-  /** 2: it is the leader. 1: it knows the leader. 0: it cannot serve requests now. */
+  /** How suitable it is to connect to. 2: it is the leader. 1: it knows the leader. 0: it cannot serve requests now. */
   readonly rank: 0 | 1 | 2;
 }
 
@@ -105,49 +105,49 @@ async function findBest(
   dial: Dial,
   options: SearchOptions,
 ): Promise<ConnectedMember> {
-  const tried = new Set<string>();
+  const attempted = new Set<string>();
   let inFlight = 0;
   const candidates: ConnectedMember[] = [];
   const failures: unknown[] = [];
   // Cancels the remaining attempts, which could keep the process alive for seconds.
-  const decided = new AbortController();
-  setMaxListeners(0, decided.signal);
+  const finishController = new AbortController();
+  setMaxListeners(0, finishController.signal);
   return new Promise((resolve, reject) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const decide = (): void => {
-      if (decided.signal.aborted) return;
-      decided.abort();
+    const finish = (): void => {
+      if (finishController.signal.aborted) return;
+      finishController.abort();
       clearTimeout(timer);
       const [best, ...rest] = candidates.toSorted((a, b) => b.rank - a.rank);
       for (const { connection } of rest) void connection.close();
-      if (best === undefined) reject(unreachableError([...tried], failures));
+      if (best === undefined) reject(unreachableError([...attempted], failures));
       else resolve(best);
     };
-    const tryAddress = async (address: string): Promise<void> => {
-      if (tried.has(address)) return;
-      tried.add(address);
+    const probeAddress = async (address: string): Promise<void> => {
+      if (attempted.has(address)) return;
+      attempted.add(address);
       inFlight += 1;
       try {
-        const member = await connectToMember(address, dial, { ...options, signal: decided.signal });
-        if (decided.signal.aborted) {
+        const member = await connectToMember(address, dial, { ...options, signal: finishController.signal });
+        if (finishController.signal.aborted) {
           void member.connection.close();
           return;
         }
         candidates.push(member);
         const leader = leaderAddress(member.status);
-        if (member.rank === 2) decide();
+        if (member.rank === 2) finish();
         else {
-          if (leader !== undefined) void tryAddress(leader);
-          timer ??= setTimeout(decide, options.leaderGraceMs);
+          if (leader !== undefined) void probeAddress(leader);
+          timer ??= setTimeout(finish, options.leaderGraceMs);
         }
       } catch (error) {
         failures.push(error);
       }
       inFlight -= 1;
-      if (inFlight === 0) decide();
+      if (inFlight === 0) finish();
     };
-    for (const address of addresses) void tryAddress(address);
-    if (inFlight === 0) decide();
+    for (const address of addresses) void probeAddress(address);
+    if (inFlight === 0) finish();
   });
 }
 
@@ -211,12 +211,12 @@ export async function connectToMember(
   );
 }
 
-function unreachableError(tried: readonly string[], failures: readonly unknown[]): unknown {
+function unreachableError(attempted: readonly string[], failures: readonly unknown[]): unknown {
   const newClusterError = failures.find(
     (error) => error instanceof RuntimeError && error.code === newClusterCode,
   );
   if (newClusterError !== undefined) return newClusterError;
   const [first] = failures;
-  if (tried.length < 2 || !(first instanceof RuntimeError)) return first;
-  return new RuntimeError(first.code, `No member is reachable at ${tried.join(', ')}. ${first.message}`);
+  if (attempted.length < 2 || !(first instanceof RuntimeError)) return first;
+  return new RuntimeError(first.code, `No member is reachable at ${attempted.join(', ')}. ${first.message}`);
 }

@@ -34,7 +34,7 @@ export interface MemberConnection {
   stream(
     body: Uint8Array,
     onResponse: (response: ServiceResponse | undefined) => void,
-    type?: 'follow' | 'backup',
+    type?: 'subscribe' | 'backup',
   ): ResponseStream;
   /** Closes the connection once pending requests finish, or after a short timeout. Streams end immediately. */
   retire(): void;
@@ -111,7 +111,7 @@ export function createMemberConnection(channel: ClientChannel): MemberConnection
   channel.onAnswer = (bytes) => {
     const response = decodeServiceResponse(bytes);
     activity.record();
-    if (response?.type === 'news') connection.onLeaderChange();
+    if (response?.type === 'leader-changed') connection.onLeaderChange();
     const request = response && pending.get(response.id);
     if (response === undefined || request === undefined) return;
     if (!request.isStream) finish(response.id);
@@ -138,16 +138,16 @@ export function createMemberConnection(channel: ClientChannel): MemberConnection
         if (isOpen) start(type, body, pendingRequest(resolve));
         else resolve(undefined);
       }),
-    stream(query, onResponse, type = 'follow') {
+    stream(query, onResponse, type = 'subscribe') {
       const id = isOpen && !isRetired ? start(type, query, pendingRequest(onResponse, true)) : 0;
       if (id === 0) queueMicrotask(() => onResponse(undefined));
-      const sendControl = (kind: 'taken' | 'end', body: Uint8Array): void => {
+      const sendControl = (kind: 'ack' | 'cancel', body: Uint8Array): void => {
         if (pending.has(id)) channel.send(encodeServiceRequest({ type: kind, id, body }));
       };
       return {
-        acknowledge: (bytes) => sendControl('taken', encodeByteCount(bytes)),
+        acknowledge: (bytes) => sendControl('ack', encodeByteCount(bytes)),
         end() {
-          sendControl('end', new Uint8Array());
+          sendControl('cancel', new Uint8Array());
           if (pending.has(id)) finish(id);
         },
       };

@@ -1,5 +1,5 @@
 import { type ChannelOptions, parseAddress, RuntimeError } from '@synod/runtime';
-import type { Kinds } from '@synod/runtime/internal';
+import type { OptionKinds } from '@synod/runtime/internal';
 
 /** Options of a client. Durations are in milliseconds. */
 export interface ServiceClientOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {
@@ -11,7 +11,7 @@ export interface ServiceClientOptions extends Omit<ChannelOptions, 'limits' | 'a
   readonly wait?: number;
 }
 
-export const clientOptionKinds: Kinds<ServiceClientOptions> = {
+export const clientOptionKinds: OptionKinds<ServiceClientOptions> = {
   ttl: 'number',
   timeout: 'time',
   wait: 'number',

@@ -19,7 +19,7 @@ export interface QuorumReader {
 /** Connections to the leader and to a second member of the same cluster. */
 interface ReadPair {
   readonly leader: MemberConnection;
-  readonly other: MemberConnection;
+  readonly follower: MemberConnection;
 }
 
 /** A client that reads less often than this does not get a second connection. */
@@ -39,24 +39,25 @@ export function createQuorumReader(dial: Dial): QuorumReader {
   let retryAt = 0;
   let backoffMs = minBackoffMs;
   let dialCount = 0;
-  const closing = new AbortController();
+  const closeController = new AbortController();
   const backOff = (): void => {
     retryAt = performance.now() + backoffMs;
     backoffMs = Math.min(2 * backoffMs, maxBackoffMs);
   };
   const connectSecond = async (leader: MemberConnection): Promise<void> => {
     retryAt = Infinity;
-    void pair?.other.close();
+    void pair?.follower.close();
     pair = undefined;
     dialCount += 1;
-    const other = await dialSecondMember(leader, dial, { rotation: dialCount, signal: closing.signal }).catch(
-      () => undefined,
-    );
+    const follower = await dialSecondMember(leader, dial, {
+      rotation: dialCount,
+      signal: closeController.signal,
+    }).catch(() => undefined);
     backOff();
-    if (other === undefined) return;
-    if (closing.signal.aborted) void other.close();
+    if (follower === undefined) return;
+    if (closeController.signal.aborted) void follower.close();
     else {
-      pair = { leader, other };
+      pair = { leader, follower };
       retryAt = 0;
     }
   };
@@ -66,7 +67,7 @@ export function createQuorumReader(dial: Dial): QuorumReader {
       const isFrequent = now - lastReadAt < maxReadGapMs;
       lastReadAt = now;
       if (now < retryAt || !isFrequent) return leader.request('read', query);
-      if (pair?.leader !== leader || !pair.other.isOpen) {
+      if (pair?.leader !== leader || !pair.follower.isOpen) {
         void connectSecond(leader);
         return leader.request('read', query);
       }
@@ -76,13 +77,13 @@ export function createQuorumReader(dial: Dial): QuorumReader {
         return response;
       }
       // Try the third member, which may be closer.
-      if (backoffMs === maxBackoffMs) void pair.other.close();
+      if (backoffMs === maxBackoffMs) void pair.follower.close();
       backOff();
       return leader.request('read', query);
     },
     async close() {
-      closing.abort();
-      await pair?.other.close();
+      closeController.abort();
+      await pair?.follower.close();
     },
   };
 }
@@ -94,21 +95,23 @@ export function createQuorumReader(dial: Dial): QuorumReader {
  * `Confirm`, which may occur in either order.
  */
 async function readWithConfirmation(
-  { leader, other }: ReadPair,
+  { leader, follower }: ReadPair,
   query: Uint8Array,
 ): Promise<ServiceResponse | 'unconfirmed' | undefined> {
   const startedAt = performance.now();
   // Send to the leader first, because it has more work to do.
-  const reading = leader.request('glance', query);
-  const confirming = other.request('confirm');
-  const response = await reading;
-  if (response?.type !== 'glanced') return response;
+  const pendingRead = leader.request('unconfirmed-read', query);
+  const pendingConfirmation = follower.request('confirm');
+  const response = await pendingRead;
+  if (response?.type !== 'ballot-position') return response;
   // The leader's own ReadIndex round would take about as long as its response did.
   const timeoutMs = Math.max(minConfirmTimeoutMs, performance.now() - startedAt);
-  const confirmation = await withTimeout(timeoutMs, confirming, () => undefined).catch(() => undefined);
+  const confirmation = await withTimeout(timeoutMs, pendingConfirmation, () => undefined).catch(
+    () => undefined,
+  );
   const { id, body, configuration, ballot } = response;
   const isConfirmed =
-    confirmation?.type === 'glanced' &&
+    confirmation?.type === 'ballot-position' &&
     confirmation.configuration === configuration &&
     confirmation.ballot <= ballot;
   return isConfirmed ? { type: 'result', id, body } : 'unconfirmed';
@@ -126,7 +129,7 @@ async function dialSecondMember(
   { rotation, signal }: { readonly rotation: number; readonly signal: AbortSignal },
 ): Promise<MemberConnection | undefined> {
   const status = await requestStatus(leader);
-  // Earlier versions would not respond to these requests.
+  // `glances` announces support for these reads. Earlier versions would not respond to the requests.
   if (status?.glances !== true || status.identity === undefined) return undefined;
   const { member, identity, addresses } = status;
   const peerAddresses = Object.entries(addresses).flatMap(([id, address]) =>
@@ -135,12 +138,16 @@ async function dialSecondMember(
   const address = peerAddresses[rotation % peerAddresses.length];
   // With more than three members, two are not a quorum.
   if (address === undefined || peerAddresses.length > 2) return undefined;
-  const { connection, status: otherStatus } = await connectToMember(address, dial, {
+  const { connection, status: followerStatus } = await connectToMember(address, dial, {
     statusTimeoutMs,
     identity,
     signal,
   });
-  if (otherStatus.glances !== true || otherStatus.identity !== identity || otherStatus.member === member) {
+  if (
+    followerStatus.glances !== true ||
+    followerStatus.identity !== identity ||
+    followerStatus.member === member
+  ) {
     void connection.close();
     return undefined;
   }

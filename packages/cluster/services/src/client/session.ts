@@ -5,7 +5,7 @@ import { clientClosedError, ServiceError } from '../protocol/errors.js';
 import type { Outcome } from '../protocol/results.js';
 import { backoffWithJitter, maxTimerMs, withTimeout } from '../util/async.js';
 import { CommandQueue, type Send } from './command-queue.js';
-import { type KeptAliveSession, keepAliveBatcherFor } from './keep-alive.js';
+import { type KeepAliveRegistration, keepAliveBatcherFor } from './keep-alive.js';
 
 export interface SessionOptions {
   /** The session's TTL in milliseconds. It expires after this long without a command or keep-alive. */
@@ -91,7 +91,7 @@ async function openCommandSession(send: Send, options: SessionOptions): Promise<
 }
 
 function createSession(send: Send, id: number, openedAt: number, options: SessionOptions): CommandSession {
-  const { ttl, timeout, over: clusterReplaced } = options;
+  const { ttl, timeout, over: clusterReplaced, maxCommandBytes } = options;
   const endController = new AbortController();
   const keepAlives = keepAliveBatcherFor(send);
   let confirmedAt = openedAt;
@@ -104,7 +104,8 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
     clearTimeout(expiryTimer);
     endController.abort(clusterReplaced?.aborted === true ? clusterReplaced.reason : sessionEndedError(ttl));
   };
-  const commands = new CommandQueue({ ...options, session: id, send, onAlive, onEnded: end });
+  const queueOptions = { timeoutMs: timeout, clusterReplaced, maxCommandBytes };
+  const commands = new CommandQueue({ ...queueOptions, session: id, send, onAlive, onEnded: end });
   const checkExpiry = (): void => {
     const remainingMs = confirmedAt + ttl - performance.now();
     if (remainingMs > 0) expiryTimer = setTimeout(checkExpiry, Math.min(remainingMs, maxTimerMs)).unref();
@@ -112,15 +113,15 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
   };
   let expiryTimer = setTimeout(checkExpiry, Math.min(openedAt + ttl - performance.now(), maxTimerMs)).unref();
   // Each command also counts as a keep-alive.
-  const registration: KeptAliveSession = {
+  const registration: KeepAliveRegistration = {
     id,
     ttl,
     get confirmedAt() {
       return confirmedAt;
     },
     onAlive,
-    onEnded(last) {
-      commands.end(last);
+    onEnded(lastExecuted) {
+      commands.end(lastExecuted);
       end();
     },
   };
@@ -155,7 +156,7 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
   };
 }
 
-/** The message names the unit, for callers who passed the TTL in seconds. */
+/** The message includes the unit, for callers who passed the TTL in seconds. */
 function sessionEndedError(ttl: number): ServiceError {
   const detail = `it expires after ${ttl} milliseconds without a keep-alive`;
   return new ServiceError('session-ended', `the session has ended or may have expired: ${detail}.`);

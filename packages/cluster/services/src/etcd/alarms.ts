@@ -25,9 +25,9 @@ function alarmNoteName({ alarm, memberID }: Alarm): string {
 
 /** @throws EtcdError if an alarm blocks all key and lease requests */
 export function checkAlarms(member: EtcdMember): void {
-  const { different, member: name } = member.status;
+  const { different: divergence, member: name } = member.status;
   if (
-    different?.members.includes(name) === true ||
+    divergence?.members.includes(name) === true ||
     raisedAlarms(member).some(({ alarm }) => alarm === 'CORRUPT')
   )
     throw etcdError('corrupt');

@@ -77,7 +77,7 @@ export function clusterHandlers(member: EtcdMember): ClusterHandlers {
     },
     async MemberPromote({ ID: id }, call) {
       const { peerURLs, isLearner } = await find(id, call);
-      if (!isLearner) throw etcdError('no-learner');
+      if (!isLearner) throw etcdError('not-learner');
       if (!(await admitMember(member, { id, peerURLs }, call))) throw etcdError('learner-not-ready');
       return listResponse();
     },
@@ -106,14 +106,14 @@ async function moveLeader(member: EtcdMember, id: number, call: Call): ReturnTyp
     await sleep(20)
   ) {
     if (call.hasEnded || performance.now() > deadline) throw etcdError('timed-out');
-    await member.parts.transferLeadership(name);
+    await member.context.transferLeadership(name);
   }
   return { header: member.header() };
 }
 
 function listMembers(member: EtcdMember): readonly ListedMember[] {
   const { addresses, member: localName } = member.refreshStatus();
-  const { url, peerOptions } = member.parts;
+  const { url, peerOptions } = member.context;
   const notes = member.notes().members;
   const learners = member.notes().ofKind('learner');
   const urls = new Map([...member.notes().ofKind('url'), [localName, url]]);

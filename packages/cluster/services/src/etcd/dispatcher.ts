@@ -1,4 +1,4 @@
-import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
+import { setTimeout as sleep, setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { deriveTimeouts } from '../server/election-timing.js';
 import { alarmHandlers } from './alarms.js';
 import { clusterHandlers } from './cluster.js';
@@ -142,7 +142,7 @@ async function runUnary(
   try {
     // If nghttp2 has a GOAWAY queued, it refuses this stream in the current turn and the client retries it. So wait a
     // turn before writing.
-    if (method.name !== 'Range') await turn();
+    if (method.name !== 'Range') await yieldToEventLoop();
     if (returnsValues(method, request)) await call.withTimeout(timeoutMs, call.waitToWrite());
     call.checkActive();
     call.send(await handler(request, call));

@@ -6,11 +6,11 @@ import type { EtcdMember } from './member.js';
 import { etcdError } from './wire/errors.js';
 
 /** `member` is undefined while the node is starting, and `learner` is set if it has to wait to be added. */
-type Node = Pick<Dispatcher, 'member' | 'learner'>;
+type NodeState = Pick<Dispatcher, 'member' | 'learner'>;
 type Response = readonly [status: number, body: object | string];
 
 /** Returns why the check fails, or undefined if it passes. */
-type Check = (node: Node) => string | undefined | Promise<string | undefined>;
+type Check = (node: NodeState) => string | undefined | Promise<string | undefined>;
 
 /** etcd's named checks, by the path that runs them all. */
 const probes: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
@@ -33,7 +33,7 @@ const probes: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
 
 /** Serves `/health`, `/livez`, `/readyz` and `/version` as etcd does. @returns undefined for any other path */
 export async function serveEndpoint(
-  node: Node,
+  node: NodeState,
   path: string,
   query: URLSearchParams,
 ): Promise<Response | undefined> {
@@ -42,12 +42,12 @@ export async function serveEndpoint(
     const reason = node.member === undefined ? 'STARTING' : await unhealthyReason(node.member, query);
     return [reason === undefined ? 200 : 503, { health: String(reason === undefined), reason: reason ?? '' }];
   }
-  const [, probe, only] = /^\/(livez|readyz)(?:\/(\w+))?$/.exec(path) ?? [];
+  const [, probe, checkName] = /^\/(livez|readyz)(?:\/(\w+))?$/.exec(path) ?? [];
   if (probe === undefined) return undefined;
   const checks = Object.entries(probes[probe] ?? {}).filter(([name]) =>
-    only === undefined ? !isExcluded(name, query) : name === only,
+    checkName === undefined ? !isExcluded(name, query) : name === checkName,
   );
-  if (only !== undefined && checks.length === 0) return undefined;
+  if (checkName !== undefined && checks.length === 0) return undefined;
   const reasons = await Promise.all(checks.map(async ([, check]) => check(node)));
   const report = checks
     .map(([name], i) => (reasons[i] === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${reasons[i]}\n`))
@@ -75,7 +75,11 @@ async function unhealthyReason(member: EtcdMember, query: URLSearchParams): Prom
 
 async function checkLinearizableRead(member: EtcdMember): Promise<string | undefined> {
   if (member.refreshStatus().leader === undefined) return 'RAFT NO LEADER';
-  return withTimeout(member.timeouts.healthCheckMs, member.parts.service.readBarrier(), () => undefined).then(
+  return withTimeout(
+    member.timeouts.healthCheckMs,
+    member.context.service.readBarrier(),
+    () => undefined,
+  ).then(
     () => undefined,
     () => `RANGE ERROR:${etcdError('timed-out').message}`,
   );

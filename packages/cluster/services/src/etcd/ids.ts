@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
-import { addressText, parseAddress } from '@synod/runtime';
+import { formatAddress, parseAddress } from '@synod/runtime';
 import type { ServiceStatus } from '../protocol/status.js';
 import { ClusterMetadata, type MemberNote } from '../store/cluster-metadata.js';
 
 /** The `HOST:PORT` of a URL; undefined if it is not a valid member URL. */
 export function urlToAddress(url = ''): string | undefined {
   const address = parseAddress(/^https?:\/\/([^/]{1,300})$/.exec(url)?.[1] ?? '');
-  return address && addressText(address);
+  return address && formatAddress(address);
 }
 
 /** Hashes a name to an id that JSON represents exactly. */

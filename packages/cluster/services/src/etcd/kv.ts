@@ -7,7 +7,7 @@ import { checkReadable } from '../store/range.js';
 import { checkAlarms, checkSpace, raiseNoSpace } from './alarms.js';
 import { type EtcdMember, toEtcdKeyValue } from './member.js';
 import { addReads, readsOf, withoutReads } from './ranges/deferred-reads.js';
-import { RangeReader, reserveFor, streamResponse } from './ranges/large-reads.js';
+import { RangeReader, reserveRangeMemory, streamResponse } from './ranges/large-reads.js';
 import { hasFewKeys, readSmallRange, readSmallTxn } from './ranges/small-reads.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/errors.js';
@@ -17,7 +17,7 @@ import type { Incoming, Outgoing } from './wire/schema.js';
 type Write = Exclude<OperationV2, AnyRange>;
 type ResultOf<Type> = ResultV2 & { readonly type: Type };
 
-/** The limit on calls bounds responses of this size, so they never wait for unread responses to drain. */
+/** Responses up to this size never wait for unread responses to drain, because the limit on calls bounds their memory. */
 const tinyReadBytes = 2048;
 
 /** The etcd KV service. */
@@ -29,11 +29,11 @@ export function kvHandlers(
       const range = parseRange({ ...toRange(request) });
       checkAlarms(member);
       if (!request.serializable) await member.keyReadBarrier(call);
-      const tiny = call.lacksCapacity ? readSmallRange(member.state(), range, tinyReadBytes) : undefined;
-      if (tiny === undefined) await call.waitToRespond();
-      const reply = tiny ?? readSmallRange(member.state(), range);
+      const tinyReply = call.lacksCapacity ? readSmallRange(member.state(), range, tinyReadBytes) : undefined;
+      if (tinyReply === undefined) await call.waitToRespond();
+      const reply = tinyReply ?? readSmallRange(member.state(), range);
       if (reply !== undefined) return rangeResponse(reply, member.header(reply.revision));
-      await reserveFor(member, call, [range]);
+      await reserveRangeMemory(member, call, [range]);
       checkReadable(member.state(), range.revision);
       const reader = new RangeReader(member, call, [range]);
       const selection = await reader.read(range, reader.revision);
@@ -80,7 +80,7 @@ async function readTxn(member: EtcdMember, txn: TransactionV2, call: Call): Retu
   const parsed = parseCommand(txn, member.state().settings) as Transaction;
   const result = readSmallTxn(member.state(), parsed) as ResultOf<'txn'> | undefined;
   if (result !== undefined) return txnResponse(result, member.header(result.revision));
-  await reserveFor(member, call, [...parsed.success, ...parsed.failure] as Range[]);
+  await reserveRangeMemory(member, call, [...parsed.success, ...parsed.failure] as Range[]);
   const { succeeded, revision } = member.query({ ...txn, success: [], failure: [] }) as ResultOf<'txn'>;
   const ranges = (succeeded ? parsed.success : parsed.failure) as readonly Range[];
   for (const range of ranges) checkReadable(member.state(), range.revision);
@@ -113,7 +113,7 @@ async function writeThenRead(
   call: Call,
 ): Promise<{ readonly header: Header; readonly response: Outgoing<'ResponseOp'> }> {
   const ranges = readsOf(command, 'all');
-  await call.withTimeout(member.timeouts.requestMs, reserveFor(member, call, ranges));
+  await call.withTimeout(member.timeouts.requestMs, reserveRangeMemory(member, call, ranges));
   const reader = new RangeReader(member, call, ranges);
   const result = await write(member, withoutReads(command), call);
   reader.advanceTo(result.revision);
@@ -145,7 +145,9 @@ function maxGrowthBytes(operation: OperationV2): number {
   if (operation.type === 'put') return operation.key.length + operation.value.length;
   if (operation.type !== 'txn') return 0;
   const { success, failure = [] } = operation;
-  return Math.max(...[success, failure].map((part) => part.reduce((sum, op) => sum + maxGrowthBytes(op), 0)));
+  return Math.max(
+    ...[success, failure].map((branch) => branch.reduce((sum, op) => sum + maxGrowthBytes(op), 0)),
+  );
 }
 
 function requireKey({ key }: { readonly key: Uint8Array }): Uint8Array {
@@ -153,7 +155,7 @@ function requireKey({ key }: { readonly key: Uint8Array }): Uint8Array {
   return key;
 }
 
-const sorts = { KEY: 'key', VERSION: 'version', CREATE: 'create', MOD: 'mod', VALUE: 'value' } as const;
+const sortTargets = { KEY: 'key', VERSION: 'version', CREATE: 'create', MOD: 'mod', VALUE: 'value' } as const;
 
 export function toRange(request: Incoming<'RangeRequest'>): AnyRange {
   const key = requireKey(request);
@@ -167,7 +169,7 @@ export function toRange(request: Incoming<'RangeRequest'>): AnyRange {
     limit: Math.max(0, request.limit),
     keysOnly: request.keys_only,
     countOnly: request.count_only,
-    sort: sorts[target],
+    sort: sortTargets[target],
     descending: order === 'DESCEND',
     minModRevision: request.min_mod_revision,
     maxModRevision: request.max_mod_revision,
@@ -212,8 +214,8 @@ function toTxn({ compare, success, failure }: Incoming<'TxnRequest'>, depth = 0)
   };
 }
 
-const results = { EQUAL: '=', GREATER: '>', LESS: '<', NOT_EQUAL: '!=' } as const;
-const targets = {
+const compareResults = { EQUAL: '=', GREATER: '>', LESS: '<', NOT_EQUAL: '!=' } as const;
+const compareTargets = {
   VERSION: ['version', 'version'],
   CREATE: ['create', 'create_revision'],
   MOD: ['mod', 'mod_revision'],
@@ -226,8 +228,14 @@ function toComparison(compare: Incoming<'Compare'>): ComparisonV2 {
   // etcd treats such a comparison as true, and writes.
   if (compare.target === undefined || compare.result === undefined)
     throw new EtcdError('invalid', 'synod: unknown compare target or result.');
-  const [target, field] = targets[compare.target];
-  return { key, rangeEnd: compare.range_end, target, result: results[compare.result], value: compare[field] };
+  const [target, field] = compareTargets[compare.target];
+  return {
+    key,
+    rangeEnd: compare.range_end,
+    target,
+    result: compareResults[compare.result],
+    value: compare[field],
+  };
 }
 
 type Header = Outgoing<'Header'>;

@@ -7,13 +7,13 @@ import { type ReadRange, readWholeRange } from '../store/pagination.js';
 import { clusterIdOf, memberIdOf, termOf, urlToAddress } from './ids.js';
 import { rangeResponse, toRange } from './kv.js';
 import { version } from './maintenance.js';
-import type { MemberParts } from './member.js';
+import type { MemberContext } from './member.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/errors.js';
 import type { Handlers } from './wire/methods.js';
 import type { Outgoing } from './wire/schema.js';
 
-export interface LearnerOptions extends Pick<MemberParts, 'url' | 'peerOptions'> {
+export interface LearnerOptions extends Pick<MemberContext, 'url' | 'peerOptions'> {
   readonly id: string;
   readonly maxRangeBytes: number;
   readonly members: Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 import { hasCode } from '../protocol/errors.js';
-import type { GrantReply, QueryV2 } from '../store/commands-v2.js';
+import type { DetachedLeaseReply, QueryV2 } from '../store/commands-v2.js';
 import { randomLeaseId } from '../store/parse-fields.js';
 import { checkAlarms, checkSpace } from './alarms.js';
 import type { EtcdMember } from './member.js';
@@ -56,8 +56,8 @@ export function leaseHandlers(member: EtcdMember): LeaseHandlers {
 }
 
 /**
- * The concurrent keep-alives of one stream. A client may send those of all its leases; the rest wait in the call's
- * buffer.
+ * The limit on concurrent keep-alives of one stream. A client may renew all its leases at once; the excess waits in the
+ * call's buffer.
  */
 const maxRenewals = 256;
 
@@ -106,10 +106,14 @@ async function ifLeaseExists<T>(id: string, work: () => Promise<T>): Promise<T |
 }
 
 /** The leader's clock expires leases. A follower counts from its own start, and could report more time than is left. */
-async function readLeaseFromLeader(member: EtcdMember, query: QueryV2, call: Call): Promise<GrantReply> {
+async function readLeaseFromLeader(
+  member: EtcdMember,
+  query: QueryV2,
+  call: Call,
+): Promise<DetachedLeaseReply> {
   await member.readBarrier(call);
   const { leader, member: localName } = member.refreshStatus();
   // This throws if the lease does not exist.
-  const localReply = member.query(query) as GrantReply;
-  return leader === localName ? localReply : ((await member.queryLeader(query)) as GrantReply);
+  const localReply = member.query(query) as DetachedLeaseReply;
+  return leader === localName ? localReply : ((await member.queryLeader(query)) as DetachedLeaseReply);
 }

@@ -37,7 +37,7 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
     async Proclaim({ leader, value }, call) {
       const { key, lease } = requireLeaderKey(leader);
       const put = { type: 'put', key, value, lease: lease === '0' ? 'keep' : lease } as const;
-      const { succeeded, revision } = await ifStillOwner(member, requireLeaderKey(leader), put, call);
+      const { succeeded, revision } = await writeIfOwner(member, requireLeaderKey(leader), put, call);
       if (!succeeded) throw new EtcdError('unknown', 'election: not leader');
       return { header: member.header(revision) };
     },
@@ -45,7 +45,7 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
       const { key } = requireLeaderKey(leader);
       return {
         header: member.header(
-          (await ifStillOwner(member, requireLeaderKey(leader), { type: 'delete', key }, call)).revision,
+          (await writeIfOwner(member, requireLeaderKey(leader), { type: 'delete', key }, call)).revision,
         ),
       };
     },
@@ -109,7 +109,7 @@ interface QueueEntry {
 }
 
 /** Runs an operation if the key still has this create revision. */
-function ifStillOwner(
+function writeIfOwner(
   member: EtcdMember,
   { key, rev }: QueueEntry,
   operation: OperationV2,
@@ -151,12 +151,12 @@ async function enqueueAndWait(
   const entry = { key, rev: stored.createRevision };
   try {
     if (value !== undefined && Buffer.compare(stored.value, value) !== 0)
-      await ifStillOwner(member, entry, put, call);
+      await writeIfOwner(member, entry, put, call);
     await waitUntilFirst(member, queue, entry, call);
     return { ...entry, lease, enqueueRevision: revision };
   } catch (error) {
     // If this member is stopping, the client retries on another one, and keeps its position.
-    if (call.hasEnded && !member.isStopping) await ifStillOwner(member, entry, { type: 'delete', key });
+    if (call.hasEnded && !member.isStopping) await writeIfOwner(member, entry, { type: 'delete', key });
     throw error;
   }
 }
@@ -168,7 +168,7 @@ async function waitUntilFirst(
   { key, rev }: QueueEntry,
   call: Call,
 ): Promise<void> {
-  const before = {
+  const predecessorQuery = {
     ...queue,
     maxCreateRevision: rev - 1,
     sort: 'create',
@@ -178,7 +178,11 @@ async function waitUntilFirst(
   for (;;) {
     if (call.hasEnded) throw etcdError('timed-out');
     await member.readBarrier(call);
-    const { kvs, revision } = member.query({ type: 'filtered-range', ...before, limit: 1 }) as RangeReply;
+    const { kvs, revision } = member.query({
+      type: 'filtered-range',
+      ...predecessorQuery,
+      limit: 1,
+    }) as RangeReply;
     const [ownKey] = (member.query({ type: 'range', key }) as RangeReply).kvs;
     if (ownKey?.createRevision !== rev) throw new EtcdError('unknown', 'mutex: session is expired');
     const [predecessor] = kvs;
@@ -198,11 +202,11 @@ async function observe(
   let lastSentRevision: number | undefined;
   for (let revision = 0; !call.hasEnded; ) {
     if (call.isCongested) {
-      await new Promise<void>((resolve) => call.whenFree(resolve));
+      await new Promise<void>((resolve) => call.whenWritable(resolve));
       continue;
     }
-    const { compacted, revision: now } = member.size();
-    if (revision <= compacted) revision = now;
+    const { compacted, revision: currentRevision } = member.size();
+    if (revision <= compacted) revision = currentRevision;
     const [kv] = firstInQueue(member, queue, revision).kvs;
     if (kv !== undefined && kv.modRevision !== lastSentRevision)
       call.send({ header: member.header(revision), kv: toEtcdKeyValue(kv) });
@@ -231,7 +235,7 @@ function nextChange(member: EtcdMember, keys: KeyRange, revision: number, call: 
     const onReply = (reply: unknown): boolean =>
       (reply as WatchReply).events.length === 0 || end((reply as WatchReply).revision);
     try {
-      unsubscribe = member.parts.service.machine.subscribe(
+      unsubscribe = member.context.service.machine.subscribe(
         { type: 'watch', ...keys, revision, inProcess: true },
         onReply,
         end,

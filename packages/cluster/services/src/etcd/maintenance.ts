@@ -10,7 +10,7 @@ import type { YieldingTask } from '../util/time-slices.js';
 import { activeAlarms, usedBytes } from './alarms.js';
 import { termOf } from './ids.js';
 import type { EtcdMember } from './member.js';
-import { lazyList, RangeReader, reserveFor, runForCall } from './ranges/large-reads.js';
+import { lazyList, RangeReader, reserveRangeMemory, runForCall } from './ranges/large-reads.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/errors.js';
 import type { Handlers } from './wire/methods.js';
@@ -41,7 +41,7 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     Status: async () => statusResponse(member),
     async Defragment() {
       // Deleted data stays on disk until the next snapshot.
-      member.parts.takeSnapshot();
+      member.context.takeSnapshot();
       return {};
     },
     Hash: async (_, call) => ({ header: member.header(), hash: (await computeHash(member, 0, call)).hash }),
@@ -60,7 +60,7 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     },
     AuthStatus: async () => ({ header: member.header(), authRevision: 1 }),
     // After this error, clients that were given a password continue without it.
-    Authenticate: () => Promise.reject(etcdError('no-auth')),
+    Authenticate: () => Promise.reject(etcdError('auth-disabled')),
     async Check({ service }) {
       if (service !== '') throw new EtcdError('notFound', 'unknown service');
       return { status: 'SERVING' };
@@ -76,14 +76,14 @@ const minDbBytes = 4096;
 
 function statusResponse(member: EtcdMember): Outgoing<'StatusResponse'> {
   const { leader, index, applied, space } = member.refreshStatus();
-  const used = Math.max(minDbBytes, usedBytes(member));
+  const dbBytes = Math.max(minDbBytes, usedBytes(member));
   const alarms = activeAlarms(member).map(({ memberID, alarm }) => `memberID:${memberID} alarm:${alarm} `);
   return {
     header: member.header(),
     version,
     storageVersion: version,
-    dbSize: Math.max(used, space?.data ?? 0),
-    dbSizeInUse: used,
+    dbSize: Math.max(dbBytes, space?.data ?? 0),
+    dbSizeInUse: dbBytes,
     dbSizeQuota: member.size().quota,
     leader: leader === undefined ? 0 : member.idOf(leader),
     raftIndex: index,
@@ -100,28 +100,31 @@ async function computeHash(
   revision: number,
   call: Call,
 ): Promise<Outgoing<'HashResponse'>> {
-  const all = parseRange({
+  const allKeys = parseRange({
     type: 'range',
     key: Uint8Array.of(0),
     rangeEnd: Uint8Array.of(0),
     revision: Math.max(0, revision),
   });
-  await reserveFor(member, call, [all]);
-  checkReadable(member.state(), all.revision);
-  const reader = new RangeReader(member, call, [all]);
+  await reserveRangeMemory(member, call, [allKeys]);
+  checkReadable(member.state(), allKeys.revision);
+  const reader = new RangeReader(member, call, [allKeys]);
   const { compacted } = member.size();
-  const { refs } = await reader.select(all, reader.revision);
+  const { refs } = await reader.select(allKeys, reader.revision);
   const hash = await runForCall(call, checksumOf(lazyList(refs, (ref) => reader.item(ref))));
-  return { hash, compact_revision: compacted || -1, hash_revision: all.revision || reader.revision };
+  return { hash, compact_revision: compacted || -1, hash_revision: allKeys.revision || reader.revision };
 }
 
-/** Each key counts as one kilobyte in addition to its bytes. */
+/** The bytes to hash before yielding. Each key counts as one kilobyte in addition to its size. */
 const hashBytesPerStep = 1_048_576;
 
 function* checksumOf(kvs: Iterable<KeyValue>): YieldingTask<number> {
   let [hash, bytes] = [crc32('keys'), 0];
-  for (const { key, value, createRevision, modRevision, version: changes, lease } of kvs) {
-    hash = crc32(`${key.length} ${value.length} ${createRevision} ${modRevision} ${changes} ${lease}`, hash);
+  for (const { key, value, createRevision, modRevision, version: keyVersion, lease } of kvs) {
+    hash = crc32(
+      `${key.length} ${value.length} ${createRevision} ${modRevision} ${keyVersion} ${lease}`,
+      hash,
+    );
     hash = crc32(value, crc32(key, hash));
     bytes += key.length + value.length + 1024;
     if (bytes < hashBytesPerStep) continue;
@@ -138,7 +141,7 @@ function sendSnapshot(member: EtcdMember, call: Call<Outgoing<'SnapshotResponse'
   const write = (bytes: Uint8Array): Promise<void> => {
     remainingBytes = isEnding && bytes.length === 32 ? 0 : Math.max(1, remainingBytes - bytes.length);
     call.send({ remaining_bytes: remainingBytes, blob: Buffer.from(bytes), version });
-    return new Promise((resolve) => call.whenFree(resolve));
+    return new Promise((resolve) => call.whenWritable(resolve));
   };
   const onResult = async (result: Uint8Array | undefined): Promise<void> => {
     if (result === undefined) throw etcdError('timed-out');
@@ -156,7 +159,7 @@ function sendSnapshot(member: EtcdMember, call: Call<Outgoing<'SnapshotResponse'
   };
   let processed = Promise.resolve();
   const backup = sendBackup(
-    { ...member.parts.service, readBarrier: () => member.readBarrier(call) },
+    { ...member.context.service, readBarrier: () => member.readBarrier(call) },
     (result) => {
       processed = processed.then(() => onResult(result)).catch((error: unknown) => call.fail(error));
     },

@@ -18,8 +18,8 @@ import type { Call } from './wire/call.js';
 import { etcdError } from './wire/errors.js';
 import type { Outgoing } from './wire/schema.js';
 
-/** The local member, and the options for connecting to its peers. */
-export interface MemberParts {
+/** The components of the local member, and the options for connecting to its peers. */
+export interface MemberContext {
   readonly service: Service;
   readonly transferLeadership: ReplicatedLog['transferLeadership'];
   readonly takeSnapshot: () => void;
@@ -35,7 +35,7 @@ const retryIntervalMs = 20;
 
 /** A member of the store, as the etcd services use it. */
 export class EtcdMember {
-  readonly parts: MemberParts;
+  readonly context: MemberContext;
   readonly timeouts: Timeouts;
   /** Cached by `refreshStatus`, because reading it costs more than a small request. */
   status: ServiceStatus;
@@ -52,9 +52,9 @@ export class EtcdMember {
   #isClosed = false;
   #client: Promise<ServiceClient> | undefined;
 
-  constructor(parts: MemberParts) {
-    const { service } = parts;
-    this.parts = parts;
+  constructor(context: MemberContext) {
+    const { service } = context;
+    this.context = context;
     this.status = service.status();
     this.timeouts = deriveTimeouts(this.status);
     // Fail immediately once the member is closed. Its sessions expire by themselves.
@@ -70,7 +70,7 @@ export class EtcdMember {
   }
 
   refreshStatus(): ServiceStatus {
-    const status = this.parts.service.status();
+    const status = this.context.service.status();
     this.status = status;
     this.#header = {
       cluster_id: clusterIdOf(status),
@@ -91,12 +91,12 @@ export class EtcdMember {
 
   /** Queries the local state, which may be stale. @throws CommandRejectedError */
   query(query: QueryV2): unknown {
-    return this.parts.service.machine.query(query);
+    return this.context.service.machine.query(query);
   }
 
   /** The store's state itself, for reads that take several steps. Only the log may change it. */
   state(): State {
-    return this.parts.service.machine.query(stateQuery) as State;
+    return this.context.service.machine.query(stateQuery) as State;
   }
 
   size(): StoreSize {
@@ -115,7 +115,7 @@ export class EtcdMember {
     for (;;) {
       if (this.status.leader === undefined) await this.waitForLeader(call, deadline);
       try {
-        return await this.parts.service.readBarrier();
+        return await this.context.service.readBarrier();
       } catch {
         await this.#sleepBeforeRetry(call, deadline);
       }
@@ -131,7 +131,7 @@ export class EtcdMember {
     const deadline = performance.now() + this.timeouts.requestMs;
     if (leader === undefined) return this.readBarrier(call, deadline);
     try {
-      await this.parts.service.readBarrier();
+      await this.context.service.readBarrier();
     } catch {
       if ((await this.waitForLeader(call, deadline)) !== leader) throw etcdError('leader-changed');
       await this.readBarrier(call, deadline);
@@ -141,7 +141,7 @@ export class EtcdMember {
   /** Queries the leader over the native protocol. @throws ServiceError or EtcdError */
   async queryLeader(query: QueryV2): Promise<unknown> {
     this.#client ??= connectService(Object.values(this.status.addresses), {
-      ...this.parts.peerOptions,
+      ...this.context.peerOptions,
       timeout: this.timeouts.requestMs,
     });
     const client = await this.#client.catch(() => {

@@ -18,8 +18,7 @@ const codeNames =
     /\s+/,
   );
 
-/** A write that ends with one of these codes has no result from the log. */
-const writes: ReadonlySet<Method['name']> = new Set([
+const writeMethods: ReadonlySet<Method['name']> = new Set([
   'Put',
   'DeleteRange',
   'Txn',
@@ -27,6 +26,7 @@ const writes: ReadonlySet<Method['name']> = new Set([
   'LeaseGrant',
   'LeaseRevoke',
 ]);
+/** A write that ends with one of these codes has no result from the log. */
 const failedProposalCodes: ReadonlySet<string | undefined> = new Set([
   'Canceled',
   'DeadlineExceeded',
@@ -147,7 +147,7 @@ function registerCallMetrics(registry: Registry): EtcdMetrics['observe'] {
       const { labels, counts } = series.get(method) ?? { labels: {}, counts: [] };
       counts[call.statusCode] = (counts[call.statusCode] ?? 0) + 1;
       if (!isOpenEnded(method)) latency.observe(labels, (performance.now() - startedAt) / 1000);
-      if (writes.has(method.name) && failedProposalCodes.has(codeNames[call.statusCode]))
+      if (writeMethods.has(method.name) && failedProposalCodes.has(codeNames[call.statusCode]))
         failedProposals.inc();
     });
   };

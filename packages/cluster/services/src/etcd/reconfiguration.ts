@@ -21,7 +21,7 @@ async function withLogClient<T>(
   work: (client: LogClient) => Promise<T>,
 ): Promise<T> {
   const client = await connectLog(address, {
-    ...member.parts.peerOptions,
+    ...member.context.peerOptions,
     admin: true,
     connectTimeout: 1000,
     requestTimeout: member.timeouts.requestMs,
@@ -72,14 +72,17 @@ export async function admitMember(
     )?.[0];
   let admitted = memberAtAddress();
   if (admitted === undefined) {
-    const server = await fetchStatus(member, address);
-    if (server === undefined || (name === undefined ? server.joining === undefined : server.member !== name))
+    const nodeStatus = await fetchStatus(member, address);
+    if (
+      nodeStatus === undefined ||
+      (name === undefined ? nodeStatus.joining === undefined : nodeStatus.member !== name)
+    )
       return false;
     // This member may not have applied the deletion of the note yet.
     await member.readBarrier(call);
     if (!member.notes().members.some((note) => note.id === id && note.peerURLs?.[0] === peerURLs[0]))
       return false;
-    admitted = server.member;
+    admitted = nodeStatus.member;
     if (memberAtAddress() === undefined)
       await changeMembers(
         member,
@@ -93,10 +96,10 @@ export async function admitMember(
 
 /** Publishes this member's client URL. The first note upgrades the cluster, which requires all members. */
 export async function publishUrl(member: EtcdMember): Promise<void> {
-  const { url, service } = member.parts;
-  const { member: localName, ledger = 1 } = member.status;
+  const { url, service } = member.context;
+  const { member: localName, ledger: formatVersion = 1 } = member.status;
   // Until all members support notes, this one would wait, and block client commands behind it.
-  if (!service.machine.isUpgraded && ledger < 3) return;
+  if (!service.machine.isUpgraded && formatVersion < 3) return;
   if (member.notes().ofKind('url').get(localName) !== url)
     await member.execute({ type: 'note', name: `url ${localName}`, text: url });
 }

@@ -1,6 +1,6 @@
 import {
   type Address,
-  addressText,
+  formatAddress,
   type NodeLog,
   parseAddress,
   RuntimeError,
@@ -13,7 +13,7 @@ import { skipWhileRunning } from '../util/async.js';
 import { Dispatcher } from './dispatcher.js';
 import { serveEndpoint } from './health-endpoints.js';
 import { Learner } from './learner.js';
-import { EtcdMember, type MemberParts } from './member.js';
+import { EtcdMember, type MemberContext } from './member.js';
 import { createEtcdMetrics } from './metrics.js';
 import { RangeBudget } from './ranges/range-budget.js';
 import { publishUrl, reconcileMetadata } from './reconfiguration.js';
@@ -45,8 +45,8 @@ export interface EtcdServer {
   /** Call it when the member is waiting to be added. It may be a learner. */
   serveAsLearner(): void;
   /** Starts serving requests from this member. */
-  serve(parts: Pick<MemberParts, 'service' | 'transferLeadership' | 'takeSnapshot'>): void;
-  /** Tells clients to go elsewhere, and gives running requests a moment to finish. */
+  serve(context: Pick<MemberContext, 'service' | 'transferLeadership' | 'takeSnapshot'>): void;
+  /** Sends GOAWAY so that clients fail over, and waits briefly for running requests to finish. */
   close(): Promise<void>;
 }
 
@@ -83,7 +83,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
   });
   const isWildcard = address.host === '0.0.0.0' || address.host === '::';
   const host = (isWildcard ? parseAddress(members[id] ?? '')?.host : undefined) ?? address.host;
-  const url = `${tls === undefined ? 'http' : 'https'}://${addressText({ host, port: port.port })}`;
+  const url = `${tls === undefined ? 'http' : 'https'}://${formatAddress({ host, port: port.port })}`;
   const peerOptions = { cluster, ...(tls && { tls }) };
   let timer: NodeJS.Timeout | undefined;
   let closing: Promise<void> | undefined;
@@ -106,8 +106,8 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
         ticksPerReconcile * tickMs,
       );
     },
-    serve(parts) {
-      const member = new EtcdMember({ ...parts, log, url, peerOptions, budget });
+    serve(context) {
+      const member = new EtcdMember({ ...context, log, url, peerOptions, budget });
       dispatcher.serve(member, 1000 * etcdProgress);
       void dispatcher.learner?.close();
       clearInterval(timer);
@@ -136,7 +136,7 @@ function requestLimit(member: EtcdMember | undefined, { maxRequestBytes = 0 }: E
 
 /** Returns the task to run on each tick. */
 function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => void {
-  const { service, log } = member.parts;
+  const { service, log } = member.context;
   const rateLimitedLog = createRateLimitedLog(log);
   let [ticks, leaderlessTicks] = [0, 0];
   const onError = (error: unknown): void => {

@@ -8,7 +8,7 @@ import { encodeEntry } from '../protocol/entry.js';
 import { createWatchLimit } from '../server/client-limits.js';
 import type { StoreEvent, WatchReply } from '../store/commands.js';
 import { store } from '../store/state-machine.js';
-import { EtcdMember, type MemberParts } from './member.js';
+import { EtcdMember, type MemberContext } from './member.js';
 import { WatchStream } from './watch.js';
 import { Call } from './wire/call.js';
 import { portLimits } from './wire/limits.js';
@@ -22,7 +22,7 @@ function openStream(progressIntervalMs = 2 ** 30, responses?: ResponseShare) {
   const status = () => ({ member: 'a1', cluster: 'log', addresses: {}, configuration: 1, ballot: 0 });
   const member = new EtcdMember({
     service: { machine, status, watches: createWatchLimit() },
-  } as unknown as MemberParts);
+  } as unknown as MemberContext);
   const received: Outgoing<'WatchResponse'>[] = [];
   const responder = {
     unreadBytes: 0,
@@ -36,7 +36,7 @@ function openStream(progressIntervalMs = 2 ** 30, responses?: ResponseShare) {
   };
   const call = new Call(responder, false, responses && { responses });
   const stream = new WatchStream(member, call, progressIntervalMs);
-  onTestFinished(() => call.closed());
+  onTestFinished(() => call.onClose());
   machine.apply(1, encodeEntry({ type: 'open', ttl: 1000 }));
   let sequence = 0;
   const send = (request: object) => stream.onRequest(request as Incoming<'WatchRequest'>);
@@ -54,7 +54,7 @@ function openStream(progressIntervalMs = 2 ** 30, responses?: ResponseShare) {
     },
     slow: (isSlow: boolean) => {
       responder.unreadBytes = isSlow ? Infinity : 0;
-      call.drained();
+      call.onDrain();
     },
     settled: async () => {
       while (stream.unsynced.size > 0) await turn();
@@ -98,19 +98,19 @@ it('never reports progress ahead of the events, and sends each event once', asyn
         fixture.watch({ ...allKeys, start_revision: start, progress_notify: true });
       };
       for (let count = 0; count < 10; count += 1) watch(0);
-      for (const one of [...steps, 'quick']) {
-        if (one === 'put' || one === 'many') {
-          fixture.execute(one === 'put' ? put('a') : largeTxn);
-          changes.push(one === 'put' ? 1 : 120);
-        } else if (one.startsWith('watch')) watch(one === 'watch' ? 0 : 1);
-        else if (one === 'progress') fixture.send({ progress_request: {} });
-        else if (one === 'slow' || one === 'quick') fixture.slow(one === 'slow');
-        else if (one === 'timer') vi.advanceTimersByTime(2000);
-        else if (one === 'restore') await fixture.machine.restore(fixture.machine.snapshot() as never);
+      for (const step of [...steps, 'quick']) {
+        if (step === 'put' || step === 'many') {
+          fixture.execute(step === 'put' ? put('a') : largeTxn);
+          changes.push(step === 'put' ? 1 : 120);
+        } else if (step.startsWith('watch')) watch(step === 'watch' ? 0 : 1);
+        else if (step === 'progress') fixture.send({ progress_request: {} });
+        else if (step === 'slow' || step === 'quick') fixture.slow(step === 'slow');
+        else if (step === 'timer') vi.advanceTimersByTime(2000);
+        else if (step === 'restore') await fixture.machine.restore(fixture.machine.snapshot() as never);
         else await turn();
       }
       await fixture.settled();
-      fixture.call.closed();
+      fixture.call.onClose();
       const due = (id: number, until: number) =>
         changes.slice(starts[id], until + 1).reduce((sum, count) => sum + count, 0);
       const counts = new Map<number, number>();
@@ -191,10 +191,10 @@ it("delays a revision above the connection's limit while other watches hold too 
   execute({ ...put('large'), value: Buffer.alloc(20_000) });
   await turn();
   expect(receivedKeys()).toEqual(['small']);
-  other.closed();
+  other.onClose();
   await settled();
   expect(receivedKeys()).toEqual(['small', 'large']);
-  expect([budget.unread, budget.excess]).toEqual([0, 0]);
+  expect([budget.unreadBytes, budget.excessBytes]).toEqual([0, 0]);
 });
 
 describe('previous values at the compaction revision', () => {
@@ -250,8 +250,8 @@ describe('previous values at the compaction revision', () => {
     while (native.length === 0) await turn();
     const values = keys.map(() => 'v');
     expect(
-      received.flatMap(({ events = [] }) => [...events]).map((one) => String(one.prev_kv?.value)),
+      received.flatMap(({ events = [] }) => [...events]).map((event) => String(event.prev_kv?.value)),
     ).toEqual(values);
-    expect(native.map((one) => String(one.prevKv?.value))).toEqual(values);
+    expect(native.map((event) => String(event.prevKv?.value))).toEqual(values);
   });
 });

@@ -118,7 +118,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
 
   /** Counts a watch against the member's limit, until it stops. @returns the reason to reject it instead */
   #acquire(): string | undefined {
-    const reason = this.member.parts.service.watches.acquire();
+    const reason = this.member.context.service.watches.acquire();
     return reason && `synod: ${reason}`;
   }
 
@@ -183,7 +183,7 @@ class Watch {
     unsynced.add(this);
     try {
       const onReply = (reply: unknown): boolean => this.#onReply(reply as WatchReplyV2);
-      this.#unsubscribe = member.parts.service.machine.subscribe(query, onReply, () => this.#resumeLater());
+      this.#unsubscribe = member.context.service.machine.subscribe(query, onReply, () => this.#resumeLater());
     } catch (error) {
       const reason = hasCode(error, 'compacted')
         ? { compact_revision: member.size().compacted }
@@ -194,7 +194,7 @@ class Watch {
   }
 
   stop(): void {
-    if (!this.#isStopped) this.#stream.member.parts.service.watches.release();
+    if (!this.#isStopped) this.#stream.member.context.service.watches.release();
     this.#isStopped = true;
     this.#unsubscribe?.();
     this.#stream.watches.delete(this.#id);
@@ -237,7 +237,7 @@ class Watch {
     return true;
   }
 
-  #resumeLater(when: 'whenFree' | 'whenExcessAllowed' = 'whenFree'): void {
+  #resumeLater(when: 'whenWritable' | 'whenExcessAllowed' = 'whenWritable'): void {
     const { unsynced, call } = this.#stream;
     unsynced.add(this);
     this.send();
@@ -280,9 +280,9 @@ class Watch {
     if (events.length === 0) return;
     const { member, call } = this.#stream;
     const header = member.header(this.#nextRevision - 1);
-    const parts = this.request.fragment ? toFragments(events) : [events];
-    for (const [i, part] of parts.entries())
-      call.send({ header, watch_id: this.#id, events: part, fragment: i < parts.length - 1 });
+    const fragments = this.request.fragment ? toFragments(events) : [events];
+    for (const [i, fragment] of fragments.entries())
+      call.send({ header, watch_id: this.#id, events: fragment, fragment: i < fragments.length - 1 });
     this.isIdle = false;
   }
 }
@@ -293,16 +293,16 @@ function sizeOf(kv: Pick<Outgoing<'KeyValue'>, 'key' | 'value'> | undefined): nu
 }
 
 function toFragments(events: readonly Outgoing<'Event'>[]): readonly (readonly Outgoing<'Event'>[])[] {
-  const parts: Outgoing<'Event'>[][] = [];
+  const fragments: Outgoing<'Event'>[][] = [];
   let remainingBytes = -1;
   for (const event of events) {
     const size = sizeOf(event.kv) + sizeOf(event.prev_kv);
     if (size > remainingBytes) {
-      parts.push([]);
+      fragments.push([]);
       remainingBytes = maxFragmentBytes;
     }
-    parts.at(-1)?.push(event);
+    fragments.at(-1)?.push(event);
     remainingBytes -= size;
   }
-  return parts;
+  return fragments;
 }

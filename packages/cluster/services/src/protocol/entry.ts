@@ -5,14 +5,14 @@ export type Entry =
   /** Opens a session whose id is the index of this entry. It expires after `ttl` milliseconds without activity. */
   | { readonly type: 'open'; readonly ttl: number }
   /**
-   * Executes a session's command unless its sequence number has been executed already. `forget` acknowledges the
+   * Executes a session's command unless its sequence number has been executed already. `ackedSequence` acknowledges the
    * results of all commands up to that sequence number.
    */
   | {
       readonly type: 'run';
       readonly session: number;
       readonly sequence: number;
-      readonly forget: number;
+      readonly ackedSequence: number;
       readonly command: Uint8Array;
     }
   /** A keep-alive for these sessions. */
@@ -25,12 +25,12 @@ export type Entry =
   | { readonly type: 'forget'; readonly sessions: readonly number[] }
   /** Starts a consistency check: each member reports the digest of all results so far, and optionally of its state. */
   | { readonly type: 'compare'; readonly state: boolean }
-  /** A member's digests after the entry at index `point`. For `member`, see `memberNumber`. */
+  /** A member's digests after the entry at index `checkpoint`. For `member`, see `memberNumber`. */
   | {
       readonly type: 'digest';
       readonly member: number;
-      readonly point: number;
-      readonly answers: number;
+      readonly checkpoint: number;
+      readonly results: number;
       readonly state?: number | undefined;
     }
   /** A member's running result digests after each entry from index `from` on. */
@@ -41,7 +41,7 @@ export type Entry =
       readonly digests: readonly number[];
     }
   /** Enters or leaves the low-disk mode, in which commands that could grow the state are rejected. */
-  | { readonly type: 'room'; readonly isShort: boolean }
+  | { readonly type: 'low-disk'; readonly isLowDisk: boolean }
   /** All members support log format version 3. From here on, commands that earlier versions reject are executed. */
   | { readonly type: 'upgrade' };
 
@@ -80,8 +80,13 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     8,
     3,
     Infinity,
-    ({ member, point, answers, state }) => [member, point, answers, ...(state === undefined ? [] : [state])],
-    ([member = 0, point = 0, answers = 0, state]) => ({ member, point, answers, state }),
+    ({ member, checkpoint, results, state }) => [
+      member,
+      checkpoint,
+      results,
+      ...(state === undefined ? [] : [state]),
+    ],
+    ([member = 0, checkpoint = 0, results = 0, state]) => ({ member, checkpoint, results, state }),
   ],
   digests: [
     9,
@@ -90,7 +95,13 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     ({ member, from, digests }) => [member, from, ...digests],
     ([member = 0, from = 0, ...digests]) => ({ member, from, digests }),
   ],
-  room: [10, 1, 1, ({ isShort }) => [Number(isShort)], ([isShort]) => ({ isShort: isShort === 1 })],
+  'low-disk': [
+    10,
+    1,
+    1,
+    ({ isLowDisk }) => [Number(isLowDisk)],
+    ([isLowDisk]) => ({ isLowDisk: isLowDisk === 1 }),
+  ],
   upgrade: [11, 0, 0, () => [], () => ({})],
 };
 
@@ -105,7 +116,7 @@ export const maxTtlMs: number = 2 ** (8 * numberBytes) - 1;
 
 export function encodeEntry(entry: Entry): Uint8Array {
   if (entry.type === 'run')
-    return packNumbers([runKind], [entry.session, entry.sequence, entry.forget], entry.command);
+    return packNumbers([runKind], [entry.session, entry.sequence, entry.ackedSequence], entry.command);
   const [kind, , , write] = codecs[entry.type] as Codec<NumericEntryType>;
   return packNumbers([kind], write(entry));
 }
@@ -125,7 +136,7 @@ export function decodeEntry(input: Uint8Array): Entry | undefined {
       type: 'run',
       session: number(0),
       sequence: number(1),
-      forget: number(2),
+      ackedSequence: number(2),
       command: bytes.subarray(1 + 3 * numberBytes),
     };
   }

@@ -21,7 +21,7 @@ export type ServiceErrorCode =
   | 'busy';
 
 /** What is known about the outcome of a failed command. */
-export interface Known {
+export interface OutcomeDetails {
   /** For `session-ended`: whether the command executed. */
   readonly executed?: boolean;
   /**
@@ -32,17 +32,17 @@ export interface Known {
 }
 
 /** A failed command or query. Its message says what the caller can do. */
-export class ServiceError extends Error implements Known {
+export class ServiceError extends Error implements OutcomeDetails {
   override readonly name: string = 'ServiceError';
   /** A `ServiceErrorCode`, or the code of an application's `CommandRejectedError`. */
   readonly code: string;
   declare readonly executed?: boolean;
   declare readonly outcome?: Promise<unknown>;
 
-  constructor(code: string, message: string, known: Known = {}) {
+  constructor(code: string, message: string, details: OutcomeDetails = {}) {
     super(message);
     this.code = code;
-    Object.assign(this, known);
+    Object.assign(this, details);
   }
 }
 

@@ -12,7 +12,7 @@ function resultOf(application: Parameters<typeof createStateMachine>[0], command
     type: 'run',
     session: 1,
     sequence: 1,
-    forget: 0,
+    ackedSequence: 0,
     command: encodeData(command),
   });
   machine.apply(1, encodeEntry({ type: 'open', ttl: 1000 }));

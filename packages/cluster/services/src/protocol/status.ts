@@ -1,19 +1,19 @@
 import type { LogStatus } from '@synod/log';
 
 /** The status of a member, and the addresses of all members. */
-export interface ServiceStatus extends LogStatus, Condition {
+export interface ServiceStatus extends LogStatus, MemberHealth {
   readonly sessions: number;
   /** Set if replicas have diverged. */
-  readonly different?: Difference;
+  readonly different?: Divergence;
   readonly addresses: Readonly<Record<string, string>>;
-  /** Whether the member supports client-confirmed reads (`glance` and `confirm` requests). Earlier versions omit it. */
+  /** Whether the member supports client-confirmed reads (`unconfirmed-read` and `confirm` requests). Earlier versions omit it. */
   readonly glances?: true;
   /** The size limit of a log entry, if it is not the default. */
   readonly maxCommandBytes?: number;
 }
 
 /** The health of a member, in addition to the status of its log. Some fields are refreshed only every few seconds. */
-export interface Condition {
+export interface MemberHealth {
   /** The version of the program that runs the member, if it reports one. */
   readonly program?: string;
   /** When the member last saw the leader change or disappear, in milliseconds since the epoch by its own clock. */
@@ -21,15 +21,15 @@ export interface Condition {
   /** Replication lag: the number of possibly acknowledged commands that it has not applied. Undefined if unknown. */
   readonly behind?: number;
   /** Undefined if the member has no data directory. */
-  readonly space?: Space;
+  readonly space?: DiskSpace;
   /** The active health warnings. */
-  readonly troubles?: readonly Trouble[];
+  readonly troubles?: readonly HealthWarning[];
   /** The active alarms, if it is a member of a store. */
   readonly alarms?: readonly AlarmType[];
 }
 
 /** The disk space of a member, in bytes. */
-export interface Space {
+export interface DiskSpace {
   /** The space available to the member. `total` is the size of the file system. */
   readonly free: number;
   readonly total: number;
@@ -38,7 +38,7 @@ export interface Space {
 }
 
 /** A health warning. A member logs it once when it starts and once when it ends. */
-export type Trouble = 'disk-slow' | 'far-behind';
+export type HealthWarning = 'disk-slow' | 'far-behind';
 
 /** etcd's alarms: the store has reached its quota, or a member's state may be corrupt. */
 export type AlarmType = 'NOSPACE' | 'CORRUPT';
@@ -46,7 +46,7 @@ export type AlarmType = 'NOSPACE' | 'CORRUPT';
 export const alarmTypes: readonly AlarmType[] = ['NOSPACE', 'CORRUPT'];
 
 /** A divergence: replicas have different states or results, although they applied the same commands. */
-export interface Difference {
+export interface Divergence {
   /**
    * - `answers`: the command at `index` had different results on different members.
    * - `state`: all results agree, but the states after `index` differ.
@@ -67,16 +67,24 @@ export interface Difference {
  * only a linearizable read reveals.
  */
 export function unavailableReason(
-  status: LogStatus & { readonly different?: Difference },
+  status: LogStatus & { readonly different?: Divergence },
 ): string | undefined {
-  const { member, waitsFor, joining, full, paused, leader, different } = status;
-  if (waitsFor !== undefined) return `it is waiting for the initial handshake with ${waitsFor}`;
+  const {
+    member,
+    waitsFor: missingPeer,
+    joining,
+    full: isDiskFull,
+    paused: isPaused,
+    leader,
+    different: divergence,
+  } = status;
+  if (missingPeer !== undefined) return `it is waiting for the initial handshake with ${missingPeer}`;
   if (joining !== undefined) return 'it has not received the state yet and is not participating';
-  if (paused === true && full === true) return 'it is paused because its disk is nearly full';
-  if (paused === true)
+  if (isPaused === true && isDiskFull === true) return 'it is paused because its disk is nearly full';
+  if (isPaused === true)
     return 'it is paused because its backlog of unapplied commands exceeds the memory limit';
   if (leader === undefined) return 'it has no leader';
-  if (different?.members.includes(member) === true)
+  if (divergence?.members.includes(member) === true)
     return 'its state has diverged from that of other members';
   return undefined;
 }
@@ -87,11 +95,11 @@ export function unavailableReason(
  */
 export function bootstrapAdvice({
   member,
-  waitsFor,
+  waitsFor: missingPeer,
 }: Pick<LogStatus, 'member' | 'waitsFor'>): string | undefined {
-  if (waitsFor === undefined) return undefined;
+  if (missingPeer === undefined) return undefined;
   return (
     'A new cluster starts only after all members have completed the initial handshake, ' +
-    `and ${member} is still waiting for ${waitsFor}. Start ${waitsFor}.`
+    `and ${member} is still waiting for ${missingPeer}. Start ${missingPeer}.`
   );
 }

@@ -42,11 +42,11 @@ test('enters the low-disk mode only if all members support it, and always leaves
     expect(sent).toEqual([]);
     Object.assign(status, { ledger: 2 });
     await vi.advanceTimersByTimeAsync(100);
-    expect(sent).toEqual([{ type: 'room', isShort: true }]);
+    expect(sent).toEqual([{ type: 'low-disk', isLowDisk: true }]);
     Object.assign(state, { isLowDisk: true });
     Object.assign(status, { ledger: 1, short: false });
     await vi.advanceTimersByTimeAsync(100);
-    expect(sent.slice(1)).toEqual([{ type: 'room', isShort: false }]);
+    expect(sent.slice(1)).toEqual([{ type: 'low-disk', isLowDisk: false }]);
   } finally {
     vi.clearAllTimers();
     vi.useRealTimers();

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { type LogStatus, paced, type ReplicatedLog } from '@synod/log';
+import { type LogStatus, type ReplicatedLog, throttleChunks } from '@synod/log';
 import { type Entry, encodeEntry } from '../protocol/entry.js';
 import {
   type ConsistencyCheck,
@@ -58,11 +58,12 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   let isProposing = false;
   /** The low-disk mode is entered through the log, because all members must reject the same commands. */
   const updateLowDiskMode = (): void => {
-    const { role, short = false, ledger = 1 } = status;
+    const { role, short: isLowDisk = false, ledger: formatVersion = 1 } = status;
+    if (role !== 'leading' || isLowDisk === state.isLowDisk || isProposing) return;
     // Earlier versions ignore the entry. That is harmless only when it leaves the mode.
-    if (role !== 'leading' || short === state.isLowDisk || isProposing || (short && ledger < 2)) return;
+    if (isLowDisk && formatVersion < 2) return;
     isProposing = true;
-    void propose({ type: 'room', isShort: short }).finally(() => {
+    void propose({ type: 'low-disk', isLowDisk }).finally(() => {
       isProposing = false;
     });
   };
@@ -113,7 +114,7 @@ async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyChec
   }
 }
 
-/** A survivor was forced into a new cluster, so indexes and counters jump ahead. */
+/** A new cluster was forced from one surviving member, so indexes and counters jump ahead. */
 function skip(state: SessionStateMachine, check: ConsistencyCheck, count: number): void {
   state.skip(count, 'force');
   check.restart(state.index ?? 0, state.digest);
@@ -129,7 +130,7 @@ function scheduleConsistencyChecks(
     (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
   /** The milliseconds that the last state digest took, and those since the last check of each kind. */
   let stateDigestMs = 0;
-  let elapsedMs = { answers: 0, state: 0 };
+  let elapsedMs = { results: 0, state: 0 };
   let { digest } = state;
   let lastStatus = log.status();
   /** The applied index when this member last started a check. */
@@ -149,27 +150,27 @@ function scheduleConsistencyChecks(
     onDivergence: reporter.onDivergence,
   });
   const handleReconfiguration = (status: LogStatus): void => {
-    const before = lastStatus;
+    const previous = lastStatus;
     lastStatus = status;
-    if (lastStatus.configuration === before.configuration) return;
+    if (lastStatus.configuration === previous.configuration) return;
     check.reset();
     const wasReplaced = (member: string): boolean =>
-      lastStatus.members?.[member]?.disk !== before.members?.[member]?.disk;
+      lastStatus.members?.[member]?.disk !== previous.members?.[member]?.disk;
     if (reporter.divergence?.members.every(wasReplaced) === true) reporter.divergence = undefined;
   };
   return {
     ...check,
     tick(status) {
       handleReconfiguration(status);
-      elapsedMs = { answers: elapsedMs.answers + tickMs, state: elapsedMs.state + tickMs };
+      elapsedMs = { results: elapsedMs.results + tickMs, state: elapsedMs.state + tickMs };
       const isDue =
-        elapsedMs.answers >= compareEvery || status.applied - checkedAt >= maxEntriesBetweenChecks;
+        elapsedMs.results >= compareEvery || status.applied - checkedAt >= maxEntriesBetweenChecks;
       if (!isDue || status.role !== 'leading' || digest === state.digest) return;
       digest = state.digest;
       checkedAt = status.applied;
       const isStateDue =
         elapsedMs.state >= Math.max(minStateDigestIntervalMs, stateDigestCostFactor * stateDigestMs);
-      elapsedMs = { answers: 0, state: isStateDue ? 0 : elapsedMs.state };
+      elapsedMs = { results: 0, state: isStateDue ? 0 : elapsedMs.state };
       void propose({ type: 'compare', state: isStateDue });
     },
   };
@@ -177,6 +178,6 @@ function scheduleConsistencyChecks(
 
 async function computeDigest(chunks: AsyncIterable<Uint8Array | string>): Promise<number> {
   let digest = 0;
-  for await (const chunk of paced(chunks, { areCopied: true })) digest = crc32(chunk, digest);
+  for await (const chunk of throttleChunks(chunks, { areCopied: true })) digest = crc32(chunk, digest);
   return digest;
 }

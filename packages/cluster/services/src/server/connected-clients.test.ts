@@ -17,8 +17,8 @@ it('notifies each client of a new leader once, and waits until all have disconne
     clients.register((bytes) => void received.push(decodeServiceResponse(bytes)), signal);
   clients.notifyLeaderChange();
   expect(received).toEqual([
-    { type: 'news', id: 0 },
-    { type: 'news', id: 0 },
+    { type: 'leader-changed', id: 0 },
+    { type: 'leader-changed', id: 0 },
   ]);
   const finished: string[] = [];
   const drained = clients.drained().then(() => finished.push('all'));

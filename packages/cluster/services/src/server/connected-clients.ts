@@ -29,7 +29,8 @@ export function trackClients(): ConnectedClients {
       });
     },
     notifyLeaderChange() {
-      for (const respond of clients.values()) respond(encodeServiceResponse({ type: 'news', id: 0 }));
+      for (const respond of clients.values())
+        respond(encodeServiceResponse({ type: 'leader-changed', id: 0 }));
     },
     drained: () =>
       new Promise((resolve) => {

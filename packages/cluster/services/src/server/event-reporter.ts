@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { type NodeLog, RuntimeError } from '@synod/runtime';
 import { ServiceError } from '../protocol/errors.js';
-import type { Difference } from '../protocol/status.js';
+import type { Divergence } from '../protocol/status.js';
 import type { Observer } from '../state/machine.js';
 import type { ServiceEvents } from './options.js';
 
@@ -11,24 +11,23 @@ export interface EventReporter extends Required<Observer> {
   readonly onLeaderChange: (leader: string | undefined) => void;
   /** Reports that the member has failed. @returns the error for all further calls */
   readonly onFailure: (error: unknown) => ServiceError;
-  readonly onDivergence: (difference: Difference) => void;
+  readonly onDivergence: (divergence: Divergence) => void;
   /** The last divergence detected, if any. */
-  divergence: Difference | undefined;
+  divergence: Divergence | undefined;
 }
 
-function describeDivergence({ in: where, index, isFirst }: Difference): string {
-  if (where === 'state') return `the states differ after command ${index}, although all results match`;
-  if (where === 'snapshot')
+function describeDivergence({ in: kind, index, isFirst }: Divergence): string {
+  if (kind === 'state') return `the states differ after command ${index}, although all results match`;
+  if (kind === 'snapshot')
     return `an instance restored from a snapshot returns different results starting at command ${index}`;
-  if (where === 'repetition')
-    return `command ${index} returned a different result when it was executed again`;
+  if (kind === 'repetition') return `command ${index} returned a different result when it was executed again`;
   return isFirst === false
     ? `a command at or before index ${index} returned different results`
     : `command ${index} returned different results`;
 }
 
-function adviceFor({ in: where }: Difference): string {
-  return where === 'snapshot'
+function adviceFor({ in: kind }: Divergence): string {
+  return kind === 'snapshot'
     ? '"snapshot" and "restore" must preserve the entire state; ' +
         'JSON, for example, does not preserve Map, Set or Date values'
     : '"apply" must be deterministic and depend only on the state and the command';
@@ -79,13 +78,13 @@ export function createEventReporter(
       if (options.log === undefined && !isRemoval(error)) report('error', 'ended', detail);
       return new ServiceError('not-executed', detail);
     },
-    onDivergence(difference) {
-      if (JSON.stringify(difference) === JSON.stringify(reporter.divergence)) return;
-      reporter.divergence = difference;
-      const { index, members } = difference;
-      const detail = `${describeDivergence(difference)} (${members.join(', ')}): ${adviceFor(difference)}`;
+    onDivergence(divergence) {
+      if (JSON.stringify(divergence) === JSON.stringify(reporter.divergence)) return;
+      reporter.divergence = divergence;
+      const { index, members } = divergence;
+      const detail = `${describeDivergence(divergence)} (${members.join(', ')}): ${adviceFor(divergence)}`;
       log({ level: 'error', event: 'different', fields: { index, members: members.join(' '), detail } });
-      defer(() => events.emit('different', difference));
+      defer(() => events.emit('different', divergence));
     },
   };
   return reporter;

@@ -14,7 +14,7 @@ afterEach(() => {
 });
 
 it('logs a slow disk and replication lag once when they start and once when they end', async () => {
-  const data = mkdtempSync(join(tmpdir(), 'synod-condition-'));
+  const data = mkdtempSync(join(tmpdir(), 'synod-health-'));
   onTestFinished(() => rmSync(data, { recursive: true }));
   writeFileSync(join(data, 'segment'), 'twelve bytes');
   const events: string[] = [];
@@ -32,7 +32,7 @@ it('logs a slow disk and replication lag once when they start and once when they
     stopped: new Promise<void>(() => {}),
   };
   monitor.start(member);
-  await vi.waitFor(() => expect(monitor.condition().space).toBeDefined());
+  await vi.waitFor(() => expect(monitor.health().space).toBeDefined());
   /** Advances the clock, with one sync of the given duration per second. */
   const advance = async (seconds: number, syncSeconds: number): Promise<void> => {
     for (let i = 0; i < seconds; i += 1) {
@@ -43,7 +43,7 @@ it('logs a slow disk and replication lag once when they start and once when they
   };
   await advance(40, 0.5);
   expect(events.toSorted()).toEqual(['disk-slow', 'far-behind']);
-  expect(monitor.condition()).toMatchObject({ program: '1.2.0', behind: 40, space: { data: 12 } });
+  expect(monitor.health()).toMatchObject({ program: '1.2.0', behind: 40, space: { data: 12 } });
   // A member that is paused because its disk is full may be up to date, so no lag is reported.
   const pausedMonitor = monitorHealth({ id: 'a2', log: ({ event }) => void events.push(event) });
   pausedMonitor.start({
@@ -53,11 +53,11 @@ it('logs a slow disk and replication lag once when they start and once when they
   });
   await advance(20, 0.5);
   expect(events).toHaveLength(2);
-  expect(pausedMonitor.condition().behind).toBeUndefined();
+  expect(pausedMonitor.health().behind).toBeUndefined();
   applied = 50;
   await advance(60, 0.001);
   expect(events.slice(2).toSorted()).toEqual(['disk-slow-over', 'far-behind-over']);
-  expect(monitor.condition().troubles).toBeUndefined();
+  expect(monitor.health().troubles).toBeUndefined();
 });
 
 it('reports a slow disk when half of its syncs are slow, and recovery when few are', () => {

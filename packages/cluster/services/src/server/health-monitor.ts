@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { LogMetrics, ReplicatedLog } from '@synod/log';
 import type { NodeLog } from '@synod/runtime';
 import { diskSpaceOf } from '@synod/runtime/internal';
-import type { Condition, Space, Trouble } from '../protocol/status.js';
+import type { DiskSpace, HealthWarning, MemberHealth } from '../protocol/status.js';
 import { skipWhileRunning } from '../util/async.js';
 
 export interface HealthMonitorOptions {
@@ -15,7 +15,7 @@ export interface HealthMonitorOptions {
 
 /** Monitors a member, and logs persistent problems: a slow disk and replication lag. */
 export interface HealthMonitor {
-  readonly condition: () => Condition;
+  readonly health: () => MemberHealth;
   /** Wraps the log's metrics, so that the monitor sees sync durations too. */
   readonly wrapMetrics: (metrics: LogMetrics | undefined) => LogMetrics;
   readonly onLeaderChange: () => void;
@@ -29,25 +29,25 @@ const checkIntervalMs = 5000;
 
 /** The results of the latest checks. */
 interface HealthState {
-  since?: number;
-  behind: number | undefined;
-  space: Space | undefined;
-  readonly troubles: Set<Trouble>;
+  leaderChangedAt?: number;
+  lag: number | undefined;
+  space: DiskSpace | undefined;
+  readonly warnings: Set<HealthWarning>;
 }
 
 export function monitorHealth(options: HealthMonitorOptions): HealthMonitor {
   const { program, data } = options;
-  const health: HealthState = { behind: undefined, space: undefined, troubles: new Set() };
+  const state: HealthState = { lag: undefined, space: undefined, warnings: new Set() };
   const disk = createSlowDiskDetector();
   return {
-    condition() {
-      const { since, behind, space, troubles } = health;
+    health() {
+      const { leaderChangedAt, lag, space, warnings } = state;
       return {
         ...(program !== undefined && { program }),
-        ...(since !== undefined && { since }),
-        ...(behind !== undefined && { behind }),
+        ...(leaderChangedAt !== undefined && { since: leaderChangedAt }),
+        ...(lag !== undefined && { behind: lag }),
         ...(space && { space }),
-        ...(troubles.size > 0 && { troubles: [...troubles] }),
+        ...(warnings.size > 0 && { troubles: [...warnings] }),
       };
     },
     wrapMetrics: (metrics) => ({
@@ -60,15 +60,15 @@ export function monitorHealth(options: HealthMonitorOptions): HealthMonitor {
       },
     }),
     onLeaderChange() {
-      health.since = Date.now();
+      state.leaderChangedAt = Date.now();
     },
     start(member) {
       const checkSpace = skipWhileRunning(async () => {
-        health.space = typeof data === 'string' ? await readDiskSpace(data) : undefined;
+        state.space = typeof data === 'string' ? await readDiskSpace(data) : undefined;
       });
-      const checkLag = skipWhileRunning(createLagCheck(options, health, member));
+      const checkLag = skipWhileRunning(createLagCheck(options, state, member));
       const check = (): void => {
-        reportChange(options, health, 'disk-slow', disk.check());
+        reportChange(options, state, 'disk-slow', disk.check());
         checkSpace();
         checkLag();
       };
@@ -83,47 +83,47 @@ export function monitorHealth(options: HealthMonitorOptions): HealthMonitor {
 /** Returns a function that measures how far the member is behind the leader. */
 function createLagCheck(
   options: HealthMonitorOptions,
-  health: HealthState,
+  state: HealthState,
   member: MonitoredLog,
 ): () => Promise<void> {
   const detect = createLagDetector();
   return async () => {
     // The lag is unknown until the leader responds.
-    health.behind = undefined;
+    state.lag = undefined;
     // A paused member receives no updates. If its application is too slow, it is certainly behind; if its disk is full,
     // it may not be.
-    const { paused, full } = member.status();
-    const isPaused = paused === true && full !== true;
+    const { paused, full: isDiskFull } = member.status();
+    const isPaused = paused === true && isDiskFull !== true;
     const readIndex = isPaused ? undefined : await member.barrier().catch(() => undefined);
     const { applied } = member.status();
-    if (readIndex !== undefined) health.behind = Math.max(0, readIndex - applied);
+    if (readIndex !== undefined) state.lag = Math.max(0, readIndex - applied);
     const leaderIndex = isPaused ? applied + 1 : readIndex;
-    reportChange(options, health, 'far-behind', detect({ leaderIndex, applied, now: performance.now() }));
+    reportChange(options, state, 'far-behind', detect({ leaderIndex, applied, now: performance.now() }));
   };
 }
 
 /** Logs a warning when it starts and when it ends. */
 function reportChange(
   { id, log }: HealthMonitorOptions,
-  { troubles }: HealthState,
-  trouble: Trouble,
+  { warnings }: HealthState,
+  warning: HealthWarning,
   change: WarningChange,
 ): void {
   if (change === undefined) return;
   const hasEnded = change === 'cleared';
-  if (hasEnded) troubles.delete(trouble);
-  else troubles.add(trouble);
-  const message = warningMessages[trouble][change](id);
+  if (hasEnded) warnings.delete(warning);
+  else warnings.add(warning);
+  const message = warningMessages[warning][change](id);
   log?.({
     level: hasEnded ? 'info' : 'warn',
-    event: hasEnded ? `${trouble}-over` : trouble,
+    event: hasEnded ? `${warning}-over` : warning,
     fields: {},
     message,
   });
 }
 
 const warningMessages: Readonly<
-  Record<Trouble, Readonly<Record<'raised' | 'cleared', (id: string) => string>>>
+  Record<HealthWarning, Readonly<Record<'raised' | 'cleared', (id: string) => string>>>
 > = {
   'disk-slow': {
     raised: (id) => `${id} has a slow disk: syncs often take longer than 0.1 s`,
@@ -136,7 +136,7 @@ const warningMessages: Readonly<
 };
 
 /** Undefined if the file system does not report it. */
-async function readDiskSpace(dir: string): Promise<Space | undefined> {
+async function readDiskSpace(dir: string): Promise<DiskSpace | undefined> {
   try {
     return { ...(await diskSpaceOf(dir)), data: await directorySize(dir) };
   } catch {

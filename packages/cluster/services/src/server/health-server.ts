@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { addressText, type NodeLog, parseAddress, RuntimeError } from '@synod/runtime';
+import { formatAddress, type NodeLog, parseAddress, RuntimeError } from '@synod/runtime';
 import { connectionLimiter } from '@synod/runtime/internal';
 import { unavailableReason } from '../protocol/status.js';
 import { withTimeout } from '../util/async.js';
@@ -59,7 +59,7 @@ export async function startHealthServer({
     const { code, message: detail } = cause as NodeJS.ErrnoException;
     const reason = code === 'EADDRINUSE' ? 'the address is already in use' : detail;
     const message =
-      `cannot serve health checks and metrics on ${addressText(address)}: ${reason}. ` +
+      `cannot serve health checks and metrics on ${formatAddress(address)}: ${reason}. ` +
       `Is ${options.id} already running? If not, set "http" to another address.`;
     throw new RuntimeError('address-in-use', message, { cause });
   }

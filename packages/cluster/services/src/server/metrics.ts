@@ -131,22 +131,25 @@ interface GaugeUpdaters {
 function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): GaugeUpdaters {
   const gauge = (name: string, help: string, labelNames: string[] = []): Gauge =>
     new Gauge({ name: `synod_${name}`, help, labelNames, registers: [registry] });
-  const leading = gauge('leading', 'Whether this member is the leader (1) or not (0).');
+  const isLeader = gauge('leading', 'Whether this member is the leader (1) or not (0).');
   const ballot = gauge('ballot', 'The latest ballot (election number) known to this member.');
-  const executed = gauge('executed_index', 'Index of the last command known to be committed.');
-  const applied = gauge('applied_index', 'Index of the last command applied to the state machine.');
-  const behind = gauge(
+  const commitIndex = gauge('executed_index', 'Index of the last command known to be committed.');
+  const appliedIndex = gauge('applied_index', 'Index of the last command applied to the state machine.');
+  const lag = gauge(
     'behind_commands',
     'Number of commands that may have been acknowledged to clients, ' +
       'but that this member has not applied yet.',
   );
-  const free = gauge('disk_free_bytes', 'Free space on the disk that holds the data directory, in bytes.');
-  const full = gauge(
+  const diskFree = gauge(
+    'disk_free_bytes',
+    'Free space on the disk that holds the data directory, in bytes.',
+  );
+  const diskFull = gauge(
     'disk_full',
     'Whether disk space is so low that this member participates only if needed for a quorum (1) or not (0).',
   );
-  const data = gauge('data_bytes', 'Size of the data directory, in bytes.');
-  const different = gauge('state_different', 'Whether the replica states have diverged (1) or not (0).');
+  const dataSize = gauge('data_bytes', 'Size of the data directory, in bytes.');
+  const diverged = gauge('state_different', 'Whether the replica states have diverged (1) or not (0).');
   const alarm = gauge('alarm', 'Whether this alarm is active (1) or not (0).', ['type']);
   const sessions = gauge('sessions', 'Number of open sessions: one per client and one per lease.');
   const watches = gauge('watches', 'Number of active watches on this member.');
@@ -177,16 +180,16 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
       if (service === undefined) return;
       const { machine } = service;
       const status = service.status();
-      leading.set(status.role === 'leading' ? 1 : 0);
+      isLeader.set(status.role === 'leading' ? 1 : 0);
       ballot.set(status.ballot);
-      executed.set(status.index);
-      applied.set(status.applied);
+      commitIndex.set(status.index);
+      appliedIndex.set(status.applied);
       // Report NaN if the value is unknown, because 0 would look healthy.
-      behind.set(status.behind ?? Number.NaN);
-      free.set(status.space?.free ?? Number.NaN);
-      full.set(status.full === true ? 1 : 0);
-      data.set(status.space?.data ?? Number.NaN);
-      different.set(status.different === undefined ? 0 : 1);
+      lag.set(status.behind ?? Number.NaN);
+      diskFree.set(status.space?.free ?? Number.NaN);
+      diskFull.set(status.full === true ? 1 : 0);
+      dataSize.set(status.space?.data ?? Number.NaN);
+      diverged.set(status.different === undefined ? 0 : 1);
       if (status.alarms !== undefined)
         for (const type of alarmTypes) alarm.set({ type }, status.alarms.includes(type) ? 1 : 0);
       sessions.set(machine.sessions.size);

@@ -1,6 +1,6 @@
 import type { LogOptions } from '@synod/log';
 import { namesOf, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
-import type { Difference } from '../protocol/status.js';
+import type { Divergence } from '../protocol/status.js';
 import { checkLimit } from './client-limits.js';
 import type { Gauges } from './metrics.js';
 
@@ -64,5 +64,16 @@ export interface ServiceEvents {
   /** A session was closed by its client, or has expired. */
   ended: [session: number];
   /** Replicas have diverged. */
-  different: [difference: Difference];
+  different: [divergence: Divergence];
+}
+
+/** Translates the deprecated option names. If an option is given under both names, the new one wins. */
+export function withCurrentOptionNames(options: ReplicateOptions): ReplicateOptions {
+  // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
+  const { figures, remember, gauges = figures, sessionRetentionMs = remember, ...rest } = options;
+  return {
+    ...rest,
+    ...(gauges && { gauges }),
+    ...(sessionRetentionMs !== undefined && { sessionRetentionMs }),
+  };
 }

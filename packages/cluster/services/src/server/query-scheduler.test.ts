@@ -2,11 +2,11 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { createQueryScheduler, type Query } from './query-scheduler.js';
 
-function scheduler() {
+function createScheduler() {
   let now = 0;
   const executed: string[] = [];
   return {
-    ran: executed,
+    executed,
     queueFor: createQueryScheduler(() => now),
     query:
       (name: string, ms: number): Query =>
@@ -21,7 +21,7 @@ function scheduler() {
 const free = { canSend: () => true };
 
 it('expensive queries yield to the event loop, and connections take turns', async () => {
-  const { ran: executed, queueFor, query } = scheduler();
+  const { executed, queueFor, query } = createScheduler();
   const [greedy, other] = [queueFor(free), queueFor(free)];
   for (const name of ['a', 'b', 'c', 'd']) greedy.add(query(name, 50));
   other.add(query('other', 0));
@@ -32,7 +32,7 @@ it('expensive queries yield to the event loop, and connections take turns', asyn
 });
 
 it('a response that does not fit is computed again only when it does, and delays no other connection', async () => {
-  const { ran: executed, queueFor, query } = scheduler();
+  const { executed, queueFor, query } = createScheduler();
   const flow = {
     space: 10,
     canSend: vi.fn<(bytes: number) => boolean>((bytes): boolean => bytes <= flow.space),
@@ -52,7 +52,7 @@ it('a response that does not fit is computed again only when it does, and delays
 });
 
 it('a query whose response closes the connection is not among those that are cleared', async () => {
-  const { ran: executed, queueFor, query } = scheduler();
+  const { executed, queueFor, query } = createScheduler();
   const queue = queueFor(free);
   const last = query('last', 0);
   let cleared: readonly Query[] | undefined;

@@ -1,4 +1,4 @@
-import type { ClientFlow } from '@synod/runtime';
+import type { ClientFlowControl } from '@synod/runtime';
 
 /**
  * Runs a query and sends its response, unless the response does not fit into the client's output.
@@ -17,14 +17,14 @@ export interface QueryQueue {
 /** After queries have run for this time, the event loop gets a turn, so that heartbeats and writes are not delayed. */
 const sliceMs = 10;
 
-/** A waiting connection runs queries for this time before the next one has its turn. */
-const turnMs = 1;
+/** A waiting connection runs queries for this time before the next one is served. */
+const quantumMs = 1;
 
 /** How often connections that wait for output space are checked. */
 const pollMs = 5;
 
 interface QueuedConnection {
-  readonly flow: Pick<ClientFlow, 'canSend'>;
+  readonly flow: Pick<ClientFlowControl, 'canSend'>;
   readonly queries: Query[];
   /** The size of the first query's response, if it is known. */
   neededBytes: number;
@@ -32,7 +32,7 @@ interface QueuedConnection {
 
 /**
  * Shares the event loop and the memory for responses between connections. A query normally runs immediately. It waits if
- * its client has too much unread output or the time slice is used up, and waiting connections take turns.
+ * its client has too much unread output or the time slice is used up, and waiting connections are served round-robin.
  *
  * @param now the clock. `Date.now` is much cheaper than `performance.now`, and its rounding evens out over many queries
  * @returns a function that creates the queue of a connection
@@ -52,8 +52,8 @@ export function createQueryScheduler(
     return connection.neededBytes === 0;
   };
   /** @returns whether any query was completed */
-  const takeTurn = (connection: QueuedConnection): boolean => {
-    const end = spentMs + turnMs;
+  const runQuantum = (connection: QueuedConnection): boolean => {
+    const end = spentMs + quantumMs;
     let isCompleted = false;
     // The query leaves the queue before it runs, because its response may close the connection and clear the queue.
     for (let query = connection.queries.shift(); query !== undefined; query = connection.queries.shift()) {
@@ -75,10 +75,10 @@ export function createQueryScheduler(
   const resume = (): void => {
     clearTimeout(poll);
     [poll, isResuming, spentMs] = [undefined, false, 0];
-    // A connection that has had its turn moves to the end of the set, where this loop visits it again.
+    // A connection that has used its quantum moves to the end of the set, where this loop visits it again.
     for (const connection of waiting) {
       if (spentMs >= sliceMs) break;
-      if (!takeTurn(connection)) continue;
+      if (!runQuantum(connection)) continue;
       waiting.delete(connection);
       if (connection.queries.length > 0) waiting.add(connection);
     }

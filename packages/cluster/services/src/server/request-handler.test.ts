@@ -66,7 +66,8 @@ function connectClient() {
 it('rejects requests retryably when memory is exhausted, but still reports its status', async () => {
   const { flow, responses, request } = connectClient();
   flow.isFull = true;
-  for (const [id, type] of (['send', 'read', 'follow', 'status'] as const).entries()) await request(type, id);
+  for (const [id, type] of (['send', 'read', 'subscribe', 'status'] as const).entries())
+    await request(type, id);
   expect(responses).toEqual(['0 not-executed', '1 unavailable', '2 unavailable', '3 result']);
 });
 
@@ -74,7 +75,7 @@ it('drops the queued work of a closed connection, and releases its memory and wa
   const { service, query, followers: subscribers, flow, disconnected, responses, request } = connectClient();
   flow.isCongested = true;
   await request('read', 1);
-  await request('follow', 2);
+  await request('subscribe', 2);
   expect(flow.reserved).toBe(2);
   disconnected.abort();
   expect([query.mock.calls.length, subscribers.size, responses.length, flow.reserved]).toEqual([0, 0, 0, 0]);
@@ -83,7 +84,7 @@ it('drops the queued work of a closed connection, and releases its memory and wa
 
 it('ends the watch of a congested client, which resubscribes later', async () => {
   const { followers: subscribers, flow, responses, request } = connectClient();
-  await request('follow', 1);
+  await request('subscribe', 1);
   const [send] = subscribers;
   expect(send?.('event')).toBe(true);
   flow.isCongested = true;
@@ -94,10 +95,10 @@ it('ends the watch of a congested client, which resubscribes later', async () =>
 
 it('a reused id replaces the earlier watch, and a large watch keeps its reservation', async () => {
   const { followers: subscribers, flow, responses, request } = connectClient();
-  await request('follow', 1);
+  await request('subscribe', 1);
   expect(flow.reserved).toBe(0);
-  await request('follow', 1, 'x'.repeat(2000));
+  await request('subscribe', 1, 'x'.repeat(2000));
   expect([subscribers.size, flow.reserved, responses]).toEqual([1, 1, []]);
-  await request('end', 1);
+  await request('cancel', 1);
   expect([subscribers.size, flow.reserved]).toEqual([0, 0]);
 });

@@ -1,5 +1,5 @@
-import type { LogStanding } from '@synod/log';
-import type { ClientFlow } from '@synod/runtime';
+import type { BallotPosition } from '@synod/log';
+import type { ClientFlowControl } from '@synod/runtime';
 import { structureProblem } from '@synod/runtime/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { decodeEntry } from '../protocol/entry.js';
@@ -17,7 +17,7 @@ import { createQueryScheduler, type QueryQueue } from './query-scheduler.js';
 import { sendBackup } from './send-backup.js';
 import type { Service } from './service.js';
 
-/** Further requests of a client are rejected. */
+/** The limit on a client's requests in flight, and on its watches. Further ones are rejected. */
 const maxRequestsPerClient = 16_384;
 
 /** The flow-control window of a subscription. */
@@ -29,7 +29,7 @@ const smallWatchBytes = 1024;
 interface Client {
   readonly respond: (response: ServiceResponse) => void;
   isDisconnected: boolean;
-  readonly flow: ClientFlow;
+  readonly flow: ClientFlowControl;
   readonly queries: QueryQueue;
   requests: number;
   /** Its streaming requests, by id. */
@@ -38,7 +38,7 @@ interface Client {
 
 /** A request with a single response. */
 interface UnaryRequest extends ServiceRequest {
-  readonly type: 'send' | 'read' | 'stale' | 'glance';
+  readonly type: 'send' | 'read' | 'stale-read' | 'unconfirmed-read';
 }
 
 interface OpenStream {
@@ -53,7 +53,7 @@ const clients = new WeakMap<AbortSignal, Client>();
 
 const schedulers = new WeakMap<SessionStateMachine, ReturnType<typeof createQueryScheduler>>();
 
-const unlimited: ClientFlow = { reserve: () => true, release: noop, canSend: () => true };
+const unlimited: ClientFlowControl = { reserve: () => true, release: noop, canSend: () => true };
 
 /** Handles a request received over TCP. */
 export function handleRequest(
@@ -61,7 +61,7 @@ export function handleRequest(
   bytes: Uint8Array,
   respond: (bytes: Uint8Array) => void,
   disconnected: AbortSignal,
-  flow: ClientFlow = unlimited,
+  flow: ClientFlowControl = unlimited,
 ): void {
   const request = decodeServiceRequest(bytes);
   if (request === undefined || disconnected.aborted) return;
@@ -72,7 +72,7 @@ function addClient(
   { machine }: Service,
   sendBytes: (bytes: Uint8Array) => void,
   disconnected: AbortSignal,
-  flow: ClientFlow,
+  flow: ClientFlowControl,
 ): Client {
   const queueFor = schedulers.get(machine) ?? createQueryScheduler();
   schedulers.set(machine, queueFor);
@@ -100,9 +100,9 @@ function dispatch(service: Service, client: Client, request: ServiceRequest): vo
   const { type, id, body } = request;
   const stream = client.streams.get(id);
   switch (type) {
-    case 'end':
+    case 'cancel':
       return stream?.stop();
-    case 'taken':
+    case 'ack':
       return stream?.acknowledge(body);
     // These two never wait, because clients use them to distinguish a busy member from a failed one.
     case 'status':
@@ -111,15 +111,15 @@ function dispatch(service: Service, client: Client, request: ServiceRequest): vo
       const position = service.ballotPosition();
       return client.respond(position ? positionResponse(id, position, noBytes) : { type: 'unavailable', id });
     }
-    case 'follow':
+    case 'subscribe':
     case 'backup':
       // Nothing could stop the earlier stream once its id is reused.
       stream?.stop();
-      return type === 'follow' ? admitWatch(service, client, request) : streamBackup(service, client, id);
+      return type === 'subscribe' ? admitWatch(service, client, request) : streamBackup(service, client, id);
     case 'send':
     case 'read':
-    case 'stale':
-    case 'glance':
+    case 'stale-read':
+    case 'unconfirmed-read':
       return admit(service, client, { type, id, body });
   }
 }
@@ -172,17 +172,17 @@ async function serve(
     client.respond(response);
     return 0;
   };
-  let position: LogStanding | undefined;
+  let position: BallotPosition | undefined;
   try {
     if (type === 'send') return void finish({ type: 'outcome', id, outcome: await send(body) });
-    position = type === 'glance' ? unconfirmedReadPosition() : undefined;
-    if (type !== 'stale' && position === undefined) await readBarrier();
+    position = type === 'unconfirmed-read' ? unconfirmedReadPosition() : undefined;
+    if (type !== 'stale-read' && position === undefined) await readBarrier();
   } catch {
     return void finish({ type: 'unavailable', id });
   }
   client.queries.add(() => {
     // A snapshot may have begun to replace the state while the query waited.
-    if (client.isDisconnected || (type !== 'stale' && machine.index === undefined))
+    if (client.isDisconnected || (type !== 'stale-read' && machine.index === undefined))
       return finish({ type: 'unavailable', id });
     const result = encodeQueryResult(() => machine.query(decodeData(body)));
     if (!client.flow.canSend(result.length)) return result.length;
@@ -193,10 +193,10 @@ async function serve(
 /** Lists the fields explicitly, because `{ ...position, id }` takes a slow path in V8. */
 function positionResponse(
   id: number,
-  { configuration, ballot }: LogStanding,
+  { configuration, ballot }: BallotPosition,
   body: Uint8Array,
 ): ServiceResponse {
-  return { type: 'glanced', id, configuration, ballot, body };
+  return { type: 'ballot-position', id, configuration, ballot, body };
 }
 
 function admitWatch(service: Service, client: Client, request: ServiceRequest): void {
@@ -290,7 +290,7 @@ function streamBackup(service: Service, { respond, streams }: Client, id: number
   void done.then(() => streams.get(id) === backup && streams.delete(id));
 }
 
-/** Decodes the byte count of a `taken` request. */
+/** Decodes the byte count of an `ack` request. */
 function decodeByteCount(body: Uint8Array): number {
   return body.length === 4 ? Buffer.from(body).readUInt32BE() : 0;
 }

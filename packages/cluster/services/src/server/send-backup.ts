@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { paced } from '@synod/log';
+import { throttleChunks } from '@synod/log';
 import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
 import { encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
@@ -65,7 +65,7 @@ export function sendBackup(
     const chunks = machine.snapshot();
     await send({ cluster, member, configuration, index });
     let [bytes, checksum] = [0, 0];
-    for await (const chunk of paced(chunks)) {
+    for await (const chunk of throttleChunks(chunks)) {
       for (const part of splitChunk(chunk)) {
         if (flow.isStopped) return;
         bytes += part.length;

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LogError, type LogStanding, type LogStatus, type ReplicatedLog } from '@synod/log';
+import { type BallotPosition, LogError, type LogStatus, type ReplicatedLog } from '@synod/log';
 import type { NodeLog } from '@synod/runtime';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { encodeEntry } from '../protocol/entry.js';
 import type { Outcome, Result } from '../protocol/results.js';
-import type { Condition, Difference, ServiceStatus } from '../protocol/status.js';
+import type { Divergence, MemberHealth, ServiceStatus } from '../protocol/status.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import { createWatchLimit, type WatchLimit } from './client-limits.js';
 
@@ -16,11 +16,11 @@ export interface Service {
   /** ReadIndex: resolves when the local state has every write that was acknowledged before the call. */
   readonly readBarrier: () => Promise<void>;
   /** This member's configuration and highest ballot; undefined if it is not participating. */
-  readonly ballotPosition: () => LogStanding | undefined;
+  readonly ballotPosition: () => BallotPosition | undefined;
   /**
    * Like `ballotPosition`, but only if the local state is up to date provided that no other member has become leader.
    */
-  readonly unconfirmedReadPosition: () => LogStanding | undefined;
+  readonly unconfirmedReadPosition: () => BallotPosition | undefined;
   readonly status: () => ServiceStatus;
   readonly watches: WatchLimit;
 }
@@ -28,8 +28,8 @@ export interface Service {
 export interface ServiceOptions {
   readonly members: Readonly<Record<string, string>> | readonly string[];
   readonly maxCommandBytes?: number;
-  readonly different: () => Difference | undefined;
-  readonly condition: () => Condition;
+  readonly currentDivergence: () => Divergence | undefined;
+  readonly health: () => MemberHealth;
   readonly maxWatches?: number | undefined;
   readonly log?: NodeLog | undefined;
 }
@@ -38,7 +38,7 @@ export interface ServiceOptions {
 export function createService(
   state: SessionStateMachine,
   log: Pick<ReplicatedLog, 'propose' | 'applied' | 'barrier' | 'status' | 'standing'>,
-  { members, different, condition, maxCommandBytes, ...options }: ServiceOptions,
+  { members, currentDivergence, health, maxCommandBytes, ...options }: ServiceOptions,
 ): Service {
   const initialAddresses = Array.isArray(members) ? {} : (members as Readonly<Record<string, string>>);
   const send: Service['send'] = async (entry) => {
@@ -62,13 +62,13 @@ export function createService(
       return position?.isCurrent === true ? position : undefined;
     },
     status() {
-      const divergence = different();
+      const divergence = currentDivergence();
       const sessions = state.sessions.size;
       const logStatus = log.status();
       const addresses = memberAddresses(logStatus) ?? initialAddresses;
       return {
         ...logStatus,
-        ...condition(),
+        ...health(),
         addresses,
         sessions,
         glances: true,

@@ -14,11 +14,11 @@ export interface CommandContext {
    */
   readonly isOld?: boolean;
   /** Undefined until the cluster has upgraded. */
-  readonly sessions?: Unowned | undefined;
+  readonly sessions?: DetachedSessions | undefined;
 }
 
 /** Detached sessions, which belong to no client. Commands open, renew and close them. */
-export interface Unowned {
+export interface DetachedSessions {
   /** Opens a session whose id is the index of this command. It expires after `ttl` milliseconds without `renew`. */
   open(ttl: number): void;
   renew(session: number): void;
@@ -27,7 +27,7 @@ export interface Unowned {
 }
 
 /** Member-local information for queries. It differs between members, so commands cannot use it. */
-export interface QuestionContext {
+export interface QueryContext {
   /** The approximate milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
   readonly timeToLive: (session: number) => number | undefined;
 }
@@ -41,7 +41,7 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   /** Applies a command and returns its result. To reject the command, throw a `CommandRejectedError` before changing anything. */
   apply(command: Command, context: CommandContext): Result;
   /** Runs a query. It must not change the state. */
-  query(query: Query, context?: QuestionContext): Reply;
+  query(query: Query, context?: QueryContext): Reply;
   /**
    * Serializes the current state in chunks. They are read later, while new commands are applied, so return copies or
    * iterate over data that commands do not modify.
@@ -64,11 +64,11 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   ended?(session: number, index: number): void;
   /**
    * Called when the state continues in a new cluster, restored from a backup or forced from one survivor. The old
-   * cluster may have advanced further, so add `by` to every counter whose values must stay unique, such as revisions.
+   * cluster may have advanced further, so add `offset` to every counter whose values must stay unique, such as revisions.
    *
    * @param cause `force` if a surviving member was forced to continue alone
    */
-  renumber?(by: number, cause?: 'restore' | 'force'): void;
+  renumber?(offset: number, cause?: 'restore' | 'force'): void;
   /**
    * Subscribes one client of this member to events. When `send` returns false, the client is too far behind and gets no
    * further events. It resubscribes from that point after consuming what was sent.

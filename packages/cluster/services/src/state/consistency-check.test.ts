@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { encodeEntry } from '../protocol/entry.js';
-import type { Difference } from '../protocol/status.js';
+import type { Divergence } from '../protocol/status.js';
 import { type ConsistencyCheck, createConsistencyCheck } from './consistency-check.js';
 
 /** Members that apply the same log. `digests` returns a member's digests after an entry. */
 function createCluster(
   members: readonly string[],
-  digests: (member: string, index: number) => { readonly answers: number; readonly state?: number },
+  digests: (member: string, index: number) => { readonly results: number; readonly state?: number },
   configuration: readonly string[] = ['a1', 'a2', 'a3'],
 ): {
   readonly append: (entry: Uint8Array) => Promise<void>;
-  readonly divergences: Map<string, Difference[]>;
+  readonly divergences: Map<string, Divergence[]>;
   readonly reconfigure: () => void;
   /** Restarts a member from a snapshot at this index. */
   readonly restart: (member: string, snapshot: number) => void;
 } {
-  const divergences = new Map<string, Difference[]>(members.map((id) => [id, []]));
+  const divergences = new Map<string, Divergence[]>(members.map((id) => [id, []]));
   const proposed: Uint8Array[] = [];
   let index = 0;
   const start = (id: string): ConsistencyCheck =>
@@ -35,15 +35,15 @@ function createCluster(
     },
     restart(id, snapshot) {
       const restartedMember = start(id);
-      restartedMember.restart(snapshot, digests(id, snapshot).answers);
+      restartedMember.restart(snapshot, digests(id, snapshot).results);
       for (let i = snapshot + 1; i <= index; i += 1)
-        restartedMember.onApplied(i, digests(id, i).answers, command);
+        restartedMember.onApplied(i, digests(id, i).results, command);
       checks.set(id, restartedMember);
     },
     async append(entry) {
       for (let next: Uint8Array | undefined = entry; next !== undefined; next = proposed.shift()) {
         index += 1;
-        for (const [id, check] of checks) check.onApplied(index, digests(id, index).answers, next);
+        for (const [id, check] of checks) check.onApplied(index, digests(id, index).results, next);
         if (next !== command) for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
       }
     },
@@ -55,7 +55,7 @@ const compare = encodeEntry({ type: 'compare', state: true });
 
 test('all members report the first command with different results, and the member that diverged', async () => {
   const { append, divergences } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
-    answers: member === 'a3' && index >= 12 ? 7 : index,
+    results: member === 'a3' && index >= 12 ? 7 : index,
   }));
   await append(command);
   await append(compare);
@@ -75,7 +75,7 @@ test.each([
   'reports an exact index only if it is certainly the first: %s',
   async (_, count, restartedMember, snapshot, expected) => {
     const { append, divergences, restart } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
-      answers: member === 'a3' && index >= 100 ? 1_000_000 + index : index,
+      results: member === 'a3' && index >= 100 ? 1_000_000 + index : index,
     }));
     for (let i = 0; i < count; i += 1) await append(command);
     if (restartedMember !== undefined) restart(restartedMember, snapshot);
@@ -87,7 +87,7 @@ test.each([
 
 test('a restarted member learns that it has diverged, although the others reported their digests earlier', async () => {
   const { append, divergences, restart } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
-    answers: member === 'a3' && index >= 2 ? 1_000_000 + index : index,
+    results: member === 'a3' && index >= 2 ? 1_000_000 + index : index,
   }));
   for (let time = 0; time < 2; time += 1) await append(compare);
   const [before] = divergences.get('a1')?.slice(-1) ?? [];
@@ -100,7 +100,7 @@ test('a restarted member learns that it has diverged, although the others report
 
 test('reports all members if there is no majority', async () => {
   const { append, divergences } = createCluster(['a1', 'a2'], (member, index) => ({
-    answers: member === 'a1' ? 1 : index,
+    results: member === 'a1' ? 1 : index,
   }));
   await append(compare);
   await append(compare);
@@ -109,7 +109,7 @@ test('reports all members if there is no majority', async () => {
 
 test('compares the states if all results agree', async () => {
   const { append, divergences } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
-    answers: index,
+    results: index,
     state: member === 'a1' ? 5 : 6,
   }));
   await append(command);
@@ -119,7 +119,7 @@ test('compares the states if all results agree', async () => {
 
 test('keeps member names through a reconfiguration, and detects the divergence again', async () => {
   const configuration = ['a1', 'a2', 'a3'];
-  const digests = (member: string): { answers: number } => ({ answers: member === 'a3' ? 1 : 2 });
+  const digests = (member: string): { results: number } => ({ results: member === 'a3' ? 1 : 2 });
   const { append, divergences, reconfigure } = createCluster(['a2', 'a3', 'a4'], digests, configuration);
   configuration.splice(0, 3, 'a2', 'a3', 'a4');
   for (let time = 1; time < 3; time += 1) {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { decodeCheckEntry, type Entry } from '../protocol/entry.js';
-import type { Difference } from '../protocol/status.js';
+import type { Divergence } from '../protocol/status.js';
 
 export interface ConsistencyCheckOptions {
   readonly id: string;
@@ -9,7 +9,7 @@ export interface ConsistencyCheckOptions {
   readonly propose: (entry: Entry) => void;
   /** Computes the checksum of the current state. It may take a while, and commands continue meanwhile. */
   readonly stateDigest: () => Promise<number>;
-  readonly onDivergence: (difference: Difference) => void;
+  readonly onDivergence: (divergence: Divergence) => void;
   /** The number of recent entries whose digests are retained (default 65536). */
   readonly retainedDigests?: number;
 }
@@ -61,23 +61,23 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
     propose({ type: 'digests', member, ...history.since(lastAgreedIndex) });
   };
   const compare = (digest: Digest): void => {
-    const { point } = digest;
-    const byMember = checkpoints.get(point) ?? new Map<number, Digest>();
-    checkpoints.set(point, byMember.set(digest.member, digest));
+    const { checkpoint: index } = digest;
+    const byMember = checkpoints.get(index) ?? new Map<number, Digest>();
+    checkpoints.set(index, byMember.set(digest.member, digest));
     for (const old of checkpoints.keys()) if (checkpoints.size > maxCheckpoints) checkpoints.delete(old);
-    const answers = new Map(Array.from(byMember, ([sender, { answers: value }]) => [sender, value]));
+    const results = new Map(Array.from(byMember, ([sender, { results: value }]) => [sender, value]));
     const states = new Map(
       [...byMember].flatMap(([sender, { state }]) => (state === undefined ? [] : [[sender, state] as const])),
     );
     const report = (kind: 'answers' | 'state', values: ReadonlyMap<number, number>): void =>
-      onDivergence({ in: kind, index: point, isFirst: false, members: minorityMembers(values, members()) });
-    if (isDifferent(answers)) {
+      onDivergence({ in: kind, index, isFirst: false, members: minorityMembers(values, members()) });
+    if (hasMismatch(results)) {
       // The other members sent their histories before this member restarted, and do not repeat them.
-      if (!isLocated && historySentAt !== undefined && point > historySentAt) unlocatedAt ??= point;
-      if (!isLocated && point === unlocatedAt) report('answers', answers);
+      if (!isLocated && historySentAt !== undefined && index > historySentAt) unlocatedAt ??= index;
+      if (!isLocated && index === unlocatedAt) report('answers', results);
       proposeHistory();
-    } else if (isDifferent(states)) report('state', states);
-    else if (byMember.size === members().length) lastAgreedIndex = Math.max(lastAgreedIndex, point);
+    } else if (hasMismatch(states)) report('state', states);
+    else if (byMember.size === members().length) lastAgreedIndex = Math.max(lastAgreedIndex, index);
   };
   return {
     onApplied(index, digest, bytes) {
@@ -90,10 +90,10 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
         // Keep a member's first history: a second one comes after a restart, and is shorter.
         if (histories.has(entry.member)) return;
         histories.set(entry.member, entry);
-        const difference = firstDifference([...histories.values()], members());
-        if (difference === undefined) return;
+        const divergence = firstDivergence([...histories.values()], members());
+        if (divergence === undefined) return;
         isLocated = true;
-        onDivergence(difference);
+        onDivergence(divergence);
       }
     },
     restart: (index, digest) => history.restart(index, digest),
@@ -145,15 +145,15 @@ function createDigestHistory(capacity: number): {
 function createDigestProposer(
   { propose, stateDigest }: ConsistencyCheckOptions,
   member: number,
-): (point: number, answers: number, wantsState: boolean) => Promise<void> {
+): (checkpoint: number, results: number, wantsState: boolean) => Promise<void> {
   let isBusy = false;
-  return async (point, answers, wantsState) => {
-    if (!wantsState || isBusy) return propose({ type: 'digest', member, point, answers });
+  return async (checkpoint, results, wantsState) => {
+    if (!wantsState || isBusy) return propose({ type: 'digest', member, checkpoint, results });
     isBusy = true;
     // An application that cannot serialize its state is reported when a snapshot is taken.
     const state = await stateDigest().catch(() => undefined);
     isBusy = false;
-    propose({ type: 'digest', member, point, answers, state });
+    propose({ type: 'digest', member, checkpoint, results, state });
   };
 }
 
@@ -168,7 +168,7 @@ function memberNumber(id: string): number {
 const minMemberNumber = 2 ** 47;
 
 /** The first entry after which the members' digests differ, as far as their histories show. */
-function firstDifference(histories: readonly Digests[], members: readonly string[]): Difference | undefined {
+function firstDivergence(histories: readonly Digests[], members: readonly string[]): Divergence | undefined {
   const end = Math.min(...histories.map((history) => history.from + history.digests.length));
   if (histories.some((history) => history.from >= end)) return undefined;
   const digestAt = ({ from, digests }: Digests, index: number): number => digests[index - from] ?? 0;
@@ -184,7 +184,7 @@ function firstDifference(histories: readonly Digests[], members: readonly string
     const values = new Map(
       representativeByMember.map(([member, history]) => [member, digestAt(history, index)]),
     );
-    if (!isDifferent(values)) continue;
+    if (!hasMismatch(values)) continue;
     // Nothing can have diverged before the first entry of the log.
     const isFirst = index > from || from <= 1;
     return { in: 'answers', index, ...(!isFirst && { isFirst }), members: minorityMembers(values, members) };
@@ -192,7 +192,7 @@ function firstDifference(histories: readonly Digests[], members: readonly string
   return undefined;
 }
 
-function isDifferent(values: ReadonlyMap<number, number>): boolean {
+function hasMismatch(values: ReadonlyMap<number, number>): boolean {
   return new Set(values.values()).size > 1;
 }
 

@@ -1,6 +1,6 @@
 import { decodeData, encodeData } from '../protocol/data.js';
 import { type Result, toRejection } from '../protocol/results.js';
-import type { CommandContext, StateMachine, Unowned } from './application.js';
+import type { CommandContext, DetachedSessions, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
 import { copyState } from './snapshot-round-trip.js';
 
@@ -82,9 +82,9 @@ export function withShadowInstance({
       await application.restore(chunks);
       if (!shadow.isStopped) await restoreShadow(false).catch(fail);
     },
-    renumber(by, cause) {
-      application.renumber?.(by, cause);
-      shadow.enqueue((instance) => instance.renumber?.(by, cause));
+    renumber(offset, cause) {
+      application.renumber?.(offset, cause);
+      shadow.enqueue((instance) => instance.renumber?.(offset, cause));
     },
     ended(session, index) {
       try {
@@ -109,7 +109,7 @@ function readOnlyMethods(
 }
 
 /** The primary instance has already changed the sessions. */
-const noopSessions: Unowned = { open() {}, renew() {}, close() {} };
+const noopSessions: DetachedSessions = { open() {}, renew() {}, close() {} };
 
 function applyTwice(
   application: StateMachine,
@@ -119,21 +119,25 @@ function applyTwice(
 ): unknown {
   // Record the inputs for the replay: the application may mutate the command, and sessions may end meanwhile.
   const bytes = encodeData(command);
-  const open = new Map<number, boolean>();
+  const isOpenBySession = new Map<number, boolean>();
   const isOpen = (session: number): boolean => {
     const result = context.isOpen(session);
-    open.set(session, result);
+    isOpenBySession.set(session, result);
     return result;
   };
-  const first = attempt(() => application.apply(command, { ...context, isOpen }));
+  const primary = attempt(() => application.apply(command, { ...context, isOpen }));
   shadow.enqueue((instance) => {
     const sessions = context.sessions && noopSessions;
-    const replayContext = { ...context, sessions, isOpen: (session: number) => open.get(session) === true };
+    const replayContext = {
+      ...context,
+      sessions,
+      isOpen: (session: number) => isOpenBySession.get(session) === true,
+    };
     const replayed = attempt(() => instance.apply(decodeData(bytes), replayContext));
-    if (!isSame(first, replayed)) diverge();
+    if (!isSame(primary, replayed)) diverge();
   });
-  if ('thrown' in first) throw first.thrown;
-  return first.answer;
+  if ('thrown' in primary) throw primary.thrown;
+  return primary.answer;
 }
 
 const maxRecentQueries = 16;
@@ -159,9 +163,9 @@ function createRecentQueries(): {
       return [...queries.values()].every((bytes) => {
         const run = (instance: StateMachine): Completion =>
           attempt(() => instance.query((decodeData(bytes) as { readonly answer?: unknown }).answer));
-        const answer = run(a);
+        const reply = run(a);
         // A reply may depend on more than the state. In that case the same instance gives two different replies.
-        return isSame(answer, run(b)) || !isSame(answer, run(a));
+        return isSame(reply, run(b)) || !isSame(reply, run(a));
       });
     },
   };
@@ -177,8 +181,8 @@ function attempt(work: () => unknown): Completion {
   }
 }
 
-function isSame(first: Completion, replayed: Completion): boolean {
-  return Buffer.compare(encodeCompletion(first), encodeCompletion(replayed)) === 0;
+function isSame(primary: Completion, replayed: Completion): boolean {
+  return Buffer.compare(encodeCompletion(primary), encodeCompletion(replayed)) === 0;
 }
 
 function encodeCompletion(completion: Completion): Uint8Array {
@@ -198,7 +202,7 @@ interface ShadowInstance {
   /**
    * Replaces the instance. Work that is queued meanwhile waits for the new one.
    *
-   * @param prepare gives the new instance its state. `before` is the outgoing instance
+   * @param prepare gives the replacement its state
    * @returns the result of `prepare`
    */
   replace<T>(
@@ -213,9 +217,9 @@ interface ShadowInstance {
 const replayDelayMs = 5;
 const maxQueued = 1000;
 
-/** @param caughtUp called when the queue is empty, so that the shadow has the primary's state */
-function createShadowInstance(first: StateMachine, caughtUp: () => void): ShadowInstance {
-  let application: StateMachine | undefined = first;
+/** @param onCaughtUp called when the queue is empty, so that the shadow has the primary's state */
+function createShadowInstance(initial: StateMachine, onCaughtUp: () => void): ShadowInstance {
+  let application: StateMachine | undefined = initial;
   /** The previous instance is reused, because a lagging member also restores snapshots over an old state. */
   let spare: StateMachine | undefined;
   let queue: ((instance: StateMachine) => void)[] = [];
@@ -227,17 +231,17 @@ function createShadowInstance(first: StateMachine, caughtUp: () => void): Shadow
     timer = undefined;
     for (const task of queue.splice(0)) if (application !== undefined) task(application);
   };
-  const work = (): void => {
+  const replayQueued = (): void => {
     if (replacing !== undefined) return;
     catchUp();
-    if (application !== undefined) caughtUp();
+    if (application !== undefined) onCaughtUp();
   };
   return {
     enqueue(task) {
       if (application === undefined) return;
       queue.push(task);
-      if (queue.length >= maxQueued) work();
-      else timer ??= setTimeout(work, replayDelayMs).unref();
+      if (queue.length >= maxQueued) replayQueued();
+      else timer ??= setTimeout(replayQueued, replayDelayMs).unref();
     },
     async replace(create, prepare) {
       if (replacing !== undefined) await replacing;
@@ -253,7 +257,7 @@ function createShadowInstance(first: StateMachine, caughtUp: () => void): Shadow
       } finally {
         replacing = undefined;
         clearTimeout(timer);
-        timer = queue.length > 0 ? setTimeout(work, replayDelayMs).unref() : undefined;
+        timer = queue.length > 0 ? setTimeout(replayQueued, replayDelayMs).unref() : undefined;
       }
     },
     stop() {

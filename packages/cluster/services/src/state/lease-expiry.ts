@@ -42,13 +42,13 @@ const sessionsPerTick = 10_000;
  * The leader proposes expiry by its own clock, and the log decides: a keep-alive that comes first in the log keeps the
  * session open. Time is counted in ticks, so a process pause or a clock jump expires nothing.
  *
- * All members count, so each can report a remaining TTL. Only the leader proposes.
+ * All members track the time, so each can report a remaining TTL. Only the leader proposes.
  */
 export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
   const { sessions, isLeading, election = () => '', tickMs } = options;
-  const lastActivity = new Map<number, { readonly activity: number; readonly since: number }>();
+  const lastActivity = new Map<number, { readonly activity: number; readonly sinceTick: number }>();
   const retention = createEndedRetention(options);
-  let now = 0;
+  let currentTick = 0;
   const leadership = (): string => `${election()} ${isLeading()}`;
   let countedLeadership = leadership();
   let isProposing = false;
@@ -61,13 +61,13 @@ export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
     const expired: ExpiryCandidate[] = [];
     for (const [session, { ttl, activity }] of sessions) {
       const last = lastActivity.get(session);
-      if (last?.activity !== activity) lastActivity.set(session, { activity, since: now });
-      else if ((now - last.since) * tickMs > ttl) expired.push({ session, activity });
+      if (last?.activity !== activity) lastActivity.set(session, { activity, sinceTick: currentTick });
+      else if ((currentTick - last.sinceTick) * tickMs > ttl) expired.push({ session, activity });
     }
     if (lastActivity.size > sessions.size)
       for (const session of lastActivity.keys()) if (!sessions.has(session)) lastActivity.delete(session);
     if (!isLeading() || isProposing) return;
-    const forgettable = retention.forgettable(now);
+    const forgettable = retention.forgettable(currentTick);
     const batches: Entry[] = [];
     for (let i = 0; i < expired.length; i += maxExpiredPerEntry)
       batches.push({ type: 'expire', sessions: expired.slice(i, i + maxExpiredPerEntry) });
@@ -76,21 +76,21 @@ export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
   };
   return {
     tick() {
-      now += 1;
+      currentTick += 1;
       if (countedLeadership !== leadership()) {
         countedLeadership = leadership();
         // A new leader restarts every TTL, because clients may have been unable to reach a leader for a while.
         lastActivity.clear();
         retention.clear();
       }
-      if (now % Math.ceil((sessions.size + 1) / sessionsPerTick) === 0) scan();
+      if (currentTick % Math.ceil((sessions.size + 1) / sessionsPerTick) === 0) scan();
     },
     remainingMs(session) {
-      const open = sessions.get(session);
+      const record = sessions.get(session);
       const last = lastActivity.get(session);
-      if (open === undefined) return undefined;
-      const since = last?.activity === open.activity ? last.since : now;
-      return Math.max(0, open.ttl - (now - since) * tickMs);
+      if (record === undefined) return undefined;
+      const sinceTick = last?.activity === record.activity ? last.sinceTick : currentTick;
+      return Math.max(0, record.ttl - (currentTick - sinceTick) * tickMs);
     },
   };
 }
@@ -101,19 +101,19 @@ function createEndedRetention({
   tickMs,
   endedRetentionMs = 3_600_000,
 }: LeaseExpiryOptions): {
-  readonly forgettable: (now: number) => readonly number[];
+  readonly forgettable: (currentTick: number) => readonly number[];
   readonly clear: () => void;
 } {
   /** Samples of the most recently ended session, with the tick at which each was taken. */
   let samples: { readonly at: number; readonly last: number }[] = [];
   const step = Math.ceil(endedRetentionMs / tickMs / 60);
   return {
-    forgettable(now) {
+    forgettable(currentTick) {
       const at = samples.at(-1)?.at ?? -Infinity;
-      const last = now - at < step ? undefined : [...ended.keys()].at(-1);
-      if (last !== undefined) samples.push({ at: now, last });
+      const last = currentTick - at < step ? undefined : [...ended.keys()].at(-1);
+      if (last !== undefined) samples.push({ at: currentTick, last });
       const [first] = samples;
-      if (first === undefined || (now - first.at) * tickMs <= endedRetentionMs) return [];
+      if (first === undefined || (currentTick - first.at) * tickMs <= endedRetentionMs) return [];
       const endedIds = [...ended.keys()];
       const forgettable = endedIds.slice(0, endedIds.indexOf(first.last) + 1);
       // Sessions beyond the batch limit follow at the next tick.

@@ -146,8 +146,8 @@ async function drain(chunks: AsyncIterable<unknown>): Promise<void> {
 
 test('the low-disk mode rejects commands that could grow the state, and survives a restart', async () => {
   const state = withOpenSession({ allowedWhenDiskFull: (text) => text === 'forget' });
-  const short = (isShort: boolean): Uint8Array => encodeEntry({ type: 'room', isShort });
-  state.apply(2, short(true));
+  const lowDiskEntry = (isLowDisk: boolean): Uint8Array => encodeEntry({ type: 'low-disk', isLowDisk });
+  state.apply(2, lowDiskEntry(true));
   expect(applyAndGetResult(state, 3, run(1, 1, 'x'))).toMatchObject({ refused: { code: 'no-room' } });
   expect(applyAndGetResult(state, 4, run(1, 2, 'forget'))).toMatchObject({ answer: expect.anything() });
   const restored = withOpenSession();
@@ -158,6 +158,6 @@ test('the low-disk mode rejects commands that could grow the state, and survives
     })(),
   );
   expect(restored.isLowDisk).toBe(true);
-  state.apply(5, short(false));
+  state.apply(5, lowDiskEntry(false));
   expect(applyAndGetResult(state, 6, run(1, 3, 'x'))).toMatchObject({ answer: expect.anything() });
 });

@@ -5,7 +5,7 @@ import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { maxResultBytes } from '../protocol/messages.js';
 import { type Outcome, type Result, toRejection } from '../protocol/results.js';
-import type { CommandContext, QuestionContext, StateMachine } from './application.js';
+import type { CommandContext, QueryContext, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
 import { type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
@@ -19,7 +19,7 @@ export interface SessionStateMachine extends SessionState {
   /** Returns the application's reply. It may throw a `CommandRejectedError`. */
   query(query: unknown): unknown;
   /** Set by the lease expiry, which tracks the remaining TTLs. */
-  timeToLive: QuestionContext['timeToLive'];
+  timeToLive: QueryContext['timeToLive'];
   /** Whether an entry holds a command that requires the cluster to upgrade first. */
   needsUpgrade(entry: Uint8Array): boolean;
   /**
@@ -79,8 +79,8 @@ export function createStateMachine(application: StateMachine, observer: Observer
     snapshot: () => snapshotChunks(encodeSessions(state), application),
     async restore(chunks, index = 0) {
       state.index = undefined;
-      const { head, rest } = await splitSnapshot(chunks);
-      decodeSessions(head, state);
+      const { head: sessionTable, rest } = await splitSnapshot(chunks);
+      decodeSessions(sessionTable, state);
       await application.restore(rest);
       state.index = index;
       subscribers.end();
@@ -118,19 +118,19 @@ function createApplier(
     }
   };
   const run = (index: number, entry: Entry & { readonly type: 'run' }): void => {
-    const { session, sequence, forget, command } = entry;
-    const open = sessions.get(session);
-    if (open === undefined) return;
-    open.activity = index;
-    discardResults(open, forget);
-    const isCacheFull = open.results.size >= maxCachedResults || open.resultBytes >= maxCachedResultBytes;
-    if (sequence !== open.lastSequence + 1 || isCacheFull) return;
+    const { session, sequence, ackedSequence, command } = entry;
+    const record = sessions.get(session);
+    if (record === undefined) return;
+    record.activity = index;
+    discardResults(record, ackedSequence);
+    const isCacheFull = record.results.size >= maxCachedResults || record.resultBytes >= maxCachedResultBytes;
+    if (sequence !== record.lastSequence + 1 || isCacheFull) return;
     const { isUpgraded, isLowDisk } = state;
     const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
     const result = executeCommand(application, command, { context, isLowDisk }, observer);
-    open.lastSequence = sequence;
-    open.results.set(sequence, result);
-    open.resultBytes += result.length;
+    record.lastSequence = sequence;
+    record.results.set(sequence, result);
+    record.resultBytes += result.length;
     state.digest = crc32(result, state.digest);
   };
   return (index, bytes) => {
@@ -156,8 +156,8 @@ function createApplier(
       case 'forget':
         for (const session of entry.sessions) ended.delete(session);
         return;
-      case 'room':
-        state.isLowDisk = entry.isShort;
+      case 'low-disk':
+        state.isLowDisk = entry.isLowDisk;
         return;
       case 'upgrade':
         state.isUpgraded = true;
@@ -174,10 +174,10 @@ function createApplier(
 /** Discards the cached results up to this sequence number, which the client has acknowledged. */
 function discardResults(session: Session, upTo: number): void {
   // The map is in sequence order.
-  for (const [sequence, answer] of session.results) {
+  for (const [sequence, result] of session.results) {
     if (!(sequence <= upTo)) break;
     session.results.delete(sequence);
-    session.resultBytes -= answer.length;
+    session.resultBytes -= result.length;
   }
 }
 
@@ -185,10 +185,10 @@ function lookUpOutcome({ sessions, ended }: SessionState, index: number, entry: 
   if (entry?.type === 'open') return { type: 'open', session: index };
   const session = subjectSession(entry, sessions);
   if (session === undefined) return { type: 'not-executed' };
-  const open = sessions.get(session);
-  if (open === undefined) return { type: 'ended', last: ended.get(session) };
+  const record = sessions.get(session);
+  if (record === undefined) return { type: 'ended', last: ended.get(session) };
   if (entry?.type !== 'run') return { type: 'open', session };
-  const answer = open.results.get(entry.sequence);
+  const answer = record.results.get(entry.sequence);
   return answer === undefined ? { type: 'early' } : { type: 'answered', answer };
 }
 

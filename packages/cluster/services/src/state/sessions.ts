@@ -1,4 +1,4 @@
-import type { Unowned } from './application.js';
+import type { DetachedSessions } from './application.js';
 
 /** The replicated state of a session. */
 export interface Session {
@@ -29,7 +29,7 @@ export interface SessionState {
 const maxEndedSessions = 100_000;
 
 /** Opens, renews and closes sessions on behalf of the log entry at `index`. */
-export class SessionTable implements Unowned {
+export class SessionTable implements DetachedSessions {
   index = 0;
   readonly #state: SessionState;
   readonly #onEnded: (session: number, index: number) => void;
@@ -51,19 +51,19 @@ export class SessionTable implements Unowned {
   }
 
   renew(session: number): void {
-    const open = this.#state.sessions.get(session);
-    if (open !== undefined) open.activity = this.index;
+    const record = this.#state.sessions.get(session);
+    if (record !== undefined) record.activity = this.index;
   }
 
   /** @returns whether it was open */
   close(session: number): boolean {
     const { sessions, ended } = this.#state;
-    const open = sessions.get(session);
-    if (open === undefined) return false;
+    const record = sessions.get(session);
+    if (record === undefined) return false;
     sessions.delete(session);
-    ended.set(session, open.lastSequence);
-    const [oldest = 0] = ended.size > maxEndedSessions ? ended.keys() : [];
-    ended.delete(oldest);
+    ended.set(session, record.lastSequence);
+    const [oldestEnded = 0] = ended.size > maxEndedSessions ? ended.keys() : [];
+    ended.delete(oldestEnded);
     this.#onEnded(session, this.index);
     return true;
   }

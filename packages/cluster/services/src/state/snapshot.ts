@@ -10,11 +10,12 @@ interface StoredSessions {
     id: number,
     ttl: number,
     activity: number,
-    last: number,
-    answers: readonly (readonly [number, Uint8Array])[],
+    lastSequence: number,
+    storedResults: readonly (readonly [number, Uint8Array])[],
   ])[];
   readonly ended: readonly (readonly [number, number])[];
   readonly digest: number;
+  /** Whether the low-disk mode is on. */
   readonly isShort?: true;
 }
 
@@ -48,19 +49,19 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
         `but only versions up to ${formats.upgraded} are supported. ` +
         'Use the version of Synod that wrote it.',
     );
-  const { sessions = [], ended = [], digest = 0, isShort = false } = stored;
+  const { sessions = [], ended = [], digest = 0, isShort: isLowDisk = false } = stored;
   to.sessions.clear();
   to.ended.clear();
   to.digest = digest;
-  to.isLowDisk = isShort;
+  to.isLowDisk = isLowDisk;
   to.isUpgraded = stored.format === formats.upgraded;
-  for (const [id, ttl, activity, last, answers] of sessions) {
+  for (const [id, ttl, activity, lastSequence, storedResults] of sessions) {
     // Copy the results, because they are views that would keep the snapshot's buffer in memory.
-    const results = new Map(answers.map(([sequence, answer]) => [sequence, Uint8Array.from(answer)]));
-    const size = answers.reduce((sum, [, { length }]) => sum + length, 0);
-    to.sessions.set(id, { ttl, activity, lastSequence: last, results, resultBytes: size });
+    const results = new Map(storedResults.map(([sequence, result]) => [sequence, Uint8Array.from(result)]));
+    const size = storedResults.reduce((sum, [, { length }]) => sum + length, 0);
+    to.sessions.set(id, { ttl, activity, lastSequence, results, resultBytes: size });
   }
-  for (const [id, last] of ended) to.ended.set(id, last);
+  for (const [id, lastSequence] of ended) to.ended.set(id, lastSequence);
 }
 
 /**
@@ -70,11 +71,11 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
  * the current state.
  */
 export function snapshotChunks(
-  head: Uint8Array,
+  sessionTable: Uint8Array,
   application: StateMachine,
 ): AsyncIterable<Uint8Array | string> {
   const length = Buffer.alloc(4);
-  length.writeUInt32BE(head.length);
+  length.writeUInt32BE(sessionTable.length);
   const iterator = startSnapshot(application);
   const read = async (): Promise<IteratorResult<Uint8Array | string>> => iterator.next();
   const first = read();
@@ -83,8 +84,8 @@ export function snapshotChunks(
   async function* chunks(): AsyncGenerator<Uint8Array | string, void, undefined> {
     try {
       yield length;
-      yield head;
-      // Pass on what the reader hands back, so that the application can reuse the buffer.
+      yield sessionTable;
+      // Forward each chunk that the reader returns with `next(chunk)`, so that the application can reuse the buffer.
       for (let next = await first; next.done !== true; ) {
         if (!isChunk(next.value)) throw new TypeError(badChunksMessage);
         next = await iterator.next(yield next.value);

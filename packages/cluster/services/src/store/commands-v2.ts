@@ -4,12 +4,12 @@ import type {
   KeyRange,
   KeyValue,
   Operation,
-  RangeQuestion,
+  RangeQuery,
   RevisionBounds,
-  StoreAnswer,
   StoreCommand,
-  StoreQuestion,
+  StoreQuery,
   StoreReply,
+  StoreResult,
   StoreSettings,
   WatchReply,
 } from './commands.js';
@@ -43,10 +43,9 @@ export interface ComparisonV2 extends Omit<Comparison, 'value'> {
 }
 
 /** A range filtered by revision bounds. As in etcd, `count` includes the keys that are filtered out. */
-export type FilteredRange = Omit<RangeQuestion, 'type'> &
-  RevisionBounds & { readonly type: 'filtered-range' };
+export type FilteredRange = Omit<RangeQuery, 'type'> & RevisionBounds & { readonly type: 'filtered-range' };
 
-export type AnyRange = RangeQuestion | FilteredRange;
+export type AnyRange = RangeQuery | FilteredRange;
 
 export type CommandV2 =
   /** With `large`, the response may have 60 MiB instead of 8. All members stall while they build it. */
@@ -69,21 +68,21 @@ export type CommandV2 =
   | { readonly type: 'note'; readonly name: string; readonly text?: string | undefined };
 
 export type ResultV2<Kv = KeyValue> =
-  | StoreAnswer<Kv>
+  | StoreResult<Kv>
   | { readonly type: 'grant' | 'renew'; readonly revision: number; readonly ttl: number }
   | { readonly type: 'revoke' | 'note'; readonly revision: number };
 
 export type QueryV2 =
-  | StoreQuestion
+  | StoreQuery
   | FilteredRange
   /** It must be read-only. */
   | TransactionV2
   /** The TTL of a detached lease, and optionally its keys. */
   | { readonly type: 'grant'; readonly id: string; readonly keys?: boolean | undefined }
   | { readonly type: 'grants' | 'notes' }
-  | { readonly type: 'retention'; readonly keep?: number | undefined }
+  | { readonly type: 'retention'; readonly keepBytes?: number | undefined }
   /** An in-process watcher is notified when it falls behind, and has no limit on the size of a revision. */
-  | (Extract<StoreQuestion, { type: 'watch' }> & KeyRange & { readonly inProcess: true });
+  | (Extract<StoreQuery, { type: 'watch' }> & KeyRange & { readonly inProcess: true });
 
 export interface WatchReplyV2 extends WatchReply {
   /**
@@ -94,7 +93,7 @@ export interface WatchReplyV2 extends WatchReply {
 }
 
 /** A detached lease. Durations are in milliseconds. */
-export interface GrantReply {
+export interface DetachedLeaseReply {
   readonly revision: number;
   readonly ttl: number;
   /** The approximate time until it expires unless it is renewed. The leader's value is authoritative. */
@@ -104,7 +103,7 @@ export interface GrantReply {
 
 export interface RetentionReply {
   readonly revision: number;
-  /** Compacting at this revision leaves at most `keep` bytes of history, or only the latest revision. */
+  /** Compacting at this revision leaves at most `keepBytes` of history, or only the latest revision. */
   readonly oldest: number;
   /** The history limit that the state machine enforces, and the one that an operator has set. */
   readonly limit: number;
@@ -116,8 +115,8 @@ export type ReplyV2 =
   | RetentionReply
   | StoreReply
   | WatchReplyV2
-  | Extract<StoreAnswer, { readonly type: 'txn' }>
-  | GrantReply
+  | Extract<StoreResult, { readonly type: 'txn' }>
+  | DetachedLeaseReply
   /** The ids of all detached leases, the first to expire first. */
   | { readonly revision: number; readonly grants: readonly string[] }
   | { readonly revision: number; readonly notes: readonly (readonly [name: string, text: string])[] };

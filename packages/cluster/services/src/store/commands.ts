@@ -36,7 +36,7 @@ export type Operation =
       readonly prevKv?: boolean | undefined;
     }
   | ({ readonly type: 'delete'; readonly prevKv?: boolean | undefined } & KeyRange)
-  | RangeQuestion;
+  | RangeQuery;
 
 /**
  * A transaction's condition on a key, or on every key of a range. For a missing key, the revisions, version and lease
@@ -49,7 +49,7 @@ export interface Comparison extends KeyRange {
 }
 
 export type StoreCommand =
-  | Exclude<Operation, RangeQuestion>
+  | Exclude<Operation, RangeQuery>
   | {
       readonly type: 'txn';
       readonly compare: readonly Comparison[];
@@ -72,7 +72,7 @@ export type StoreCommand =
  * Reads keys at the current or an older revision. A response is limited to 8 MiB, counting 200 extra bytes per key. For
  * more, paginate with `limit` at the revision of the first response.
  */
-export type RangeQuestion = KeyRange & {
+export type RangeQuery = KeyRange & {
   readonly type: 'range';
   /** Reads the store as of this revision. */
   readonly revision?: number | undefined;
@@ -91,8 +91,8 @@ export interface RevisionBounds {
   readonly maxCreateRevision?: number | undefined;
 }
 
-export type StoreQuestion =
-  | RangeQuestion
+export type StoreQuery =
+  | RangeQuery
   /** The keys that are attached to a session. */
   | { readonly type: 'lease'; readonly lease: number }
   | { readonly type: 'status' }
@@ -113,7 +113,7 @@ export interface RangeReply<Kv = KeyValue> {
   readonly count: number;
 }
 
-export type StoreAnswer<Kv = KeyValue> =
+export type StoreResult<Kv = KeyValue> =
   | { readonly type: 'put'; readonly revision: number; readonly prevKv?: Kv | undefined }
   | {
       readonly type: 'delete';
@@ -126,7 +126,7 @@ export type StoreAnswer<Kv = KeyValue> =
       readonly type: 'txn';
       readonly revision: number;
       readonly succeeded: boolean;
-      readonly responses: readonly StoreAnswer<Kv>[];
+      readonly responses: readonly StoreResult<Kv>[];
     }
   | { readonly type: 'compact' | 'quota'; readonly revision: number };
 

@@ -28,12 +28,13 @@ export function effectiveHistoryLimit(state: State): number {
     : historyQuota;
 }
 
-/** @param keep the bytes of history for which the reply names the oldest revision */
-export function queryRetention(state: State, keep: number): RetentionReply {
+/** @param keepBytes the bytes of history for which the reply names the oldest revision */
+export function queryRetention(state: State, keepBytes: number): RetentionReply {
   const { history, revision, compacted, historyQuota, settings } = state;
   return {
     revision,
-    oldest: historyBytes(history) > keep ? Math.min(revision, revisionWithin(history, keep)) : compacted,
+    oldest:
+      historyBytes(history) > keepBytes ? Math.min(revision, revisionWithin(history, keepBytes)) : compacted,
     limit: historyQuota,
     fixedLimit: fixedHistoryLimit(state),
     settings,

@@ -31,7 +31,7 @@ class Block {
   readonly previousItems: Uint32Array = new Uint32Array(blockLength);
   readonly revisions: Float64Array = new Float64Array(blockLength);
   /** `totalBytes` after each change, or after a later change of the same revision. */
-  readonly sums: Float64Array = new Float64Array(blockLength);
+  readonly cumulativeBytes: Float64Array = new Float64Array(blockLength);
 }
 
 /** A snapshot of the history, which later changes and compactions do not affect. */
@@ -54,7 +54,7 @@ export function addChange(
   block.items[index] = item;
   block.previousItems[index] = previous;
   block.revisions[index] = revision;
-  block.sums[index] = history.totalBytes;
+  block.cumulativeBytes[index] = history.totalBytes;
   history.end += 1;
 }
 
@@ -67,19 +67,19 @@ export function addDeletions(history: History, revision: number, deleted: readon
   }
   // Full blocks are immutable, so they can share these arrays.
   const revisions = new Float64Array(blockLength).fill(revision);
-  const sums = new Float64Array(blockLength).fill(history.totalBytes);
+  const cumulativeBytes = new Float64Array(blockLength).fill(history.totalBytes);
   for (const { refs, length } of deleted) {
     for (let done = 0; done < length; ) {
       const index = history.end % blockLength;
       if (index === 0 && remaining >= blockLength)
-        history.blocks.push(Object.assign(new Block(), { revisions, sums }));
+        history.blocks.push(Object.assign(new Block(), { revisions, cumulativeBytes }));
       else if (index === 0) history.blocks.push(new Block());
       const block = history.blocks.at(-1) as Block;
       const count = Math.min(length - done, blockLength - index);
       block.previousItems.set(refs.subarray(done, done + count), index);
-      if (block.sums !== sums) {
+      if (block.cumulativeBytes !== cumulativeBytes) {
         block.revisions.fill(revision, index, index + count);
-        block.sums.fill(history.totalBytes, index, index + count);
+        block.cumulativeBytes.fill(history.totalBytes, index, index + count);
       }
       done += count;
       remaining -= count;
@@ -93,21 +93,23 @@ export function bytesOfDeletions({ keys, values }: BlockTotals, count: number): 
   return 2 * keys + values + 400 * count;
 }
 
-function entry(
+function readColumn(
   { blocks, first }: History,
   index: number,
-  column: 'items' | 'previousItems' | 'revisions' | 'sums',
+  column: 'items' | 'previousItems' | 'revisions' | 'cumulativeBytes',
 ): number {
   return (blocks[Math.floor((index - first) / blockLength)] as Block)[column][index % blockLength] as number;
 }
 
 /** The item that a change created, or 0 for a deletion. */
-export const changedItem = (history: History, index: number): number => entry(history, index, 'items');
+export const changedItem = (history: History, index: number): number => readColumn(history, index, 'items');
 
 /** The key's item before a change, or 0. */
-export const itemBefore = (history: History, index: number): number => entry(history, index, 'previousItems');
+export const itemBefore = (history: History, index: number): number =>
+  readColumn(history, index, 'previousItems');
 
-export const revisionOf = (history: History, index: number): number => entry(history, index, 'revisions');
+export const revisionOf = (history: History, index: number): number =>
+  readColumn(history, index, 'revisions');
 
 /** The bytes that are retained only for older revisions. */
 export function historyBytes({ totalBytes, compactedBytes }: History): number {
@@ -117,7 +119,8 @@ export function historyBytes({ totalBytes, compactedBytes }: History): number {
 /** The bytes that a revision and all later ones retain. @param index the first change of that revision */
 export function bytesFrom(history: History, index: number): number {
   return (
-    history.totalBytes - (index > history.start ? entry(history, index - 1, 'sums') : history.compactedBytes)
+    history.totalBytes -
+    (index > history.start ? readColumn(history, index - 1, 'cumulativeBytes') : history.compactedBytes)
   );
 }
 
@@ -141,7 +144,10 @@ export function bytesUpTo(history: History, revision: number): number {
 
 /** The oldest revision from which on the changes retain at most `bytes`. */
 export function revisionWithin(history: History, bytes: number): number {
-  const index = firstWhere(history, (change) => entry(history, change, 'sums') >= history.totalBytes - bytes);
+  const index = firstWhere(
+    history,
+    (change) => readColumn(history, change, 'cumulativeBytes') >= history.totalBytes - bytes,
+  );
   return revisionOf(history, index) + 1;
 }
 
@@ -163,7 +169,7 @@ function firstWhere(
 export function compactHistory(history: History, revision: number): void {
   const start = changeFrom(history, revision);
   if (start === history.start) return;
-  history.compactedBytes = entry(history, start - 1, 'sums');
+  history.compactedBytes = readColumn(history, start - 1, 'cumulativeBytes');
   history.start = start;
 }
 
@@ -182,7 +188,7 @@ export function freeCompacted(history: History, tombstones: KeyIndex, maxChanges
     const previous = itemBefore(history, history.freed);
     if (previous === 0) continue;
     if (changedItem(history, history.freed) === 0) {
-      const key = keyOf(slabs.arrays, previous);
+      const key = keyOf(slabs.buffers, previous);
       if (getItem(tombstones, key) === previous) deleteItem(tombstones, key);
     }
     freeCell(slabs, previous);

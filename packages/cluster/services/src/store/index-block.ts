@@ -47,7 +47,7 @@ export interface Tombstones {
 }
 
 /** Packs items into new blocks. */
-export function packBlocks(arrays: SlabBuffers, { refs, deletedAt }: Tombstones): readonly Block[] {
+export function packBlocks(buffers: SlabBuffers, { refs, deletedAt }: Tombstones): readonly Block[] {
   const blocks: Block[] = [];
   for (let from = 0; from < refs.length; from += blockCapacity) {
     const block = emptyBlock(0);
@@ -55,9 +55,9 @@ export function packBlocks(arrays: SlabBuffers, { refs, deletedAt }: Tombstones)
     block.deletedAt.set(deletedAt.slice(from, from + blockCapacity));
     block.length = Math.min(blockCapacity, refs.length - from);
     const [first, last] = [block.refs[0] as number, block.refs[block.length - 1] as number];
-    block.prefix = commonPrefix(keyOf(arrays, first), keyOf(arrays, last));
-    computeHeads(arrays, block);
-    block.totals = computeTotals(arrays, block, 0, block.length);
+    block.prefix = commonPrefix(keyOf(buffers, first), keyOf(buffers, last));
+    computeHeads(buffers, block);
+    block.totals = computeTotals(buffers, block, 0, block.length);
     blocks.push(block);
   }
   return blocks;
@@ -65,9 +65,9 @@ export function packBlocks(arrays: SlabBuffers, { refs, deletedAt }: Tombstones)
 
 /** Merges the items of a block, all deleted by one revision, with other deleted items. */
 export function mergeTombstones(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   { refs, length }: Block,
-  deletedIn: number,
+  deleteRevision: number,
   existing: Tombstones,
 ): Tombstones {
   const merged: Tombstones = { refs: [], deletedAt: [] };
@@ -79,10 +79,10 @@ export function mergeTombstones(
     next += 1;
   };
   for (const ref of refs.subarray(0, length)) {
-    const key = keyOf(arrays, ref);
-    while (next < existing.refs.length && compareKey(arrays, existing.refs[next] as number, key) < 0)
+    const key = keyOf(buffers, ref);
+    while (next < existing.refs.length && compareKey(buffers, existing.refs[next] as number, key) < 0)
       addExisting();
-    add(ref, deletedIn);
+    add(ref, deleteRevision);
   }
   while (next < existing.refs.length) addExisting();
   return merged;
@@ -90,7 +90,7 @@ export function mergeTombstones(
 
 /** Copies a part of a block into a new one. */
 export function sliceBlock(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   block: Block,
   low: number,
   high: number,
@@ -102,10 +102,10 @@ export function sliceBlock(
   part.deletedAt.set(block.deletedAt.subarray(low, high));
   part.length = high - low;
   part.prefix = block.prefix;
-  part.totals = part.length === block.length ? block.totals : computeTotals(arrays, part, 0, part.length);
+  part.totals = part.length === block.length ? block.totals : computeTotals(buffers, part, 0, part.length);
   const [first, last] = [part.refs[0] as number, part.refs[part.length - 1] as number];
   if (part.length < block.length)
-    setPrefix(arrays, part, commonPrefix(keyOf(arrays, first), keyOf(arrays, last)));
+    setPrefix(buffers, part, commonPrefix(keyOf(buffers, first), keyOf(buffers, last)));
   return part;
 }
 
@@ -115,7 +115,7 @@ export function sliceBlock(
  * @returns undefined for an empty part
  */
 export function partitionBlock(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   block: Block,
   matches: (ref: number) => boolean,
   generation: number,
@@ -133,13 +133,13 @@ export function partitionBlock(
   if (rest.length === 0) return [block, undefined];
   matching.prefix = block.prefix;
   rest.prefix = block.prefix;
-  matching.totals = computeTotals(arrays, matching, 0, matching.length);
+  matching.totals = computeTotals(buffers, matching, 0, matching.length);
   rest.totals = addTotals(block.totals, matching.totals, -1);
   return [matching, rest];
 }
 
 /** @returns the position of the first item whose key is not less than `key` */
-export function positionIn(arrays: SlabBuffers, block: Block, key: string): number {
+export function positionIn(buffers: SlabBuffers, block: Block, key: string): number {
   const { refs, prefix, heads, length } = block;
   if (!key.startsWith(prefix)) return key < prefix ? 0 : length;
   const head = headOf(key, prefix.length);
@@ -148,7 +148,7 @@ export function positionIn(arrays: SlabBuffers, block: Block, key: string): numb
   while (low < high) {
     const middle = (low + high) >> 1;
     const other = heads[middle] as number;
-    const isLess = other === head ? compareKey(arrays, refs[middle] as number, key) < 0 : other < head;
+    const isLess = other === head ? compareKey(buffers, refs[middle] as number, key) < 0 : other < head;
     if (isLess) low = middle + 1;
     else high = middle;
   }
@@ -167,54 +167,60 @@ function commonPrefix(a: string, b: string): string {
   return a.slice(0, length);
 }
 
-function setPrefix(arrays: SlabBuffers, block: Block, prefix: string): void {
+function setPrefix(buffers: SlabBuffers, block: Block, prefix: string): void {
   if (block.prefix === prefix) return;
   block.prefix = prefix;
-  computeHeads(arrays, block);
+  computeHeads(buffers, block);
 }
 
-function computeHeads(arrays: SlabBuffers, { refs, heads, prefix, length }: Block): void {
-  for (let i = 0; i < length; i += 1) heads[i] = headOf(keyOf(arrays, refs[i] as number), prefix.length);
+function computeHeads(buffers: SlabBuffers, { refs, heads, prefix, length }: Block): void {
+  for (let i = 0; i < length; i += 1) heads[i] = headOf(keyOf(buffers, refs[i] as number), prefix.length);
 }
 
-export function insertAt(arrays: SlabBuffers, block: Block, i: number, ref: number, deletedIn: number): void {
-  const { refs, heads, deletedAt, length } = block;
-  const key = keyOf(arrays, ref);
-  setPrefix(arrays, block, length === 0 ? key : commonPrefix(block.prefix, key));
-  for (const list of [refs, heads, deletedAt]) list.copyWithin(i + 1, i, length);
-  refs[i] = ref;
-  heads[i] = headOf(key, block.prefix.length);
-  deletedAt[i] = deletedIn;
-  block.length += 1;
-  block.totals = addTotals(block.totals, computeTotals(arrays, block, i, i + 1), 1);
-}
-
-export function replaceAt(
-  arrays: SlabBuffers,
+export function insertAt(
+  buffers: SlabBuffers,
   block: Block,
   i: number,
   ref: number,
-  deletedIn: number,
+  deleteRevision: number,
 ): void {
-  const remaining = addTotals(block.totals, computeTotals(arrays, block, i, i + 1), -1);
-  block.refs[i] = ref;
-  block.deletedAt[i] = deletedIn;
-  block.totals = addTotals(remaining, computeTotals(arrays, block, i, i + 1), 1);
+  const { refs, heads, deletedAt, length } = block;
+  const key = keyOf(buffers, ref);
+  setPrefix(buffers, block, length === 0 ? key : commonPrefix(block.prefix, key));
+  for (const list of [refs, heads, deletedAt]) list.copyWithin(i + 1, i, length);
+  refs[i] = ref;
+  heads[i] = headOf(key, block.prefix.length);
+  deletedAt[i] = deleteRevision;
+  block.length += 1;
+  block.totals = addTotals(block.totals, computeTotals(buffers, block, i, i + 1), 1);
 }
 
-export function removeFrom(arrays: SlabBuffers, block: Block, low: number, high: number): void {
-  block.totals = addTotals(block.totals, computeTotals(arrays, block, low, high), -1);
+export function replaceAt(
+  buffers: SlabBuffers,
+  block: Block,
+  i: number,
+  ref: number,
+  deleteRevision: number,
+): void {
+  const remaining = addTotals(block.totals, computeTotals(buffers, block, i, i + 1), -1);
+  block.refs[i] = ref;
+  block.deletedAt[i] = deleteRevision;
+  block.totals = addTotals(remaining, computeTotals(buffers, block, i, i + 1), 1);
+}
+
+export function removeFrom(buffers: SlabBuffers, block: Block, low: number, high: number): void {
+  block.totals = addTotals(block.totals, computeTotals(buffers, block, low, high), -1);
   for (const list of [block.refs, block.heads, block.deletedAt]) list.copyWithin(low, high, block.length);
   block.length -= high - low;
 }
 
-function computeTotals(arrays: SlabBuffers, { refs }: Block, low: number, high: number): BlockTotals {
+function computeTotals(buffers: SlabBuffers, { refs }: Block, low: number, high: number): BlockTotals {
   let [keys, values, leased] = [0, 0, 0];
   for (let i = low; i < high; i += 1) {
     const ref = refs[i] as number;
-    keys += keyLength(arrays, ref);
-    values += valueLength(arrays, ref);
-    if (numberOf(arrays, ref, 'lease') !== 0) leased += 1;
+    keys += keyLength(buffers, ref);
+    values += valueLength(buffers, ref);
+    if (numberOf(buffers, ref, 'lease') !== 0) leased += 1;
   }
   return { keys, values, leased };
 }

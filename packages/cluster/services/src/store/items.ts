@@ -37,7 +37,7 @@ const leaseIdBytes = 8;
 /** @param previous the key's previous item, or 0 @param deletedAt the revision that deleted that item, or 0 */
 export function addItem(slabs: Slabs, item: Item, previous: number, deletedAt: number): number {
   const ref = allocateCell(slabs, linkBytes + storedLength(item));
-  const bytes = slabs.arrays[slabOf(ref)] as Buffer;
+  const bytes = slabs.buffers[slabOf(ref)] as Buffer;
   const start = startOf(ref);
   bytes.writeUInt32BE(previous, start);
   bytes.writeUIntBE(deletedAt, start + 4, numberBytes);
@@ -63,8 +63,8 @@ function leaseIdAt(bytes: Buffer, start: number): string | undefined {
   return String(bytes.readBigInt64BE(end));
 }
 
-export function leaseIdOf(arrays: SlabBuffers, ref: number): string | undefined {
-  return leaseIdAt(arrays[slabOf(ref)] as Buffer, startOf(ref) + linkBytes);
+export function leaseIdOf(buffers: SlabBuffers, ref: number): string | undefined {
+  return leaseIdAt(buffers[slabOf(ref)] as Buffer, startOf(ref) + linkBytes);
 }
 
 /** Writes the stored form of an item. */
@@ -98,72 +98,72 @@ export function readStored(bytes: Buffer, start: number): Item {
 }
 
 /** The size of an item's stored form. */
-export function lengthAt(arrays: SlabBuffers, ref: number): number {
-  const id = hasLeaseId(arrays[slabOf(ref)] as Buffer, startOf(ref) + linkBytes) ? leaseIdBytes : 0;
-  return headerBytes + keyLength(arrays, ref) + valueLength(arrays, ref) + id;
+export function lengthAt(buffers: SlabBuffers, ref: number): number {
+  const id = hasLeaseId(buffers[slabOf(ref)] as Buffer, startOf(ref) + linkBytes) ? leaseIdBytes : 0;
+  return headerBytes + keyLength(buffers, ref) + valueLength(buffers, ref) + id;
 }
 
 /** Copies the stored form of an item into a snapshot buffer. */
-export function copyStored(arrays: SlabBuffers, ref: number, kind: number, to: Buffer, start: number): void {
+export function copyStored(buffers: SlabBuffers, ref: number, kind: number, to: Buffer, start: number): void {
   const from = startOf(ref) + linkBytes;
-  (arrays[slabOf(ref)] as Buffer).copy(to, start, from, from + lengthAt(arrays, ref));
+  (buffers[slabOf(ref)] as Buffer).copy(to, start, from, from + lengthAt(buffers, ref));
   to[start] = (to[start] as number) | kind;
 }
 
-export function numberOf(arrays: SlabBuffers, ref: number, name: keyof typeof numberOffsets): number {
-  return (arrays[slabOf(ref)] as Buffer).readUIntBE(
+export function numberOf(buffers: SlabBuffers, ref: number, name: keyof typeof numberOffsets): number {
+  return (buffers[slabOf(ref)] as Buffer).readUIntBE(
     startOf(ref) + linkBytes + numberOffsets[name],
     numberBytes,
   );
 }
 
-export function keyLength(arrays: SlabBuffers, ref: number): number {
-  return (arrays[slabOf(ref)] as Buffer).readUInt32BE(startOf(ref) + linkBytes + 1);
+export function keyLength(buffers: SlabBuffers, ref: number): number {
+  return (buffers[slabOf(ref)] as Buffer).readUInt32BE(startOf(ref) + linkBytes + 1);
 }
 
-export function valueLength(arrays: SlabBuffers, ref: number): number {
-  return (arrays[slabOf(ref)] as Buffer).readUInt32BE(startOf(ref) + linkBytes + 5);
+export function valueLength(buffers: SlabBuffers, ref: number): number {
+  return (buffers[slabOf(ref)] as Buffer).readUInt32BE(startOf(ref) + linkBytes + 5);
 }
 
-export function keyOf(arrays: SlabBuffers, ref: number): string {
+export function keyOf(buffers: SlabBuffers, ref: number): string {
   const start = startOf(ref) + linkBytes + headerBytes;
-  return (arrays[slabOf(ref)] as Buffer).toString('latin1', start, start + keyLength(arrays, ref));
+  return (buffers[slabOf(ref)] as Buffer).toString('latin1', start, start + keyLength(buffers, ref));
 }
 
-export function valueOf(arrays: SlabBuffers, ref: number): string {
-  const start = startOf(ref) + linkBytes + headerBytes + keyLength(arrays, ref);
-  return (arrays[slabOf(ref)] as Buffer).toString('latin1', start, start + valueLength(arrays, ref));
+export function valueOf(buffers: SlabBuffers, ref: number): string {
+  const start = startOf(ref) + linkBytes + headerBytes + keyLength(buffers, ref);
+  return (buffers[slabOf(ref)] as Buffer).toString('latin1', start, start + valueLength(buffers, ref));
 }
 
 /** A view of an item's key in its slab. It is overwritten once the item is freed. */
-export function keyBytesOf(arrays: SlabBuffers, ref: number): Buffer {
+export function keyBytesOf(buffers: SlabBuffers, ref: number): Buffer {
   const start = startOf(ref) + linkBytes + headerBytes;
-  return (arrays[slabOf(ref)] as Buffer).subarray(start, start + keyLength(arrays, ref));
+  return (buffers[slabOf(ref)] as Buffer).subarray(start, start + keyLength(buffers, ref));
 }
 
 /** A view of an item's value, valid for as long as that of its key. */
-export function valueBytesOf(arrays: SlabBuffers, ref: number): Buffer {
-  const start = startOf(ref) + linkBytes + headerBytes + keyLength(arrays, ref);
-  return (arrays[slabOf(ref)] as Buffer).subarray(start, start + valueLength(arrays, ref));
+export function valueBytesOf(buffers: SlabBuffers, ref: number): Buffer {
+  const start = startOf(ref) + linkBytes + headerBytes + keyLength(buffers, ref);
+  return (buffers[slabOf(ref)] as Buffer).subarray(start, start + valueLength(buffers, ref));
 }
 
 /** Orders two items by value, without copying. */
-export function compareValues(arrays: SlabBuffers, a: number, b: number): number {
-  const [first, second] = [arrays[slabOf(a)] as Buffer, arrays[slabOf(b)] as Buffer];
-  const startA = startOf(a) + linkBytes + headerBytes + keyLength(arrays, a);
-  const startB = startOf(b) + linkBytes + headerBytes + keyLength(arrays, b);
+export function compareValues(buffers: SlabBuffers, a: number, b: number): number {
+  const [first, second] = [buffers[slabOf(a)] as Buffer, buffers[slabOf(b)] as Buffer];
+  const startA = startOf(a) + linkBytes + headerBytes + keyLength(buffers, a);
+  const startB = startOf(b) + linkBytes + headerBytes + keyLength(buffers, b);
   return first.compare(
     second,
     startB,
-    startB + valueLength(arrays, b),
+    startB + valueLength(buffers, b),
     startA,
-    startA + valueLength(arrays, a),
+    startA + valueLength(buffers, a),
   );
 }
 
 /** @returns a negative number, 0 or a positive number if the item's key is less than, equal to or greater than `key` */
-export function compareKey(arrays: SlabBuffers, ref: number, key: string): number {
-  const bytes = arrays[slabOf(ref)] as Buffer;
+export function compareKey(buffers: SlabBuffers, ref: number, key: string): number {
+  const bytes = buffers[slabOf(ref)] as Buffer;
   const start = startOf(ref) + linkBytes;
   const length = bytes.readUInt32BE(start + 1);
   const commonLength = Math.min(length, key.length);
@@ -174,20 +174,20 @@ export function compareKey(arrays: SlabBuffers, ref: number, key: string): numbe
   return length - key.length;
 }
 
-export function isItemWithin(arrays: SlabBuffers, ref: number, { from, to }: Span): boolean {
-  const order = compareKey(arrays, ref, from);
-  return to === undefined ? order === 0 : order >= 0 && compareKey(arrays, ref, to) < 0;
+export function isItemWithin(buffers: SlabBuffers, ref: number, { from, to }: Span): boolean {
+  const order = compareKey(buffers, ref, from);
+  return to === undefined ? order === 0 : order >= 0 && compareKey(buffers, ref, to) < 0;
 }
 
 /**
  * Follows the version chain. @param deletedAt the revision that deleted the item, or 0 @returns the key's item at a
  * revision, or 0
  */
-export function itemAt(arrays: SlabBuffers, ref: number, deletedAt: number, revision: number): number {
+export function itemAt(buffers: SlabBuffers, ref: number, deletedAt: number, revision: number): number {
   let [current, currentDeletedAt] = [ref, deletedAt];
   while (current !== 0 && (currentDeletedAt === 0 || revision < currentDeletedAt)) {
-    if (numberOf(arrays, current, 'mod') <= revision) return current;
-    const bytes = arrays[slabOf(current)] as Buffer;
+    if (numberOf(buffers, current, 'mod') <= revision) return current;
+    const bytes = buffers[slabOf(current)] as Buffer;
     const start = startOf(current);
     currentDeletedAt = bytes.readUIntBE(start + 4, numberBytes);
     current = bytes.readUInt32BE(start);
@@ -200,6 +200,6 @@ export function sizeOf({ key, value }: Pick<Item, 'key' | 'value'>): number {
   return key.length + value.length + 200;
 }
 
-export function sizeAt(arrays: SlabBuffers, ref: number): number {
-  return keyLength(arrays, ref) + valueLength(arrays, ref) + 200;
+export function sizeAt(buffers: SlabBuffers, ref: number): number {
+  return keyLength(buffers, ref) + valueLength(buffers, ref) + 200;
 }

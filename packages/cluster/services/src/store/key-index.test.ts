@@ -15,19 +15,19 @@ import {
   snapshotItems,
   visitItems,
 } from './key-index.js';
-import { copyArrays, createSlabs } from './slabs.js';
+import { createSlabs, snapshotBuffers } from './slabs.js';
 
 const slabs = createSlabs();
 
 const itemOf = (key: string, mod: number): number =>
   addItem(slabs, { key, value: '', create: 1, mod, version: 1, lease: mod % 2 }, 0, 0);
 
-const textOf = (ref: number, arrays: readonly Buffer[] = slabs.arrays): string =>
-  `${keyOf(arrays, ref)} ${numberOf(arrays, ref, 'mod')}`;
+const textOf = (ref: number, buffers: readonly Buffer[] = slabs.buffers): string =>
+  `${keyOf(buffers, ref)} ${numberOf(buffers, ref, 'mod')}`;
 
 const keysIn = (keyIndex: KeyIndex, from: string, to: string, isDescending: boolean): string[] => {
   const keys: string[] = [];
-  visitItems(keyIndex, { from, to }, (ref) => keys.push(keyOf(slabs.arrays, ref)) > 0, isDescending);
+  visitItems(keyIndex, { from, to }, (ref) => keys.push(keyOf(slabs.buffers, ref)) > 0, isDescending);
   return keys;
 };
 
@@ -59,7 +59,7 @@ it.each<[string, (i: number) => number]>([
   keys.forEach((key, i) => {
     change(key, 1);
     change(keys[(i * 7) % (i + 1)] as string, i);
-    if (i % 500 === 499) copies.push([snapshotItems(keyIndex), copyArrays(slabs), inOrder()]);
+    if (i % 500 === 499) copies.push([snapshotItems(keyIndex), snapshotBuffers(slabs), inOrder()]);
   });
   expect(lost).toEqual([]);
   const all = inOrder().map((text) => text.slice(0, 4));
@@ -77,8 +77,8 @@ it.each<[string, (i: number) => number]>([
     expect(keysIn(keyIndex, from, to, true)).toEqual(inRange.toReversed());
   }
   // A snapshot keeps the items that it was taken with.
-  for (const [copy, arrays, expectedAtSnapshot] of copies)
-    expect(copy.flatMap((places) => Array.from(places, (ref) => textOf(ref, arrays)))).toEqual(
+  for (const [copy, buffers, expectedAtSnapshot] of copies)
+    expect(copy.flatMap((places) => Array.from(places, (ref) => textOf(ref, buffers)))).toEqual(
       expectedAtSnapshot,
     );
   for (const key of all) deleteItem(keyIndex, key);
@@ -108,7 +108,7 @@ it('moves a span of whole blocks in between existing items', () => {
   expect(keysIn(tombstones, '', '~', false)).toEqual(['a', 'k0002!', `${first}!`, 'k9', 'z']);
   expect(
     removed.flatMap(({ refs, length }) =>
-      Array.from(refs.subarray(0, length), (ref) => keyOf(slabs.arrays, ref)),
+      Array.from(refs.subarray(0, length), (ref) => keyOf(slabs.buffers, ref)),
     ),
   ).toEqual(moved);
 });

@@ -51,7 +51,7 @@ export function getItem(keyIndex: KeyIndex, key: string): number {
   const candidate = keyIndex.blocks[block];
   if (candidate === undefined || offset === candidate.length) return 0;
   const ref = candidate.refs[offset] as number;
-  return compareKey(keyIndex.slabs.arrays, ref, key) === 0 ? ref : 0;
+  return compareKey(keyIndex.slabs.buffers, ref, key) === 0 ? ref : 0;
 }
 
 /** The revision that deleted a key. The key must be in the index. */
@@ -61,12 +61,12 @@ export function deletionRevision(keyIndex: KeyIndex, key: string): number {
 }
 
 /** Inserts an item, or replaces the one with the same key. */
-export function setItem(keyIndex: KeyIndex, key: string, ref: number, deletedIn = 0): void {
-  const { arrays } = keyIndex.slabs;
+export function setItem(keyIndex: KeyIndex, key: string, ref: number, deleteRevision = 0): void {
+  const { buffers } = keyIndex.slabs;
   const exists = getItem(keyIndex, key) !== 0;
   const { block, offset } = positionOf(keyIndex, key);
-  if (exists) replaceAt(arrays, writableBlock(keyIndex, block), offset, ref, deletedIn);
-  else insertItem(keyIndex, { block, offset }, ref, deletedIn);
+  if (exists) replaceAt(buffers, writableBlock(keyIndex, block), offset, ref, deleteRevision);
+  else insertItem(keyIndex, { block, offset }, ref, deleteRevision);
 }
 
 export function deleteItem(keyIndex: KeyIndex, key: string): void {
@@ -91,7 +91,7 @@ export function countItems(keyIndex: KeyIndex, { from, to }: Span): number {
 export function visitItems(
   keyIndex: KeyIndex,
   span: Span,
-  visit: (ref: number, deletedIn: number) => boolean,
+  visit: (ref: number, deleteRevision: number) => boolean,
   isDescending = false,
 ): void {
   if (span.to === undefined) {
@@ -126,7 +126,7 @@ export function removeItems(keyIndex: KeyIndex, span: Span): readonly Block[] {
       first = index - wholeBlocks;
       wholeBlocks += 1;
     } else if (low < high) {
-      removed.push(sliceBlock(keyIndex.slabs.arrays, block, low, high, 0));
+      removed.push(sliceBlock(keyIndex.slabs.buffers, block, low, high, 0));
       removeFromBlock(keyIndex, index, low, high);
     }
   }
@@ -137,14 +137,14 @@ export function removeItems(keyIndex: KeyIndex, span: Span): readonly Block[] {
 /** Removes all items that are attached to a lease. @returns them in blocks, which must not be modified */
 export function removeLeased(keyIndex: KeyIndex, lease: number): readonly Block[] {
   const { slabs, generation } = keyIndex;
-  const isAttached = (ref: number): boolean => numberOf(slabs.arrays, ref, 'lease') === lease;
+  const isAttached = (ref: number): boolean => numberOf(slabs.buffers, ref, 'lease') === lease;
   const removed: Block[] = [];
   const remaining = { blocks: [] as Block[], lowerBounds: [] as string[] };
   for (const [index, block] of keyIndex.blocks.entries()) {
     const [attached, rest] =
       block.totals.leased === 0
         ? [undefined, block]
-        : partitionBlock(slabs.arrays, block, isAttached, generation);
+        : partitionBlock(slabs.buffers, block, isAttached, generation);
     if (attached !== undefined) {
       removed.push(attached);
       keyIndex.size -= attached.length;
@@ -158,22 +158,22 @@ export function removeLeased(keyIndex: KeyIndex, lease: number): readonly Block[
 }
 
 /** Adds sorted blocks whose keys were all deleted by one revision. None of the keys may be in the index already. */
-export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deletedIn: number): void {
+export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deleteRevision: number): void {
   const [first, last] = [blocks[0], blocks.at(-1)];
   if (first === undefined || last === undefined) return;
-  const { arrays } = keyIndex.slabs;
-  const lastKey = keyOf(arrays, last.refs[last.length - 1] as number);
-  const span = { from: keyOf(arrays, first.refs[0] as number), to: `${lastKey}\0` };
-  const between = countItems(keyIndex, span);
-  if (between === 0) {
-    insertBlocks(keyIndex, blocks, deletedIn);
+  const { buffers } = keyIndex.slabs;
+  const lastKey = keyOf(buffers, last.refs[last.length - 1] as number);
+  const span = { from: keyOf(buffers, first.refs[0] as number), to: `${lastKey}\0` };
+  const overlapCount = countItems(keyIndex, span);
+  if (overlapCount === 0) {
+    insertBlocks(keyIndex, blocks, deleteRevision);
   } else if (blocks.length > 1) {
     const half = blocks.length >> 1;
-    addBlocks(keyIndex, blocks.slice(0, half), deletedIn);
-    addBlocks(keyIndex, blocks.slice(half), deletedIn);
-  } else if (between > 4 * first.length) {
+    addBlocks(keyIndex, blocks.slice(0, half), deleteRevision);
+    addBlocks(keyIndex, blocks.slice(half), deleteRevision);
+  } else if (overlapCount > 4 * first.length) {
     for (const ref of first.refs.subarray(0, first.length))
-      setItem(keyIndex, keyOf(arrays, ref), ref, deletedIn);
+      setItem(keyIndex, keyOf(buffers, ref), ref, deleteRevision);
   } else {
     const existing: Tombstones = { refs: [], deletedAt: [] };
     visitItems(
@@ -182,38 +182,44 @@ export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deletedI
       (ref, revision) => existing.refs.push(ref) + existing.deletedAt.push(revision) > 0,
     );
     removeItems(keyIndex, span);
-    insertBlocks(keyIndex, packBlocks(arrays, mergeTombstones(arrays, first, deletedIn, existing)));
+    insertBlocks(keyIndex, packBlocks(buffers, mergeTombstones(buffers, first, deleteRevision, existing)));
   }
 }
 
 /**
- * Inserts blocks between two adjacent keys. @param deletedIn the revision that deleted all of their keys, if it was the
- * same
+ * Inserts blocks between two adjacent keys.
+ *
+ * @param deleteRevision the revision that deleted their keys, if it is the same for all
  */
-function insertBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deletedIn?: number): void {
-  const { arrays } = keyIndex.slabs;
-  const lowOf = ({ refs }: Block): string => keyOf(arrays, refs[0] as number);
-  const lowerBounds = blocks.map(lowOf);
+function insertBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deleteRevision?: number): void {
+  const { buffers } = keyIndex.slabs;
+  const firstKeyOf = ({ refs }: Block): string => keyOf(buffers, refs[0] as number);
+  const lowerBounds = blocks.map(firstKeyOf);
   const { block, offset } = positionOf(keyIndex, lowerBounds[0] as string);
-  const before = offset > 0 ? block + 1 : block;
+  const insertIndex = offset > 0 ? block + 1 : block;
   if (offset > 0 && offset < (keyIndex.blocks[block] as Block).length) splitBlock(keyIndex, block, offset);
   // The next block may have lost its first items, so its old lower bound may be below the inserted keys.
-  const next = keyIndex.blocks[before];
-  if (next !== undefined) keyIndex.lowerBounds[before] = lowOf(next);
+  const next = keyIndex.blocks[insertIndex];
+  if (next !== undefined) keyIndex.lowerBounds[insertIndex] = firstKeyOf(next);
   for (const { length } of blocks) keyIndex.size += length;
   keyIndex.lastLookup = noPosition;
   // The blocks share arrays with each other and with snapshots. Generation -1 makes them copy-on-write.
-  const deletedAt = deletedIn === undefined ? undefined : new Float64Array(blockCapacity).fill(deletedIn);
+  const deletedAt =
+    deleteRevision === undefined ? undefined : new Float64Array(blockCapacity).fill(deleteRevision);
   const inserted = blocks.map((shared) => ({
     ...shared,
     deletedAt: deletedAt ?? shared.deletedAt,
     generation: -1,
   }));
-  keyIndex.blocks = [...keyIndex.blocks.slice(0, before), ...inserted, ...keyIndex.blocks.slice(before)];
+  keyIndex.blocks = [
+    ...keyIndex.blocks.slice(0, insertIndex),
+    ...inserted,
+    ...keyIndex.blocks.slice(insertIndex),
+  ];
   keyIndex.lowerBounds = [
-    ...keyIndex.lowerBounds.slice(0, before),
+    ...keyIndex.lowerBounds.slice(0, insertIndex),
     ...lowerBounds,
-    ...keyIndex.lowerBounds.slice(before),
+    ...keyIndex.lowerBounds.slice(insertIndex),
   ];
 }
 
@@ -246,7 +252,7 @@ function positionOf(keyIndex: KeyIndex, key: string): Position {
   }
   const index = Math.max(0, low - 1);
   const block = blocks[index];
-  const offset = block === undefined ? 0 : positionIn(slabs.arrays, block, key);
+  const offset = block === undefined ? 0 : positionIn(slabs.buffers, block, key);
   const position = { key, block: index, offset };
   keyIndex.lastLookup = position;
   return position;
@@ -256,7 +262,7 @@ function insertItem(
   keyIndex: KeyIndex,
   { block: index, offset }: Omit<Position, 'key'>,
   ref: number,
-  deletedIn: number,
+  deleteRevision: number,
 ): void {
   const { slabs, blocks, lowerBounds, generation } = keyIndex;
   let [block, position] = [index, offset];
@@ -266,30 +272,30 @@ function insertItem(
       block = blocks.length;
       position = 0;
       blocks.push(emptyBlock(generation));
-      lowerBounds.push(keyOf(slabs.arrays, ref));
+      lowerBounds.push(keyOf(slabs.buffers, ref));
     } else {
       const half = blockCapacity / 2;
       splitBlock(keyIndex, index, half);
       if (offset > half) [block, position] = [index + 1, offset - half];
     }
   }
-  insertAt(slabs.arrays, writableBlock(keyIndex, block), position, ref, deletedIn);
+  insertAt(slabs.buffers, writableBlock(keyIndex, block), position, ref, deleteRevision);
   keyIndex.lastLookup = noPosition;
   keyIndex.size += 1;
 }
 
 /** Moves the items from a position on into a new block. */
 function splitBlock(keyIndex: KeyIndex, index: number, offset: number): void {
-  const { arrays } = keyIndex.slabs;
+  const { buffers } = keyIndex.slabs;
   const block = writableBlock(keyIndex, index);
-  const rest = sliceBlock(arrays, block, offset, block.length, keyIndex.generation);
-  removeFrom(arrays, block, offset, block.length);
+  const rest = sliceBlock(buffers, block, offset, block.length, keyIndex.generation);
+  removeFrom(buffers, block, offset, block.length);
   keyIndex.blocks.splice(index + 1, 0, rest);
-  keyIndex.lowerBounds.splice(index + 1, 0, keyOf(arrays, rest.refs[0] as number));
+  keyIndex.lowerBounds.splice(index + 1, 0, keyOf(buffers, rest.refs[0] as number));
 }
 
 function removeFromBlock(keyIndex: KeyIndex, index: number, low: number, high: number): void {
-  removeFrom(keyIndex.slabs.arrays, writableBlock(keyIndex, index), low, high);
+  removeFrom(keyIndex.slabs.buffers, writableBlock(keyIndex, index), low, high);
   keyIndex.lastLookup = noPosition;
   keyIndex.size -= high - low;
 }
@@ -306,7 +312,7 @@ function writableBlock(keyIndex: KeyIndex, index: number): Block {
   const { blocks, generation, slabs } = keyIndex;
   const block = blocks[index] as Block;
   if (block.generation === generation) return block;
-  const copy = sliceBlock(slabs.arrays, block, 0, block.length, generation);
+  const copy = sliceBlock(slabs.buffers, block, 0, block.length, generation);
   blocks[index] = copy;
   return copy;
 }

@@ -1,13 +1,13 @@
-import { setImmediate as turn } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { hasCode } from '../protocol/errors.js';
-import type { KeyValue, RangeQuestion, RangeReply, RevisionBounds } from './commands.js';
+import type { KeyValue, RangeQuery, RangeReply, RevisionBounds } from './commands.js';
 import type { AnyRange } from './commands-v2.js';
 
 /** Runs one range query. */
 export type ReadRange<Kv> = (query: AnyRange) => Promise<RangeReply<Kv>>;
 
 /** Uses the `filtered-range` type only if the range has bounds, so that earlier versions can serve the others. */
-export function withBounds(range: RangeQuestion & RevisionBounds): AnyRange {
+export function withBounds(range: RangeQuery & RevisionBounds): AnyRange {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = range;
   const hasBounds = minModRevision || maxModRevision || minCreateRevision || maxCreateRevision;
   return hasBounds ? { ...range, type: 'filtered-range' } : range;
@@ -31,7 +31,7 @@ export async function* paginate<Kv extends KeyValue>(
       if (!reply.more || last === undefined) return;
       remaining -= reply.kvs.length;
       if (range.descending === true) rangeEnd = last;
-      else key = Buffer.concat([last, zero]);
+      else key = Buffer.concat([last, zeroByte]);
       // 0 means the latest revision, which would differ from page to page.
       revision ||= reply.revision;
     } catch (error) {
@@ -41,7 +41,7 @@ export async function* paginate<Kv extends KeyValue>(
   }
 }
 
-const zero = Uint8Array.of(0);
+const zeroByte = Uint8Array.of(0);
 
 /** The revision of the first page may be compacted before the last page is read. The read then starts again. */
 const maxAttempts = 3;
@@ -79,7 +79,7 @@ async function assemblePages<Kv extends KeyValue>(
     sort === 'key'
       ? 0
       : sign * (sort === 'value' ? Buffer.compare(a.value, b.value) : a[sortedBy[sort]] - b[sortedBy[sort]]);
-  const all = {
+  const inKeyOrder = {
     ...range,
     sort: 'key',
     descending: false,
@@ -89,14 +89,14 @@ async function assemblePages<Kv extends KeyValue>(
   let kvs: Kv[] = [];
   let first: RangeReply<Kv> | undefined;
   let [total, more] = [0, false];
-  for await (const page of paginate(read, sort === 'key' ? range : all)) {
+  for await (const page of paginate(read, sort === 'key' ? range : inKeyOrder)) {
     first ??= page;
     kvs.push(...page.kvs);
     total += page.kvs.length;
     more = page.more;
     if (kvs.length > 2 * limit) kvs = kvs.sort(order).slice(0, limit);
     // Yield, so that a member that reads its own state does not block the event loop.
-    await turn();
+    await yieldToEventLoop();
   }
   if (sort !== 'key') kvs = kvs.sort(order).slice(0, limit);
   if (keysOnly === true && sort === 'value')

@@ -1,6 +1,9 @@
+// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
+// wording in `protocol/rejection-text.ts`.
+
 import { maxTtlMs } from '../protocol/entry.js';
 import { CommandRejectedError } from '../protocol/errors.js';
-import type { RangeQuestion, StoreSettings } from './commands.js';
+import type { RangeQuery, StoreSettings } from './commands.js';
 import type { CommandV2, ComparisonV2 } from './commands-v2.js';
 import { isWithin, type Span } from './keys.js';
 import {
@@ -31,7 +34,7 @@ export type Put = Parsed<Extract<CommandV2, { type: 'put' }>> & {
 };
 export type Delete = Parsed<Extract<CommandV2, { type: 'delete' }>> & { readonly span: Span };
 /** A revision of 0 means the latest, and a limit of 0 means no limit. */
-export type Range = Parsed<RangeQuestion> & { readonly span: Span; readonly bounds: readonly Bound[] };
+export type Range = Parsed<RangeQuery> & { readonly span: Span; readonly bounds: readonly Bound[] };
 export type Operation = Put | Delete | Range | Transaction;
 /** A `bigint` is the id of a detached lease. */
 export type Condition = Parsed<ComparisonV2> & {
@@ -41,7 +44,7 @@ export type Condition = Parsed<ComparisonV2> & {
 
 /** A lower bound on a key's revision, or an upper bound if the sign is -1. */
 interface Bound {
-  readonly of: 'mod' | 'create';
+  readonly field: 'mod' | 'create';
   readonly sign: 1 | -1;
   readonly revision: number;
 }
@@ -87,21 +90,21 @@ function isV2Condition(condition: unknown): boolean {
 /**
  * Parses and validates untrusted input. An invalid command is rejected as a whole, before anything has changed.
  *
- * @param isOld parses like earlier versions, which some members may run, or ran when the command was logged
+ * @param isLegacy parses like earlier versions, which some members may run, or ran when the command was logged
  * @throws CommandRejectedError
  */
-export function parseCommand(input: unknown, settings: StoreSettings, isOld = false): Request {
+export function parseCommand(input: unknown, settings: StoreSettings, isLegacy = false): Request {
   const { maxRequestBytes = defaultSettings.maxRequestBytes, maxTxnOps = defaultSettings.maxTxnOps } =
     settings;
-  const request = parseRequest(parseObject(input, 'The command'), isOld, maxTxnOps);
+  const request = parseRequest(parseObject(input, 'The command'), isLegacy, maxTxnOps);
   // A low limit must not block the note that raises it.
   const limit = request.type === 'note' ? defaultSettings.maxRequestBytes : maxRequestBytes;
   if (requestBytes(request) <= limit) return request;
   throw new CommandRejectedError('too-large', `a request may have ${limit} bytes: send less at a time.`);
 }
 
-function parseRequest(command: Fields, isOld: boolean, maxTxnOps: number): Request {
-  const type = isOld && v2Commands.has(command['type']) ? undefined : command['type'];
+function parseRequest(command: Fields, isLegacy: boolean, maxTxnOps: number): Request {
+  const type = isLegacy && v2Commands.has(command['type']) ? undefined : command['type'];
   const optional = <T>(
     name: string,
     read: (fields: Fields, name: string, path: string) => T,
@@ -110,8 +113,8 @@ function parseRequest(command: Fields, isOld: boolean, maxTxnOps: number): Reque
     case 'txn':
     case 'put':
     case 'delete': {
-      const seen = { count: 0, max: Math.max(maxNestedEntries, 4 * maxTxnOps) };
-      return parseOperation(command, '', { isOld, maxOps: maxTxnOps, depth: 0, seen });
+      const entries = { count: 0, max: Math.max(maxNestedEntries, 4 * maxTxnOps) };
+      return parseOperation(command, '', { isLegacy, maxOps: maxTxnOps, depth: 0, entries });
     }
     case 'compact':
       return { type, revision: parseUnsigned(command, 'revision', '') };
@@ -141,24 +144,24 @@ function parseRequest(command: Fields, isOld: boolean, maxTxnOps: number): Reque
 
 /** The nesting context of an operation. */
 interface Nesting {
-  readonly isOld: boolean;
+  readonly isLegacy: boolean;
   /** The maximum length of each list of a transaction at this depth. */
   readonly maxOps: number;
   readonly depth: number;
   /** The total length of all lists so far, and its limit. */
-  readonly seen: { count: number; readonly max: number };
+  readonly entries: { count: number; readonly max: number };
 }
 
 function parseTransaction(
   command: Fields,
   path: string,
-  { isOld, maxOps, depth, seen }: Nesting,
+  { isLegacy, maxOps, depth, entries }: Nesting,
 ): Transaction {
-  if (depth >= maxTxnDepth || seen.count > seen.max) {
-    const message = `transactions may be ${maxTxnDepth} deep, and have ${seen.max} entries in all.`;
+  if (depth >= maxTxnDepth || entries.count > entries.max) {
+    const message = `transactions may be ${maxTxnDepth} deep, and have ${entries.max} entries in all.`;
     throw new CommandRejectedError('too-many-operations', message);
   }
-  const listOf = (name: string): readonly unknown[] => {
+  const parseList = (name: string): readonly unknown[] => {
     const list = command[name] ?? [];
     if (!Array.isArray(list)) throw badRequest(path + name, 'is no list');
     if (list.length <= maxOps) return list;
@@ -166,11 +169,13 @@ function parseTransaction(
   };
   // As in etcd, the longest list of a transaction counts against the limit of those nested in it.
   const lengths = ['compare', 'success', 'failure'].map((name) => [command[name] ?? []].flat().length);
-  const inner = { isOld, maxOps: maxOps - Math.max(...lengths), depth: depth + 1, seen };
-  seen.count += lengths.reduce((sum, length) => sum + length);
-  const compare = listOf('compare').map((entry, i) => parseCondition(entry, `${path}compare[${i}]`, isOld));
+  const inner = { isLegacy, maxOps: maxOps - Math.max(...lengths), depth: depth + 1, entries };
+  entries.count += lengths.reduce((sum, length) => sum + length);
+  const compare = parseList('compare').map((entry, i) =>
+    parseCondition(entry, `${path}compare[${i}]`, isLegacy),
+  );
   const [success, failure] = (['success', 'failure'] as const).map((branch) => {
-    const operations = listOf(branch).map((entry, i) =>
+    const operations = parseList(branch).map((entry, i) =>
       parseOperation(parseObject(entry, `${path}${branch}[${i}]`), `${path}${branch}[${i}].`, inner),
     );
     if (depth === 0) collectWrites(operations);
@@ -219,13 +224,13 @@ function collectWrites(operations: readonly Operation[]): {
 
 function parseOperation(fields: Fields, path: string, nesting: Nesting): Operation {
   const { type, value, lease } = fields;
-  const { isOld, depth } = nesting;
+  const { isLegacy, depth } = nesting;
   if (type === 'put') {
-    const isSession = isOld || typeof lease !== 'string';
+    const isSession = isLegacy || typeof lease !== 'string';
     return {
       type,
       key: parseKey(fields, path),
-      value: value === 'keep' && !isOld ? undefined : parseBytes(fields, 'value', path),
+      value: value === 'keep' && !isLegacy ? undefined : parseBytes(fields, 'value', path),
       lease: isSession
         ? parseUnsigned(fields, 'lease', path)
         : lease === 'keep'
@@ -236,11 +241,11 @@ function parseOperation(fields: Fields, path: string, nesting: Nesting): Operati
   }
   if (type === 'delete')
     return { type, span: parseSpan(fields, path), prevKv: parseBoolean(fields, 'prevKv', path) };
-  if (type === 'range' || (type === 'filtered-range' && !isOld)) return parseRange(fields, path);
-  if (type === 'txn' && (depth === 0 || !isOld)) return parseTransaction(fields, path, nesting);
+  if (type === 'range' || (type === 'filtered-range' && !isLegacy)) return parseRange(fields, path);
+  if (type === 'txn' && (depth === 0 || !isLegacy)) return parseTransaction(fields, path, nesting);
   throw badRequest(
     `${path}type`,
-    isOld ? 'is none of put, delete and range' : 'is none of put, delete, range and txn',
+    isLegacy ? 'is none of put, delete and range' : 'is none of put, delete, range and txn',
   );
 }
 
@@ -267,11 +272,11 @@ export function parseRange(fields: Fields, path = ''): Range {
 
 function parseBounds(fields: Fields, path: string): readonly Bound[] {
   return boundNames
-    .map(([name, of, sign]) => ({ of, sign, revision: parseSigned(fields, name, path) }))
+    .map(([name, field, sign]) => ({ field, sign, revision: parseSigned(fields, name, path) }))
     .filter(({ revision }) => revision !== 0);
 }
 
-function parseCondition(input: unknown, path: string, isOld: boolean): Condition {
+function parseCondition(input: unknown, path: string, isLegacy: boolean): Condition {
   const fields = parseObject(input, path);
   const target = parseEnum(
     fields['target'],
@@ -280,22 +285,25 @@ function parseCondition(input: unknown, path: string, isOld: boolean): Condition
   );
   const span = parseSpan(fields, `${path}.`);
   const result = parseEnum(fields['result'], ['=', '!=', '<', '>'] as const, `${path}.result`);
-  if (target === 'lease' && typeof fields['value'] === 'string' && !isOld)
+  if (target === 'lease' && typeof fields['value'] === 'string' && !isLegacy)
     return {
       span,
       target,
       result,
       value: fields['value'] === '0' ? 0n : BigInt(parseLeaseId(fields, 'value', `${path}.`)),
     };
-  const read = target === 'value' ? parseBytes : isOld ? parseUnsigned : parseSigned;
+  const read = target === 'value' ? parseBytes : isLegacy ? parseUnsigned : parseSigned;
   return { span, target, result, value: read(fields, 'value', `${path}.`) };
 }
 
 function requestBytes(request: Request): number {
   if (request.type === 'txn') {
     const { compare, success, failure } = request;
-    const texts = compare.flatMap(({ span, value }) => [span.from, span.to ?? '', String(value)]);
-    return [...success, ...failure].reduce((sum, entry) => sum + requestBytes(entry), texts.join('').length);
+    const operands = compare.flatMap(({ span, value }) => [span.from, span.to ?? '', String(value)]);
+    return [...success, ...failure].reduce(
+      (sum, entry) => sum + requestBytes(entry),
+      operands.join('').length,
+    );
   }
   if (request.type === 'put') return request.key.length + (request.value?.length ?? 0);
   if (request.type === 'note') return request.name.length + (request.text?.length ?? 0);

@@ -1,3 +1,6 @@
+// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
+// wording in `protocol/rejection-text.ts`.
+
 import { randomBytes } from 'node:crypto';
 import { CommandRejectedError } from '../protocol/errors.js';
 import { type Span, toBinaryString, toSpan } from './keys.js';

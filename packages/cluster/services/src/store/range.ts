@@ -1,3 +1,6 @@
+// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
+// wording in `protocol/rejection-text.ts`.
+
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { KeyValue, RangeReply } from './commands.js';
 import { changedItem, changeFrom, itemBefore, revisionOf } from './history.js';
@@ -84,10 +87,10 @@ export function queryRange(
   state: State,
   range: Range,
   budget: ResultBudget,
-  now: number = state.revision,
+  currentRevision: number = state.revision,
 ): RangeReply {
   const { revision, limit, countOnly, keysOnly } = range;
-  const pastRevision = revision === 0 || revision >= now ? undefined : revision;
+  const pastRevision = revision === 0 || revision >= currentRevision ? undefined : revision;
   const count = countAt(state, range, pastRevision);
   // More items than this cannot fit in the budget, however small they are.
   const maxItems = Math.min(limit === 0 ? count : limit, count, Math.ceil(budget.totalBytes / minItemBytes));
@@ -97,12 +100,12 @@ export function queryRange(
     : firstItems(state, range, pastRevision, count, isFiltered ? maxItems + 1 : maxItems);
   const more = !countOnly && maxItems < (isFiltered ? items.length : count);
   if (items.length > maxItems) items.pop();
-  const { arrays } = state.slabs;
+  const { buffers } = state.slabs;
   const kvs = items.map((ref) => {
-    chargeBudget(budget, sizeAt(arrays, ref) - (keysOnly ? valueLength(arrays, ref) : 0));
-    return readKeyValue(arrays, ref, keysOnly);
+    chargeBudget(budget, sizeAt(buffers, ref) - (keysOnly ? valueLength(buffers, ref) : 0));
+    return readKeyValue(buffers, ref, keysOnly);
   });
-  return { revision: now, kvs, more, count };
+  return { revision: currentRevision, kvs, more, count };
 }
 
 function firstItems(
@@ -114,17 +117,17 @@ function firstItems(
 ): number[] {
   if (range.sort === 'key') return itemsAt(state, range, revision, maxItems, range.descending);
   // In any other order, every item is a candidate. Keep only the best so far, because sorting a million would be slow.
-  const order = orderOf(state.slabs.arrays, range);
-  let first: number[] = [];
-  let last: number | undefined;
+  const order = orderOf(state.slabs.buffers, range);
+  let best: number[] = [];
+  let cutoff: number | undefined;
   for (const item of itemsAt(state, range, revision, count)) {
-    if (last !== undefined && order(item, last) > 0) continue;
-    first.push(item);
-    if (first.length <= 2 * maxItems) continue;
-    first = first.sort(order).slice(0, maxItems);
-    last = first.at(-1);
+    if (cutoff !== undefined && order(item, cutoff) > 0) continue;
+    best.push(item);
+    if (best.length <= 2 * maxItems) continue;
+    best = best.sort(order).slice(0, maxItems);
+    cutoff = best.at(-1);
   }
-  return first.sort(order).slice(0, maxItems);
+  return best.sort(order).slice(0, maxItems);
 }
 
 /** The first items of a range in key order, at the current or an older revision. */
@@ -135,18 +138,18 @@ export function itemsAt(
   maxItems: number,
   descending = false,
 ): number[] {
-  const { arrays } = slabs;
+  const { buffers } = slabs;
   const items: number[] = [];
   if (maxItems === 0) return items;
-  const add = (latest: number, end: number): void => {
-    const item = revision === undefined ? latest : itemAt(arrays, latest, end, revision);
-    if (item !== 0 && (bounds.length === 0 || isWithinBounds(arrays, item, bounds))) items.push(item);
+  const add = (latest: number, deletedAt: number): void => {
+    const item = revision === undefined ? latest : itemAt(buffers, latest, deletedAt, revision);
+    if (item !== 0 && (bounds.length === 0 || isWithinBounds(buffers, item, bounds))) items.push(item);
   };
   visitItems(
     live,
     span,
-    (ref, end) => {
-      add(ref, end);
+    (ref, deletedAt) => {
+      add(ref, deletedAt);
       return items.length < maxItems;
     },
     descending,
@@ -154,18 +157,18 @@ export function itemsAt(
   const { length } = items;
   if (revision === undefined || (span.to === undefined && length > 0)) return items;
   // Keys that existed then may have been deleted since. Those beyond the last item found cannot be among the first.
-  const last = length < maxItems ? undefined : keyOf(arrays, items.at(-1) as number);
+  const last = length < maxItems ? undefined : keyOf(buffers, items.at(-1) as number);
   const rest = last === undefined ? span : descending ? { ...span, from: last } : { ...span, to: last };
-  visitItems(tombstones, rest, (ref, end) => {
-    add(ref, end);
+  visitItems(tombstones, rest, (ref, deletedAt) => {
+    add(ref, deletedAt);
     return true;
   });
   if (length === items.length) return items;
-  return items.sort(orderOf(arrays, { sort: 'key', descending })).slice(0, maxItems);
+  return items.sort(orderOf(buffers, { sort: 'key', descending })).slice(0, maxItems);
 }
 
-function isWithinBounds(arrays: SlabBuffers, item: number, bounds: Range['bounds']): boolean {
-  return bounds.every(({ of, sign, revision }) => sign * (numberOf(arrays, item, of) - revision) >= 0);
+function isWithinBounds(buffers: SlabBuffers, item: number, bounds: Range['bounds']): boolean {
+  return bounds.every(({ field, sign, revision }) => sign * (numberOf(buffers, item, field) - revision) >= 0);
 }
 
 /**
@@ -175,13 +178,13 @@ function isWithinBounds(arrays: SlabBuffers, item: number, bounds: Range['bounds
 function countAt(state: State, range: Range, revision: number | undefined): number {
   const { live, tombstones, history } = state;
   const { span } = range;
-  const now = countItems(live, span);
-  if (revision === undefined) return now;
+  const liveCount = countItems(live, span);
+  if (revision === undefined) return liveCount;
   const start = changeFrom(history, revision + 1);
-  const candidates = now + countItems(tombstones, span);
+  const candidates = liveCount + countItems(tombstones, span);
   if (candidates < history.end - start)
     return itemsAt(state, { span, bounds: [] }, revision, candidates).length;
-  return now + keysRemovedBy(state, span, start, history.end);
+  return liveCount + keysRemovedBy(state, span, start, history.end);
 }
 
 /** The number of keys in a span that a part of the history deleted, minus the number that it created. */
@@ -189,7 +192,7 @@ export function keysRemovedBy({ history, slabs }: State, span: Span, start: numb
   let count = 0;
   for (let i = start; i < end; i += 1) {
     const [item, before] = [changedItem(history, i), itemBefore(history, i)];
-    if ((item === 0) === (before === 0) || !isItemWithin(slabs.arrays, item || before, span)) continue;
+    if ((item === 0) === (before === 0) || !isItemWithin(slabs.buffers, item || before, span)) continue;
     count += item === 0 ? 1 : -1;
   }
   return count;
@@ -197,15 +200,15 @@ export function keysRemovedBy({ history, slabs }: State, span: Span, start: numb
 
 /** Ties are broken by ascending key. */
 function orderOf(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   { sort, descending }: Pick<Range, 'sort' | 'descending'>,
 ): (a: number, b: number) => number {
   const sign = descending ? -1 : 1;
-  const byKey = (a: number, b: number): number => compare(keyOf(arrays, a), keyOf(arrays, b));
+  const byKey = (a: number, b: number): number => compare(keyOf(buffers, a), keyOf(buffers, b));
   if (sort === 'key') return (a, b) => sign * byKey(a, b);
   if (sort === 'value')
-    return (a, b) => sign * compare(valueOf(arrays, a), valueOf(arrays, b)) || byKey(a, b);
-  return (a, b) => sign * (numberOf(arrays, a, sort) - numberOf(arrays, b, sort)) || byKey(a, b);
+    return (a, b) => sign * compare(valueOf(buffers, a), valueOf(buffers, b)) || byKey(a, b);
+  return (a, b) => sign * (numberOf(buffers, a, sort) - numberOf(buffers, b, sort)) || byKey(a, b);
 }
 
 export function compare<T extends string | number | bigint>(a: T, b: T): number {
@@ -213,31 +216,36 @@ export function compare<T extends string | number | bigint>(a: T, b: T): number 
   return a < b ? -1 : 1;
 }
 
-export function readKeyValue(arrays: SlabBuffers, ref: number, keysOnly = false): KeyValue {
+export function readKeyValue(buffers: SlabBuffers, ref: number, keysOnly = false): KeyValue {
   return withMetadata(
-    arrays,
+    buffers,
     ref,
-    fromBinaryString(keyOf(arrays, ref)),
-    fromBinaryString(keysOnly ? '' : valueOf(arrays, ref)),
+    fromBinaryString(keyOf(buffers, ref)),
+    fromBinaryString(keysOnly ? '' : valueOf(buffers, ref)),
   );
 }
 
 const noValue = Buffer.alloc(0);
 
 /** Like `readKeyValue` without copying: the key and value are views of the slabs, valid until the item is freed. */
-export function viewKeyValue(arrays: SlabBuffers, ref: number, keysOnly = false): KeyValue {
-  return withMetadata(arrays, ref, keyBytesOf(arrays, ref), keysOnly ? noValue : valueBytesOf(arrays, ref));
+export function viewKeyValue(buffers: SlabBuffers, ref: number, keysOnly = false): KeyValue {
+  return withMetadata(
+    buffers,
+    ref,
+    keyBytesOf(buffers, ref),
+    keysOnly ? noValue : valueBytesOf(buffers, ref),
+  );
 }
 
-function withMetadata(arrays: SlabBuffers, ref: number, key: Uint8Array, value: Uint8Array): KeyValue {
-  const leaseId = leaseIdOf(arrays, ref);
+function withMetadata(buffers: SlabBuffers, ref: number, key: Uint8Array, value: Uint8Array): KeyValue {
+  const leaseId = leaseIdOf(buffers, ref);
   const kv = {
     key,
     value,
-    createRevision: numberOf(arrays, ref, 'create'),
-    modRevision: numberOf(arrays, ref, 'mod'),
-    version: numberOf(arrays, ref, 'version'),
-    lease: numberOf(arrays, ref, 'lease'),
+    createRevision: numberOf(buffers, ref, 'create'),
+    modRevision: numberOf(buffers, ref, 'mod'),
+    version: numberOf(buffers, ref, 'version'),
+    lease: numberOf(buffers, ref, 'lease'),
   };
   return leaseId === undefined ? kv : { ...kv, leaseId };
 }

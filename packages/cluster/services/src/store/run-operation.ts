@@ -1,6 +1,9 @@
+// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
+// wording in `protocol/rejection-text.ts`.
+
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext } from '../state/application.js';
-import type { KeyValue, StoreAnswer } from './commands.js';
+import type { KeyValue, StoreResult } from './commands.js';
 import { historyBytes } from './history.js';
 import { type Item, leaseIdOf, numberOf, type SlabBuffers, sizeAt, sizeOf, valueOf } from './items.js';
 import { countItems, getItem, visitItems } from './key-index.js';
@@ -33,16 +36,16 @@ export function runOperation(
   operation: Operation,
   budget: ResultBudget,
   isOpen: CommandContext['isOpen'],
-): StoreAnswer {
+): StoreResult {
   const { bytes, quota, revision } = state;
-  const cost = { budget, growth: 0, written: 0, visits: 0, isOpen };
+  const cost = { budget, growthBytes: 0, writtenBytes: 0, visits: 0, isOpen };
   const step = plan(state, operation, cost);
-  if (cost.growth > 0 && bytes + cost.growth > quota)
+  if (cost.growthBytes > 0 && bytes + cost.growthBytes > quota)
     throw new CommandRejectedError(
       'no-space',
       `the store is full (${quota} bytes): delete keys, or raise its quota.`,
     );
-  const isFull = cost.written > 0 && bytes + historyBytes(state.history) + cost.written > quota;
+  const isFull = cost.writtenBytes > 0 && bytes + historyBytes(state.history) + cost.writtenBytes > quota;
   if (isFull && state.settings.autoCompaction === false)
     throw new CommandRejectedError(
       'no-space',
@@ -68,9 +71,9 @@ export function leaseNotFound(lease: number | string): CommandRejectedError {
 /** The remaining budget of the response, and the bytes by which the store grows. */
 interface PlanCost {
   readonly budget: ResultBudget;
-  growth: number;
+  growthBytes: number;
   /** The bytes of all puts. The values that they replace move to the history. */
-  written: number;
+  writtenBytes: number;
   /** The number of keys that nested transactions scan. */
   visits: number;
   readonly isOpen: CommandContext['isOpen'];
@@ -95,7 +98,7 @@ function plan(state: State, operation: Operation, cost: PlanCost, isNested = fal
     case 'delete':
       if (operation.prevKv)
         visitItems(live, operation.span, (ref) => {
-          chargeBudget(cost.budget, sizeAt(slabs.arrays, ref));
+          chargeBudget(cost.budget, sizeAt(slabs.buffers, ref));
           return true;
         });
       return operation;
@@ -103,8 +106,8 @@ function plan(state: State, operation: Operation, cost: PlanCost, isNested = fal
 }
 
 /**
- * Nested transactions may have thousands of entries that each scan all keys, which would stall every member for
- * minutes.
+ * Limits the keys that nested transactions scan. Thousands of entries that each scan all keys would stall every member
+ * for minutes.
  */
 const maxVisits = 2_000_000;
 
@@ -114,12 +117,12 @@ function countVisits(
   { compare: conditions, success, failure }: Transaction,
   cost: PlanCost,
 ): void {
-  const searches = [...success, ...failure].flatMap((child) =>
+  const scans = [...success, ...failure].flatMap((child) =>
     child.type === 'range' && (child.sort !== 'key' || child.bounds.length > 0 || child.revision > 0)
       ? [child]
       : [],
   );
-  for (const { span } of [...conditions, ...searches]) cost.visits += countItems(live, span);
+  for (const { span } of [...conditions, ...scans]) cost.visits += countItems(live, span);
   if (cost.visits <= maxVisits) return;
   throw new CommandRejectedError(
     'too-much-work',
@@ -127,7 +130,7 @@ function countVisits(
   );
 }
 
-function planPut({ live, slabs: { arrays }, grants }: State, put: Put, cost: PlanCost): Step {
+function planPut({ live, slabs: { buffers }, detachedLeases }: State, put: Put, cost: PlanCost): Step {
   const { key, prevKv } = put;
   const old = getItem(live, key);
   if (old === 0 && (put.value === undefined || put.lease === 'keep'))
@@ -135,14 +138,15 @@ function planPut({ live, slabs: { arrays }, grants }: State, put: Put, cost: Pla
       'key-not-found',
       'a key that does not exist can keep neither its value nor its lease.',
     );
-  const requestedLease = put.lease === 'keep' ? numberOf(arrays, old, 'lease') : put.lease;
-  const lease = typeof requestedLease === 'string' ? grants.get(requestedLease)?.session : requestedLease;
+  const requestedLease = put.lease === 'keep' ? numberOf(buffers, old, 'lease') : put.lease;
+  const lease =
+    typeof requestedLease === 'string' ? detachedLeases.get(requestedLease)?.session : requestedLease;
   if (lease === undefined || (lease !== 0 && !cost.isOpen(lease))) throw leaseNotFound(requestedLease);
-  const step = { type: 'put', key, value: put.value ?? valueOf(arrays, old), lease, prevKv } as const;
-  const size = old === 0 ? 0 : sizeAt(arrays, old);
+  const step = { type: 'put', key, value: put.value ?? valueOf(buffers, old), lease, prevKv } as const;
+  const size = old === 0 ? 0 : sizeAt(buffers, old);
   if (prevKv) chargeBudget(cost.budget, size);
-  cost.growth += sizeOf(step) - size;
-  cost.written += sizeOf(step);
+  cost.growthBytes += sizeOf(step) - size;
+  cost.writtenBytes += sizeOf(step);
   return step;
 }
 
@@ -153,8 +157,8 @@ interface Execution {
   readonly budget: ResultBudget;
 }
 
-function execute(state: State, step: Step, run: Execution): StoreAnswer {
-  const { arrays } = state.slabs;
+function execute(state: State, step: Step, run: Execution): StoreResult {
+  const { buffers } = state.slabs;
   switch (step.type) {
     case 'txn': {
       const responses = step.steps.map((child) => execute(state, child, run));
@@ -164,12 +168,12 @@ function execute(state: State, step: Step, run: Execution): StoreAnswer {
       const old = putItem(state, run.writeRevision, step);
       run.revision = run.writeRevision;
       const result = { type: 'put', revision: run.revision } as const;
-      return step.prevKv && old !== 0 ? { ...result, prevKv: readKeyValue(arrays, old) } : result;
+      return step.prevKv && old !== 0 ? { ...result, prevKv: readKeyValue(buffers, old) } : result;
     }
     case 'delete': {
       const { span, prevKv } = step;
       const prevKvs: KeyValue[] = [];
-      if (prevKv) visitItems(state.live, span, (ref) => prevKvs.push(readKeyValue(arrays, ref)) > 0);
+      if (prevKv) visitItems(state.live, span, (ref) => prevKvs.push(readKeyValue(buffers, ref)) > 0);
       const deleted = deleteSpan(state, run.writeRevision, span);
       if (deleted > 0) run.revision = run.writeRevision;
       const result = { type: 'delete', revision: run.revision, deleted } as const;
@@ -187,7 +191,7 @@ function holds(state: State, condition: Condition): boolean {
   let matching = 0;
   visitItems(state.live, span, (ref) => {
     seen += 1;
-    if (satisfiesCondition(targetOf(state.slabs.arrays, ref, condition), condition)) matching += 1;
+    if (satisfiesCondition(targetOf(state.slabs.buffers, ref, condition), condition)) matching += 1;
     return matching === seen;
   });
   // A missing key has no value, so even `!=` is false.
@@ -196,10 +200,10 @@ function holds(state: State, condition: Condition): boolean {
   return matching === seen;
 }
 
-function targetOf(arrays: SlabBuffers, ref: number, { target, value }: Condition): Condition['value'] {
-  if (target === 'value') return valueOf(arrays, ref);
-  const number = numberOf(arrays, ref, target);
-  return typeof value === 'bigint' ? BigInt(leaseIdOf(arrays, ref) ?? number) : number;
+function targetOf(buffers: SlabBuffers, ref: number, { target, value }: Condition): Condition['value'] {
+  if (target === 'value') return valueOf(buffers, ref);
+  const number = numberOf(buffers, ref, target);
+  return typeof value === 'bigint' ? BigInt(leaseIdOf(buffers, ref) ?? number) : number;
 }
 
 function satisfiesCondition(actual: Condition['value'], { result, value }: Condition): boolean {

@@ -35,13 +35,13 @@ export function settingProblem(name: SettingName, value: unknown): string | unde
 }
 
 /** Settings are stored in notes, which earlier versions replicate unchanged. */
-export function settingNote(name: SettingName): string {
+export function settingNoteName(name: SettingName): string {
   return `setting ${name}`;
 }
 
 export function settingsIn(notes: ReadonlyMap<string, string>): StoreSettings {
   const entries = settingNames.flatMap((name) => {
-    const text = notes.get(settingNote(name));
+    const text = notes.get(settingNoteName(name));
     if (text === undefined) return [];
     const value = text === 'true' || text === 'false' ? text === 'true' : Number(text);
     // Any client can write a note.

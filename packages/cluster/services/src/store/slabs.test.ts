@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { allocateCell, createSlabs, freeCell, pinArrays, slabOf, startOf } from './slabs.js';
+import { allocateCell, createSlabs, freeCell, pinBuffers, slabOf, startOf } from './slabs.js';
 
 const count = 6400;
 const length = 1024;
 
 /** Slabs filled with equal cells, each of which holds the round that wrote it. */
-function filled() {
+function createFilledSlabs() {
   const slabs = createSlabs();
   const add = (round: number): number => {
     const ref = allocateCell(slabs, length);
-    slabs.arrays[slabOf(ref)]?.writeUInt32BE(round, startOf(ref));
+    slabs.buffers[slabOf(ref)]?.writeUInt32BE(round, startOf(ref));
     return ref;
   };
   const refs = Array.from({ length: count }, () => add(0));
@@ -26,16 +26,16 @@ function filled() {
       }
     },
     pin() {
-      const { arrays, release } = pinArrays(slabs);
+      const { buffers, release } = pinBuffers(slabs);
       const pinned = [...refs];
-      const read = () => pinned.map((ref) => arrays[slabOf(ref)]?.readUInt32BE(startOf(ref)));
+      const read = () => pinned.map((ref) => buffers[slabOf(ref)]?.readUInt32BE(startOf(ref)));
       const before = read();
       return {
         release,
         isUnchanged: () => read().every((round, i) => round === before[i]),
         /** The memory of the store and of this reader together, as a multiple of the data. */
         memory: () =>
-          [...new Set([...arrays, ...slabs.arrays])].reduce((sum, array) => sum + array.length, 0) /
+          [...new Set([...buffers, ...slabs.buffers])].reduce((sum, array) => sum + array.length, 0) /
           (count * length),
       };
     },
@@ -54,7 +54,7 @@ it.each([100, 5000, 16_000, 16_500, 30_000, 70_000])(
 
 describe('pinned slabs', () => {
   it('cost only the memory that is overwritten, and reuse it after the release', () => {
-    const store = filled();
+    const store = createFilledSlabs();
     for (let snapshot = 0; snapshot < 5; snapshot += 1) {
       const reader = store.pin();
       store.overwrite(count / 10);
@@ -65,7 +65,7 @@ describe('pinned slabs', () => {
   });
 
   it('stay unchanged for a reader that outlasts another', () => {
-    const store = filled();
+    const store = createFilledSlabs();
     const [first, second] = [store.pin(), store.pin()];
     store.overwrite(100);
     first.release();
@@ -74,7 +74,7 @@ describe('pinned slabs', () => {
   });
 
   it('stay unchanged and bounded if a reader never finishes, also for later readers', () => {
-    const store = filled();
+    const store = createFilledSlabs();
     const abandoned = store.pin();
     store.overwrite(10.5 * count);
     const later = store.pin();

@@ -5,12 +5,12 @@
  */
 export interface Slabs {
   /** The buffers, by slab number. */
-  readonly arrays: Buffer[];
+  readonly buffers: Buffer[];
   readonly slabs: (Slab | undefined)[];
   /** Slab numbers that can be reused. */
-  readonly unused: number[];
+  readonly unusedNumbers: number[];
   /** The slabs that have a free cell, by cell size. */
-  readonly withFreeCells: Map<number, Set<number>>;
+  readonly partialSlabs: Map<number, Set<number>>;
   /** Incremented for each copy-on-write view. A slab of an older generation is copied before it is written. */
   generation: number;
   /** The total size of all slabs. */
@@ -18,7 +18,7 @@ export interface Slabs {
   /** Set while snapshots are reading the slabs. */
   pin: Pin | undefined;
   /** Cells whose pin was released. They are freed a few at a time, because there may be a million. */
-  readonly released: number[][];
+  readonly deferredFrees: number[][];
 }
 
 /** The cells that were freed while snapshots may still read them. */
@@ -56,14 +56,14 @@ const emptyBuffer = Buffer.alloc(0);
 
 export function createSlabs(): Slabs {
   return {
-    arrays: [emptyBuffer],
+    buffers: [emptyBuffer],
     slabs: [undefined],
-    unused: [],
-    withFreeCells: new Map(),
+    unusedNumbers: [],
+    partialSlabs: new Map(),
     generation: 0,
     bytes: 0,
     pin: undefined,
-    released: [],
+    deferredFrees: [],
   };
 }
 
@@ -73,31 +73,31 @@ export const startOf = (ref: number): number => (ref & 0xfff) << 4;
 
 /** Allocates a cell, which may be written until the next view is taken. @returns its ref */
 export function allocateCell(slabs: Slabs, length: number): number {
-  freeReleased(slabs);
+  freeDeferred(slabs);
   const rounded = roundUp(length);
-  let withFreeCells = slabs.withFreeCells.get(rounded);
-  if (withFreeCells === undefined) {
-    withFreeCells = new Set();
-    if (rounded <= maxSharedCellBytes) slabs.withFreeCells.set(rounded, withFreeCells);
+  let partialSlabs = slabs.partialSlabs.get(rounded);
+  if (partialSlabs === undefined) {
+    partialSlabs = new Set();
+    if (rounded <= maxSharedCellBytes) slabs.partialSlabs.set(rounded, partialSlabs);
   }
   // Fill one slab before using the next, because each may have to be copied first.
-  const [number = addSlab(slabs, rounded)] = withFreeCells;
+  const [number = addSlab(slabs, rounded)] = partialSlabs;
   const slab = slabs.slabs[number] as Slab;
   if (slab.generation !== slabs.generation) {
-    const array = Buffer.allocUnsafeSlow((slabs.arrays[number] as Buffer).length);
-    array.set(slabs.arrays[number] as Buffer);
-    slabs.arrays[number] = array;
+    const array = Buffer.allocUnsafeSlow((slabs.buffers[number] as Buffer).length);
+    array.set(slabs.buffers[number] as Buffer);
+    slabs.buffers[number] = array;
     slab.generation = slabs.generation;
   }
   slab.freeCount -= 1;
-  if (slab.freeCount === 0) withFreeCells.delete(number);
-  else withFreeCells.add(number);
+  if (slab.freeCount === 0) partialSlabs.delete(number);
+  else partialSlabs.add(number);
   return number * unitsPerSlab + (slab.free[slab.freeCount] as number);
 }
 
 /** Frees a cell. Existing views still see its contents. */
 export function freeCell(slabs: Slabs, ref: number): void {
-  freeReleased(slabs);
+  freeDeferred(slabs);
   const { pin } = slabs;
   const { length } = slabs.slabs[slabOf(ref)] as Slab;
   // A slab with a single cell is never reused, so a reader can simply keep its buffer.
@@ -110,48 +110,48 @@ export function freeCell(slabs: Slabs, ref: number): void {
   return unpin(slabs, pin);
 }
 
-function freeReleased(slabs: Slabs): void {
-  const cells = slabs.released.at(-1);
+function freeDeferred(slabs: Slabs): void {
+  const cells = slabs.deferredFrees.at(-1);
   if (cells === undefined) return;
   for (const ref of cells.splice(-freeBatchSize)) freeNow(slabs, ref);
-  if (cells.length === 0) slabs.released.pop();
+  if (cells.length === 0) slabs.deferredFrees.pop();
 }
 
 function freeNow(allocator: Slabs, ref: number): void {
-  const { arrays, slabs, unused, withFreeCells } = allocator;
+  const { buffers, slabs, unusedNumbers, partialSlabs } = allocator;
   const number = slabOf(ref);
   const slab = slabs[number] as Slab;
   slab.free[slab.freeCount] = ref % unitsPerSlab;
   slab.freeCount += 1;
-  const sameSize = withFreeCells.get(slab.length);
+  const sameSize = partialSlabs.get(slab.length);
   sameSize?.add(number);
   // Keep the last empty slab of a size, because another cell may be needed soon.
   if (slab.freeCount < slab.free.length || sameSize?.size === 1) return;
   sameSize?.delete(number);
   slabs[number] = undefined;
-  allocator.bytes -= (arrays[number] as Buffer).length;
-  arrays[number] = emptyBuffer;
-  unused.push(number);
+  allocator.bytes -= (buffers[number] as Buffer).length;
+  buffers[number] = emptyBuffer;
+  unusedNumbers.push(number);
 }
 
 /** A read-only, copy-on-write view of the current bytes. Later allocations and frees do not affect it. */
-export function copyArrays(slabs: Slabs): readonly Buffer[] {
+export function snapshotBuffers(slabs: Slabs): readonly Buffer[] {
   slabs.generation += 1;
-  return slabs.arrays.slice();
+  return slabs.buffers.slice();
 }
 
 /**
  * A view for a long-running reader. Freed cells are not reused until it calls `release`, so it costs as much memory as
- * is overwritten meanwhile. With `copyArrays`, scattered writes would soon duplicate every slab.
+ * is overwritten meanwhile. With `snapshotBuffers`, scattered writes would soon duplicate every slab.
  */
-export function pinArrays(slabs: Slabs): {
-  readonly arrays: readonly Buffer[];
+export function pinBuffers(slabs: Slabs): {
+  readonly buffers: readonly Buffer[];
   readonly release: () => void;
 } {
   const pin = (slabs.pin ??= { readers: 0, cells: [], bytes: 0 });
   pin.readers += 1;
   return {
-    arrays: slabs.arrays.slice(),
+    buffers: slabs.buffers.slice(),
     release() {
       pin.readers -= 1;
       if (pin.readers === 0 && slabs.pin === pin) unpin(slabs, pin);
@@ -161,18 +161,18 @@ export function pinArrays(slabs: Slabs): {
 
 function unpin(slabs: Slabs, { cells }: Pin): void {
   slabs.pin = undefined;
-  slabs.released.push(cells);
+  slabs.deferredFrees.push(cells);
 }
 
 function addSlab(allocator: Slabs, length: number): number {
-  const { arrays, slabs, unused, generation } = allocator;
-  const number = unused.pop() ?? slabs.length;
+  const { buffers, slabs, unusedNumbers, generation } = allocator;
+  const number = unusedNumbers.pop() ?? slabs.length;
   // This message becomes a replicated result, so its wording must not change.
   if (number >= maxSlabs) throw new RangeError('the store has no room for more than 2 ** 32 places');
   const count = length > maxSharedCellBytes ? 1 : Math.floor(slabBytes / length);
   const free = Uint16Array.from({ length: count }, (_, i) => ((count - 1 - i) * length) / alignment);
   slabs[number] = { length, free, freeCount: count, generation };
-  arrays[number] = Buffer.allocUnsafeSlow(count * length);
+  buffers[number] = Buffer.allocUnsafeSlow(count * length);
   allocator.bytes += count * length;
   return number;
 }

@@ -1,4 +1,4 @@
-import { setImmediate as turn } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
 import { createChunkReader } from '../state/snapshot.js';
@@ -17,8 +17,8 @@ import {
 } from './items.js';
 import { snapshotItems } from './key-index.js';
 import { hasGatedSettings, settingsIn } from './settings.js';
-import { pinArrays } from './slabs.js';
-import { addGrant, changeItem, deleteSpan, loadItem, State } from './state.js';
+import { pinBuffers } from './slabs.js';
+import { addDetachedLease, changeItem, deleteSpan, loadItem, State } from './state.js';
 
 /**
  * The snapshot format of the store: blocks, each preceded by its 4-byte length. The first block is this header, encoded
@@ -31,7 +31,7 @@ interface SnapshotHeader {
   readonly compacted: number;
   readonly quota: number;
   readonly historyQuota: number;
-  /** These are omitted if empty, because members of different versions compare their snapshots. */
+  /** The detached leases and the notes. Both are omitted if empty, because members of different versions compare their snapshots. */
   readonly grants?: readonly (readonly [id: string, session: number, ttl: number])[];
   readonly notes?: readonly (readonly [name: string, text: string])[];
 }
@@ -55,12 +55,12 @@ function timeSlicer(): () => Promise<void> {
   let sliceStartedAt = performance.now();
   return async () => {
     if (performance.now() - sliceStartedAt < timeSliceMs) return;
-    await turn();
+    await yieldToEventLoop();
     sliceStartedAt = performance.now();
   };
 }
 
-/** A reader that has copied a chunk can hand it back with `next(chunk)`. The next chunk then reuses its buffer. */
+/** A reader that has copied a chunk can return it with `next(chunk)`. The next chunk then reuses its buffer. */
 export type SnapshotChunks = AsyncGenerator<Uint8Array, void, unknown>;
 
 /**
@@ -68,21 +68,23 @@ export type SnapshotChunks = AsyncGenerator<Uint8Array, void, unknown>;
  * view.
  */
 export function takeSnapshot(state: State): SnapshotChunks {
-  const { revision, compacted, quota, historyQuota, grants, notes } = state;
+  const { revision, compacted, quota, historyQuota, detachedLeases, notes } = state;
   const header: SnapshotHeader = {
     format: hasGatedSettings(state.settings) ? formats.gated : formats.first,
     revision,
     compacted,
     quota,
     historyQuota,
-    ...(grants.size > 0 && { grants: Array.from(grants, ([id, { session, ttl }]) => [id, session, ttl]) }),
+    ...(detachedLeases.size > 0 && {
+      grants: Array.from(detachedLeases, ([id, { session, ttl }]) => [id, session, ttl]),
+    }),
     ...(notes.size > 0 && { notes: [...notes] }),
   };
   return encodeBlocks(encodeData(header), {
     compacted,
     live: snapshotItems(state.live),
     history: snapshotHistory(state.history),
-    ...pinArrays(state.slabs),
+    ...pinBuffers(state.slabs),
   });
 }
 
@@ -91,7 +93,7 @@ interface StateView {
   readonly compacted: number;
   readonly live: readonly Uint32Array[];
   readonly history: History;
-  readonly arrays: SlabBuffers;
+  readonly buffers: SlabBuffers;
   readonly release: () => void;
 }
 
@@ -119,22 +121,22 @@ async function* encodeItemBlocks(view: StateView): SnapshotChunks {
 }
 
 /** Writes all items of a state. It yields after each block's worth of work. */
-function* writeAll({ compacted, live, history, arrays }: StateView, to: Block): Generator<void> {
+function* writeAll({ compacted, live, history, buffers }: StateView, to: Block): Generator<void> {
   // The cost of skipping an item, as a number of bytes written.
   const skipCost = 20;
   const write = (kind: Kind, ref: number): number => {
-    const length = lengthAt(arrays, ref);
+    const length = lengthAt(buffers, ref);
     ensureCapacity(to, length);
-    copyStored(arrays, ref, kind, to.bytes, to.end);
+    copyStored(buffers, ref, kind, to.bytes, to.end);
     to.end += length;
     return length;
   };
   const writeIfCompacted = (ref: number): number =>
-    ref !== 0 && numberOf(arrays, ref, 'mod') < compacted ? write(kinds.key, ref) : skipCost;
+    ref !== 0 && numberOf(buffers, ref, 'mod') < compacted ? write(kinds.key, ref) : skipCost;
   const writeChange = (i: number): number => {
     const ref = changedItem(history, i);
     if (ref !== 0) return write(kinds.put, ref);
-    const deletion = deletionOf(keyOf(arrays, itemBefore(history, i)), revisionOf(history, i));
+    const deletion = deletionOf(keyOf(buffers, itemBefore(history, i)), revisionOf(history, i));
     const length = storedLength(deletion);
     ensureCapacity(to, length);
     writeStored(to.bytes, to.end, kinds.delete, deletion);
@@ -225,7 +227,7 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
     notes: new Map(notes),
     settings: settingsIn(new Map(notes)),
   });
-  for (const [id, session, ttl] of grants) addGrant(state, id, { session, ttl });
+  for (const [id, session, ttl] of grants) addDetachedLease(state, id, { session, ttl });
   // Every revision has a change, except for those that a restore skipped.
   let last = Math.max(compacted, 1);
   const onChange = (mod: number): void => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { CommandRejectedError } from '../protocol/errors.js';
-import type { RangeReply, StoreAnswer, StoreCommand, WatchReply } from './commands.js';
+import type { RangeReply, StoreCommand, StoreResult, WatchReply } from './commands.js';
 import { prefixEnd } from './keys.js';
 import { store } from './state-machine.js';
 
@@ -14,7 +14,7 @@ const put = (key: string, value = ''): StoreCommand => ({
   key: bytes(key),
   value: bytes(value),
 });
-const apply = (to: Store, command: unknown): StoreAnswer => to.apply(command as StoreCommand, context);
+const apply = (to: Store, command: unknown): StoreResult => to.apply(command as StoreCommand, context);
 const all = { type: 'range', key: bytes('\0'), rangeEnd: bytes('\0') } as const;
 
 function rejectionOf(work: () => unknown): unknown {
@@ -29,13 +29,13 @@ describe('the store', () => {
   it('knows which commands cannot grow it, for the low-disk mode', () => {
     const remove = { type: 'delete', key: bytes('a') } as const;
     const kvStore = store();
-    const found = [
+    const results = [
       remove,
       { type: 'txn', success: [remove] },
       put('a'),
       { type: 'txn', failure: [put('a')] },
     ];
-    expect(found.map((command) => kvStore.allowedWhenDiskFull?.(command as StoreCommand))).toEqual([
+    expect(results.map((command) => kvStore.allowedWhenDiskFull?.(command as StoreCommand))).toEqual([
       true,
       true,
       false,

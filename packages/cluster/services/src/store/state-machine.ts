@@ -1,6 +1,9 @@
+// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
+// wording in `protocol/rejection-text.ts`.
+
 import { CommandRejectedError } from '../protocol/errors.js';
-import type { CommandContext, QuestionContext, StateMachine } from '../state/application.js';
-import type { Bytes, StoreAnswer, StoreCommand, StoreQuestion, StoreReply, StoreSize } from './commands.js';
+import type { CommandContext, QueryContext, StateMachine } from '../state/application.js';
+import type { Bytes, StoreCommand, StoreQuery, StoreReply, StoreResult, StoreSize } from './commands.js';
 import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
 import { firstNeeded, freeCompacted, historyBytes } from './history.js';
 import { effectiveHistoryLimit, queryRetention } from './history-limit.js';
@@ -18,14 +21,22 @@ import { checkReadable, checkRevision, createResultBudget, queryRange } from './
 import { leaseNotFound, runOperation } from './run-operation.js';
 import { hasGatedSettings, settingsIn } from './settings.js';
 import { readSnapshot, takeSnapshot } from './snapshot.js';
-import { addGrant, compact, endLease, type Grant, oldestWatchable, State, trimHistory } from './state.js';
+import {
+  addDetachedLease,
+  compact,
+  type DetachedLease,
+  endLease,
+  oldestWatchable,
+  State,
+  trimHistory,
+} from './state.js';
 import { createWatchRegistry } from './watch/registry.js';
 
 /**
  * Creates an empty key-value store with etcd's semantics. Pass it to `replicate`, or use it directly in a test.
  * `synod serve` runs it.
  */
-export function store(): StateMachine<StoreCommand, StoreAnswer, StoreQuestion, StoreReply> {
+export function store(): StateMachine<StoreCommand, StoreResult, StoreQuery, StoreReply> {
   return storeV2() as ReturnType<typeof store>;
 }
 
@@ -44,7 +55,7 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
   let state = new State();
   const registry = createWatchRegistry();
   let freeing: NodeJS.Immediate | undefined;
-  // Commands free too little after a large compaction, and an idle store has none.
+  // Each command frees only a little memory, which is too slow after a large compaction or in an idle store.
   const freeLater = (): void => {
     if (freeing !== undefined || state.history.freed >= firstNeeded(state.history)) return;
     freeing = setImmediate(() => {
@@ -63,13 +74,13 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
   return {
     apply(command, context) {
       const { revision, settings } = state;
-      const { isOld = false } = context;
-      const request = parseCommand(command, settings, isOld);
+      const { isOld: isLegacy = false } = context;
+      const request = parseCommand(command, settings, isLegacy);
       const result = runCommand(
         state,
         request,
         context,
-        !isOld && 'large' in command && command.large === true,
+        !isLegacy && 'large' in command && command.large === true,
       );
       afterChange(revision);
       if (state.settings !== settings && hasGatedSettings(state.settings) && !hasGatedSettings(settings))
@@ -90,8 +101,8 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
       state = await readSnapshot(chunks);
       registry.clear();
     },
-    renumber(by, cause) {
-      state.revision += by;
+    renumber(offset, cause) {
+      state.revision += offset;
       state.restoredAt = state.revision;
       // A forced restart is replayed from the log, and must give the same state as in earlier versions, which compacted here.
       if (cause === 'force') compact(state, state.revision);
@@ -110,14 +121,14 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
 /**
  * Whether a command cannot grow the store. It may be invalid in other ways, which `apply` reports.
  *
- * @param isOld behaves like earlier versions, which assume that an unknown command needs space
+ * @param isLegacy behaves like earlier versions, which assume that an unknown command needs space
  */
-function cannotGrowStore(command: Fields, isOld: boolean): boolean {
+function cannotGrowStore(command: Fields, isLegacy: boolean): boolean {
   const { type } = command;
   if (type === 'txn')
-    return hasOnly(command, ['delete', 'range', ...(isOld ? [] : ['filtered-range', 'txn'])]);
+    return hasOnly(command, ['delete', 'range', ...(isLegacy ? [] : ['filtered-range', 'txn'])]);
   if (type === 'delete' || type === 'compact' || type === 'quota') return true;
-  return !isOld && (type === 'renew' || type === 'revoke' || type === 'note');
+  return !isLegacy && (type === 'renew' || type === 'revoke' || type === 'note');
 }
 
 /** Whether all operations of a transaction, including nested ones, have one of these types. */
@@ -129,10 +140,11 @@ function hasOnly({ success = [], failure = [] }: Fields, types: readonly unknown
   );
 }
 
-function runQuery(state: State, fields: Fields, context: QuestionContext | undefined): ReplyV2 {
-  const { revision, leases, grants } = state;
-  const keysOf = (session: number): Bytes[] => [...(leases.get(session) ?? [])].sort().map(fromBinaryString);
-  const remainingMs = ({ session, ttl }: Grant): number => context?.timeToLive(session) ?? ttl;
+function runQuery(state: State, fields: Fields, context: QueryContext | undefined): ReplyV2 {
+  const { revision, keysByLease, detachedLeases } = state;
+  const keysOf = (session: number): Bytes[] =>
+    [...(keysByLease.get(session) ?? [])].sort().map(fromBinaryString);
+  const remainingMs = ({ session, ttl }: DetachedLease): number => context?.timeToLive(session) ?? ttl;
   switch (fields['type']) {
     case 'range':
     case 'filtered-range': {
@@ -149,20 +161,23 @@ function runQuery(state: State, fields: Fields, context: QuestionContext | undef
     case 'lease':
       return { revision, keys: keysOf(parseUnsigned(fields, 'lease', '')) };
     case 'grant': {
-      const grant = requireGrant(state, parseLeaseId(fields, 'id', ''));
-      const keys = parseBoolean(fields, 'keys', '') ? keysOf(grant.session) : [];
-      return { revision, ttl: grant.ttl, left: remainingMs(grant), keys };
+      const lease = requireDetachedLease(state, parseLeaseId(fields, 'id', ''));
+      const keys = parseBoolean(fields, 'keys', '') ? keysOf(lease.session) : [];
+      return { revision, ttl: lease.ttl, left: remainingMs(lease), keys };
     }
     case 'grants': {
-      const all = Array.from(grants, ([id, grant]) => ({ id, left: remainingMs(grant) }));
-      return { revision, grants: all.sort((a, b) => a.left - b.left).map(({ id }) => id) };
+      const leases = Array.from(detachedLeases, ([id, lease]) => ({ id, ttlMs: remainingMs(lease) }));
+      return { revision, grants: leases.sort((a, b) => a.ttlMs - b.ttlMs).map(({ id }) => id) };
     }
     case 'notes':
       return { revision, notes: [...state.notes] };
     case 'status':
       return sizeOfStore(state);
     case 'retention':
-      return queryRetention(state, fields['keep'] == null ? Infinity : parseUnsigned(fields, 'keep', ''));
+      return queryRetention(
+        state,
+        fields['keepBytes'] == null ? Infinity : parseUnsigned(fields, 'keepBytes', ''),
+      );
     case 'watch':
       throw new CommandRejectedError(
         'bad-request',
@@ -188,10 +203,10 @@ function sizeOfStore(state: State): StoreSize {
   };
 }
 
-function requireGrant({ grants }: State, id: string): Grant {
-  const grant = grants.get(id);
-  if (grant === undefined) throw leaseNotFound(id);
-  return grant;
+function requireDetachedLease({ detachedLeases }: State, id: string): DetachedLease {
+  const lease = detachedLeases.get(id);
+  if (lease === undefined) throw leaseNotFound(id);
+  return lease;
 }
 
 /** The total length of all notes. They do not count against the quota. */
@@ -222,19 +237,19 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
       return { type: 'quota', revision: state.revision };
     case 'grant': {
       const { id, ttl } = request;
-      if (state.grants.has(id))
+      if (state.detachedLeases.has(id))
         throw new CommandRejectedError('lease-exists', `there is a lease ${id} already.`);
       sessions?.open(ttl);
-      addGrant(state, id, { session: index, ttl });
+      addDetachedLease(state, id, { session: index, ttl });
       return { type: 'grant', revision: state.revision, ttl };
     }
     case 'renew': {
-      const { session, ttl } = requireGrant(state, request.id);
+      const { session, ttl } = requireDetachedLease(state, request.id);
       sessions?.renew(session);
       return { type: 'renew', revision: state.revision, ttl };
     }
     case 'revoke': {
-      const { session } = requireGrant(state, request.id);
+      const { session } = requireDetachedLease(state, request.id);
       sessions?.close(session);
       endLease(state, session);
       return { type: 'revoke', revision: state.revision };

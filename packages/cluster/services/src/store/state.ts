@@ -52,41 +52,42 @@ export class State {
   /** The live keys, and the last items of the keys that were deleted since the last compaction. */
   live: KeyIndex = createKeyIndex(this.slabs);
   tombstones: KeyIndex = createKeyIndex(this.slabs);
-  leases: Map<number, Set<string>> = new Map();
+  /** The keys that are attached to each lease, by session ID. */
+  keysByLease: Map<number, Set<string>> = new Map();
   history: History = new History();
   /** The detached leases by id, and their ids by session. */
-  grants: Map<string, Grant> = new Map();
-  grantIds: Map<number, string> = new Map();
+  detachedLeases: Map<string, DetachedLease> = new Map();
+  detachedLeaseIds: Map<number, string> = new Map();
   /** Replicated metadata outside the key space. Notes have no revisions. */
   notes: Map<string, string> = new Map();
 }
 
 /** A detached lease. A detached session tracks its TTL. */
-export interface Grant {
+export interface DetachedLease {
   readonly session: number;
   readonly ttl: number;
 }
 
-export function addGrant(state: State, id: string, grant: Grant): void {
-  state.grants.set(id, grant);
-  state.grantIds.set(grant.session, id);
+export function addDetachedLease(state: State, id: string, lease: DetachedLease): void {
+  state.detachedLeases.set(id, lease);
+  state.detachedLeaseIds.set(lease.session, id);
 }
 
 /** Removes a lease of either kind, and deletes its keys in a new revision. */
 export function endLease(state: State, session: number): void {
-  state.grants.delete(state.grantIds.get(session) ?? '');
-  state.grantIds.delete(session);
+  state.detachedLeases.delete(state.detachedLeaseIds.get(session) ?? '');
+  state.detachedLeaseIds.delete(session);
   if (deleteLeased(state, state.revision + 1, session) > 0) state.revision += 1;
 }
 
 /** Writes a key at the revision `mod`. @returns its previous item, or 0 */
 export function putItem(state: State, mod: number, put: Pick<Item, 'key' | 'value' | 'lease'>): number {
   const { key, value, lease } = put;
-  const { arrays } = state.slabs;
+  const { buffers } = state.slabs;
   const old = getItem(state.live, key);
-  const create = old === 0 ? mod : numberOf(arrays, old, 'create');
-  const version = old === 0 ? 1 : numberOf(arrays, old, 'version') + 1;
-  changeItem(state, { key, value, create, mod, version, lease, leaseId: state.grantIds.get(lease) });
+  const create = old === 0 ? mod : numberOf(buffers, old, 'create');
+  const version = old === 0 ? 1 : numberOf(buffers, old, 'version') + 1;
+  changeItem(state, { key, value, create, mod, version, lease, leaseId: state.detachedLeaseIds.get(lease) });
   return old;
 }
 
@@ -99,9 +100,9 @@ export function changeItem(state: State, item: Item): void {
   const ref = addItem(slabs, item, old + deleted, deleted === 0 ? 0 : deletionRevision(tombstones, key));
   if (deleted !== 0) deleteItem(tombstones, key);
   setItem(live, key, ref);
-  const size = old === 0 ? 0 : sizeAt(slabs.arrays, old);
+  const size = old === 0 ? 0 : sizeAt(slabs.buffers, old);
   state.bytes += sizeOf(item) - size;
-  moveLease(state, key, old === 0 ? 0 : numberOf(slabs.arrays, old, 'lease'), lease);
+  moveLease(state, key, old === 0 ? 0 : numberOf(slabs.buffers, old, 'lease'), lease);
   addChange(history, mod, ref, old, 50 + size);
 }
 
@@ -127,8 +128,8 @@ export function deleteSpan(state: State, revision: number, span: Span): number {
 
 /** Deletes the keys of a lease at a revision. @returns their number */
 function deleteLeased(state: State, revision: number, lease: number): number {
-  const { live, leases } = state;
-  const keys = leases.get(lease) ?? new Set();
+  const { live, keysByLease } = state;
+  const keys = keysByLease.get(lease) ?? new Set();
   const { size } = keys;
   // Scanning an item is far cheaper than deleting one individually, so scan the whole index for a large lease.
   if (size > blockCapacity && size > live.size / 64) deleteMany(state, revision, removeLeased(live, lease));
@@ -138,14 +139,14 @@ function deleteLeased(state: State, revision: number, lease: number): number {
 
 function deleteOne(state: State, revision: number, ref: number): void {
   const { live, tombstones, history, slabs } = state;
-  const { arrays } = slabs;
-  const key = keyOf(arrays, ref);
+  const { buffers } = slabs;
+  const key = keyOf(buffers, ref);
   deleteItem(live, key);
   setItem(tombstones, key, ref, revision);
-  state.bytes -= sizeAt(arrays, ref);
-  moveLease(state, key, numberOf(arrays, ref, 'lease'), 0);
-  const sums = { keys: keyLength(arrays, ref), values: valueLength(arrays, ref), leased: 0 };
-  addChange(history, revision, 0, ref, bytesOfDeletions(sums, 1));
+  state.bytes -= sizeAt(buffers, ref);
+  moveLease(state, key, numberOf(buffers, ref, 'lease'), 0);
+  const totals = { keys: keyLength(buffers, ref), values: valueLength(buffers, ref), leased: 0 };
+  addChange(history, revision, 0, ref, bytesOfDeletions(totals, 1));
 }
 
 /** Deletes items that were already removed from the live index. A million take a few milliseconds. */
@@ -161,33 +162,33 @@ function deleteMany(state: State, revision: number, deleted: readonly Block[]): 
 
 /** Detaches deleted keys from their leases. A lease that loses all its keys is dropped without decoding them. */
 function detachFromLeases(state: State, deleted: readonly Block[]): void {
-  const { leases, slabs } = state;
+  const { keysByLease, slabs } = state;
   const deletedPerLease = new Map<number, number>();
   const visit = (onItem: (ref: number, lease: number) => void): void => {
     for (const { refs, length } of deleted)
-      for (const ref of refs.subarray(0, length)) onItem(ref, numberOf(slabs.arrays, ref, 'lease'));
+      for (const ref of refs.subarray(0, length)) onItem(ref, numberOf(slabs.buffers, ref, 'lease'));
   };
   visit((_, lease) => deletedPerLease.set(lease, (deletedPerLease.get(lease) ?? 0) + 1));
   deletedPerLease.delete(0);
   for (const [lease, count] of deletedPerLease)
-    if (leases.get(lease)?.size === count) {
-      leases.delete(lease);
+    if (keysByLease.get(lease)?.size === count) {
+      keysByLease.delete(lease);
       deletedPerLease.delete(lease);
     }
   if (deletedPerLease.size > 0)
     visit((ref, lease) => {
-      if (deletedPerLease.has(lease)) moveLease(state, keyOf(slabs.arrays, ref), lease, 0);
+      if (deletedPerLease.has(lease)) moveLease(state, keyOf(slabs.buffers, ref), lease, 0);
     });
 }
 
-function moveLease({ leases }: State, key: string, from: number, to: number): void {
+function moveLease({ keysByLease }: State, key: string, from: number, to: number): void {
   if (from === to) return;
-  const old = leases.get(from);
-  old?.delete(key);
-  if (old?.size === 0) leases.delete(from);
+  const previousKeys = keysByLease.get(from);
+  previousKeys?.delete(key);
+  if (previousKeys?.size === 0) keysByLease.delete(from);
   if (to === 0) return;
-  const keys = leases.get(to);
-  if (keys === undefined) leases.set(to, new Set([key]));
+  const keys = keysByLease.get(to);
+  if (keys === undefined) keysByLease.set(to, new Set([key]));
   else keys.add(key);
 }
 
@@ -202,7 +203,7 @@ export function oldestWatchable({ compacted, restoredAt }: State): number {
   return Math.max(compacted, restoredAt);
 }
 
-/** Freeing a million changes at once would stall the member. */
+/** Compacted changes are freed in batches, because freeing a million at once would stall the member. */
 const freedPerCommand = 200;
 
 /** Enforces the history limit and frees some compacted memory. It runs after each command. */

@@ -26,7 +26,7 @@ function runSlice(): void {
   if (isScheduled) setImmediate(runSlice);
 }
 
-/** Runs a computation step by step, taking turns with all others. @param check runs before each step, and throws to cancel */
+/** Runs a computation step by step, interleaved with all others. @param check runs before each step, and throws to cancel */
 export function runInSlices<Result>(steps: YieldingTask<Result>, check?: () => void): Promise<Result> {
   return new Promise((resolve, reject) => {
     const advance = (): void => {

@@ -9,7 +9,7 @@ it('reports alarms in the status, log and metrics of every member, also after a 
   const put = a1.call('Put', { key: Buffer.from('k'), value: Buffer.alloc(20_000) });
   await expect(put).rejects.toThrow('database space exceeded');
   await eventually(async () =>
-    expect(first.map((one) => one.status().alarms)).toEqual([['NOSPACE'], ['NOSPACE']]),
+    expect(first.map((member) => member.status().alarms)).toEqual([['NOSPACE'], ['NOSPACE']]),
   );
 
   await a2?.stop();

@@ -15,7 +15,7 @@ import {
   openSocket,
   startCall,
   statusOf,
-  unfinished,
+  unfinishedMessage,
 } from './raw-clients.js';
 import { eventually, freeAddress, servedMembers } from './served-members.js';
 
@@ -57,7 +57,7 @@ it('reports malformed calls with the statuses that gRPC specifies, and writes no
       'identity',
     ]);
   }
-  const truncated = startCall(session, 'Watch', unfinished(3));
+  const truncated = startCall(session, 'Watch', unfinishedMessage(3));
   truncated.stream.resume().end();
   expect(await truncated.status).toMatch(/^13 .*middle of a message/);
   expect(await call('Range', all)).toMatchObject([{ count: 0 }]);

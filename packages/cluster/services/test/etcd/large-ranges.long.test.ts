@@ -5,7 +5,8 @@ import { type ClientHttp2Session, connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, framed, freeAddress, grpcClient } from './served-members.js';
+import { frameMessage } from '../../src/etcd/wire/grpc.js';
+import { eventually, freeAddress, grpcClient } from './served-members.js';
 
 const mebibyte = 1024 * 1024;
 const keyAt = (i: number) => Buffer.from(`key/${String(i).padStart(6, '0')}`);
@@ -105,7 +106,7 @@ it('returns more keys than its heap could hold, from every kind of request', asy
 function requestRange(session: ClientHttp2Session, request: object, headers = {}) {
   const path = { ':method': 'POST', ':path': '/etcdserverpb.KV/Range', 'content-type': 'application/grpc' };
   const stream = session.request({ ...path, ...headers }).on('error', () => {});
-  stream.end(framed('RangeRequest', request));
+  stream.end(frameMessage('RangeRequest', request));
   const status = new Promise<string>((resolve) => {
     for (const event of ['response', 'trailers'])
       stream.on(event, ({ 'grpc-status': code }) => code !== undefined && resolve(code));

@@ -1,11 +1,11 @@
 import type { Json } from '../store/etcd-requests.js';
-import { base64, drop, type EdgeCase, inner, key, pair, put, span } from './key-cases.js';
+import { base64, deleteRange, type EdgeCase, key, nestedTxn, pair, put, span } from './key-cases.js';
 
 /** No lease with this TTL expires during a test. */
 const hour = 3600;
 
 /** Two ids that round to the same JavaScript number, and the limits of int64. */
-const [large, next, largest, smallest] = [
+const [largeId, nextId, maxId, minId] = [
   '7587869134694332167',
   '7587869134694332168',
   '9223372036854775807',
@@ -25,67 +25,67 @@ const leaseIs = (result: string, lease: number | string, keyName: string): EdgeC
 export const leaseCases: readonly EdgeCase[] = [
   ['no leases', 'lease/leases', {}],
   ['unknown lease', 'kv/put', pair('l/1', '1', { lease: 1234 })],
-  ['lease with the number of a session', 'kv/put', pair('l/1', '1', { lease: 1 })],
+  ['lease with the id of a session', 'kv/put', pair('l/1', '1', { lease: 1 })],
   [
     'unknown lease, nested',
     'kv/txn',
-    { success: [put('l/1'), inner({ success: [put('l/2', '1', { lease: 1234 })] })] },
+    { success: [put('l/1'), nestedTxn({ success: [put('l/2', '1', { lease: 1234 })] })] },
   ],
   ['unknown lease, not taken', 'kv/txn', { failure: [put('l/1', '1', { lease: 1234 })] }],
-  ...[77, -5, large, next, largest, smallest].map(grant),
+  ...[77, -5, largeId, nextId, maxId, minId].map(grant),
   ['grant an id twice', 'lease/grant', { TTL: 60, ID: 77 }],
-  ['a large id as a number', 'lease/timetolive', `{"ID":${large}}`],
+  ['a large id as a number', 'lease/timetolive', `{"ID":${largeId}}`],
   ['all leases', 'lease/leases', {}],
-  ...[77, 77, -5, large, largest, smallest].map(
+  ...[77, 77, -5, largeId, maxId, minId].map(
     (lease, i): EdgeCase => [`put l/${i}`, 'kv/put', pair(`l/${i}`, '1', { lease })],
   ),
   ['keys with leases', 'kv/range', span('l/', 'l0')],
   leaseIs('EQUAL', 77, 'l/0'),
   leaseIs('LESS', 0, 'l/2'),
-  leaseIs('EQUAL', large, 'l/3'),
-  leaseIs('EQUAL', next, 'l/3'),
-  leaseIs('LESS', next, 'l/3'),
-  leaseIs('GREATER', smallest, 'l/4'),
+  leaseIs('EQUAL', largeId, 'l/3'),
+  leaseIs('EQUAL', nextId, 'l/3'),
+  leaseIs('LESS', nextId, 'l/3'),
+  leaseIs('GREATER', minId, 'l/4'),
   leaseIs('EQUAL', 0, 'none'),
   ['time to live', 'lease/timetolive', { ID: 77, keys: true }],
   ['time to live, by the older path', 'kv/lease/timetolive', { ID: -5 }],
-  ['time to live of none', 'lease/timetolive', { ID: 78, keys: true }],
-  ['keep alive', 'lease/keepalive', { ID: large }],
-  ['keep none alive', 'lease/keepalive', { ID: 78 }],
-  ['keep several alive', 'lease/keepalive', [{ ID: 77 }, { ID: 0 }, { ID: smallest }]],
+  ['time to live of an unknown lease', 'lease/timetolive', { ID: 78, keys: true }],
+  ['keep alive', 'lease/keepalive', { ID: largeId }],
+  ['keep an unknown lease alive', 'lease/keepalive', { ID: 78 }],
+  ['keep several alive', 'lease/keepalive', [{ ID: 77 }, { ID: 0 }, { ID: minId }]],
   ['watch keys with leases', 'watch', { create_request: span('l/', 'l0', { prev_kv: true }) }],
   ['another value, the same lease', 'kv/put', pair('l/0', '2', { ignore_lease: true })],
   ['the same value, another lease', 'kv/put', key('l/2', { ignore_value: true, lease: 77 })],
   ['the same value, no lease', 'kv/put', key('l/4', { ignore_value: true })],
   ['delete a key with a lease', 'kv/deleterange', key('l/5', { prev_kv: true })],
   ['keys of a lease that has lost them', 'lease/timetolive', { ID: -5, keys: true }],
-  ...[-5, next, largest, smallest, 77, large, 0].map(revoke),
+  ...[-5, nextId, maxId, minId, 77, largeId, 0].map(revoke),
   ['watch keys with leases'],
   ['revoke twice', 'kv/lease/revoke', { ID: 77 }],
-  ['keys that are left', 'kv/range', span('l/', 'l0')],
+  ['remaining keys', 'kv/range', span('l/', 'l0')],
   ['grant an id that was revoked', 'lease/grant', { TTL: hour, ID: 77 }],
-  ['it has no keys', 'lease/timetolive', { ID: 77, keys: true }],
+  ['the new lease has no keys', 'lease/timetolive', { ID: 77, keys: true }],
   ['grant without an id', 'lease/grant', { TTL: hour }],
   ...[1, 0, -1, 9_000_000_000, 9_000_000_001].map(
     (TTL, i): EdgeCase => [`grant ${TTL} seconds`, 'lease/grant', { TTL, ID: 80 + i }],
   ),
-  ['the longest lease lives', 'lease/timetolive', { ID: 83 }],
+  ['time to live of the maximum TTL', 'lease/timetolive', { ID: 83 }],
 ];
 
 const watch = (name: string, keys: Json): EdgeCase => [name, 'watch', { create_request: keys }];
 
-const watched = (overrides?: Json): Json => span('w/', 'w0', overrides);
+const watchedRange = (overrides?: Json): Json => span('w/', 'w0', overrides);
 
 /**
  * These receive the changes below. The last change matches all of them, so any unexpected event would arrive before it.
  */
 const watches: readonly EdgeCase[] = [
   watch('watch a key', key('w/1')),
-  watch('watch a range, with what was before', watched({ prev_kv: true })),
-  watch('watch from a key on', span('w/2', '\0')),
-  watch('watch deletions', watched({ filters: ['NOPUT'] })),
-  watch('watch puts, with an id', watched({ filters: [1], watch_id: 7 })),
-  watch('watch in fragments', watched({ fragment: true, watchId: '9223372036854775807' })),
+  watch('watch a range, with previous values', watchedRange({ prev_kv: true })),
+  watch('watch an open-ended range', span('w/2', '\0')),
+  watch('watch deletions', watchedRange({ filters: ['NOPUT'] })),
+  watch('watch puts, with an id', watchedRange({ filters: [1], watch_id: 7 })),
+  watch('watch in fragments', watchedRange({ fragment: true, watchId: '9223372036854775807' })),
   watch('watch without a key', span('', '\0')),
 ];
 
@@ -95,7 +95,7 @@ export const watchCases: readonly EdgeCase[] = [
   watch('watch from a negative revision', key('b', { start_revision: -1 })),
   watch('watch from the first revision', key('a', { start_revision: 1, prev_kv: true })),
   watch('watch old deletions', span('a', 'k', { start_revision: 10, filters: ['NOPUT'] })),
-  watch('watch from a future revision', watched({ start_revision: 1000 })),
+  watch('watch from a future revision', watchedRange({ start_revision: 1000 })),
   ['two watches', 'watch', [{ create_request: key('x') }, { createRequest: key('y') }]],
   ['two watches with one id', 'watch', [1, 2].map(() => ({ create_request: key('x', { watch_id: 3 }) }))],
   [
@@ -105,18 +105,18 @@ export const watchCases: readonly EdgeCase[] = [
   ],
   ...watches,
   ['put w/1', 'kv/put', pair('w/1', '1')],
-  ['put beside the watched keys', 'kv/put', pair('v', '1')],
+  ['put outside the watched range', 'kv/put', pair('v', '1')],
   [
     'change several watched keys',
     'kv/txn',
-    { success: [put('w/3'), inner({ success: [put('w/1', '2')] }), put('w/2')] },
+    { success: [put('w/3'), nestedTxn({ success: [put('w/1', '2')] }), put('w/2')] },
   ],
-  ['delete no watched key', 'kv/deleterange', key('w/9')],
-  ['delete and put watched keys', 'kv/txn', { success: [drop(span('w/1', 'w/3')), put('w/4')] }],
+  ['delete a missing key in the watched range', 'kv/deleterange', key('w/9')],
+  ['delete and put watched keys', 'kv/txn', { success: [deleteRange(span('w/1', 'w/3')), put('w/4')] }],
   ...watches.map(([name]): EdgeCase => [name]),
 ];
 
-const door = (lease: number | string): Json => ({ name: base64('door'), lease });
+const lockRequest = (lease: number | string): Json => ({ name: base64('door'), lease });
 
 const leader = (id: number, rev?: number): Json => ({
   name: base64('vote'),
@@ -134,21 +134,21 @@ const campaign = (lease: number, value: string): Json => ({
 /** A blocked call has no response at first. A watch confirms that it is queued before the next one is sent. */
 export const lockCases: readonly EdgeCase[] = [
   ...[161, 162, 163, -164].map(grant),
-  watch('the line at the door', span('door/', 'door0')),
-  ['lock with an unknown lease', 'lock/lock', door(1234)],
-  ['first at the door', 'lock/lock', door(161)],
-  ['lock twice', 'lock/lock', door(161)],
-  ['second at the door', 'lock/lock', door(162)],
-  ['the line at the door'],
-  ['third at the door', 'lock/lock', door(-164)],
-  ['the line at the door'],
+  watch('the lock queue', span('door/', 'door0')),
+  ['lock with an unknown lease', 'lock/lock', lockRequest(1234)],
+  ['first contender', 'lock/lock', lockRequest(161)],
+  ['lock twice', 'lock/lock', lockRequest(161)],
+  ['second contender', 'lock/lock', lockRequest(162)],
+  ['the lock queue'],
+  ['third contender', 'lock/lock', lockRequest(-164)],
+  ['the lock queue'],
   ['unlock', 'lock/unlock', key('door/a1')],
-  ['second at the door'],
+  ['second contender'],
   ['unlock twice', 'lock/unlock', key('door/a1')],
   ['unlock without a key', 'lock/unlock', {}],
   revoke(162),
-  ['third at the door'],
-  ['the line at the door'],
+  ['third contender'],
+  ['the lock queue'],
 ];
 
 /** The create revision of the first candidate's key. It depends on all earlier cases. */

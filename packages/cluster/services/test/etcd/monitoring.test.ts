@@ -79,8 +79,8 @@ it('the metrics follow calls, the size of the store, and the loss of the leader'
   expect(metrics['etcd_disk_wal_fsync_duration_seconds_count']).toBeGreaterThan(0);
   await eventually(async () => {
     const both = await Promise.all([scrape(a1.etcd), scrape(a2.etcd)]);
-    expect(both.map((one) => one['etcd_server_has_leader'])).toEqual([1, 1]);
-    expect(new Set(both.map((one) => one['etcd_server_is_leader']))).toEqual(new Set([0, 1]));
+    expect(both.map((metrics) => metrics['etcd_server_has_leader'])).toEqual([1, 1]);
+    expect(new Set(both.map((metrics) => metrics['etcd_server_is_leader']))).toEqual(new Set([0, 1]));
   });
 
   await a2.stop();

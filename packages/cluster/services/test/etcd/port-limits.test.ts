@@ -20,7 +20,7 @@ import {
   openSocket,
   startCall,
   statusOf,
-  unfinished,
+  unfinishedMessage,
   untilClosed,
 } from './raw-clients.js';
 import { eventually } from './served-members.js';
@@ -228,7 +228,7 @@ describe('unfinished requests', () => {
 
   it('rejects the request that exceeds the limit of its connection, and frees cancelled requests', async () => {
     const session = openSession((await testPort(limits)).url);
-    const held = times(3, () => startCall(session, 'Put', unfinished(10_000)));
+    const held = times(3, () => startCall(session, 'Put', unfinishedMessage(10_000)));
     expect(await statusOf(session, 'Put', {})).toBe('0');
     const large = { value: Buffer.alloc(10_000) };
     expect(await statusOf(session, 'Put', large)).toMatch(/^8 .*unfinished requests on this connection/);
@@ -237,7 +237,7 @@ describe('unfinished requests', () => {
   });
 
   it.each([
-    ['incomplete', 'Put', unfinished(30_000)],
+    ['incomplete', 'Put', unfinishedMessage(30_000)],
     ['waiting', 'Lock', { name: Buffer.alloc(30_000) }],
   ])('evicts the oldest %s request when the member is full', async (_, name, request) => {
     const { url } = await testPort(limits);
@@ -260,7 +260,7 @@ describe('unfinished requests', () => {
   it('rejects a large message in frames of one byte', async () => {
     const { url, open } = await testPort();
     const socket = await openSocket(url);
-    const start = http2Frame(0, 0, 1, unfinished(100_000).subarray(0, 5));
+    const start = http2Frame(0, 0, 1, unfinishedMessage(100_000).subarray(0, 5));
     socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.KV/Put'), start]));
     await eventually(async () => expect(open.size).toBe(1));
     socket.write(Buffer.alloc(10 * 20_000, http2Frame(0, 0, 1, Buffer.of(0))));
@@ -274,7 +274,7 @@ describe('unfinished requests', () => {
     await eventually(async () => expect(stats.received).toBe(1));
     put.write(http1Post('kv/put', { key: 'YQ==' }).slice(0, -3));
     const session = openSession(url);
-    const statuses = [Buffer.of(), unfinished(10)].map((start) => statusOf(session, 'Put', start));
+    const statuses = [Buffer.of(), unfinishedMessage(10)].map((start) => statusOf(session, 'Put', start));
     for (const status of statuses) expect(await status).toMatch(/^4 .*incomplete/);
     expect(await untilClosed(put)).toMatch(/^HTTP\/1.1 504 .*incomplete/s);
     expect(open.size).toBe(1);
@@ -329,7 +329,7 @@ describe('unread responses', () => {
     await eventually(async () => expect(open.size).toBe(20));
     let produced = 0;
     const produce = (call: Call): void => {
-      if (call.isCongested) return call.whenFree(() => produce(call));
+      if (call.isCongested) return call.whenWritable(() => produce(call));
       produced += 1;
       call.send({ events: [{ kv: { value: Buffer.alloc(300_000) } }] });
       call.end();

@@ -33,7 +33,7 @@ export function startCall(
   request: object = Buffer.of(),
   requestHeaders: object = {},
 ): OpenCall {
-  const [path = name, method] = [...grpcMethods].find(([, one]) => one.name === name) ?? [];
+  const [path = name, method] = [...grpcMethods].find(([, candidate]) => candidate.name === name) ?? [];
   const defaults = { ':method': 'POST', ':path': path, 'content-type': 'application/grpc' };
   const stream = session
     .request({ ...defaults, ...requestHeaders }, { endStream: false })
@@ -60,7 +60,7 @@ export function statusOf(...call: Parameters<typeof startCall>): Promise<string>
 }
 
 /** The start of a gRPC message that is one byte longer than what is sent. */
-export function unfinished(bytes: number): Buffer {
+export function unfinishedMessage(bytes: number): Buffer {
   const start = Buffer.alloc(5 + bytes);
   start.writeUInt32BE(bytes + 1, 1);
   return start;

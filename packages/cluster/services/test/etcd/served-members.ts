@@ -68,8 +68,6 @@ export function eventually<T>(work: () => Promise<T>): Promise<T> {
   return vi.waitFor(work, { timeout: 120_000, interval: 20 });
 }
 
-export const framed: typeof frameMessage = frameMessage;
-
 export interface CallOptions {
   readonly headers?: object;
   readonly signal?: AbortSignal;
@@ -87,7 +85,7 @@ export function grpcClient(url: string) {
     request: object | Buffer[] = {},
     { headers, signal }: CallOptions = {},
   ): Promise<AnyResponse[]> => {
-    const [path = name, method] = [...grpcMethods].find(([, one]) => one.name === name) ?? [];
+    const [path = name, method] = [...grpcMethods].find(([, candidate]) => candidate.name === name) ?? [];
     const session = connect(url).on('error', () => {});
     try {
       const stream = session.request(
@@ -99,7 +97,7 @@ export function grpcClient(url: string) {
       const status: Record<string, unknown> = {};
       for (const event of ['response', 'trailers'])
         stream.on(event, (fields) => Object.assign(status, fields));
-      const chunks = Array.isArray(request) ? request : [framed(method?.request ?? 'Empty', request)];
+      const chunks = Array.isArray(request) ? request : [frameMessage(method?.request ?? 'Empty', request)];
       for (const chunk of chunks) await new Promise((resolve) => stream.write(chunk, resolve));
       let rest = Buffer.concat(await stream.end().toArray());
       if (status['grpc-status'] !== '0')

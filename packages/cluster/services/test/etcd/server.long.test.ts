@@ -3,14 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore, restoreBackup, store } from '@synod/services';
 import { expect, it, onTestFinished } from 'vitest';
-import {
-  eventually,
-  framed,
-  freeAddress,
-  grpcClient,
-  type ServedMember,
-  servedMembers,
-} from './served-members.js';
+import { frameMessage } from '../../src/etcd/wire/grpc.js';
+import { eventually, freeAddress, grpcClient, type ServedMember, servedMembers } from './served-members.js';
 
 const b = (text: string) => Buffer.from(text);
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
@@ -132,7 +126,9 @@ it('responds in order to more concurrent keep-alives than a session can queue', 
   const { call } = await singleMember();
   await call('LeaseGrant', { ID: '7', TTL: 3000 });
   const ids = Array.from({ length: 18_000 }, (_, i) => String(1 + (i % 10)));
-  const responses = await call('LeaseKeepAlive', [Buffer.concat(ids.map((ID) => framed('Lease', { ID })))]);
+  const responses = await call('LeaseKeepAlive', [
+    Buffer.concat(ids.map((ID) => frameMessage('Lease', { ID }))),
+  ]);
   expect(responses.map(({ ID, TTL }) => `${ID} ${TTL}`)).toEqual(
     ids.map((id) => `${id} ${id === '7' ? 3000 : 0}`),
   );
@@ -202,7 +198,7 @@ it('adds a learner before it starts, and keeps its id when it is promoted', asyn
 
 it('accepts a request in arbitrary fragments, and rejects malformed ones with specific errors', async () => {
   const { call, etcd } = await singleMember();
-  const bytes = [...framed('PutRequest', { key: b('a'), value: b('1') })];
+  const bytes = [...frameMessage('PutRequest', { key: b('a'), value: b('1') })];
   expect(
     await call(
       'Put',

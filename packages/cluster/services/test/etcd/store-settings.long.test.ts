@@ -6,7 +6,7 @@ import { eventually, freeAddress, type ServedMember, servedMembers } from './ser
 const b = (text: string): Buffer => Buffer.from(text);
 
 /** Starts a cluster in which every member has these settings. */
-async function configured(ids: readonly string[], settings: StoreSettings) {
+async function startConfiguredCluster(ids: readonly string[], settings: StoreSettings) {
   const cluster = await servedMembers();
   for (const id of ids) cluster.members[id] = await freeAddress();
   const served = await Promise.all(ids.map((id) => cluster.start(id, settings)));
@@ -20,7 +20,7 @@ async function configured(ids: readonly string[], settings: StoreSettings) {
 }
 
 it('keeps more than 64 MiB of history by default', async () => {
-  const { client } = await configured(['a1'], {});
+  const { client } = await startConfiguredCluster(['a1'], {});
   await eventually(async () => expect((await client.quota()).historyQuota).toBeGreaterThan(64 * 1024 ** 2));
   const { revision } = await client.put('small', '1');
   for (let count = 0; count < 50; count += 1) await client.put('big', Buffer.alloc(1_500_000));
@@ -28,7 +28,7 @@ it('keeps more than 64 MiB of history by default', async () => {
 });
 
 it('raises NOSPACE for live data only, unless compaction is left to clients', async () => {
-  const { served, start } = await configured(['a1'], { quotaBytes: 10_000 });
+  const { served, start } = await startConfiguredCluster(['a1'], { quotaBytes: 10_000 });
   const put = ({ call }: ServedMember, key: string) =>
     call('Put', { key: b(key), value: Buffer.alloc(3000) });
   const [member] = served;
@@ -45,7 +45,7 @@ it('raises NOSPACE for live data only, unless compaction is left to clients', as
 
 it('accepts requests up to the raised limits on every port, and keeps the limits in snapshots and backups', async () => {
   const limits = { maxRequestBytes: 10_485_760, maxTxnOps: 1024 };
-  const { served, client, folder, members, start } = await configured(['a1', 'a2', 'a3'], limits);
+  const { served, client, folder, members, start } = await startConfiguredCluster(['a1', 'a2', 'a3'], limits);
   await eventually(async () => expect((await client.quota()).settings).toEqual(limits));
   const follower = served.find((member) => member.status().role !== 'leading') as ServedMember;
   const value = Buffer.alloc(10_000_000, 'x');

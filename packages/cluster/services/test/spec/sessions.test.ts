@@ -4,7 +4,7 @@ import { encodeEntry } from '../../src/protocol/entry.js';
 import type { StateMachine } from '../../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 import { list, run } from '../applications.js';
-import { expectEveryStep, restored } from './every-step.js';
+import { expectAllTransitions, restoredCopy } from './all-transitions.js';
 
 /** The constants of MCSessions.cfg. */
 const sessions = [1, 2];
@@ -14,7 +14,8 @@ const maxIndex = 5;
 /** The log entry of each action. Each command appends its own name to a list, and returns its position. */
 const entries: { readonly [action: string]: (...params: number[]) => Uint8Array } = {
   Open: () => encodeEntry({ type: 'open', ttl: 1 }),
-  Run: (session = 0, number = 0, forget = 0) => run(session, number, `${session}.${number}`, forget),
+  Run: (session = 0, number = 0, ackedSequence = 0) =>
+    run(session, number, `${session}.${number}`, ackedSequence),
   Renew: (session = 0) => encodeEntry({ type: 'renew', sessions: [session] }),
   Close: (session = 0) => encodeEntry({ type: 'close', session }),
   Expire: (session = 0, activity = 0) => encodeEntry({ type: 'expire', sessions: [{ session, activity }] }),
@@ -26,7 +27,7 @@ it('the state machine takes every step of Sessions.tla, and no other', async () 
   let state: SessionStateMachine;
   let index = 0;
   let observed = {};
-  await expectEveryStep('MCSessions', {
+  await expectAllTransitions('MCSessions', {
     reset() {
       state = createStateMachine(application());
       index = 0;
@@ -37,7 +38,7 @@ it('the state machine takes every step of Sessions.tla, and no other', async () 
       // The model's bound; and a session's id must be the index of the entry that opens it.
       if (index === maxIndex || (action === 'Open' && parameters[0] !== index + 1)) return false;
       // Restore from a snapshot before each step, to check that snapshots lose nothing.
-      if (expected !== undefined) state = await restored(state, application());
+      if (expected !== undefined) state = await restoredCopy(state, application());
       state.apply(index + 1, entries[action]?.(...parameters) as Uint8Array);
       const before = observed;
       observed = observe(state);

@@ -5,10 +5,10 @@ import { CommandRejectedError } from '../../src/protocol/errors.js';
 import type { Result } from '../../src/protocol/results.js';
 import type { StateMachine } from '../../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
-import type { KeyValue, Operation, RangeReply, StoreAnswer, StoreCommand } from '../../src/store/commands.js';
+import type { KeyValue, Operation, RangeReply, StoreCommand, StoreResult } from '../../src/store/commands.js';
 import { store } from '../../src/store/state-machine.js';
 import { run } from '../applications.js';
-import { expectEveryStep, restored } from './every-step.js';
+import { expectAllTransitions, restoredCopy } from './all-transitions.js';
 
 /** The constants of MCStore.cfg. */
 const keys = [1, 2];
@@ -76,12 +76,12 @@ class StoreDriver {
     const outcome = this.#machine.outcomeOf(this.#append(entry), entry);
     if (outcome.type !== 'answered') throw new Error(`the outcome is ${outcome.type}`);
     const result = decodeData(outcome.answer) as Result;
-    if ('answer' in result && (result.answer as StoreAnswer).revision !== this.revision)
+    if ('answer' in result && (result.answer as StoreResult).revision !== this.revision)
       throw new Error(`the result's revision differs from the store's: ${JSON.stringify(result.answer)}`);
   }
 
   async restore(): Promise<void> {
-    this.#machine = await restored(this.#machine, store() as StateMachine);
+    this.#machine = await restoredCopy(this.#machine, store() as StateMachine);
   }
 
   get revision(): number {
@@ -101,11 +101,11 @@ class StoreDriver {
   }
 
   observe(): string {
-    const alive = leases.filter((lease) => this.#machine.sessions.has(lease));
+    const openLeases = leases.filter((lease) => this.#machine.sessions.has(lease));
     const past: unknown[] = [];
     for (let oldest = this.revision; ; oldest -= 1) {
       const at = oldest === 0 ? undefined : this.#at(oldest);
-      if (at === undefined) return JSON.stringify({ open: { '#set': alive }, oldest: oldest + 1, past });
+      if (at === undefined) return JSON.stringify({ open: { '#set': openLeases }, oldest: oldest + 1, past });
       past.unshift(at);
     }
   }
@@ -123,7 +123,7 @@ it('the store takes every step of Store.tla, and no other', async () => {
   let driver = new StoreDriver();
   let observed = '';
   let steps = 0;
-  await expectEveryStep('MCStore', {
+  await expectAllTransitions('MCStore', {
     reset() {
       driver = new StoreDriver();
       observed = driver.observe();

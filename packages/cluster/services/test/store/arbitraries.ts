@@ -50,18 +50,20 @@ const query = fc.oneof(
 );
 const comparison = fc
   .tuple(range, fc.constantFrom('=' as const, '!=' as const, '<' as const, '>' as const))
-  .chain(([on, result]) =>
+  .chain(([keyRange, result]) =>
     fc.oneof(
       fc
         .constantFrom(Buffer.of(), Buffer.from('1'))
-        .map((value) => ({ ...on, result, value, target: 'value' as const })),
+        .map((value) => ({ ...keyRange, result, value, target: 'value' as const })),
       fc
         .tuple(
           fc.integer({ min: -1, max: 8 }),
           fc.constantFrom('version' as const, 'create' as const, 'mod' as const, 'lease' as const),
         )
-        .map(([value, target]) => ({ ...on, result, value, target })),
-      fc.oneof(id, fc.constant('0')).map((value) => ({ ...on, result, value, target: 'lease' as const })),
+        .map(([value, target]) => ({ ...keyRange, result, value, target })),
+      fc
+        .oneof(id, fc.constant('0'))
+        .map((value) => ({ ...keyRange, result, value, target: 'lease' as const })),
     ),
   );
 const txnOf = <Part>(part: fc.Arbitrary<Part>, maxLength: number) =>
@@ -97,7 +99,7 @@ export const step = fc.oneof(
   {
     weight: 2,
     arbitrary: fc.record({
-      type: fc.constant('follow' as const),
+      type: fc.constant('subscribe' as const),
       range,
       revision: fc.nat(25),
       repliesPerSubscription: fc.integer({ min: 1, max: 9 }),

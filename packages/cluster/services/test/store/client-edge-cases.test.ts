@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type StoreClient, type Stored, store } from '../../src/index.js';
+import { type StoreClient, type StoredKeyValue, store } from '../../src/index.js';
 import { list } from '../../src/store/client/connect.js';
 import type { ReadRange } from '../../src/store/pagination.js';
 import { memoryService, runTimers, storeClientOf } from '../memory-service.js';
@@ -115,8 +115,8 @@ describe('a client of the store', () => {
 
   it('lists all pages at one revision, also if that is the latest', async () => {
     const revisions: unknown[] = [];
-    const kvs = [{ key: Buffer.from('k') } as Stored];
-    const range: ReadRange<Stored> = async ({ revision }) => {
+    const kvs = [{ key: Buffer.from('k') } as StoredKeyValue];
+    const range: ReadRange<StoredKeyValue> = async ({ revision }) => {
       revisions.push(revision);
       return { revision: 7, kvs, more: revisions.length < 3, count: 3 };
     };

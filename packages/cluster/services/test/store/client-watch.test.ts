@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Changes, CompactedError, ServiceError, store } from '../../src/index.js';
+import { CompactedError, ServiceError, store, type WatchResponse } from '../../src/index.js';
 import { type StoreService } from '../../src/store/client/connect.js';
 import { watch } from '../../src/store/client/watch.js';
 import { memoryService, runTimers, storeClientOf, turn } from '../memory-service.js';
@@ -18,13 +18,13 @@ describe('a watch', () => {
     const service = memoryService(store);
     service.status = { waitsFor: 'a2' };
     const end = new AbortController();
-    const nexts = [undefined, 1].map((revision) =>
+    const pendingReads = [undefined, 1].map((revision) =>
       storeClientOf(service).watch('key', { revision, signal: end.signal }).next(),
     );
     for (let turns = 0; turns < 5; turns += 1) await turn();
     end.abort();
     // No time passes.
-    for (const next of nexts) expect(await next).toEqual({ done: true, value: undefined });
+    for (const next of pendingReads) expect(await next).toEqual({ done: true, value: undefined });
   });
 
   it('has no gaps or duplicates when its connections are dropped', async () => {
@@ -90,8 +90,8 @@ describe('a watch', () => {
     const value = Buffer.alloc(100_000);
     for (let i = 0; i < 40; i += 1) await runTimers(client.put('big', value));
     expect(service.sent).toBeLessThan(1_500_000);
-    const all = [(await first).value as Changes];
-    while (all.length < 40) all.push((await runTimers(changes.next())).value as Changes);
+    const all = [(await first).value as WatchResponse];
+    while (all.length < 40) all.push((await runTimers(changes.next())).value as WatchResponse);
     expect(all.map(({ events: [event] }) => event?.kv.version)).toEqual(all.map((_, i) => i + 1));
   });
 

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { CommandRejectedError, type StoreCommand, type StoreQuestion, store } from '@synod/services';
+import { CommandRejectedError, type StoreCommand, type StoreQuery, store } from '@synod/services';
 import { expect, it } from 'vitest';
 import { type Json, normalizeResponse, requests } from './etcd-requests.js';
 
@@ -30,27 +30,27 @@ const bytes = (text: unknown): Buffer => Buffer.from(String(text), 'base64');
 /** Translates an etcd request to a store request. */
 function toStoreRequest(path: string, body: Json): unknown {
   const { key, range_end: end, value, prev_kv: prevKv, revision, limit } = body;
-  const on = { key: bytes(key), ...(end !== undefined && { rangeEnd: bytes(end) }) };
+  const keyRange = { key: bytes(key), ...(end !== undefined && { rangeEnd: bytes(end) }) };
   if (path === 'compaction') return { type: 'compact', revision };
-  if (path === 'put') return { type: 'put', ...on, value: bytes(value), prevKv };
-  if (path === 'deleterange') return { type: 'delete', ...on, prevKv };
+  if (path === 'put') return { type: 'put', ...keyRange, value: bytes(value), prevKv };
+  if (path === 'deleterange') return { type: 'delete', ...keyRange, prevKv };
   if (path === 'range') {
     const descending = body['sort_order'] === 'DESCEND';
     const { keys_only: keysOnly, count_only: countOnly } = body;
-    return { type: 'range', ...on, revision, limit, keysOnly, countOnly, descending };
+    return { type: 'range', ...keyRange, revision, limit, keysOnly, countOnly, descending };
   }
   const parts = (name: string): unknown =>
     (body[name] as readonly Json[]).map((part) => {
       const [kind = ''] = Object.keys(part);
       return toStoreRequest(kind.slice('request_'.length).replace('_', ''), part[kind] as Json);
     });
-  const compare = (body['compare'] as readonly Json[]).map((one) => {
-    const target = String(one['target']).toLowerCase();
-    const operand = one[target === 'create' || target === 'mod' ? `${target}_revision` : target];
-    const result = { EQUAL: '=', NOT_EQUAL: '!=', LESS: '<', GREATER: '>' }[String(one['result'])];
+  const compare = (body['compare'] as readonly Json[]).map((entry) => {
+    const target = String(entry['target']).toLowerCase();
+    const operand = entry[target === 'create' || target === 'mod' ? `${target}_revision` : target];
+    const result = { EQUAL: '=', NOT_EQUAL: '!=', LESS: '<', GREATER: '>' }[String(entry['result'])];
     return {
-      key: bytes(one['key']),
-      ...(one['range_end'] !== undefined && { rangeEnd: bytes(one['range_end']) }),
+      key: bytes(entry['key']),
+      ...(entry['range_end'] !== undefined && { rangeEnd: bytes(entry['range_end']) }),
       target,
       result,
       value: target === 'value' ? bytes(operand) : operand,
@@ -69,8 +69,8 @@ function asEtcd(result: unknown): unknown {
     name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
     asEtcd(value),
   ]);
-  const list = (responses as readonly Json[] | undefined)?.map((one) => ({
-    [`response_${one['type'] === 'delete' ? 'delete_range' : String(one['type'])}`]: asEtcd(one),
+  const list = (responses as readonly Json[] | undefined)?.map((entry) => ({
+    [`response_${entry['type'] === 'delete' ? 'delete_range' : String(entry['type'])}`]: asEtcd(entry),
   }));
   return Object.fromEntries([...fields, ...(list === undefined ? [] : [['responses', list]])]);
 }
@@ -93,7 +93,7 @@ it('responds as etcd does', { timeout: 60_000 }, async () => {
   const kvStore = store();
   const execute = (path: string, request: unknown): unknown => {
     try {
-      if (path === 'range') return kvStore.query(request as StoreQuestion);
+      if (path === 'range') return kvStore.query(request as StoreQuery);
       return kvStore.apply(request as StoreCommand, { index: 1, session: 1, isOpen: () => false });
     } catch (error) {
       return error instanceof CommandRejectedError ? error.code : error;

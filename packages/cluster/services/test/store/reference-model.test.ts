@@ -23,10 +23,10 @@ async function expectMatchesModel(steps: readonly Step[]): Promise<void> {
   let copy: PendingSnapshot = { chunks: first.snapshot(), since: [] };
   for (const [i, action] of [...steps, { type: 'copy' as const }].entries()) {
     const index = 100 + i;
-    if (action.type === 'follow') watchers.push(new Watcher(first, model, action));
+    if (action.type === 'subscribe') watchers.push(new Watcher(first, model, action));
     else if (action.type === 'copy') {
       // The commands since the snapshot ran before its chunks are read, and must not appear in them.
-      const other = await restored(copy);
+      const other = await restoreFrom(copy);
       for (const query of [
         { type: 'status' },
         { type: 'lease', lease: 7 },
@@ -74,7 +74,7 @@ interface PendingSnapshot {
   }[];
 }
 
-async function restored({ chunks, since }: PendingSnapshot): Promise<Store> {
+async function restoreFrom({ chunks, since }: PendingSnapshot): Promise<Store> {
   const member = store();
   await member.restore(rechunk(chunks));
   for (const { command, index, expected } of since) expectSame(run(member, command, index), expected);

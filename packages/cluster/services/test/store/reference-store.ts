@@ -1,4 +1,4 @@
-import type { KeyRange, KeyValue, RevisionBounds, StoreAnswer, StoreEvent } from '@synod/services';
+import type { KeyRange, KeyValue, RevisionBounds, StoreEvent, StoreResult } from '@synod/services';
 import type {
   AnyRange,
   CommandV2,
@@ -29,7 +29,7 @@ export class ReferenceStore {
   quota = Number.POSITIVE_INFINITY;
   readonly open: ReadonlySet<number>;
   /** The sessions of the detached leases. */
-  readonly grants: Map<string, number> = new Map();
+  readonly detachedLeases: Map<string, number> = new Map();
 
   constructor(open: ReadonlySet<number>) {
     this.open = open;
@@ -53,11 +53,11 @@ export class ReferenceStore {
     for (const { key } of this.changes)
       if (isInRange(key, range) && !keys.some((other) => equal(other, key))) keys.push(key);
     return keys
-      .sort((one, other) => Buffer.compare(one, other))
+      .sort((entry, other) => Buffer.compare(entry, other))
       .flatMap((key) => this.at(key, revision) ?? []);
   }
 
-  range(query: AnyRange & RevisionBounds, now: number): StoreAnswer {
+  range(query: AnyRange & RevisionBounds, now: number): StoreResult {
     const { revision = 0, limit = 0, sort = 'key', descending = false, keysOnly, countOnly } = query;
     const inRange = this.all(query, revision === 0 ? now : revision);
     const count = inRange.length;
@@ -68,14 +68,14 @@ export class ReferenceStore {
         create >= (query.minCreateRevision ?? 0) &&
         create <= (query.maxCreateRevision || Infinity),
     );
-    const member = {
+    const fieldByName = {
       key: 'key',
       value: 'value',
       version: 'version',
       create: 'createRevision',
       mod: 'modRevision',
     } as const;
-    const order = (a: KeyValue, b: KeyValue): number => compare(a[member[sort]], b[member[sort]]);
+    const order = (a: KeyValue, b: KeyValue): number => compare(a[fieldByName[sort]], b[fieldByName[sort]]);
     filtered.sort((a, b) => (descending ? order(b, a) : order(a, b)));
     const maxItems = limit === 0 ? count : limit;
     const kvs = countOnly === true ? [] : filtered.slice(0, maxItems);
@@ -99,7 +99,7 @@ export class ReferenceStore {
   holds({ target, result, value, ...range }: ComparisonV2, revision: number): boolean {
     const matches = this.all(range, revision);
     if (matches.length === 0 && target === 'value') return false;
-    const member = {
+    const fieldByName = {
       value: 'value',
       version: 'version',
       create: 'createRevision',
@@ -110,10 +110,10 @@ export class ReferenceStore {
       matches.length === 0
         ? [0]
         : matches.map((kv) =>
-            typeof value === 'string' ? Number(kv.leaseId ?? kv.lease) : kv[member[target]],
+            typeof value === 'string' ? Number(kv.leaseId ?? kv.lease) : kv[fieldByName[target]],
           );
-    return actual.every((one) => {
-      const order = compare(one, typeof value === 'string' ? Number(value) : value);
+    return actual.every((entry) => {
+      const order = compare(entry, typeof value === 'string' ? Number(value) : value);
       return { '=': order === 0, '!=': order !== 0, '<': order < 0, '>': order > 0 }[result];
     });
   }
@@ -131,13 +131,13 @@ export class ReferenceStore {
         this.compacted = command.revision;
         return { type: 'compact', revision };
       case 'grant':
-        if (this.grants.has(command.id)) return 'lease-exists';
-        this.grants.set(command.id, index);
+        if (this.detachedLeases.has(command.id)) return 'lease-exists';
+        this.detachedLeases.set(command.id, index);
         return { type: 'grant', revision, ttl: command.ttl };
       case 'revoke':
-        if (!this.grants.has(command.id)) return 'lease-not-found';
-        this.end(this.grants.get(command.id) ?? 0);
-        this.grants.delete(command.id);
+        if (!this.detachedLeases.has(command.id)) return 'lease-not-found';
+        this.end(this.detachedLeases.get(command.id) ?? 0);
+        this.detachedLeases.delete(command.id);
         return { type: 'revoke', revision: this.revision };
       default:
         return runsOf(command as OperationV2).some(writesTwice)
@@ -146,15 +146,15 @@ export class ReferenceStore {
     }
   }
 
-  private run(outermost: OperationV2): StoreAnswer | string {
+  private run(outermost: OperationV2): StoreResult | string {
     const before = this.revision;
     const next = before + 1;
     const succeeds = ({ compare: all }: TransactionV2): boolean =>
-      all.every((one) => this.holds(one, before));
+      all.every((entry) => this.holds(entry, before));
     const branchOf = (txn: TransactionV2) => (succeeds(txn) ? txn.success : (txn.failure ?? []));
-    const plain = (one: OperationV2): PlainOperation[] =>
-      one.type === 'txn' ? branchOf(one).flatMap(plain) : [one];
-    const execute = (operation: OperationV2): StoreAnswer => {
+    const plain = (entry: OperationV2): PlainOperation[] =>
+      entry.type === 'txn' ? branchOf(entry).flatMap(plain) : [entry];
+    const execute = (operation: OperationV2): StoreResult => {
       if (operation.type === 'txn') {
         const responses = branchOf(operation).map(execute);
         return { type: 'txn', revision: this.revision, succeeded: succeeds(operation), responses };
@@ -182,8 +182,12 @@ export class ReferenceStore {
   }: PlainOperation & { type: 'put' }): Pick<KeyValue, 'key' | 'value' | 'lease' | 'leaseId'> {
     const old = this.at(key, this.revision) as KeyValue;
     const session =
-      typeof lease === 'number' ? lease : lease === 'keep' ? old.lease : (this.grants.get(lease) ?? -1);
-    const [leaseId] = [...this.grants].find(([, granted]) => granted === session) ?? [];
+      typeof lease === 'number'
+        ? lease
+        : lease === 'keep'
+          ? old.lease
+          : (this.detachedLeases.get(lease) ?? -1);
+    const [leaseId] = [...this.detachedLeases].find(([, granted]) => granted === session) ?? [];
     return { key, value: value === 'keep' ? old.value : value, lease: session, ...(leaseId && { leaseId }) };
   }
 
@@ -247,7 +251,7 @@ function runsOf(operation: OperationV2): PlainOperation[][] {
   if (operation.type !== 'txn') return [[operation]];
   return [operation.success, operation.failure ?? []].flatMap((part) =>
     part.reduce<PlainOperation[][]>(
-      (runs, one) => runs.flatMap((run) => runsOf(one).map((rest) => run.concat(rest))),
+      (runs, entry) => runs.flatMap((run) => runsOf(entry).map((rest) => run.concat(rest))),
       [[]],
     ),
   );

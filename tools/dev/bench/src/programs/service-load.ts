@@ -3,10 +3,10 @@ import { parseArgs } from 'node:util';
 import {
   connectService,
   type ServiceClient,
-  type StoreAnswer,
   type StoreCommand,
-  type StoreQuestion,
+  type StoreQuery,
   type StoreReply,
+  type StoreResult,
 } from '@synod/services';
 import { printAcknowledgements, runClosedLoop, type SendRequest } from './load-clients.js';
 import { reportStalls } from './stalls.js';
@@ -33,7 +33,7 @@ const { values } = parseArgs({
 const endpoints = values.endpoints.split(',');
 const value = Buffer.alloc(Number(values.size), 'x');
 
-type Client = ServiceClient<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
+type Client = ServiceClient<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 
 const connectClient = (address: string): Promise<Client> =>
   connectService([address], tlsOptions(values.certificates));

@@ -1,4 +1,4 @@
-import { setTimeout as delay, setImmediate as turn } from 'node:timers/promises';
+import { setTimeout as delay, setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { Lock } from '@synod/services';
 import { type ServiceCheck, verify } from './internals.js';
 import { memberChecks } from './member-checks.js';
@@ -7,7 +7,10 @@ import { createMemoryService, toByteChunks } from './memory-service.js';
 /** The time within which a released lock must be acquired. */
 const lockTimeoutMs = 500;
 
-/** Checks of the services from a client's point of view. Each throws `CheckFailure` if it observes a violation. */
+/**
+ * Checks of the services from a client's point of view. Each throws `CheckFailure` if it observes a violation.
+ * The keys are scenario names, which appear in JSON; `scenario.ts` has their report labels.
+ */
 export const checks: Readonly<Record<string, ServiceCheck>> = {
   /** Each command must execute exactly once and get its response, despite lost responses and duplicate entries. */
   async 'retried commands'(internals) {
@@ -42,7 +45,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     });
     verify((await client.get('leased')) === undefined, 'a lease without keep-alives did not expire');
     const command = encodeData({ type: 'put', key: Buffer.from('late'), value: Buffer.from('v') });
-    applyEntry({ type: 'run', session, sequence: 1, forget: 0, command });
+    applyEntry({ type: 'run', session, sequence: 1, ackedSequence: 0, command });
     verify((await client.get('late')) === undefined, 'a command from an expired session was executed');
   },
 
@@ -63,7 +66,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
      * @returns the total number of expiries proposed
      */
     const expiriesAfter = (ticks: number): number => {
-      for (let at = 0; at < ticks; at += 1) leaseExpiry.tick();
+      for (let i = 0; i < ticks; i += 1) leaseExpiry.tick();
       return member.expiries;
     };
     expiriesAfter(8);
@@ -102,13 +105,13 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     };
     const first = read();
     // The first read's barrier is in flight when the next command is acknowledged and the second read starts.
-    for (let turns = 0; turns < 3; turns += 1) await turn();
+    for (let i = 0; i < 3; i += 1) await yieldToEventLoop();
     acknowledged += 1;
     const second = read();
     const all = Promise.all([first, second]);
     all.catch(() => {});
-    for (let turns = 0; turns < 20; turns += 1) {
-      await turn();
+    for (let i = 0; i < 20; i += 1) {
+      await yieldToEventLoop();
       pendingReplies.shift()?.();
     }
     await all;
@@ -187,10 +190,10 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     await client.put('k', 'after');
     await client.delete('gone');
     await client.put('new', 'v');
-    const other = internals.createStateMachine(internals.store());
-    await other.restore(toByteChunks(chunks));
-    const all = { type: 'range', key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
-    const { kvs } = other.query(all) as {
+    const restored = internals.createStateMachine(internals.store());
+    await restored.restore(toByteChunks(chunks));
+    const allKeys = { type: 'range', key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
+    const { kvs } = restored.query(allKeys) as {
       readonly kvs: readonly { readonly key: Uint8Array; readonly value: Uint8Array }[];
     };
     const actual = kvs
@@ -204,7 +207,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   async locks(internals) {
     const { client, queries } = createMemoryService(internals);
     const held: Lock[] = [];
-    for (let at = 0; at < 4; at += 1) {
+    for (let i = 0; i < 4; i += 1) {
       // After a failed check, the remaining waiters are eventually rejected because their sessions expire.
       void client.lock('l').then(
         (lock) => held.push(lock),
@@ -212,14 +215,14 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
       );
       await delay(1);
     }
-    for (let at = 0; at < 4; at += 1) {
-      const until = performance.now() + lockTimeoutMs;
-      while (held.length <= at && performance.now() < until) await delay(1);
-      verify(held.length > at, 'no waiter acquired a released lock');
-      verify(held.length === at + 1, 'two clients held a lock at the same time');
-      const [before, current] = [held[at - 1], held[at]] as const;
-      const isHigher = before === undefined || (current?.token ?? 0) > before.token;
-      verify(isHigher, `a lock's fencing token did not increase: ${before?.token}, then ${current?.token}`);
+    for (let i = 0; i < 4; i += 1) {
+      const deadline = performance.now() + lockTimeoutMs;
+      while (held.length <= i && performance.now() < deadline) await delay(1);
+      verify(held.length > i, 'no waiter acquired a released lock');
+      verify(held.length === i + 1, 'two clients held a lock at the same time');
+      const [previous, current] = [held[i - 1], held[i]] as const;
+      const isHigher = previous === undefined || (current?.token ?? 0) > previous.token;
+      verify(isHigher, `a lock's fencing token did not increase: ${previous?.token}, then ${current?.token}`);
       const queriesBefore = queries.length;
       await current?.release();
       await delay(5);
@@ -251,9 +254,9 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   /** If two clients propose a value for a name, one must win and both must learn the winner. */
   async 'decided names'(internals) {
     const { client } = createMemoryService(internals);
-    const [one, other] = await Promise.all(
+    const [first, second] = await Promise.all(
       ['ann', 'bob'].map((claimant) => client.variable('name').propose(claimant)),
     );
-    verify(one === other, `two clients both claimed the same name successfully: ${one} and ${other}`);
+    verify(first === second, `two clients both claimed the same name successfully: ${first} and ${second}`);
   },
 };

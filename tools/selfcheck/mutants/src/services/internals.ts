@@ -76,11 +76,11 @@ export type Entry =
       readonly type: 'run';
       readonly session: number;
       readonly sequence: number;
-      readonly forget: number;
+      readonly ackedSequence: number;
       readonly command: Uint8Array;
     };
 
-/** A violation that a check has observed. Its message is one sentence. */
+/** A violation that a check has observed. */
 export class CheckFailure extends Error {
   override readonly name: string = 'CheckFailure';
 }

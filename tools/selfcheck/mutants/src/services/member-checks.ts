@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { memoryNetwork } from '@synod/log';
-import type { Replicated, Send, StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from '@synod/services';
+import type { Send, ServiceMember, StoreCommand, StoreQuery, StoreReply, StoreResult } from '@synod/services';
 import { type MemberConnection, type ServiceCheck, type ServiceInternals, verify } from './internals.js';
 
-type Member = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
+type Member = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 
 /** Three members in one process. */
 interface Cluster {
@@ -77,7 +77,7 @@ async function openCluster(
   return {
     members,
     async leader(except) {
-      for (const until = performance.now() + timeoutMs; performance.now() < until; await delay(5)) {
+      for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; await delay(5)) {
         const leader = members.find((member) => member !== except && member.status().role === 'leading');
         if (leader !== undefined) return leader;
       }
@@ -88,8 +88,9 @@ async function openCluster(
     },
     dial,
     send(member) {
-      const link = dial(addressOf(member)).then(createMemberConnection);
-      return async (entry) => (await (await link).request('send', entry))?.outcome ?? { type: 'unknown' };
+      const connection = dial(addressOf(member)).then(createMemberConnection);
+      return async (entry) =>
+        (await (await connection).request('send', entry))?.outcome ?? { type: 'unknown' };
     },
     stop: async () => void (await Promise.all(members.map((member) => member.stop()))),
   };
@@ -103,10 +104,7 @@ const put = (key: string, value: string, lease = 0): StoreCommand => ({
 });
 
 /** Reads a key. Returns undefined if it does not exist, or if the read fails or does not complete promptly. */
-async function readValue(
-  key: string,
-  query: (request: StoreQuestion) => unknown,
-): Promise<string | undefined> {
+async function readValue(key: string, query: (request: StoreQuery) => unknown): Promise<string | undefined> {
   const reply = await Promise.race([query({ type: 'range', key: Buffer.from(key) }), delay(quietMs)]).catch(
     () => undefined,
   );
@@ -121,20 +119,22 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
   async 'members that are cut off'(internals) {
     const cluster = await openCluster(internals);
     try {
-      const old = await cluster.leader();
-      await old.execute(put('k', 'old'));
-      cluster.partition(old);
-      const next = await cluster.leader(old);
-      await next.execute(put('k', 'new'));
-      const seen = await readValue('k', (request) => old.read(request));
+      const oldLeader = await cluster.leader();
+      await oldLeader.execute(put('k', 'old'));
+      cluster.partition(oldLeader);
+      const newLeader = await cluster.leader(oldLeader);
+      await newLeader.execute(put('k', 'new'));
+      const seen = await readValue('k', (request) => oldLeader.read(request));
       verify(seen !== 'old', 'a deposed leader served a stale read');
       cluster.partition(undefined);
-      const follower = cluster.members.find((member) => member !== old && member !== next) as Member;
+      const follower = cluster.members.find(
+        (member) => member !== oldLeader && member !== newLeader,
+      ) as Member;
       cluster.partition(follower);
-      await next.execute(put('k', 'newer'));
+      await newLeader.execute(put('k', 'newer'));
       const read = await readValue('k', (request) => follower.read(request));
       verify(read !== 'new' && read !== 'old', 'a partitioned follower served a read from its local state');
-      const written = await Promise.race([follower.execute(put('mine', 'v')), delay(quietMs)]);
+      const written = await Promise.race([follower.execute(put('rejected', 'v')), delay(quietMs)]);
       verify(written === undefined, 'a partitioned follower acknowledged a write');
     } finally {
       cluster.partition(undefined);
@@ -143,43 +143,43 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /**
-   * The leader is partitioned from its peers but not from clients, and believes for a while that it still leads. A
+   * The leader is partitioned from its peers but not from clients, and does not step down immediately. A
    * client that confirms its reads with a second member must not get stale data.
    */
   async 'a leader that was replaced'(internals) {
     const cluster = await openCluster(internals, { min: 6, max: 60 });
-    const reads = internals.createQuorumReader((address) => cluster.dial(address));
-    const links: MemberConnection[] = [];
-    const read = async (link: MemberConnection): Promise<string | undefined> =>
+    const reader = internals.createQuorumReader((address) => cluster.dial(address));
+    const connections: MemberConnection[] = [];
+    const read = async (connection: MemberConnection): Promise<string | undefined> =>
       readValue('k', async (request) => {
-        const response = await reads.read(link, internals.encodeData(request));
+        const response = await reader.read(connection, internals.encodeData(request));
         return response?.body && internals.decodeResult(response.body);
       });
     try {
       // Retry, because the old leader may step down before a new one is elected, and then nothing is tested.
-      for (let tries = 0, isStillLeading = false; !isStillLeading && tries < 10; tries += 1) {
-        const old = await cluster.leader();
-        await old.execute(put('k', 'old'));
-        const link = internals.createMemberConnection(await cluster.dial(addressOf(old)));
-        links.push(link);
-        for (let at = 0; at < 10; at += 1) await read(link);
-        cluster.partition(old);
-        const next = await cluster.leader(old);
-        await next.execute(put('k', 'new'));
+      for (let attempts = 0, isStillLeading = false; !isStillLeading && attempts < 10; attempts += 1) {
+        const oldLeader = await cluster.leader();
+        await oldLeader.execute(put('k', 'old'));
+        const connection = internals.createMemberConnection(await cluster.dial(addressOf(oldLeader)));
+        connections.push(connection);
+        for (let i = 0; i < 10; i += 1) await read(connection);
+        cluster.partition(oldLeader);
+        const newLeader = await cluster.leader(oldLeader);
+        await newLeader.execute(put('k', 'new'));
         const seen: Promise<string | undefined>[] = [];
         // The second member has closed its connection, so the first of these reads reconnects.
-        for (let at = 0; at < 10; at += 1) {
-          seen.push(read(link));
+        for (let i = 0; i < 10; i += 1) {
+          seen.push(read(connection));
           await delay(5);
         }
-        isStillLeading = old.status().role === 'leading';
+        isStillLeading = oldLeader.status().role === 'leading';
         const isStale = (await Promise.all(seen)).includes('old');
         verify(!isStale, 'a client that queried two members got a stale read from a deposed leader');
         cluster.partition(undefined);
       }
     } finally {
       cluster.partition(undefined);
-      await Promise.all([reads.close(), ...links.map((link) => link.close())]);
+      await Promise.all([reader.close(), ...connections.map((connection) => connection.close())]);
       await cluster.stop();
     }
   },
@@ -194,13 +194,13 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
         timeout: timeoutMs,
       });
       await leader.execute(put('leased', 'v', session.id));
-      const other = cluster.members.find((member) => member !== leader) as Member;
-      cluster.partition(other);
+      const follower = cluster.members.find((member) => member !== leader) as Member;
+      cluster.partition(follower);
       await delay(4 * quietMs);
       cluster.partition(undefined);
-      for (const until = performance.now() + timeoutMs; performance.now() < until; await delay(5))
-        if (other.status().applied >= leader.status().applied) break;
-      const [leaderReply, followerReply] = [leader, other].map((member) =>
+      for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; await delay(5))
+        if (follower.status().applied >= leader.status().applied) break;
+      const [leaderReply, followerReply] = [leader, follower].map((member) =>
         member.readStale({ type: 'range', key: Buffer.from('leased') }),
       );
       const counts = [leaderReply, followerReply].map((reply) => (reply as { readonly count: number }).count);

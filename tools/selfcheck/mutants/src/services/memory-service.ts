@@ -43,8 +43,8 @@ export function createMemoryService(
   };
   const sent: Uint8Array[] = [];
   const send: Send = async (entry) => {
-    const at = execute(entry);
-    const outcome = member.outcomeOf(at, entry);
+    const entryIndex = execute(entry);
+    const outcome = member.outcomeOf(entryIndex, entry);
     if (!isUnreliable || entry[0] !== encodeEntry(sampleRunEntry)[0]) return outcome;
     sent.push(entry);
     if (sent.length % 5 === 0) execute(sent[sent.length - 3] as Uint8Array);
@@ -77,7 +77,13 @@ export function createMemoryService(
   };
 }
 
-const sampleRunEntry: Entry = { type: 'run', session: 0, sequence: 0, forget: 0, command: new Uint8Array() };
+const sampleRunEntry: Entry = {
+  type: 'run',
+  session: 0,
+  sequence: 0,
+  ackedSequence: 0,
+  command: new Uint8Array(),
+};
 
 export async function* toByteChunks(
   chunks: AsyncIterable<Uint8Array | string>,

@@ -1,4 +1,4 @@
-import type { Changes, StoreClient } from '@synod/services';
+import type { StoreClient, WatchResponse } from '@synod/services';
 import { expect, it } from 'vitest';
 import { watchChanges } from './clients.js';
 
@@ -8,7 +8,7 @@ type Change = readonly [key: string, revision: number, version: number];
 
 /** Watches a fake store that emits these changes, and returns the watcher's problems. */
 function watchProblems(changes: readonly Change[]): Promise<readonly string[]> {
-  async function* watch(): AsyncGenerator<Changes, void, undefined> {
+  async function* watch(): AsyncGenerator<WatchResponse, void, undefined> {
     for (const [key, revision, version] of [...changes, ['r/end', 99, 1] as const]) {
       const kv = {
         key: Buffer.from(key),

@@ -1,5 +1,5 @@
 import { lock, type Model, register, store } from '@synod/linearizable';
-import type { StoreClient, Stored } from '@synod/services';
+import type { StoreClient, StoredKeyValue } from '@synod/services';
 import type { Call, Caller } from '../checks/history.js';
 import { pickRandom, type Random } from '../random.js';
 
@@ -20,7 +20,7 @@ export interface Worker {
    */
   readonly call: <T>(
     f: string,
-    work: () => Promise<T>,
+    invoke: () => Promise<T>,
     overrides?: Partial<Pick<Call<T>, 'key' | 'value' | 'toResponse'>>,
   ) => Promise<T | undefined>;
 }
@@ -82,7 +82,7 @@ export function write({ client, call, keyPrefix, key }: Worker): Promise<unknown
 }
 
 /** Converts a stored key to its form in a history, with the value as a string. */
-function toHistoryValue({ value, createRevision, modRevision, version }: Stored): object {
+function toHistoryValue({ value, createRevision, modRevision, version }: StoredKeyValue): object {
   return { value: value.toString(), createRevision, modRevision, version };
 }
 
@@ -96,21 +96,21 @@ const keyValues: ServiceWorkload = {
     if (roll < 0.45) return keyValues.read(worker);
     if (roll < 0.7) return write(worker);
     if (roll < 0.75) return call('delete', () => client.delete(keyPrefix + key));
-    const [value, other] = [uniqueValue(), pickRandom(random, keyValues.keys)];
+    const [value, otherKey] = [uniqueValue(), pickRandom(random, keyValues.keys)];
     const condition = { target: 'value', result: '=', value: caller.lastRead ?? '' } as const;
-    const changes = [...new Set([key, other])];
-    const work = () =>
+    const changedKeys = [...new Set([key, otherKey])];
+    const invoke = () =>
       client.txn({
         compare: [{ key: keyPrefix + key, ...condition }],
-        success: changes.map((changedKey) => ({ type: 'put', key: keyPrefix + changedKey, value })),
-        failure: [{ type: 'range', keys: keyPrefix + other }],
+        success: changedKeys.map((changedKey) => ({ type: 'put', key: keyPrefix + changedKey, value })),
+        failure: [{ type: 'range', keys: keyPrefix + otherKey }],
       });
-    return call('txn', work, {
+    return call('txn', invoke, {
       key: undefined,
       value: {
         compare: [{ key, ...condition }],
-        success: changes.map((changedKey) => ({ type: 'put', key: changedKey, value })),
-        failure: [{ type: 'get', key: other }],
+        success: changedKeys.map((changedKey) => ({ type: 'put', key: changedKey, value })),
+        failure: [{ type: 'get', key: otherKey }],
       },
       toResponse: ({ revision, succeeded, responses }) => ({
         revision,
@@ -153,8 +153,8 @@ const variables: ServiceWorkload = {
     if (roll < 0.4) return variables.read(worker);
     const value = uniqueValue();
     if (roll < 0.6) return call('set', () => variable.set(value), { value, toResponse: () => null });
-    const before = caller.lastRead;
-    return call('cas', () => variable.compareAndSet(before, value), { value: [before ?? null, value] });
+    const expected = caller.lastRead;
+    return call('cas', () => variable.compareAndSet(expected, value), { value: [expected ?? null, value] });
   },
   async read({ client, caller, call, keyPrefix, key }) {
     const value = await call('read', async () => (await client.variable(keyPrefix + key).get()) ?? null);
@@ -181,24 +181,27 @@ const locks: ServiceWorkload = {
   keys: ['l1'],
   async randomOperation({ client, connect, call, random, keyPrefix, key }) {
     // Occasionally the holder disconnects without releasing. The lock must become free when its lease expires.
-    const doomedClient = random() < 0.05 ? await connect() : undefined;
-    const held = await call(
+    const disconnectingClient = random() < 0.05 ? await connect() : undefined;
+    const heldLock = await call(
       'acquire',
       () =>
-        (doomedClient ?? client).lock(keyPrefix + key, { ttl: 2000, signal: AbortSignal.timeout(10_000) }),
+        (disconnectingClient ?? client).lock(keyPrefix + key, {
+          ttl: 2000,
+          signal: AbortSignal.timeout(10_000),
+        }),
       { toResponse: ({ token }) => token },
     );
-    if (held === undefined) return doomedClient?.close();
-    const { token: value } = held;
+    if (heldLock === undefined) return disconnectingClient?.close();
+    const { token: value } = heldLock;
     const success = [{ type: 'put', key: `${keyPrefix}${key}/held`, value: '' }] as const;
-    for (let times = 3 * random(); times > 0; times -= 1)
-      await call('holds', () => client.txn({ compare: [held.held], success }), {
+    for (let remaining = 3 * random(); remaining > 0; remaining -= 1)
+      await call('holds', () => client.txn({ compare: [heldLock.held], success }), {
         value,
         toResponse: ({ succeeded }) => succeeded,
       });
-    if (doomedClient !== undefined) await doomedClient.close();
-    else await call('release', () => held.release(), { value, toResponse: () => null });
-    return held;
+    if (disconnectingClient !== undefined) await disconnectingClient.close();
+    else await call('release', () => heldLock.release(), { value, toResponse: () => null });
+    return heldLock;
   },
   read: (worker) => locks.randomOperation({ ...worker, random: () => 0.5 }),
 };

@@ -67,18 +67,18 @@ function readPassword(): string {
 }
 
 function warningsFor(
-  { missedRevisions, endedLeases, largestKeyValueBytes }: EtcdImport,
+  { missedRevisions, endedLeases, maxKeyValueBytes }: EtcdImport,
   { user }: ImportEtcdOptions,
   maxRequestBytes = 1_572_864,
 ): readonly string[] {
   return [
     missedRevisions > 0 &&
       `etcd advanced by ${counted(missedRevisions, 'revision')} during the import, and the new cluster lacks those changes. ` +
-        'To include them, stop the clients of etcd and import again into an empty directory.',
+        "To include them, stop etcd's clients and import again into an empty directory.",
     endedLeases > 0 &&
       `${counted(endedLeases, 'lease')} ended during the import. The attached keys expire when the new cluster starts.`,
-    largestKeyValueBytes > maxRequestBytes &&
-      `the largest key and value take ${thousands(largestKeyValueBytes)} bytes. Raise "maxRequestBytes", or clients cannot write them again.`,
+    maxKeyValueBytes > maxRequestBytes &&
+      `the largest key and value take ${thousands(maxKeyValueBytes)} bytes. Raise "maxRequestBytes", or clients cannot write them again.`,
     user !== undefined &&
       'users and roles are not imported. Restrict access to the new cluster with client certificates.',
   ].filter((warning) => warning !== false);

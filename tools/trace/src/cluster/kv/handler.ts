@@ -1,5 +1,5 @@
 import { buffer } from 'node:stream/consumers';
-import type { Changes, Keys, NestedAnswer, Stored } from '@synod/services';
+import type { Keys, NestedAnswer, StoredKeyValue, WatchResponse } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
@@ -67,7 +67,7 @@ export function range(options: KvOptions, prefix?: string): Promise<0> {
   const { base64, json, revision, limit, keysOnly, stale } = options;
   const keys = rangeKeys(options, prefix);
   return withStore<0>(options, async (store) => {
-    const kvs: Stored[] = [];
+    const kvs: StoredKeyValue[] = [];
     for await (const kv of store.list(keys, { revision, limit, keysOnly, stale })) {
       if (json === true) kvs.push(kv);
       else console.log(keysOnly === true ? formatBytes(kv.key) : formatEntry(kv, base64));
@@ -135,7 +135,7 @@ export async function txn(options: KvOptions, file = '-'): Promise<0 | 1> {
 }
 
 /** Collects the keys returned by a transaction's ranges, including those of nested transactions. */
-function rangeResults(responses: NestedAnswer['responses']): readonly Stored[] {
+function rangeResults(responses: NestedAnswer['responses']): readonly StoredKeyValue[] {
   return responses.flatMap((response) =>
     response.type === 'range'
       ? response.kvs
@@ -175,11 +175,11 @@ export function quota(options: KvOptions, bytes?: string): Promise<0> {
   });
 }
 
-function formatEntry({ key, value }: Stored, isBase64: boolean | undefined): string {
+function formatEntry({ key, value }: StoredKeyValue, isBase64: boolean | undefined): string {
   return `${formatBytes(key)}\t${formatBytes(value, isBase64)}`;
 }
 
-function formatChanges({ revision, events }: Changes, isBase64: boolean | undefined): string {
+function formatChanges({ revision, events }: WatchResponse, isBase64: boolean | undefined): string {
   // A progress notification, which has only a revision.
   if (events.length === 0) return `${revision}\tprogress`;
   const lines = events.map(({ type, kv, prevKv }) => {

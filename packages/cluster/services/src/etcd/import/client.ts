@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
 import { unescape as percentDecode } from 'node:querystring';
 import type { SecureContextOptions } from 'node:tls';
-import { addressText, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { formatAddress, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
 import { ServiceError } from '../../protocol/errors.js';
 import { frameMessage, prefixBytes } from '../wire/grpc.js';
 import { type Unary, unary } from '../wire/methods.js';
@@ -64,7 +64,7 @@ export class EtcdClient {
       if (error instanceof ServiceError) throw error;
       const reason = signal.aborted
         ? `no response within ${this.#timeoutMs / 1000} s`
-        : describe(this.#connectionError ?? (error as Error));
+        : describeError(this.#connectionError ?? (error as Error));
       const advice = 'Check that this is a client URL of a running etcd, and that the TLS options match.';
       throw new ServiceError('etcd-unreachable', `cannot read from ${this.url}: ${reason}. ${advice}`);
     }
@@ -72,7 +72,8 @@ export class EtcdClient {
 
   async #readResponse(stream: ClientHttp2Stream): Promise<Buffer> {
     const metadata: Record<string, string | undefined> = {};
-    for (const event of ['response', 'trailers']) stream.on(event, (more) => Object.assign(metadata, more));
+    for (const event of ['response', 'trailers'])
+      stream.on(event, (headers) => Object.assign(metadata, headers));
     const chunks: Buffer[] = [];
     let length = 0;
     for await (const chunk of stream as AsyncIterable<Buffer>) {
@@ -116,7 +117,7 @@ function parseEndpoint(endpoint: string, hasCertificates: boolean): string {
       'bad-option',
       `${endpoint} does not use TLS. Use https://, or omit the certificates.`,
     );
-  return `${scheme}://${addressText(address)}`;
+  return `${scheme}://${formatAddress(address)}`;
 }
 
 function readCertificates({ ca, cert, key }: Partial<TlsFiles>): SecureContextOptions {
@@ -130,6 +131,6 @@ function readIfGiven(file: string | undefined): Buffer | undefined {
 }
 
 /** OpenSSL's messages include source locations, and a failed connection to several addresses has no message. */
-function describe({ reason, message, code }: Error & { reason?: string; code?: string }): string {
+function describeError({ reason, message, code }: Error & { reason?: string; code?: string }): string {
   return reason ?? (message || String(code));
 }

@@ -1,9 +1,9 @@
-import { skippedNumbers } from '@synod/log';
+import { recoveryIndexGap } from '@synod/log';
 import { ServiceError } from '../../protocol/errors.js';
 import { createStateMachine, type SessionStateMachine } from '../../state/machine.js';
 import { SessionTable } from '../../state/sessions.js';
 import { toBinaryString } from '../../store/keys.js';
-import { addGrant, compact, loadItem, type State } from '../../store/state.js';
+import { addDetachedLease, compact, loadItem, type State } from '../../store/state.js';
 import { stateQuery, storeV2 } from '../../store/state-machine.js';
 import { readKeys, readLeases, readRevision, type Source } from './read-source.js';
 
@@ -19,7 +19,7 @@ export interface CopySummary {
   /** The size of the store, as it counts against the quota. */
   readonly bytes: number;
   /** The size of the largest key together with its value. */
-  readonly largestKeyValueBytes: number;
+  readonly maxKeyValueBytes: number;
   readonly leases: number;
   /** How many of the leases had already ended in etcd. They and their keys expire when the new cluster starts. */
   readonly endedLeases: number;
@@ -47,13 +47,13 @@ export async function copyStore(
   // Leases are read after the revision, so a lease that a key refers to is either listed or has ended since.
   const ttls = await readLeases(source);
   for (const [id, ttl] of ttls) grant(id, ttl);
-  let largestKeyValueBytes = 0;
+  let maxKeyValueBytes = 0;
   for await (const page of readKeys(source, sourceRevision)) {
     for (const { key, value, create_revision: create, mod_revision: mod, version, lease: id } of page) {
       const lease =
         id === '0'
           ? { lease: 0 }
-          : { lease: state.grants.get(id)?.session ?? grant(id, endedLeaseTtlSeconds), leaseId: id };
+          : { lease: state.detachedLeases.get(id)?.session ?? grant(id, endedLeaseTtlSeconds), leaseId: id };
       loadItem(state, {
         key: toBinaryString(key),
         value: toBinaryString(value),
@@ -62,7 +62,7 @@ export async function copyStore(
         version,
         ...lease,
       });
-      largestKeyValueBytes = Math.max(largestKeyValueBytes, key.length + value.length);
+      maxKeyValueBytes = Math.max(maxKeyValueBytes, key.length + value.length);
     }
     if (state.bytes > quotaBytes) {
       const message = `the keys of ${source.url} exceed the quota of ${quotaBytes} bytes. Raise "quotaBytes" in the configuration.`;
@@ -72,7 +72,7 @@ export async function copyStore(
   const latestRevision = await readRevision(source);
   // etcd may keep running, and its clients must never see one of its revisions again with another meaning. Compacting
   // the gap makes their watches fail, so that they list again instead of missing changes.
-  state.revision = latestRevision + skippedNumbers;
+  state.revision = latestRevision + recoveryIndexGap;
   compact(state, state.revision);
   state.quota = quotaBytes;
   const summary = {
@@ -81,9 +81,9 @@ export async function copyStore(
     revision: state.revision,
     keys: state.live.size,
     bytes: state.bytes,
-    largestKeyValueBytes,
-    leases: state.grants.size,
-    endedLeases: state.grants.size - ttls.size,
+    maxKeyValueBytes,
+    leases: state.detachedLeases.size,
+    endedLeases: state.detachedLeases.size - ttls.size,
   };
   return { machine, summary };
 }
@@ -97,7 +97,7 @@ function createLeaseGranter(machine: SessionStateMachine, state: State): (id: st
     sessions.index = (machine.index ?? 0) + 1;
     machine.index = sessions.index;
     sessions.open(1000 * ttl);
-    addGrant(state, id, { session: sessions.index, ttl: 1000 * ttl });
+    addDetachedLease(state, id, { session: sessions.index, ttl: 1000 * ttl });
     return sessions.index;
   };
 }

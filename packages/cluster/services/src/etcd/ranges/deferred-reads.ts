@@ -17,12 +17,12 @@ function rangeFor(operation: Exclude<OperationV2, { readonly type: 'txn' }>): Ra
 /**
  * The ranges and previous values that an operation may return, in any branch.
  *
- * @param which `spans` leaves out single keys, so that ordinary writes are not parsed twice
+ * @param scope `spans` leaves out single keys, so that ordinary writes are not parsed twice
  */
-export function readsOf(operation: OperationV2, which: 'all' | 'spans'): readonly Range[] {
+export function readsOf(operation: OperationV2, scope: 'all' | 'spans'): readonly Range[] {
   if (operation.type === 'txn')
-    return [...operation.success, ...(operation.failure ?? [])].flatMap((child) => readsOf(child, which));
-  if (which === 'spans' && (operation.type === 'put' || (operation.rangeEnd?.length ?? 0) === 0)) return [];
+    return [...operation.success, ...(operation.failure ?? [])].flatMap((child) => readsOf(child, scope));
+  if (scope === 'spans' && (operation.type === 'put' || (operation.rangeEnd?.length ?? 0) === 0)) return [];
   const isWrite = operation.type === 'put' || operation.type === 'delete';
   return isWrite && operation.prevKv !== true ? [] : [rangeFor(operation)];
 }

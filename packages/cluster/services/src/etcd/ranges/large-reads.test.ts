@@ -11,7 +11,7 @@ import { Dispatcher } from '../dispatcher.js';
 import { kvHandlers, toRange } from '../kv.js';
 import { leaseHandlers } from '../leases.js';
 import { maintenanceHandlers } from '../maintenance.js';
-import { EtcdMember, type MemberParts } from '../member.js';
+import { EtcdMember, type MemberContext } from '../member.js';
 import { Call } from '../wire/call.js';
 import { asEtcdError, type EtcdError } from '../wire/errors.js';
 import { portLimits } from '../wire/limits.js';
@@ -50,7 +50,7 @@ function createMember(maxBytes?: number) {
     },
   };
   const budget = new RangeBudget(() => member.state(), maxBytes);
-  const member: EtcdMember = new EtcdMember({ service, budget } as unknown as MemberParts);
+  const member: EtcdMember = new EtcdMember({ service, budget } as unknown as MemberContext);
   onTestFinished(() => member.close());
   const handlers = { ...kvHandlers(member), ...leaseHandlers(member), ...maintenanceHandlers(member) };
   const start = (
@@ -59,7 +59,7 @@ function createMember(maxBytes?: number) {
     isStalled = false,
     responses?: ResponseShare,
   ) => {
-    const method = [...grpcMethods.values()].find((one) => one.name === name) as Method;
+    const method = [...grpcMethods.values()].find((candidate) => candidate.name === name) as Method;
     const chunks: Uint8Array[] = [];
     let failure: EtcdError | undefined;
     const responder = {
@@ -72,7 +72,7 @@ function createMember(maxBytes?: number) {
       finish: (error: EtcdError | undefined) => (failure = error),
     };
     const call = new Call(responder, false, responses && { responses });
-    onTestFinished(() => call.closed());
+    onTestFinished(() => call.onClose());
     const handler = handlers[name] as (request: object, call: Call) => Promise<object>;
     const response = async (): Promise<ReturnType<typeof JSON.parse>> => {
       const decoded = decodeMessage(method.request, Buffer.from(encodeMessage(method.request, request)));
@@ -87,7 +87,7 @@ function createMember(maxBytes?: number) {
     };
     const resume = (): void => {
       [isStalled, responder.unreadBytes] = [false, 0];
-      call.drained();
+      call.onDrain();
     };
     return { call, chunks, resume, response: response() };
   };
@@ -297,7 +297,7 @@ describe('the budget', () => {
       false,
       false,
     ]);
-    first.call.closed();
+    first.call.onClose();
     expect(await Promise.all(waiting.map(({ response }) => response))).toMatchObject([
       { count: 3000 },
       { hash_revision: 3001 },
@@ -337,7 +337,7 @@ describe('the budget', () => {
     const [next, last] = [fixture.start('Range', all, true), fixture.start('Range', all)];
     await fixture.settle();
     vi.advanceTimersByTime(9000);
-    busy[0]?.call.closed();
+    busy[0]?.call.onClose();
     vi.advanceTimersByTime(9000);
     next.resume();
     for (const { response } of [next, last]) expect((await response).kvs).toHaveLength(3000);
@@ -375,7 +375,7 @@ describe('the budget', () => {
   it.each(['range memory', 'unread responses'])('times out a write that waits for %s', async (cause) => {
     const fixture = createConstrainedMember();
     const responses = connection();
-    if (cause === 'unread responses') responses.addUnread(responses.maxUnread);
+    if (cause === 'unread responses') responses.addUnread(responses.maxUnreadBytes);
     else for (const { call } of [await fixture.stall(), await fixture.stall()]) call.stalledSince = undefined;
     vi.useRealTimers();
     Object.assign(fixture.member, { hasState: true, timeouts: { requestMs: 10 } });
@@ -387,7 +387,7 @@ describe('the budget', () => {
       calls.begin(method, new Call(responder, false, { responses })).onRequest({ ...all, prev_kv: true });
     });
     expect(error?.message).toBe('etcdserver: request timed out');
-    responses.addUnread(-responses.unread);
+    responses.addUnread(-responses.unreadBytes);
     await fixture.settle();
     expect(fixture.member.size().keys).toBe(3000);
   });
@@ -428,8 +428,8 @@ describe('the budget', () => {
     const { slabs } = fixture.member.state();
     const cancel = (): void => {
       if (fixture.pins() === 0) return schedule(cancel);
-      call.closed();
-      for (const i of slabs.arrays.keys()) slabs.arrays[i] = new Proxy(Buffer.of(), { get: read });
+      call.onClose();
+      for (const i of slabs.buffers.keys()) slabs.buffers[i] = new Proxy(Buffer.of(), { get: read });
     };
     const read = vi.fn<() => undefined>();
     cancel();

@@ -40,8 +40,15 @@ export async function streamResponse<Response extends object>(
 }
 
 /** Waits for the memory that a `RangeReader` needs for these ranges. @throws EtcdError */
-export async function reserveFor(member: EtcdMember, call: Call, ranges: readonly Range[]): Promise<void> {
-  await member.parts.budget.reserve(call, await runForCall(call, bytesFor(member.state(), ranges)));
+export async function reserveRangeMemory(
+  member: EtcdMember,
+  call: Call,
+  ranges: readonly Range[],
+): Promise<void> {
+  await member.context.budget.reserve(
+    call,
+    await runForCall(call, totalSelectionBytes(member.state(), ranges)),
+  );
 }
 
 /** Reads ranges of any size for one call. Their keys and values stay in the store's memory until they are encoded. */
@@ -51,7 +58,7 @@ export class RangeReader {
   readonly #call: Call;
   readonly #pin: Pin;
 
-  /** Pins the current revision and those of the ranges until the call ends. Call `reserveFor` first. */
+  /** Pins the current revision and those of the ranges until the call ends. Call `reserveRangeMemory` first. */
   constructor(member: EtcdMember, call: Call, ranges: readonly Range[]) {
     const state = member.state();
     let oldest = state.revision;
@@ -59,7 +66,7 @@ export class RangeReader {
       if (revision > 0 && revision >= state.compacted) oldest = Math.min(oldest, revision);
     this.revision = state.revision;
     this.#call = call;
-    this.#pin = member.parts.budget.pin(call, state, oldest);
+    this.#pin = member.context.budget.pin(call, state, oldest);
   }
 
   /**
@@ -95,11 +102,11 @@ export class RangeReader {
 
   /** The key and value are views of the store's memory, and are valid only until the call ends. */
   item(ref: number, keysOnly = false): KeyValue {
-    return viewKeyValue(this.#pin.state.slabs.arrays, ref, keysOnly);
+    return viewKeyValue(this.#pin.state.slabs.buffers, ref, keysOnly);
   }
 }
 
-function* bytesFor(state: State, ranges: readonly Range[]): YieldingTask<number> {
+function* totalSelectionBytes(state: State, ranges: readonly Range[]): YieldingTask<number> {
   let bytes = 0;
   for (const range of ranges) {
     bytes += selectionBytes(state, range);
@@ -117,8 +124,8 @@ function segmentsOf(span: Span, revision: number, written: readonly Span[]): rea
     ];
   const segments: Segment[] = [];
   let cursor = start;
-  const addUntil = (edge: string, segmentRevision: number): void => {
-    const to = edge < end ? edge : end;
+  const addUntil = (boundary: string, segmentRevision: number): void => {
+    const to = boundary < end ? boundary : end;
     if (cursor >= to) return;
     segments.push({ span: { from: cursor, to }, revision: segmentRevision });
     cursor = to;

@@ -19,20 +19,20 @@ function sequentialIndices(length: number): Uint32Array {
 
 /** A long list needs a part of the range budget. A short one never waits. */
 async function reserveList(member: EtcdMember, call: Call, length: number): Promise<void> {
-  if (length > smallRead.keys) await member.parts.budget.reserve(call, bytesPerEntry * length);
+  if (length > smallRead.keys) await member.context.budget.reserve(call, bytesPerEntry * length);
 }
 
 /** The IDs of all detached leases, the first to expire first. */
 export async function listLeases(member: EtcdMember, call: Call): Promise<LazyList<{ readonly ID: string }>> {
-  await reserveList(member, call, member.state().grants.size);
+  await reserveList(member, call, member.state().detachedLeases.size);
   function* list(): YieldingTask<LazyList<{ readonly ID: string }>> {
-    const { grants } = member.state();
-    const ids = [...grants.keys()];
+    const { detachedLeases } = member.state();
+    const ids = [...detachedLeases.keys()];
     const remainingMs = new Float64Array(ids.length);
     for (const [i, id] of ids.entries()) {
-      const grant = grants.get(id);
-      if (grant !== undefined)
-        remainingMs[i] = member.parts.service.machine.timeToLive(grant.session) ?? grant.ttl;
+      const lease = detachedLeases.get(id);
+      if (lease !== undefined)
+        remainingMs[i] = member.context.service.machine.timeToLive(lease.session) ?? lease.ttl;
       if ((i + 1) % leasesPerStep === 0) yield;
     }
     const order = yield* sortIncrementally(
@@ -51,8 +51,8 @@ export async function listLeasedKeys(
   id: string,
 ): Promise<LazyList<Uint8Array>> {
   const currentKeys = (): ReadonlySet<string> => {
-    const { grants, leases } = member.state();
-    return leases.get(grants.get(id)?.session ?? 0) ?? new Set();
+    const { detachedLeases, keysByLease } = member.state();
+    return keysByLease.get(detachedLeases.get(id)?.session ?? 0) ?? new Set();
   };
   await reserveList(member, call, currentKeys().size);
   function* list(): YieldingTask<LazyList<Uint8Array>> {

@@ -56,10 +56,10 @@ function exhausted(reason: string): EtcdError {
 export class RangeBudget {
   readonly maxBytes: number;
   #freeBytes: number;
-  #lastProgress = 0;
+  #lastProgressAt = 0;
   readonly #shares = new WeakMap<object, Share>();
   /** The shares with waiting calls, in round-robin order. */
-  readonly #turns = new Set<Share>();
+  readonly #roundRobin = new Set<Share>();
   readonly #waiting = new Map<Call, Reservation>();
   readonly #holders = new Map<Call, Reservation>();
   readonly #currentState: () => State | undefined;
@@ -93,7 +93,7 @@ export class RangeBudget {
       const reservation = { bytes, queuedAt: performance.now(), wake, share };
       this.#waiting.set(call, reservation);
       share.waiting.set(call, reservation);
-      this.#turns.add(share);
+      this.#roundRobin.add(share);
       this.#timer ??= setInterval(() => this.#check(), checkIntervalMs).unref();
       call.onEnd(() => this.#release(call));
       this.#admit();
@@ -112,11 +112,11 @@ export class RangeBudget {
   }
 
   /**
-   * Admits the calls of each connection in order, and lets connections take turns. A connection that already holds memory must
-   * leave about as much free as it holds. One that holds none keeps its turn until its call fits, so that no call starves.
+   * Admits the calls of each connection in order, and serves connections round-robin. A connection that already holds memory must
+   * leave about as much free as it holds. One that holds none stays first in line until its call fits, so that no call starves.
    */
   #admit(): void {
-    for (const share of this.#turns) {
+    for (const share of this.#roundRobin) {
       const [call, reservation] = share.waiting.entries().next().value as [Call, Reservation];
       if (share.bytes + reservation.bytes > this.#freeBytes) {
         if (share.bytes === 0) return;
@@ -126,7 +126,7 @@ export class RangeBudget {
       share.bytes += reservation.bytes;
       this.#holders.set(call, reservation);
       this.#stopWaiting(call);
-      if (this.#turns.delete(share)) this.#turns.add(share);
+      if (this.#roundRobin.delete(share)) this.#roundRobin.add(share);
     }
   }
 
@@ -136,7 +136,7 @@ export class RangeBudget {
     const { share, wake } = reservation;
     this.#waiting.delete(call);
     share.waiting.delete(call);
-    if (share.waiting.size === 0) this.#turns.delete(share);
+    if (share.waiting.size === 0) this.#roundRobin.delete(share);
     wake();
   }
 
@@ -147,7 +147,7 @@ export class RangeBudget {
     pin?.state.history.pins.delete(pin);
     this.#freeBytes += bytes;
     if (share !== undefined) share.bytes -= bytes;
-    if (bytes > 0 && call.stalledSince === undefined) this.#lastProgress = performance.now();
+    if (bytes > 0 && call.stalledSince === undefined) this.#lastProgressAt = performance.now();
     this.#admit();
     if (this.#holders.size + this.#waiting.size > 0) return;
     clearInterval(this.#timer);
@@ -158,7 +158,7 @@ export class RangeBudget {
     const now = performance.now();
     for (const [call, { pin }] of this.#holders) {
       const progressedAt = call.responses?.progressedAt ?? Number.NEGATIVE_INFINITY;
-      this.#lastProgress = Math.max(this.#lastProgress, progressedAt);
+      this.#lastProgressAt = Math.max(this.#lastProgressAt, progressedAt);
       const stalledMs = now - (call.stalledSince ?? now);
       const isStalled = stalledMs >= (now - progressedAt >= maxStallMs ? maxStallMs : maxCallStallMs);
       // After a snapshot from the leader has replaced the state, a pin keeps the whole old one in memory.
@@ -171,7 +171,7 @@ export class RangeBudget {
         );
     }
     for (const [call, { queuedAt }] of this.#waiting) {
-      if (now - Math.max(queuedAt, this.#lastProgress) < maxWaitMs) return;
+      if (now - Math.max(queuedAt, this.#lastProgressAt) < maxWaitMs) return;
       call.fail(exhausted('too many large responses are in progress'));
     }
   }

@@ -25,11 +25,11 @@ export interface Selection {
 const keysPerStep = 1000;
 
 /** An upper bound on the keys in a span at any revision that is still in memory. */
-function candidatesIn({ live, tombstones }: State, span: Span): number {
+function countCandidates({ live, tombstones }: State, span: Span): number {
   return countItems(live, span) + countItems(tombstones, span);
 }
 
-/** The entries of the array in which a range collects its items. A sorted range prunes it to the limit when it is full. */
+/** The length of the array in which a range collects its items. A sorted range prunes it to the limit when it is full. */
 function capacityFor({ limit, sort, countOnly }: Range, count: number): number {
   const retained = sort === 'key' ? limit : 2 * limit;
   return countOnly ? 0 : Math.min(count, limit === 0 ? count : retained + 2 * keysPerStep);
@@ -37,8 +37,8 @@ function capacityFor({ limit, sort, countOnly }: Range, count: number): number {
 
 /** The memory that `selectKeys` needs. Sorting takes a second array. */
 export function selectionBytes(state: State, range: Range): number {
-  const arrays = range.sort === 'key' ? 1 : 2;
-  return arrays * Uint32Array.BYTES_PER_ELEMENT * capacityFor(range, candidatesIn(state, range.span));
+  const arrayCount = range.sort === 'key' ? 1 : 2;
+  return arrayCount * Uint32Array.BYTES_PER_ELEMENT * capacityFor(range, countCandidates(state, range.span));
 }
 
 /**
@@ -79,13 +79,13 @@ export function* selectKeys(
 
 /** Undefined for a range in key order. The sort is stable, so ties stay in ascending key order. */
 function orderOf(
-  { slabs: { arrays } }: State,
+  { slabs: { buffers } }: State,
   { sort, descending }: Range,
 ): ((a: number, b: number) => number) | undefined {
   const sign = descending ? -1 : 1;
   if (sort === 'key') return undefined;
-  if (sort === 'value') return (a, b) => sign * compareValues(arrays, a, b);
-  return (a, b) => sign * (numberOf(arrays, a, sort) - numberOf(arrays, b, sort));
+  if (sort === 'value') return (a, b) => sign * compareValues(buffers, a, b);
+  return (a, b) => sign * (numberOf(buffers, a, sort) - numberOf(buffers, b, sort));
 }
 
 /** The items that pass the range's filters, in key order. */
@@ -102,12 +102,14 @@ function* pagesIn(state: State, range: Range, segments: readonly Segment[]): Gen
  */
 function* windowsOf(state: State, span: Span, descending = false): Generator<Span> {
   for (let rest = span; ; ) {
-    const edges = [state.live, state.tombstones].flatMap((items) => edgeOf(items, rest, descending)).sort();
-    const edge = edges.at(descending ? -1 : 0);
-    if (edge === undefined) return yield rest;
+    const boundaries = [state.live, state.tombstones]
+      .flatMap((items) => stepBoundary(items, rest, descending))
+      .sort();
+    const boundary = boundaries.at(descending ? -1 : 0);
+    if (boundary === undefined) return yield rest;
     const [low, high] = [
-      { ...rest, to: edge },
-      { ...rest, from: edge },
+      { ...rest, to: boundary },
+      { ...rest, from: boundary },
     ];
     yield descending ? high : low;
     rest = descending ? low : high;
@@ -115,7 +117,7 @@ function* windowsOf(state: State, span: Span, descending = false): Generator<Spa
 }
 
 /** The key at which one step ends, if the span has that many. */
-function edgeOf(items: KeyIndex, span: Span, descending: boolean): readonly string[] {
+function stepBoundary(items: KeyIndex, span: Span, descending: boolean): readonly string[] {
   let [seen, last] = [0, 0];
   const visit = (ref: number): boolean => {
     last = ref;
@@ -123,14 +125,14 @@ function edgeOf(items: KeyIndex, span: Span, descending: boolean): readonly stri
     return seen < keysPerStep;
   };
   visitItems(items, span, visit, descending);
-  return seen < keysPerStep ? [] : [keyOf(items.slabs.arrays, last)];
+  return seen < keysPerStep ? [] : [keyOf(items.slabs.buffers, last)];
 }
 
 /** Counts the keys of a segment by visiting either them or the changes since its revision, whichever are fewer. */
 function* countKeys(state: State, { span, revision }: Segment): YieldingTask<number> {
   const [start, end] = [changeAfter(state.history, revision), state.history.end];
   let count = 0;
-  if (candidatesIn(state, span) < end - start)
+  if (countCandidates(state, span) < end - start)
     for (const window of windowsOf(state, span)) {
       count += itemsAt(state, { span: window, bounds: [] }, revision, Infinity).length;
       yield;

@@ -1,5 +1,5 @@
 import { hasCode } from '../../protocol/errors.js';
-import type { RangeReply, StoreAnswer } from '../../store/commands.js';
+import type { RangeReply, StoreResult } from '../../store/commands.js';
 import { changeAfter } from '../../store/history.js';
 import { countItems } from '../../store/key-index.js';
 import type { Range, Transaction } from '../../store/parse-command.js';
@@ -18,10 +18,11 @@ export function hasFewKeys(
   let [keys, visits] = [0, 0];
   for (const range of ranges) {
     if (range.span.to === undefined) continue;
-    const isOld = range.revision !== 0 && range.revision < revision;
-    const deleted = isOld ? countItems(tombstones, range.span) : 0;
+    const isHistorical = range.revision !== 0 && range.revision < revision;
+    const deleted = isHistorical ? countItems(tombstones, range.span) : 0;
     const candidates = countItems(live, range.span) + deleted;
-    if (isOld) visits += deleted + Math.min(candidates, history.end - changeAfter(history, range.revision));
+    if (isHistorical)
+      visits += deleted + Math.min(candidates, history.end - changeAfter(history, range.revision));
     if (!range.countOnly) keys += Math.min(candidates, range.limit || Infinity);
     if (!range.countOnly && (range.sort !== 'key' || range.bounds.length > 0)) visits += candidates;
     if (keys > smallRead.keys || visits > smallRead.visits) return false;
@@ -29,7 +30,7 @@ export function hasFewKeys(
   return true;
 }
 
-function ifSmall<Reply>(
+function readIfSmall<Reply>(
   state: State,
   ranges: readonly Range[],
   read: (budget: ResultBudget) => Reply,
@@ -48,11 +49,11 @@ function ifSmall<Reply>(
 /** @returns undefined if the range is large @throws CommandRejectedError */
 export function readSmallRange(state: State, range: Range, maxBytes?: number): RangeReply | undefined {
   checkReadable(state, range.revision);
-  return ifSmall(state, [range], (budget) => queryRange(state, range, budget), maxBytes);
+  return readIfSmall(state, [range], (budget) => queryRange(state, range, budget), maxBytes);
 }
 
 /** Like `readSmallRange`, for a transaction whose operations are all ranges. */
-export function readSmallTxn(state: State, txn: Transaction): StoreAnswer | undefined {
+export function readSmallTxn(state: State, txn: Transaction): StoreResult | undefined {
   const ranges = [...txn.success, ...txn.failure] as Range[];
-  return ifSmall(state, ranges, (budget) => runOperation(state, txn, budget, () => false));
+  return readIfSmall(state, ranges, (budget) => runOperation(state, txn, budget, () => false));
 }

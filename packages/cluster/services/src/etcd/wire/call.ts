@@ -52,7 +52,7 @@ export class Call<Response extends object = object> {
   readonly responses: ResponseShare | undefined;
   readonly #responder: Responder;
   readonly #deadline: number;
-  #maxUnread = maxUnreadBytes;
+  #maxUnreadBytes = maxUnreadBytes;
   #isPaused = false;
   #cancelCapacityWait: (() => void) | undefined;
   /** The backlog: the bytes of messages that are not encoded yet, and of those not sent yet. */
@@ -64,7 +64,7 @@ export class Call<Response extends object = object> {
   readonly #unwritten: Chunks[] = [];
   #ending: { readonly error: EtcdError | undefined } | undefined;
   readonly #endListeners = new Set<() => void>();
-  readonly #freeListeners: (() => void)[] = [];
+  readonly #writableListeners: (() => void)[] = [];
 
   constructor(responder: Responder, needsLeader: boolean, options: CallOptions = {}) {
     const { timeoutMs = Number.POSITIVE_INFINITY } = options;
@@ -77,19 +77,19 @@ export class Call<Response extends object = object> {
     this.onEnd(() => clearTimeout(timer));
   }
 
-  /** Whether the backlog is so large that nothing more should be sent before `whenFree`. */
+  /** Whether the backlog is so large that nothing more should be sent before `whenWritable`. */
   get isCongested(): boolean {
     return (
       this.#unwritten.length > 0 ||
-      this.#responder.unreadBytes > this.#maxUnread ||
+      this.#responder.unreadBytes > this.#maxUnreadBytes ||
       this.responses?.isFull === true
     );
   }
 
   /** Unlike `isCongested`, this does not wait for other calls to drain, because leases must still be renewed. */
   get acceptsRequests(): boolean {
-    const maxUnread = this.responses?.isFull === true ? 0 : maxUnreadBytes;
-    return !this.#isPaused && this.#unwritten.length === 0 && this.#responder.unreadBytes <= maxUnread;
+    const limitBytes = this.responses?.isFull === true ? 0 : maxUnreadBytes;
+    return !this.#isPaused && this.#unwritten.length === 0 && this.#responder.unreadBytes <= limitBytes;
   }
 
   /** Whether the client still waits for the result. A deadline counts even if its timer has not fired yet. */
@@ -158,7 +158,7 @@ export class Call<Response extends object = object> {
 
   /** Whether a backlog of this size must wait for `whenExcessAllowed`. */
   lacksCapacityFor(bytes: number): boolean {
-    return this.responses?.allowsMoreExcess === false && bytes > this.responses.maxUnread;
+    return this.responses?.allowsMoreExcess === false && bytes > this.responses.maxUnreadBytes;
   }
 
   /** Runs `work` when other calls have sent their excess, unless this call ends first. */
@@ -194,7 +194,7 @@ export class Call<Response extends object = object> {
     const { responses } = this;
     if (responses === undefined) return;
     const backlog = this.#queuedBytes + this.#heldBytes;
-    const charged = this.allowsExcess ? Math.min(backlog, responses.maxUnread) : backlog;
+    const charged = this.allowsExcess ? Math.min(backlog, responses.maxUnreadBytes) : backlog;
     // A message stays in memory until all of it is encoded, so the excess does not shrink gradually.
     const excess = backlog === charged ? 0 : Math.max(this.#excessBytes, backlog - charged);
     responses.addUnread(charged - this.#chargedBytes);
@@ -206,10 +206,10 @@ export class Call<Response extends object = object> {
   /** Sends the only response of a call, encoding it no faster than the client reads. Resolves early if the call ends. */
   async stream(message: Response): Promise<void> {
     const chunks = this.#responder.encode(message);
-    this.#maxUnread = maxStreamedUnreadBytes;
+    this.#maxUnreadBytes = maxStreamedUnreadBytes;
     while (!(await runInSlices(this.#writeUntilCongested(chunks)))) {
       this.stalledSince = performance.now();
-      await new Promise<void>((resolve) => this.whenFree(resolve));
+      await new Promise<void>((resolve) => this.whenWritable(resolve));
       this.stalledSince = undefined;
     }
   }
@@ -243,7 +243,7 @@ export class Call<Response extends object = object> {
     if (this.hasEnded) return;
     this.statusCode = error.code;
     this.#responder.finish(error);
-    this.closed();
+    this.onClose();
   }
 
   /** Runs `work` when the call ends. @returns a function that removes the listener */
@@ -254,23 +254,23 @@ export class Call<Response extends object = object> {
   }
 
   /** Runs `work` once, when the call is no longer congested or has ended. */
-  whenFree(work: () => void): void {
+  whenWritable(work: () => void): void {
     if (!this.isCongested || this.hasEnded) return queueMicrotask(work);
-    this.#freeListeners.push(work);
+    this.#writableListeners.push(work);
     this.#awaitCapacity();
   }
 
   /** Called by the transport when the client has read everything. */
-  drained(): void {
+  onDrain(): void {
     if (this.#isWritePaused) schedule(() => this.#write());
     this.#isWritePaused = false;
-    if (this.#freeListeners.length === 0) return;
+    if (this.#writableListeners.length === 0) return;
     if (this.isCongested && !this.hasEnded) return this.#awaitCapacity();
-    for (const work of this.#freeListeners.splice(0)) work();
+    for (const work of this.#writableListeners.splice(0)) work();
   }
 
   /** Called by the transport when the client has disconnected. */
-  closed(): void {
+  onClose(): void {
     this.#unwritten.length = 0;
     this.#setQueued(0);
     this.#cancelCapacityWait?.();
@@ -282,7 +282,7 @@ export class Call<Response extends object = object> {
     if (this.responses?.isFull !== true) return;
     this.#cancelCapacityWait ??= this.responses.whenCapacity(() => {
       this.#cancelCapacityWait = undefined;
-      this.drained();
+      this.onDrain();
     });
   }
 
@@ -291,7 +291,7 @@ export class Call<Response extends object = object> {
     this.hold(0);
     for (const work of this.#endListeners) work();
     this.#endListeners.clear();
-    this.drained();
+    this.onDrain();
   }
 
   #write(): void {
@@ -306,7 +306,7 @@ export class Call<Response extends object = object> {
         const failure = asEtcdError(error);
         this.statusCode = failure.code;
         this.#responder.finish(failure);
-        return this.closed();
+        return this.onClose();
       }
       if (step.done === true) this.#unwritten.shift();
       const remainingBytes = this.#unwritten.length === 0 ? 0 : this.#queuedBytes - (step.value?.length ?? 0);
@@ -317,7 +317,7 @@ export class Call<Response extends object = object> {
         this.#responder.finish(this.#ending.error);
     }
     // Defer this, because the sender may be in the middle of applying a command.
-    if (this.#freeListeners.length > 0) queueMicrotask(() => this.drained());
+    if (this.#writableListeners.length > 0) queueMicrotask(() => this.onDrain());
   }
 }
 

@@ -8,7 +8,7 @@ interface OpenExchange {
   /** The time for which the client has read none of the pending response. */
   readonly stalledMs: number;
   tick(elapsedMs: number): void;
-  closed(): void;
+  onClose(): void;
 }
 
 /** Serves one version of HTTP on the connections that the port passes to it. */
@@ -40,8 +40,8 @@ export class Connection {
   /** Checks the timeouts that are specific to HTTP/1 or HTTP/2. */
   onTick: ((elapsedMs: number) => void) | undefined;
   /** PINGs since the last tick or the last response data. */
-  pings = 0;
-  #lastProgress = { bytesWritten: 0, agoMs: 0 };
+  pingCount = 0;
+  #lastProgress = { bytesWritten: 0, ageMs: 0 };
 
   constructor(port: Connections, socket: Socket) {
     this.port = port;
@@ -62,14 +62,14 @@ export class Connection {
   }
 
   tick(elapsedMs: number): void {
-    this.pings = 0;
+    this.pingCount = 0;
     this.onTick?.(elapsedMs);
     for (const exchange of this.exchanges) exchange.tick(elapsedMs);
-    if (this.responses.unread === 0) return;
+    if (this.responses.unreadBytes === 0) return;
     const bytesWritten = bytesSent(this.socket);
-    if (bytesWritten - this.#lastProgress.bytesWritten < progressBytes) this.#lastProgress.agoMs += elapsedMs;
+    if (bytesWritten - this.#lastProgress.bytesWritten < progressBytes) this.#lastProgress.ageMs += elapsedMs;
     else {
-      this.#lastProgress = { bytesWritten, agoMs: 0 };
+      this.#lastProgress = { bytesWritten, ageMs: 0 };
       this.responses.progressedAt = performance.now();
     }
   }
@@ -77,7 +77,7 @@ export class Connection {
   /** Many streams share a slow link, so one stalled stream does not prove that the connection is stalled. */
   hasStalledFor(timeoutMs: number): boolean {
     return (
-      this.#lastProgress.agoMs > timeoutMs &&
+      this.#lastProgress.ageMs > timeoutMs &&
       [...this.exchanges].some(({ stalledMs }) => stalledMs > timeoutMs)
     );
   }
@@ -86,7 +86,7 @@ export class Connection {
   drop(reason: string): void {
     if (!this.socket.destroyed) this.port.report(reason);
     this.socket.destroy();
-    this.closed();
+    this.onClose();
   }
 
   /** Wraps an event handler, so that an exception in it closes this connection instead of ending the process. */
@@ -101,8 +101,8 @@ export class Connection {
     };
   }
 
-  closed(): void {
-    for (const exchange of this.exchanges) this.guard(() => exchange.closed())();
+  onClose(): void {
+    for (const exchange of this.exchanges) this.guard(() => exchange.onClose())();
   }
 }
 
@@ -113,7 +113,7 @@ export class Connections {
   readonly requests: RequestBudget;
   readonly responses: ResponseBudget;
   calls = 0;
-  readonly #all = new Set<Connection>();
+  readonly #connections = new Set<Connection>();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(limits: PortLimits, report: (reason: string) => void) {
@@ -125,14 +125,14 @@ export class Connections {
 
   add(socket: Socket): Connection {
     const connection = new Connection(this, socket);
-    this.#all.add(connection);
+    this.#connections.add(connection);
     // Timeouts count ticks, so a pause of this process does not count towards a client's timeout.
     const tickMs = Math.min(1000, this.limits.receiveTimeoutMs / 4, this.limits.exhaustedStallTimeoutMs / 3);
     this.#timer ??= setInterval(() => this.#tick(tickMs), tickMs).unref();
     socket.once('close', () => {
-      this.#all.delete(connection);
-      connection.closed();
-      if (this.#all.size > 0) return;
+      this.#connections.delete(connection);
+      connection.onClose();
+      if (this.#connections.size > 0) return;
       clearInterval(this.#timer);
       this.#timer = undefined;
     });
@@ -142,32 +142,32 @@ export class Connections {
   /** Writes that were already running cannot be slowed down, so their responses can overshoot the budget. */
   checkOvershoot(): void {
     const limit = 2 * this.limits.maxUnreadBytes;
-    if (this.responses.unread <= limit) return;
+    if (this.responses.unreadBytes <= limit) return;
     for (const connection of this.#largestFirst()) {
-      if (this.responses.unread <= 0.75 * limit) return;
+      if (this.responses.unreadBytes <= 0.75 * limit) return;
       connection.drop(`unread responses on this member exceed ${limit} bytes`);
     }
   }
 
   #tick(elapsedMs: number): void {
-    for (const connection of this.#all) connection.guard(() => connection.tick(elapsedMs))();
+    for (const connection of this.#connections) connection.guard(() => connection.tick(elapsedMs))();
     // Stalled clients may stay as long as their memory is not needed.
     const { maxUnreadBytes, maxUnreadBytesPerConnection, stallTimeoutMs } = this.limits;
-    const isExhausted = this.responses.unread >= maxUnreadBytes;
+    const isExhausted = this.responses.unreadBytes >= maxUnreadBytes;
     const timeoutMs = isExhausted ? this.limits.exhaustedStallTimeoutMs : stallTimeoutMs;
     for (const connection of this.#largestFirst()) {
-      const isNeeded =
-        this.responses.unread >= maxUnreadBytes / 2 ||
-        connection.responses.unread >= maxUnreadBytesPerConnection;
-      if (!isNeeded) return;
+      const isMemoryNeeded =
+        this.responses.unreadBytes >= maxUnreadBytes / 2 ||
+        connection.responses.unreadBytes >= maxUnreadBytesPerConnection;
+      if (!isMemoryNeeded) return;
       if (connection.hasStalledFor(timeoutMs))
         connection.drop(`it has not read a response for ${timeoutMs / 1000} s, and response memory is short`);
     }
   }
 
   #largestFirst(): readonly Connection[] {
-    return [...this.#all]
-      .filter(({ responses }) => responses.unread > 0)
-      .sort((a, b) => b.responses.unread - a.responses.unread);
+    return [...this.#connections]
+      .filter(({ responses }) => responses.unreadBytes > 0)
+      .sort((a, b) => b.responses.unreadBytes - a.responses.unreadBytes);
   }
 }

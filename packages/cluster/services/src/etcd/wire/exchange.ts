@@ -8,14 +8,14 @@ export type ResponseHeaders = Readonly<Record<string, string>>;
 
 /** Receives the events of a request. */
 export interface Receiver {
-  data(bytes: Buffer): void;
+  onData(bytes: Buffer): void;
   /** The request is complete. */
   end(): void;
   /** The client has read everything that was written. */
-  drained(): void;
+  onDrain(): void;
   tick(elapsedMs: number): void;
   /** The response is complete, or the client has cancelled the request or disconnected. */
-  closed(): void;
+  onClose(): void;
 }
 
 /** Starts the response to a request. @returns undefined if the request body does not matter */
@@ -36,9 +36,9 @@ export abstract class Exchange {
   protected receiver: Receiver | undefined;
   protected isClosed = false;
   /** The bytes that were passed to `send` and are not written yet. */
-  protected sending = 0;
+  protected sendingBytes = 0;
   readonly #unsent: Uint8Array[] = [];
-  #charged = 0;
+  #chargedBytes = 0;
   #ending: { readonly trailers: ResponseHeaders | undefined } | undefined;
 
   constructor(connection: Connection) {
@@ -47,8 +47,8 @@ export abstract class Exchange {
     connection.port.calls += 1;
   }
 
-  /** @param head includes `:status` @param hasTrailers whether `end` will pass trailers */
-  abstract respond(head: ResponseHeaders, hasTrailers?: boolean): void;
+  /** @param headers includes `:status` @param hasTrailers whether `end` will pass trailers */
+  abstract respond(headers: ResponseHeaders, hasTrailers?: boolean): void;
   protected abstract send(chunk: Uint8Array, written: () => void): void;
   protected abstract finish(trailers: ResponseHeaders | undefined): void;
 
@@ -57,7 +57,7 @@ export abstract class Exchange {
     this.unreadBytes += bytes.length;
     for (let offset = 0; offset < bytes.length; offset += chunkBytes)
       this.#unsent.push(bytes.length <= chunkBytes ? bytes : bytes.subarray(offset, offset + chunkBytes));
-    if (this.sending === 0) this.#flush();
+    if (this.sendingBytes === 0) this.#flush();
     this.#charge();
     this.connection.port.checkOvershoot();
   }
@@ -74,7 +74,7 @@ export abstract class Exchange {
     this.receiver?.tick(elapsedMs);
   }
 
-  closed(): void {
+  onClose(): void {
     if (this.isClosed) return;
     this.isClosed = true;
     this.connection.exchanges.delete(this);
@@ -82,13 +82,13 @@ export abstract class Exchange {
     this.#unsent.length = 0;
     this.unreadBytes = 0;
     this.#charge();
-    this.receiver?.closed();
+    this.receiver?.onClose();
   }
 
   #flush(): void {
     let count = 0;
-    for (; count < this.#unsent.length && this.sending < chunkBytes; count += 1)
-      this.sending += (this.#unsent[count] as Uint8Array).length;
+    for (; count < this.#unsent.length && this.sendingBytes < chunkBytes; count += 1)
+      this.sendingBytes += (this.#unsent[count] as Uint8Array).length;
     const parts = this.#unsent.splice(0, count);
     this.send(
       count === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts),
@@ -99,18 +99,18 @@ export abstract class Exchange {
 
   #onWritten(): void {
     if (this.isClosed) return;
-    this.unreadBytes -= this.sending;
-    this.sending = 0;
+    this.unreadBytes -= this.sendingBytes;
+    this.sendingBytes = 0;
     this.stalledMs = 0;
-    this.connection.pings = 0;
+    this.connection.pingCount = 0;
     if (this.#unsent.length > 0) this.#flush();
     this.#charge();
-    if (this.unreadBytes === 0) this.receiver?.drained();
+    if (this.unreadBytes === 0) this.receiver?.onDrain();
   }
 
   #charge(): void {
     const bytes = this.unreadBytes + bufferOverheadBytes * this.#unsent.length;
-    this.connection.responses.addUnread(bytes - this.#charged);
-    this.#charged = bytes;
+    this.connection.responses.addUnread(bytes - this.#chargedBytes);
+    this.#chargedBytes = bytes;
   }
 }

@@ -37,7 +37,7 @@ export function handleGrpc(exchange: Exchange, headers: Headers, begin: StartHan
   const responder = new GrpcResponder(
     exchange,
     method.response,
-    headers['grpc-encoding'] === undefined ? head : fullHead,
+    headers['grpc-encoding'] === undefined ? okHeaders : headersWithEncoding,
   );
   // A client may wait for the response headers before it sends anything.
   if (method.isStream) responder.open();
@@ -101,21 +101,21 @@ export function frameMessage(name: MessageName, message: object): Buffer {
   return bytes;
 }
 
-const head: ResponseHeaders = { ':status': '200', 'content-type': 'application/grpc' };
-/** Only errors and calls that name an encoding pay for the extra header. */
-const fullHead: ResponseHeaders = { ...head, 'grpc-accept-encoding': 'identity' };
+const okHeaders: ResponseHeaders = { ':status': '200', 'content-type': 'application/grpc' };
+/** The extra header is sent only with errors, and for calls that specify an encoding. */
+const headersWithEncoding: ResponseHeaders = { ...okHeaders, 'grpc-accept-encoding': 'identity' };
 const okTrailers: ResponseHeaders = { 'grpc-status': '0' };
 
 class GrpcResponder implements Responder {
   readonly #exchange: Exchange;
   readonly #response: MessageName;
-  readonly #head: ResponseHeaders;
+  readonly #headers: ResponseHeaders;
   #isOpen = false;
 
-  constructor(exchange: Exchange, response: MessageName, responseHead: ResponseHeaders) {
+  constructor(exchange: Exchange, response: MessageName, headers: ResponseHeaders) {
     this.#exchange = exchange;
     this.#response = response;
-    this.#head = responseHead;
+    this.#headers = headers;
   }
 
   get unreadBytes(): number {
@@ -128,7 +128,7 @@ class GrpcResponder implements Responder {
   }
 
   open(): void {
-    if (!this.#isOpen) this.#exchange.respond(this.#head, true);
+    if (!this.#isOpen) this.#exchange.respond(this.#headers, true);
     this.#isOpen = true;
   }
 
@@ -139,13 +139,13 @@ class GrpcResponder implements Responder {
 
   finish(error: EtcdError | undefined): void {
     const trailers = error === undefined ? okTrailers : trailersOf(error);
-    this.#exchange.end(this.#isOpen ? trailers : { ...fullHead, ...trailers });
+    this.#exchange.end(this.#isOpen ? trailers : { ...headersWithEncoding, ...trailers });
   }
 }
 
 /** Rejects a call before it starts, with a trailers-only response. */
 export function rejectGrpc(exchange: Exchange, error: EtcdError, overrides?: ResponseHeaders): undefined {
-  exchange.end({ ...fullHead, ...trailersOf(error), ...overrides });
+  exchange.end({ ...headersWithEncoding, ...trailersOf(error), ...overrides });
 }
 
 /** Error messages are truncated, because all headers must fit into one frame. */

@@ -71,14 +71,14 @@ class Http1Exchange extends Exchange {
     this.receiver = handle(this, { ...(headers as Headers), ':method': method, ':path': url });
     request.on(
       'data',
-      this.connection.guard((bytes: Buffer) => this.receiver?.data(bytes)),
+      this.connection.guard((bytes: Buffer) => this.receiver?.onData(bytes)),
     );
     request.on(
       'end',
       this.connection.guard(() => this.receiver?.end()),
     );
     this.#response.on('close', () => {
-      this.connection.guard(() => this.closed())();
+      this.connection.guard(() => this.onClose())();
       const { socket, exchanges, port } = this.connection;
       if (exchanges.size === maxPipelined) socket.resume();
       if (request.complete || socket.destroyed) return;
@@ -88,8 +88,8 @@ class Http1Exchange extends Exchange {
     });
   }
 
-  respond({ ':status': status, ...head }: ResponseHeaders): void {
-    if (!this.isClosed) this.#response.writeHead(Number(status), head);
+  respond({ ':status': status, ...headers }: ResponseHeaders): void {
+    if (!this.isClosed) this.#response.writeHead(Number(status), headers);
   }
 
   protected send(chunk: Uint8Array, written: () => void): void {

@@ -31,10 +31,10 @@ const connectionWindowBytes = 16_777_216;
  */
 const maxAbandonedBytes = 67_108_864;
 
-/** PINGs per second without response data in between. gRPC clients ping after data, to estimate the bandwidth. */
+/** The limit on PINGs per second without response data in between. gRPC clients ping after data, to estimate the bandwidth. */
 const maxPings = 200;
 
-/** Node keeps `:authority` and `:scheme` for the life of the stream. */
+/** Limits `:authority` and `:scheme` together, because Node keeps them for the life of the stream. */
 const maxOriginLength = 512;
 
 interface Session {
@@ -113,7 +113,7 @@ function serveStreams(state: Session, handle: RequestHandler): void {
     if (rejection === undefined) return exchange.listen(handle, headers);
     // A rejection has no body, because flow control would let the client keep the stream open.
     rejectGrpc(exchange, rejection, isGrpc(headers) ? undefined : { ':status': String(rejection.http) });
-    exchange.closed();
+    exchange.onClose();
   };
   session.on('stream', connection.guard(serve));
 }
@@ -129,8 +129,8 @@ function admissionError(connection: Connection, headers: Headers): EtcdError | u
 function limitPings(state: Session): void {
   const { session, connection } = state;
   const onPing = (): void => {
-    connection.pings += 1;
-    if (connection.pings <= maxPings) return;
+    connection.pingCount += 1;
+    if (connection.pingCount <= maxPings) return;
     session.removeAllListeners('ping');
     // gRPC clients recognize this text and double their keepalive interval.
     goAway(state, constants.NGHTTP2_ENHANCE_YOUR_CALM, Buffer.from('too_many_pings'));
@@ -165,7 +165,8 @@ function superviseLiveness(state: Session): void {
     waitedMs = isPaused ? 0 : waitedMs + elapsedMs;
     const pingIntervalMs = isIdle ? receiveTimeoutMs / 2 : 3 * receiveTimeoutMs;
     // Behind unread responses, a PING may take long to leave.
-    const timeoutMs = awaited === 'PING' && responses.unread > 0 ? 15 * receiveTimeoutMs : receiveTimeoutMs;
+    const timeoutMs =
+      awaited === 'PING' && responses.unreadBytes > 0 ? 15 * receiveTimeoutMs : receiveTimeoutMs;
     if (waitedMs <= (awaited === undefined ? pingIntervalMs : timeoutMs)) return;
     if (awaited !== undefined)
       connection.drop(`it did not acknowledge ${awaited} within ${timeoutMs / 1000} s`);
@@ -197,7 +198,7 @@ class Http2Exchange extends Exchange {
     const { connection } = this;
     stream.on(
       'data',
-      connection.guard((bytes: Buffer) => this.receiver?.data(bytes)),
+      connection.guard((bytes: Buffer) => this.receiver?.onData(bytes)),
     );
     // Node reports a reset with NO_ERROR as the end of the request.
     stream.on(
@@ -207,14 +208,14 @@ class Http2Exchange extends Exchange {
     stream.on(
       'close',
       connection.guard(() => {
-        if (this.sending > 0) this.#onAbandoned(this.sending);
-        this.closed();
+        if (this.sendingBytes > 0) this.#onAbandoned(this.sendingBytes);
+        this.onClose();
       }),
     );
   }
 
-  respond(head: ResponseHeaders, hasTrailers = false): void {
-    if (!this.#stream.closed) this.#stream.respond(head, hasTrailers ? withTrailers : undefined);
+  respond(headers: ResponseHeaders, hasTrailers = false): void {
+    if (!this.#stream.closed) this.#stream.respond(headers, hasTrailers ? withTrailers : undefined);
   }
 
   protected send(chunk: Uint8Array, written: () => void): void {

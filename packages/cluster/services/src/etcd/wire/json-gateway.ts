@@ -84,13 +84,13 @@ function sendResponse(exchange: Exchange, status: number, body: object | string)
   exchange.end();
 }
 
-const head = { ':status': '200', 'content-type': 'application/json' };
+const okHeaders = { ':status': '200', 'content-type': 'application/json' };
 
 /** A streaming method writes one response per line. */
 function createJsonResponder(exchange: Exchange, { response: name, isStream }: Method): Responder {
   let hasStarted = false;
   const write = (bytes: Uint8Array): void => {
-    if (!hasStarted) exchange.respond(head);
+    if (!hasStarted) exchange.respond(okHeaders);
     hasStarted = true;
     exchange.write(bytes);
   };
@@ -110,7 +110,7 @@ function createJsonResponder(exchange: Exchange, { response: name, isStream }: M
   };
 }
 
-const [quote, backslash, opening, closing] = Buffer.from('"\\{}');
+const [quote, backslash, openBrace, closeBrace] = Buffer.from('"\\{}');
 
 /** No whitespace character in JSON has a higher code. */
 const space = 32;
@@ -122,10 +122,10 @@ class JsonFraming implements Framing {
   readonly #request: MessageName;
   readonly #maxBytes: number;
   readonly #maxFields: number;
-  #scanned = 0;
+  #scannedBytes = 0;
   #depth = 0;
-  #within: 'structure' | 'text' | 'escape' = 'structure';
-  #hasAny = false;
+  #scanState: 'structure' | 'string' | 'escape' = 'structure';
+  #hasMessage = false;
 
   constructor(request: MessageName, limits: PortLimits) {
     this.#request = request;
@@ -135,36 +135,36 @@ class JsonFraming implements Framing {
 
   lengthOf(bytes: Buffer): number {
     // Whitespace after an object must not count as an unfinished request.
-    const blanks = this.#scanned > 0 ? 0 : bytes.findIndex((byte) => byte > space);
-    if (blanks !== 0) return blanks < 0 ? bytes.length : blanks;
+    const whitespaceBytes = this.#scannedBytes > 0 ? 0 : bytes.findIndex((byte) => byte > space);
+    if (whitespaceBytes !== 0) return whitespaceBytes < 0 ? bytes.length : whitespaceBytes;
     const end = Math.min(bytes.length, this.#maxBytes);
-    for (let i = this.#scanned; i < end; i += 1) if (this.#ends(bytes[i])) return i + 1;
-    this.#scanned = end;
+    for (let i = this.#scannedBytes; i < end; i += 1) if (this.#scanByte(bytes[i])) return i + 1;
+    this.#scannedBytes = end;
     if (bytes.length <= this.#maxBytes) return Number.POSITIVE_INFINITY;
     throw new EtcdError('exhausted', `synod: the JSON request exceeds the limit of ${this.#maxBytes} bytes.`);
   }
 
   decode(message: Buffer): object | undefined {
-    this.#scanned = 0;
+    this.#scannedBytes = 0;
     // A file that curl sends may start with a BOM, which `trim` removes.
     const text = message.toString().trim();
     if (text === '') return undefined;
-    this.#hasAny = true;
+    this.#hasMessage = true;
     return decode(this.#request, text, this.#maxFields);
   }
 
   /** An empty body means an empty object. */
   finish(rest: Buffer): object | undefined {
-    return this.decode(rest) ?? (this.#hasAny ? undefined : decode(this.#request, '{}', this.#maxFields));
+    return this.decode(rest) ?? (this.#hasMessage ? undefined : decode(this.#request, '{}', this.#maxFields));
   }
 
-  #ends(byte: number | undefined): boolean {
-    if (this.#within === 'escape') this.#within = 'text';
-    else if (this.#within === 'text')
-      this.#within = byte === backslash ? 'escape' : byte === quote ? 'structure' : 'text';
-    else if (byte === quote) this.#within = 'text';
-    else if (byte === opening) this.#depth += 1;
-    else if (byte === closing) {
+  #scanByte(byte: number | undefined): boolean {
+    if (this.#scanState === 'escape') this.#scanState = 'string';
+    else if (this.#scanState === 'string')
+      this.#scanState = byte === backslash ? 'escape' : byte === quote ? 'structure' : 'string';
+    else if (byte === quote) this.#scanState = 'string';
+    else if (byte === openBrace) this.#depth += 1;
+    else if (byte === closeBrace) {
       this.#depth -= 1;
       return this.#depth <= 0;
     }

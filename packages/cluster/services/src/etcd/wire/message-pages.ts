@@ -32,7 +32,7 @@ export type Page =
   | { readonly field: Field; readonly partial: object }
   | { readonly field: Field; readonly type: MessageType; readonly nested: object };
 
-/** Only lists make a message grow without bound. Any other holds a few values at most, and is encoded whole. */
+/** Only lists make a message grow without bound. A message without one holds a few values at most, and is encoded whole. */
 function hasList({ fields }: MessageType): boolean {
   return fields.some(({ isRepeated, message }) => isRepeated || (message !== undefined && hasList(message)));
 }

@@ -7,17 +7,17 @@ export const unary = {
   Put: ['etcdserverpb.KV', 'kv/put', 'PutRequest', 'PutResponse'],
   DeleteRange: ['etcdserverpb.KV', 'kv/deleterange', 'DeleteRequest', 'DeleteResponse'],
   Txn: ['etcdserverpb.KV', 'kv/txn', 'TxnRequest', 'TxnResponse'],
-  Compact: ['etcdserverpb.KV', 'kv/compaction', 'AtRevision', 'Done'],
+  Compact: ['etcdserverpb.KV', 'kv/compaction', 'RevisionRequest', 'HeaderResponse'],
   LeaseGrant: ['etcdserverpb.Lease', 'lease/grant', 'GrantRequest', 'LeaseResponse'],
-  LeaseRevoke: ['etcdserverpb.Lease', 'lease/revoke', 'Lease', 'Done'],
+  LeaseRevoke: ['etcdserverpb.Lease', 'lease/revoke', 'Lease', 'HeaderResponse'],
   LeaseTimeToLive: ['etcdserverpb.Lease', 'lease/timetolive', 'TimeToLiveRequest', 'TimeToLiveResponse'],
   LeaseLeases: ['etcdserverpb.Lease', 'lease/leases', 'Empty', 'LeasesResponse'],
   Lock: ['v3lockpb.Lock', 'lock/lock', 'LockRequest', 'LockResponse'],
-  Unlock: ['v3lockpb.Lock', 'lock/unlock', 'UnlockRequest', 'Done'],
+  Unlock: ['v3lockpb.Lock', 'lock/unlock', 'UnlockRequest', 'HeaderResponse'],
   Campaign: ['v3electionpb.Election', 'election/campaign', 'CampaignRequest', 'CampaignResponse'],
-  Proclaim: ['v3electionpb.Election', 'election/proclaim', 'ProclaimRequest', 'Done'],
+  Proclaim: ['v3electionpb.Election', 'election/proclaim', 'ProclaimRequest', 'HeaderResponse'],
   Leader: ['v3electionpb.Election', 'election/leader', 'LeaderRequest', 'LeaderResponse'],
-  Resign: ['v3electionpb.Election', 'election/resign', 'ResignRequest', 'Done'],
+  Resign: ['v3electionpb.Election', 'election/resign', 'ResignRequest', 'HeaderResponse'],
   MemberList: ['etcdserverpb.Cluster', 'cluster/member/list', 'MemberListRequest', 'MembersResponse'],
   MemberAdd: ['etcdserverpb.Cluster', 'cluster/member/add', 'MemberAddRequest', 'MemberAddResponse'],
   MemberRemove: ['etcdserverpb.Cluster', 'cluster/member/remove', 'MemberId', 'MembersResponse'],
@@ -25,11 +25,16 @@ export const unary = {
   MemberPromote: ['etcdserverpb.Cluster', 'cluster/member/promote', 'MemberId', 'MembersResponse'],
   Alarm: ['etcdserverpb.Maintenance', 'maintenance/alarm', 'AlarmRequest', 'AlarmResponse'],
   Status: ['etcdserverpb.Maintenance', 'maintenance/status', 'Empty', 'StatusResponse'],
-  Defragment: ['etcdserverpb.Maintenance', 'maintenance/defragment', 'Empty', 'Done'],
+  Defragment: ['etcdserverpb.Maintenance', 'maintenance/defragment', 'Empty', 'HeaderResponse'],
   Hash: ['etcdserverpb.Maintenance', 'maintenance/hash', 'Empty', 'HashResponse'],
-  HashKV: ['etcdserverpb.Maintenance', 'maintenance/hashkv', 'AtRevision', 'HashResponse'],
-  MoveLeader: ['etcdserverpb.Maintenance', 'maintenance/transfer-leadership', 'MoveLeaderRequest', 'Done'],
-  Downgrade: ['etcdserverpb.Maintenance', 'maintenance/downgrade', 'Empty', 'Done'],
+  HashKV: ['etcdserverpb.Maintenance', 'maintenance/hashkv', 'RevisionRequest', 'HashResponse'],
+  MoveLeader: [
+    'etcdserverpb.Maintenance',
+    'maintenance/transfer-leadership',
+    'MoveLeaderRequest',
+    'HeaderResponse',
+  ],
+  Downgrade: ['etcdserverpb.Maintenance', 'maintenance/downgrade', 'Empty', 'HeaderResponse'],
   AuthStatus: ['etcdserverpb.Auth', 'auth/status', 'Empty', 'AuthStatusResponse'],
   Authenticate: ['etcdserverpb.Auth', 'auth/authenticate', 'AuthenticateRequest', 'AuthenticateResponse'],
   Check: ['grpc.health.v1.Health', '', 'HealthRequest', 'HealthResponse'],
@@ -70,9 +75,12 @@ export interface Method {
 export const grpcMethods: Map<string, Method> = new Map();
 export const gatewayMethods: Map<string, Method> = new Map();
 
-for (const [name, [service, path, request, response, ...other]] of Object.entries({ ...unary, ...streams })) {
+for (const [name, [service, path, request, response, ...grpcName]] of Object.entries({
+  ...unary,
+  ...streams,
+})) {
   const method = { name: name as keyof Handlers, request, response, isStream: name in streams };
-  grpcMethods.set(`/${service}/${other[0] ?? name}`, method);
+  grpcMethods.set(`/${service}/${grpcName[0] ?? name}`, method);
   if (path !== '') gatewayMethods.set(path, method);
   // Earlier versions of etcd used these paths.
   if (path.startsWith('lease/')) gatewayMethods.set(`kv/${path}`, method);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { type Address, addressText, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { type Address, formatAddress, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
 import {
   clientCertificateProblem,
   connectionLimiter,
@@ -54,7 +54,7 @@ const probePath = /^\/(?:health|livez|readyz)(?:$|[/?])/;
  */
 export async function openPort(options: PortOptions): Promise<Port> {
   const { id, address, tls, log, begin, endpoints, limits = portLimits() } = options;
-  const secure = tls && credentials(tls, { member: id });
+  const tlsCredentials = tls && credentials(tls, { member: id });
   const sockets = new Set<Socket>();
   const rateLimitedLog = createRateLimitedLog(log);
   const logRejection = (detail: string): void =>
@@ -64,41 +64,43 @@ export async function openPort(options: PortOptions): Promise<Port> {
       fields: { detail },
       message: `rejected an etcd client: ${detail}`,
     });
-  const served = httpServers(limits, logRejection, (exchange, headers, isGrpcCall) =>
+  const servers = httpServers(limits, logRejection, (exchange, headers, isGrpcCall) =>
     isGrpcCall ? handleGrpc(exchange, headers, begin) : handleJson(exchange, headers, begin, endpoints),
   );
-  const rejecting = rejectingServers(options, logRejection);
+  const rejectors = rejectingServers(options, logRejection);
   const drain = (): void => {
-    served.drain();
-    rejecting.drain();
+    servers.drain();
+    rejectors.drain();
   };
   const accept = (socket: Socket): void =>
     detectHttpVersion(socket, (isHttp2) => {
       const problem = tls === undefined ? undefined : checkClientCertificate(socket);
       if (problem !== undefined) {
         logRejection(problem);
-        return rejecting.accept(socket, isHttp2, new EtcdError('unauthenticated', `synod: ${problem}.`));
+        return rejectors.accept(socket, isHttp2, new EtcdError('unauthenticated', `synod: ${problem}.`));
       }
-      const refusal = guarded.refusal(socket);
-      if (refusal === undefined) served.accept(socket, isHttp2);
-      else rejecting.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${refusal}.`));
+      const refusal = connectionGuard.refusal(socket);
+      if (refusal === undefined) servers.accept(socket, isHttp2);
+      else rejectors.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${refusal}.`));
     });
   const tlsOptions = { accept, onFailure: logRejection, protocols: ['h2', 'http/1.1'] };
   const onConnection =
-    secure === undefined ? accept : tlsServer(secure, { patience: handshakeTimeoutMs }, tlsOptions);
+    tlsCredentials === undefined
+      ? accept
+      : tlsServer(tlsCredentials, { patience: handshakeTimeoutMs }, tlsOptions);
   const server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: 15_000 }, (socket) => {
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
     onConnection(socket);
   });
-  const guarded = connectionLimiter.guard(server, { name: 'etcd', log });
+  const connectionGuard = connectionLimiter.guard(server, { name: 'etcd', log });
   try {
     await once(server.listen(address.port, address.host), 'listening');
   } catch (cause) {
     drain();
     const { code, message: detail } = cause as NodeJS.ErrnoException;
     const reason = code === 'EADDRINUSE' ? 'the address is already in use' : detail;
-    const message = `cannot serve the etcd API on ${addressText(address)}: ${reason}. Set "etcd" to another address.`;
+    const message = `cannot serve the etcd API on ${formatAddress(address)}: ${reason}. Set "etcd" to another address.`;
     throw new RuntimeError('address-in-use', message, { cause });
   }
   return {
@@ -164,14 +166,14 @@ function detectHttpVersion(socket: Socket, onDetected: (isHttp2: boolean) => voi
   const timer = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
   socket.once('close', () => clearTimeout(timer));
   socket.on('error', () => {});
-  let first = Buffer.alloc(0);
+  let firstBytes = Buffer.alloc(0);
   const onReadable = (): void => {
-    first = Buffer.concat([first, (socket.read() as Buffer | null) ?? Buffer.alloc(0)]);
-    const isHttp2 = preface.subarray(0, first.length).equals(first.subarray(0, preface.length));
-    if (isHttp2 && first.length < preface.length) return;
+    firstBytes = Buffer.concat([firstBytes, (socket.read() as Buffer | null) ?? Buffer.alloc(0)]);
+    const isHttp2 = preface.subarray(0, firstBytes.length).equals(firstBytes.subarray(0, preface.length));
+    if (isHttp2 && firstBytes.length < preface.length) return;
     clearTimeout(timer);
     socket.off('readable', onReadable);
-    socket.unshift(first);
+    socket.unshift(firstBytes);
     onDetected(isHttp2);
   };
   socket.on('readable', onReadable);

@@ -44,10 +44,10 @@ function messageOf(name: MessageName, depth = 0): fc.Arbitrary<object> {
   const [plain, choices]: [[string, fc.Arbitrary<unknown>][], fc.Arbitrary<object>[]] = [[], []];
   for (const [field, [, declared, oneof]] of Object.entries<FieldDefinition>(messages[name])) {
     const type = declared.replace('[]', '');
-    const one = scalars[type] ?? (depth < 3 ? messageOf(type as MessageName, depth + 1) : undefined);
-    if (one === undefined) continue;
-    if (oneof !== undefined) choices.push(fc.record({ [field]: one }));
-    else plain.push([field, type === declared ? one : fc.array(one, { maxLength: 2 })]);
+    const element = scalars[type] ?? (depth < 3 ? messageOf(type as MessageName, depth + 1) : undefined);
+    if (element === undefined) continue;
+    if (oneof !== undefined) choices.push(fc.record({ [field]: element }));
+    else plain.push([field, type === declared ? element : fc.array(element, { maxLength: 2 })]);
   }
   return fc
     .tuple(fc.record(Object.fromEntries(plain), { requiredKeys: [] }), fc.oneof(fc.constant({}), ...choices))
@@ -109,7 +109,12 @@ describe('binary format', () => {
       '12030a0161 1203120162',
       { request_put: { key: b('a'), value: b('b') } },
     ],
-    ['saturates a revision', 'AtRevision', '08ffffffffffffffff7f', { revision: Number.MAX_SAFE_INTEGER }],
+    [
+      'saturates a revision',
+      'RevisionRequest',
+      '08ffffffffffffffff7f',
+      { revision: Number.MAX_SAFE_INTEGER },
+    ],
   ])('%s', (_, name, hex, message) => {
     expect(decodeHex(name, hex)).toMatchObject(message);
   });
@@ -207,7 +212,7 @@ it('encodes a large message in bounded chunks that add up to the whole, also fro
   kvs.splice(2000, 0, { key: b('large'), value: Buffer.alloc(300_000, 1), version: 0 });
   const lazy = (list: readonly object[]) => ({
     length: list.length,
-    [Symbol.iterator]: () => list.map((one) => ({ ...one })).values(),
+    [Symbol.iterator]: () => list.map((element) => ({ ...element })).values(),
   });
   const response = (wrap: (list: readonly object[]) => object) => ({
     header: { revision: 7 },

@@ -2,7 +2,7 @@ import type { Call } from './call.js';
 import { EtcdError } from './errors.js';
 import type { PortLimits } from './limits.js';
 
-/** Smaller requests are bounded by the limit on calls, so a flood of large ones never gets them rejected. */
+/** Requests up to this size are not charged, so a flood of large ones cannot block them. The limit on calls bounds their memory. */
 const maxExemptBytes = 1024;
 
 /** The memory that the unfinished requests of a port hold. */
@@ -35,9 +35,9 @@ export class RequestCharge {
    *
    * @throws EtcdError if the charge grows and does not fit
    */
-  set(held: number, isEvictable: boolean): void {
+  set(heldBytes: number, isEvictable: boolean): void {
     const { port } = this.#share;
-    const bytes = held > maxExemptBytes ? held : 0;
+    const bytes = heldBytes > maxExemptBytes ? heldBytes : 0;
     if (bytes === 0 && this.#bytes === 0) return;
     const growth = bytes - this.#bytes;
     if (growth > 0) this.#evictFor(growth);
@@ -52,16 +52,16 @@ export class RequestCharge {
     const { port } = this.#share;
     const { maxUnfinishedBytes, maxUnfinishedBytesPerConnection } = port.limits;
     if (this.#share.bytes + growth > maxUnfinishedBytesPerConnection)
-      throw overLimit('connection', maxUnfinishedBytesPerConnection);
+      throw overLimitError('connection', maxUnfinishedBytesPerConnection);
     for (const oldest of port.evictable) {
       if (port.bytes + growth <= maxUnfinishedBytes || oldest === this) break;
-      oldest.#call.abort(overLimit('member', maxUnfinishedBytes));
+      oldest.#call.abort(overLimitError('member', maxUnfinishedBytes));
     }
-    if (port.bytes + growth > maxUnfinishedBytes) throw overLimit('member', maxUnfinishedBytes);
+    if (port.bytes + growth > maxUnfinishedBytes) throw overLimitError('member', maxUnfinishedBytes);
   }
 }
 
-function overLimit(scope: string, limit: number): EtcdError {
+function overLimitError(scope: string, limit: number): EtcdError {
   return new EtcdError(
     'exhausted',
     `synod: unfinished requests on this ${scope} exceed the limit of ${limit} bytes. Send fewer large requests concurrently.`,

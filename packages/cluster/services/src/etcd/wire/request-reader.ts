@@ -40,10 +40,10 @@ const empty = Buffer.alloc(0);
 /** Each time this many bytes arrive, the receive timeout starts again. */
 const progressBytes = 16_384;
 
-/** Each frame costs microseconds, so a large message in single bytes would block the event loop. */
-const maxFragments = { free: 16_384, perByte: 1 / 16 };
+/** Limits the frames per message: each costs microseconds, so a large message in one-byte frames would block the event loop. */
+const maxFragments = { base: 16_384, perByte: 1 / 16 };
 
-/** The complete requests that may wait on a stream whose client sends faster than it is served. */
+/** The bytes of complete requests that may wait on a stream whose client sends faster than it is served. */
 const maxBacklogBytes = 16_777_216;
 
 /**
@@ -61,11 +61,11 @@ class RequestReader implements Receiver {
   /** The bytes that are not passed on yet. Between reads, they are the end of the used part of `#storage`. */
   #pending: Buffer = empty;
   #storage: Buffer = empty;
-  #used = 0;
+  #usedBytes = 0;
   #expectedLength = Number.POSITIVE_INFINITY;
   #state: 'reading' | 'ended' | 'done' = 'reading';
-  #silentMs = 0;
-  #received = 0;
+  #stalledMs = 0;
+  #receivedBytes = 0;
   #fragments = 0;
 
   constructor(connection: Connection, call: Call, request: CallRequest, listener: Listener<object>) {
@@ -79,8 +79,8 @@ class RequestReader implements Receiver {
     call.onEnd(() => this.#stop(0));
   }
 
-  data(bytes: Buffer): void {
-    this.#received += bytes.length;
+  onData(bytes: Buffer): void {
+    this.#receivedBytes += bytes.length;
     this.#read(bytes);
   }
 
@@ -89,30 +89,30 @@ class RequestReader implements Receiver {
     this.#read(empty);
   }
 
-  drained(): void {
+  onDrain(): void {
     // Requests go first: a busy watch would otherwise fill the stream again before its cancellation is read.
     this.#read(empty);
-    this.#call.drained();
+    this.#call.onDrain();
   }
 
   tick(elapsedMs: number): void {
     const isExpected = this.#pending.length > 0 || !isClientStreaming(this.#method);
     const isLate = this.#state === 'reading' && isExpected && this.#call.acceptsRequests;
-    if (!isLate || this.#received >= progressBytes) return this.#resetStallTimer();
-    this.#silentMs += elapsedMs;
+    if (!isLate || this.#receivedBytes >= progressBytes) return this.#resetStallTimer();
+    this.#stalledMs += elapsedMs;
     const { receiveTimeoutMs } = this.#connection.port.limits;
-    if (this.#silentMs <= receiveTimeoutMs) return;
+    if (this.#stalledMs <= receiveTimeoutMs) return;
     const message = `synod: the request is incomplete and has stalled for ${receiveTimeoutMs / 1000} s.`;
     this.#call.abort(new EtcdError('deadline', message));
   }
 
-  closed(): void {
-    this.#call.closed();
+  onClose(): void {
+    this.#call.onClose();
   }
 
   #resetStallTimer(): void {
-    this.#silentMs = 0;
-    this.#received = 0;
+    this.#stalledMs = 0;
+    this.#receivedBytes = 0;
   }
 
   #read(bytes: Buffer): void {
@@ -135,11 +135,11 @@ class RequestReader implements Receiver {
     if (length > limit)
       throw new EtcdError('exhausted', `synod: the requests queued on this stream exceed ${limit} bytes.`);
     this.#fragments += 1;
-    if (this.#fragments > maxFragments.free + maxFragments.perByte * length && this.#call.acceptsRequests)
+    if (this.#fragments > maxFragments.base + maxFragments.perByte * length && this.#call.acceptsRequests)
       throw new EtcdError('exhausted', 'synod: the request is split into too many tiny frames.');
-    if (this.#used + bytes.length > this.#storage.length) this.#reallocate(length);
-    this.#used += bytes.copy(this.#storage, this.#used);
-    this.#pending = this.#storage.subarray(this.#used - length, this.#used);
+    if (this.#usedBytes + bytes.length > this.#storage.length) this.#reallocate(length);
+    this.#usedBytes += bytes.copy(this.#storage, this.#usedBytes);
+    this.#pending = this.#storage.subarray(this.#usedBytes - length, this.#usedBytes);
   }
 
   /** Never reuses the old buffer, because decoded requests point into it. */
@@ -147,8 +147,8 @@ class RequestReader implements Receiver {
     const capacity = this.#expectedLength < length ? 2 * length : Math.min(2 * length, this.#expectedLength);
     this.#charge.set(capacity, true);
     this.#storage = Buffer.allocUnsafeSlow(capacity);
-    this.#used = this.#pending.copy(this.#storage);
-    this.#pending = this.#storage.subarray(0, this.#used);
+    this.#usedBytes = this.#pending.copy(this.#storage);
+    this.#pending = this.#storage.subarray(0, this.#usedBytes);
   }
 
   #deliver(): void {

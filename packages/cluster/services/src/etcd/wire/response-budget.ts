@@ -8,10 +8,10 @@ import type { PortLimits } from './limits.js';
  */
 export class ResponseBudget {
   readonly limits: PortLimits;
-  unread = 0;
-  reserved = 0;
+  unreadBytes = 0;
+  reservedBytes = 0;
   /** The part of watch backlogs that exceeds the limit of a connection. It delays only other revisions of that size. */
-  excess = 0;
+  excessBytes = 0;
   readonly excessWaiters: Set<() => void> = new Set();
   /** The connections with calls that wait for capacity, in round-robin order. */
   readonly blocked: Set<ResponseShare> = new Set();
@@ -45,7 +45,7 @@ export class ResponseBudget {
     this.#isWaking = true;
     queueMicrotask(() => {
       for (const share of this.blocked) {
-        if (this.unread + this.reserved >= this.limits.maxUnreadBytes) break;
+        if (this.unreadBytes + this.reservedBytes >= this.limits.maxUnreadBytes) break;
         share.resumeOne();
       }
       this.#isWaking = false;
@@ -53,15 +53,15 @@ export class ResponseBudget {
   }
 }
 
-/** The concurrent writes of a connection that return values. Their size is unknown until it is too late to wait. */
+/** The limit per connection on concurrent writes that return values. Their size is unknown until it is too late to wait. */
 const maxReturningWrites = 128;
 
 /** The part of the response budget that one connection uses. */
 export class ResponseShare {
-  unread = 0;
+  unreadBytes = 0;
   /** The last time at which the client was seen to read at a useful rate. */
   progressedAt: number = Number.NEGATIVE_INFINITY;
-  #reserved = 0;
+  #reservedBytes = 0;
   #writes = 0;
   readonly #port: ResponseBudget;
   readonly #capacityWaiters = new Set<() => void>();
@@ -73,35 +73,40 @@ export class ResponseShare {
 
   /** Whether the client must read before streams produce more. */
   get isFull(): boolean {
-    return !this.#fits(this.unread, this.#port.unread);
+    return !this.#fits(this.unreadBytes, this.#port.unreadBytes);
   }
 
   /** Whether another response of unknown size may be built. */
   get hasCapacity(): boolean {
-    return this.#fits(this.unread + this.#reserved, this.#port.unread + this.#port.reserved);
+    return this.#fits(
+      this.unreadBytes + this.#reservedBytes,
+      this.#port.unreadBytes + this.#port.reservedBytes,
+    );
   }
 
-  #fits(connectionBytes: number, total: number): boolean {
+  #fits(connectionBytes: number, totalBytes: number): boolean {
     const { maxUnreadBytes, maxUnreadBytesPerConnection: limit } = this.#port.limits;
-    return total < maxUnreadBytes && connectionBytes < (total < maxUnreadBytes / 2 ? limit : limit / 128);
+    return (
+      totalBytes < maxUnreadBytes && connectionBytes < (totalBytes < maxUnreadBytes / 2 ? limit : limit / 128)
+    );
   }
 
   addUnread(bytes: number): void {
-    this.unread += bytes;
-    this.#port.unread += bytes;
+    this.unreadBytes += bytes;
+    this.#port.unreadBytes += bytes;
     if (bytes < 0) this.#port.wake();
   }
 
-  get maxUnread(): number {
+  get maxUnreadBytes(): number {
     return this.#port.limits.maxUnreadBytesPerConnection;
   }
 
   get allowsMoreExcess(): boolean {
-    return this.#port.excess < this.#port.limits.maxUnreadBytes;
+    return this.#port.excessBytes < this.#port.limits.maxUnreadBytes;
   }
 
   addExcess(bytes: number): void {
-    this.#port.excess += bytes;
+    this.#port.excessBytes += bytes;
     if (bytes >= 0 || !this.allowsMoreExcess) return;
     for (const resume of this.#port.excessWaiters) queueMicrotask(resume);
     this.#port.excessWaiters.clear();
@@ -122,11 +127,11 @@ export class ResponseShare {
   reserve(): () => void {
     const port = this.#port;
     const bytes = Math.ceil(port.limits.maxUnreadBytesPerConnection / 32);
-    this.#reserved += bytes;
-    port.reserved += bytes;
+    this.#reservedBytes += bytes;
+    port.reservedBytes += bytes;
     return port.expireSoon(() => {
-      this.#reserved -= bytes;
-      port.reserved -= bytes;
+      this.#reservedBytes -= bytes;
+      port.reservedBytes -= bytes;
       port.wake();
     });
   }

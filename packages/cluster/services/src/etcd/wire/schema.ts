@@ -11,7 +11,7 @@ export const messages = {
     revision: [3, 'int64'],
     raft_term: [4, 'uint64'],
   },
-  Done: { header: [1, 'Header'] },
+  HeaderResponse: { header: [1, 'Header'] },
   KeyValue: {
     key: [1, 'bytes'],
     create_revision: [2, 'int64'],
@@ -73,7 +73,7 @@ export const messages = {
   },
   TxnRequest: { compare: [1, 'Compare[]'], success: [2, 'RequestOp[]'], failure: [3, 'RequestOp[]'] },
   TxnResponse: { header: [1, 'Header'], succeeded: [2, 'bool'], responses: [3, 'ResponseOp[]'] },
-  AtRevision: { revision: [1, 'int64'] },
+  RevisionRequest: { revision: [1, 'int64'] },
 
   WatchRequest: {
     create_request: [1, 'WatchCreate', 'oneof'],

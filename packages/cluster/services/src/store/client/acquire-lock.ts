@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import type { Kinds } from '@synod/runtime/internal';
+import type { OptionKinds } from '@synod/runtime/internal';
 import { isNewCluster, ServiceError } from '../../protocol/errors.js';
 import { maxTimerMs, unlessAborted, withTimeout } from '../../util/async.js';
 import { checkFields, toBytes } from './arguments.js';
@@ -28,7 +28,7 @@ export interface LockOptions {
 }
 
 /** `campaign` takes the holder as a separate argument. */
-export const campaignKinds: Kinds<Omit<LockOptions, 'holder'>> = {
+export const campaignKinds: OptionKinds<Omit<LockOptions, 'holder'>> = {
   ttl: 'number',
   wait: 'number',
   signal: 'signal',
@@ -55,7 +55,7 @@ export async function lock(store: LockStore, name: string, options: LockOptions 
     holder,
     failsIfHeld: wait === 0,
     hasWaited: false,
-    cancelled: cancellation.signal,
+    cancelSignal: cancellation.signal,
   };
   const stop = (): void => cancellation.abort(signal?.reason);
   signal?.addEventListener('abort', stop);
@@ -98,7 +98,7 @@ interface LockRequest {
   /** Whether to fail instead of waiting for another holder. */
   failsIfHeld: boolean;
   /** Aborted when the caller gives up. */
-  readonly cancelled: AbortSignal;
+  readonly cancelSignal: AbortSignal;
   /** Whether another client was seen holding the lock. */
   hasWaited: boolean;
 }
@@ -117,13 +117,13 @@ async function acquireUnlessAborted(signal: AbortSignal, acquiring: Promise<Lock
 
 async function acquire(store: LockStore, ttl: number, request: LockRequest): Promise<Lock> {
   const lease = await store.lease(ttl);
-  const end = AbortSignal.any([lease.ended, request.cancelled]);
+  const stopSignal = AbortSignal.any([lease.ended, request.cancelSignal]);
   const { prefix } = request;
   const key = toBytes(prefix + String(lease.id));
   try {
     for (let token = await enqueue(lease, key, request.holder); ; ) {
       const { kvs, revision } = await store.range({ prefix }, { keysOnly: true, sort: 'create' });
-      end.throwIfAborted();
+      stopSignal.throwIfAborted();
       const position = kvs.findIndex(({ createRevision }) => createRevision === token);
       const predecessor = kvs[position - 1];
       // Another client has deleted the key, so rejoin at the end of the queue.
@@ -135,14 +135,14 @@ async function acquire(store: LockStore, ttl: number, request: LockRequest): Pro
       else if (request.failsIfHeld) throw lockHeldError(request.name);
       else {
         request.hasWaited = true;
-        await waitForDeletion(store, predecessor, revision + 1, end);
+        await waitForDeletion(store, predecessor, revision + 1, stopSignal);
       }
     }
   } catch (error) {
     const { aborted: isLost, reason } = lease.ended;
     // Revoke the lease, so that the next waiter need not wait for it to expire.
     await lease.revoke();
-    if (request.cancelled.aborted || !isLost) throw error;
+    if (request.cancelSignal.aborted || !isLost) throw error;
     // In a new cluster every waiter has lost its position, so start again.
     if (isNewCluster(reason)) return acquire(store, ttl, request);
     throw lockLostError();

@@ -1,4 +1,4 @@
-import { formatValue, type Kinds, optionProblem } from '@synod/runtime/internal';
+import { formatValue, type OptionKinds, optionProblem } from '@synod/runtime/internal';
 import { ServiceError } from '../../protocol/errors.js';
 import type { Bytes, KeyRange } from '../commands.js';
 import { prefixEnd } from '../keys.js';
@@ -32,7 +32,7 @@ function typeMismatch(value: unknown, expected: string): ServiceError {
 }
 
 /** As a key, the smallest key. As a range end, no upper bound. */
-const zero = Uint8Array.of(0);
+const zeroByte = Uint8Array.of(0);
 
 function isRange(keys: unknown): boolean {
   return typeof keys === 'object' && keys !== null && ('prefix' in keys || 'from' in keys);
@@ -47,13 +47,13 @@ export function toKeyRange(keys: Keys): KeyRange {
   if ('prefix' in keys) {
     checkFields(keys, { prefix: 'any' }, 'a prefix range');
     const key = toBytes(keys.prefix);
-    return key.length === 0 ? { key: zero, rangeEnd: zero } : { key, rangeEnd: prefixEnd(key) };
+    return key.length === 0 ? { key: zeroByte, rangeEnd: zeroByte } : { key, rangeEnd: prefixEnd(key) };
   }
   checkFields(keys, { from: 'any', to: 'any' }, 'a range');
   const from = toBytes(keys.from);
-  const to = keys.to === undefined ? zero : toBytes(keys.to);
+  const to = keys.to === undefined ? zeroByte : toBytes(keys.to);
   // An empty range end would select the single key `from`.
-  return to.length === 0 ? emptyRange : { key: from.length === 0 ? zero : from, rangeEnd: to };
+  return to.length === 0 ? emptyRange : { key: from.length === 0 ? zeroByte : from, rangeEnd: to };
 }
 
 /**
@@ -65,7 +65,7 @@ export function toKeyRange(keys: Keys): KeyRange {
  */
 export function checkFields<Fields extends object>(
   fields: Fields | undefined,
-  kinds: Kinds<Fields>,
+  kinds: OptionKinds<Fields>,
   owner: string,
 ): void {
   const problem = optionProblem(fields, kinds, owner);

@@ -1,4 +1,4 @@
-import type { Kinds } from '@synod/runtime/internal';
+import type { OptionKinds } from '@synod/runtime/internal';
 import { connectService, type ServiceClient } from '../../client/connect.js';
 import type { ServiceClientOptions } from '../../client/options.js';
 import type { ClientSession } from '../../client/session.js';
@@ -18,33 +18,33 @@ import { paginate, type ReadRange, readWholeRange, withBounds } from '../paginat
 import { defaultSettings } from '../settings.js';
 import { type LockOptions, lock, tryLock } from './acquire-lock.js';
 import { checkFields, type Data, type Keys, toBytes, toKeyRange } from './arguments.js';
-import { createGrantClient, type GrantClient } from './detached-leases.js';
+import { createDetachedLeaseClient, type DetachedLeaseClient } from './detached-leases.js';
 import { createElection, type Election } from './election.js';
 import type { Lock, LockLease, LockStore } from './held-lock.js';
 import type {
   Condition,
-  DeleteAnswer,
+  DeleteResponse,
   KeyValueClient,
-  NestedAnswer,
-  NestedPart,
+  NestedOperation,
   NestedTransaction,
-  PutAnswer,
+  NestedTransactionResponse,
   PutOptions,
-  RangeAnswer,
+  PutResponse,
   RangeOptions,
+  RangeResponse,
   ReadOptions,
-  Stored,
+  StoredKeyValue,
   Transaction,
-  TransactionAnswer,
+  TransactionResponse,
 } from './key-value.js';
-import { breakLock, type LockPlace, type LockState, listLocks } from './lock-queue.js';
+import { breakLock, type LockEntry, type LockState, listLocks } from './lock-queue.js';
 import { createVariable, type Variable } from './variable.js';
 import { watch } from './watch.js';
 
 /** A client of the key-value store, including the locks, elections and variables that are built on its keys. */
-export interface StoreClient extends KeyValueClient, GrantClient {
-  txn(transaction: Transaction): Promise<TransactionAnswer>;
-  txn(transaction: NestedTransaction): Promise<NestedAnswer>;
+export interface StoreClient extends KeyValueClient, DetachedLeaseClient {
+  txn(transaction: Transaction): Promise<TransactionResponse>;
+  txn(transaction: NestedTransaction): Promise<NestedTransactionResponse>;
   /** Waits for a lock and acquires it. */
   lock(name: string, options?: LockOptions): Promise<Lock>;
   /**
@@ -57,7 +57,7 @@ export interface StoreClient extends KeyValueClient, GrantClient {
    * Forcibly releases a lock; with `token`, only if its holder has that token. @returns the former holder, if the lock
    * was released
    */
-  breakLock(name: string, token?: number): Promise<LockPlace | undefined>;
+  breakLock(name: string, token?: number): Promise<LockEntry | undefined>;
   election(name: string): Election;
   variable(name: string): Variable;
   close(): Promise<void>;
@@ -78,7 +78,7 @@ export async function connectStore(
   return createStoreClient(await connectService(addresses, options));
 }
 
-const rangeKinds: Kinds<RangeOptions> = {
+const rangeKinds: OptionKinds<RangeOptions> = {
   revision: 'number',
   limit: 'number',
   keysOnly: 'flag',
@@ -91,9 +91,9 @@ const rangeKinds: Kinds<RangeOptions> = {
   maxCreateRevision: 'number',
 };
 
-const readKinds: Kinds<ReadOptions> = { stale: 'flag' };
+const readKinds: OptionKinds<ReadOptions> = { stale: 'flag' };
 
-const putKinds: Kinds<PutOptions> = {
+const putKinds: OptionKinds<PutOptions> = {
   lease: 'lease',
   leaseId: 'text',
   keepLease: 'flag',
@@ -101,15 +101,18 @@ const putKinds: Kinds<PutOptions> = {
   prevKv: 'flag',
 };
 /** Built once, because a read is so fast that building these per call would be measurable. */
-const rangeReadKinds: Kinds<RangeOptions & ReadOptions> = { ...rangeKinds, ...readKinds };
-const getKinds: Kinds<ReadOptions & Pick<RangeOptions, 'revision'>> = { ...readKinds, revision: 'number' };
+const rangeReadKinds: OptionKinds<RangeOptions & ReadOptions> = { ...rangeKinds, ...readKinds };
+const getKinds: OptionKinds<ReadOptions & Pick<RangeOptions, 'revision'>> = {
+  ...readKinds,
+  revision: 'number',
+};
 
 export function createStoreClient(service: StoreService): StoreClient {
   const rangeReader =
-    ({ stale }: ReadOptions): ReadRange<Stored> =>
+    ({ stale }: ReadOptions): ReadRange<StoredKeyValue> =>
     (query) =>
-      (stale === true ? service.readStale(query) : service.read(query)) as Promise<RangeAnswer>;
-  const range = async (keys: Keys, allOptions: RangeOptions & ReadOptions = {}): Promise<RangeAnswer> => {
+      (stale === true ? service.readStale(query) : service.read(query)) as Promise<RangeResponse>;
+  const range = async (keys: Keys, allOptions: RangeOptions & ReadOptions = {}): Promise<RangeResponse> => {
     checkFields(allOptions, rangeReadKinds, 'range');
     const { stale, ...options } = allOptions;
     return readWholeRange(rangeReader({ stale }), toRangeQuery(keys, options));
@@ -117,10 +120,10 @@ export function createStoreClient(service: StoreService): StoreClient {
   const store: StoreClient & LockStore = {
     range,
     list: (keys, options) => list(rangeReader, keys, options),
-    ...createGrantClient(service),
+    ...createDetachedLeaseClient(service),
     async put(key, value, options) {
       checkFields(options, putKinds, 'put');
-      return (await service.execute(toPut(key, value, options))) as PutAnswer;
+      return (await service.execute(toPut(key, value, options))) as PutResponse;
     },
     async get(key, options) {
       checkFields(options, getKinds, 'get');
@@ -128,7 +131,7 @@ export function createStoreClient(service: StoreService): StoreClient {
     },
     async delete(keys, options) {
       checkFields(options, { prevKv: 'flag' }, 'delete');
-      return (await service.execute({ type: 'delete', ...toKeyRange(keys), ...options })) as DeleteAnswer;
+      return (await service.execute({ type: 'delete', ...toKeyRange(keys), ...options })) as DeleteResponse;
     },
     txn: createTxn(service),
     watch: (keys, options) => watch(service, keys, options),
@@ -190,7 +193,7 @@ function toPut(key: Data, value: Data, options: PutOptions = {}): OperationV2 & 
 
 function createTxn(runner: { execute(command: CommandV2): Promise<unknown> }): StoreClient['txn'] {
   return async (transaction: NestedTransaction) =>
-    (await runner.execute(toTransaction(transaction))) as TransactionAnswer;
+    (await runner.execute(toTransaction(transaction))) as TransactionResponse;
 }
 
 function createLease(service: StoreService, session: ClientSession, ttl: number): LockLease {
@@ -212,10 +215,10 @@ function createLease(service: StoreService, session: ClientSession, ttl: number)
 
 /** Iterates over a range page by page. All pages are read at the revision of the first. */
 export async function* list(
-  rangeReader: (options: ReadOptions) => ReadRange<Stored>,
+  rangeReader: (options: ReadOptions) => ReadRange<StoredKeyValue>,
   keys: Keys,
   allOptions: ReadOptions & Pick<RangeOptions, 'revision' | 'limit' | 'keysOnly'> = {},
-): AsyncGenerator<Stored, void, undefined> {
+): AsyncGenerator<StoredKeyValue, void, undefined> {
   checkFields(allOptions, { ...readKinds, revision: 'number', limit: 'number', keysOnly: 'flag' }, 'list');
   const { stale, ...options } = allOptions;
   // The store would treat 0 as no limit.
@@ -227,17 +230,21 @@ function toRangeQuery(keys: Keys, options: RangeOptions): AnyRange {
   return withBounds({ type: 'range', ...toKeyRange(keys), ...options });
 }
 
-type Part<Type> = NestedPart & { readonly type: Type };
+type OperationOfType<Type> = NestedOperation & { readonly type: Type };
 
-const transactionKinds: Kinds<NestedTransaction> = { compare: 'list', success: 'list', failure: 'list' };
-const conditionKinds: Kinds<Condition> = {
+const transactionKinds: OptionKinds<NestedTransaction> = {
+  compare: 'list',
+  success: 'list',
+  failure: 'list',
+};
+const conditionKinds: OptionKinds<Condition> = {
   key: 'any',
   rangeEnd: 'any',
   target: 'any',
   result: 'any',
   value: 'any',
 };
-const partKinds: { readonly [Type in NestedPart['type']]?: Kinds<Part<Type>> } = {
+const operationKinds: { readonly [Type in NestedOperation['type']]?: OptionKinds<OperationOfType<Type>> } = {
   put: { type: 'text', key: 'any', value: 'any', ...putKinds },
   delete: { type: 'text', keys: 'any', prevKv: 'flag' },
   range: { type: 'text', keys: 'any', ...rangeKinds },
@@ -246,7 +253,7 @@ const partKinds: { readonly [Type in NestedPart['type']]?: Kinds<Part<Type>> } =
 
 /**
  * Converts a transaction to a command. The store validates the field values. @throws ServiceError with the path of the
- * invalid part
+ * invalid field
  */
 function toTransaction(transaction: NestedTransaction): TransactionV2 {
   checkFields(transaction, transactionKinds, 'a transaction');
@@ -285,14 +292,18 @@ function toComparison(condition: Condition): ComparisonV2 {
   return { ...condition, key: toBytes(key), value: operand };
 }
 
-function toOperation(part: NestedPart): OperationV2 {
-  const kinds = partKinds[part.type];
+function toOperation(operation: NestedOperation): OperationV2 {
+  const kinds = operationKinds[operation.type];
   if (kinds === undefined)
     throw new ServiceError('bad-request', 'the operation type must be put, delete, range or txn.');
-  checkFields<NestedPart>(part, kinds, part.type);
-  if (part.type === 'put') return toPut(part.key, part.value, part);
-  if (part.type === 'txn')
-    return toTransaction({ compare: part.compare, success: part.success, failure: part.failure });
-  const { keys, ...rest } = part;
+  checkFields<NestedOperation>(operation, kinds, operation.type);
+  if (operation.type === 'put') return toPut(operation.key, operation.value, operation);
+  if (operation.type === 'txn')
+    return toTransaction({
+      compare: operation.compare,
+      success: operation.success,
+      failure: operation.failure,
+    });
+  const { keys, ...rest } = operation;
   return rest.type === 'range' ? toRangeQuery(keys, rest) : { ...rest, ...toKeyRange(keys) };
 }

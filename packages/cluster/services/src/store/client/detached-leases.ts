@@ -1,5 +1,5 @@
 import type { ServiceClient } from '../../client/connect.js';
-import type { CommandV2, GrantReply, QueryV2 } from '../commands-v2.js';
+import type { CommandV2, DetachedLeaseReply, QueryV2 } from '../commands-v2.js';
 import { randomLeaseId } from '../parse-fields.js';
 import { checkFields } from './arguments.js';
 
@@ -7,7 +7,7 @@ import { checkFields } from './arguments.js';
  * Detached leases, as in etcd: any client can renew or revoke one, and it outlives the client that granted it.
  * Durations are in milliseconds.
  */
-export interface GrantClient {
+export interface DetachedLeaseClient {
   /**
    * Grants a lease. It expires, and its keys are deleted, if it is not renewed within `ttl`.
    *
@@ -26,7 +26,9 @@ export interface GrantClient {
   grants(): Promise<readonly string[]>;
 }
 
-export function createGrantClient(service: ServiceClient<CommandV2, unknown, QueryV2, object>): GrantClient {
+export function createDetachedLeaseClient(
+  service: ServiceClient<CommandV2, unknown, QueryV2, object>,
+): DetachedLeaseClient {
   return {
     async grant(ttl, options = {}) {
       checkFields(options, { id: 'text' }, 'grant');
@@ -37,7 +39,11 @@ export function createGrantClient(service: ServiceClient<CommandV2, unknown, Que
     renew: async (id) => void (await service.execute({ type: 'renew', id })),
     revoke: async (id) => void (await service.execute({ type: 'revoke', id })),
     async timeToLive(id) {
-      const { ttl, left, keys } = (await service.read({ type: 'grant', id, keys: true })) as GrantReply;
+      const { ttl, left, keys } = (await service.read({
+        type: 'grant',
+        id,
+        keys: true,
+      })) as DetachedLeaseReply;
       return { ttl, left, keys: keys as readonly Buffer[] };
     },
     async grants() {

@@ -2,19 +2,19 @@ import { ServiceError } from '../../protocol/errors.js';
 import { campaignKinds, type LockOptions, lock } from './acquire-lock.js';
 import { checkFields } from './arguments.js';
 import type { Lock, LockStore } from './held-lock.js';
-import type { KeyValueClient, Stored } from './key-value.js';
-import { type LockPlace, lockPrefix, sortByCreation, toLockEntry } from './lock-queue.js';
+import type { KeyValueClient, StoredKeyValue } from './key-value.js';
+import { type LockEntry, lockPrefix, sortByCreation, toLockEntry } from './lock-queue.js';
 
 /** A leader election, implemented as a lock. The holder is the leader and publishes a value, such as its address. */
 export interface Election {
   /** Waits until this client is the leader. Other clients see the value as `holder`. Call `release` to resign. */
   campaign(value: string, options?: Omit<LockOptions, 'holder'>): Promise<Lock>;
   /** Returns the current leader, if there is one. */
-  leader(): Promise<LockPlace | undefined>;
+  leader(): Promise<LockEntry | undefined>;
   /** Iterates over the leaders, starting with the current one. It yields undefined when there is no leader. */
   leaders(options?: {
     readonly signal?: AbortSignal | undefined;
-  }): AsyncIterableIterator<LockPlace | undefined>;
+  }): AsyncIterableIterator<LockEntry | undefined>;
 }
 
 export function createElection(store: LockStore & Pick<KeyValueClient, 'list'>, name: string): Election {
@@ -42,11 +42,11 @@ async function* leaders(
   store: Pick<KeyValueClient, 'range' | 'watch'>,
   keys: { readonly prefix: string },
   signal: AbortSignal | undefined,
-): AsyncGenerator<LockPlace | undefined, void, undefined> {
+): AsyncGenerator<LockEntry | undefined, void, undefined> {
   // Undefined until the first result, so that an initial lack of a leader is reported too.
   let lastReported: string | undefined;
-  const queue = new Map<string, Stored>();
-  function* reportChange(): Generator<LockPlace | undefined, void, undefined> {
+  const queue = new Map<string, StoredKeyValue>();
+  function* reportChange(): Generator<LockEntry | undefined, void, undefined> {
     const [first] = sortByCreation(queue.values());
     const leader = first && toLockEntry(first);
     // Ignore `since`, because a new leader rewrites its key to update it.

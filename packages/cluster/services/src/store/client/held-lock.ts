@@ -1,6 +1,6 @@
 import { clientClosedError, isNewCluster, ServiceError } from '../../protocol/errors.js';
 import { backoffWithJitter } from '../../util/async.js';
-import type { Condition, KeyValueClient, Lease, Stored } from './key-value.js';
+import type { Condition, KeyValueClient, Lease, StoredKeyValue } from './key-value.js';
 import { encodeLockValue } from './lock-queue.js';
 import { CompactedError } from './watch.js';
 
@@ -37,7 +37,7 @@ export interface LockLease extends Lease, Pick<KeyValueClient, 'txn'> {}
  */
 export async function waitForDeletion(
   store: LockStore,
-  { key, createRevision }: Pick<Stored, 'key' | 'createRevision'>,
+  { key, createRevision }: Pick<StoredKeyValue, 'key' | 'createRevision'>,
   from: number,
   signal: AbortSignal,
   onPut?: (lease: number) => void,
@@ -83,13 +83,15 @@ export function createHeldLock(
 ): Lock {
   const held: Condition = { key, target: 'create', result: '=', value: token };
   const since = Date.now();
-  const loss = new AbortController();
-  const released = new AbortController();
-  const lose = (reason: string): void => {
-    if (!released.signal.aborted) loss.abort(lockLostError(reason));
+  const lostController = new AbortController();
+  const releaseController = new AbortController();
+  const markLost = (reason: string): void => {
+    if (!releaseController.signal.aborted) lostController.abort(lockLostError(reason));
   };
   const onLeaseEnded = (): void =>
-    lose(isNewCluster(lease.ended.reason) ? 'a new cluster has replaced the old one.' : leaseExpiredReason);
+    markLost(
+      isNewCluster(lease.ended.reason) ? 'a new cluster has replaced the old one.' : leaseExpiredReason,
+    );
   const write = (): void => {
     const put = { type: 'put', key, value: encodeLockValue(holder, since), lease: lease.id } as const;
     // Errors can be ignored: the value is only informational.
@@ -97,12 +99,12 @@ export function createHeldLock(
   };
   // If another client overwrites the key without the lease, it would never expire.
   const onPut = (leaseId: number): void => (leaseId === lease.id ? undefined : write());
-  const end = AbortSignal.any([lease.ended, released.signal]);
+  const stopSignal = AbortSignal.any([lease.ended, releaseController.signal]);
   const ownKey = { key: Buffer.from(key), createRevision: token };
   // Node retains a composite signal as long as it has listeners, so do not listen to `end`.
   lease.ended.addEventListener('abort', onLeaseEnded);
-  retryUntilAborted(() => waitForDeletion(store, ownKey, revision + 1, end, onPut), end).then(
-    () => lose('its key was deleted.'),
+  retryUntilAborted(() => waitForDeletion(store, ownKey, revision + 1, stopSignal, onPut), stopSignal).then(
+    () => markLost('its key was deleted.'),
     () => undefined,
   );
   // The key still records when the wait started, and should record when the lock was acquired.
@@ -113,10 +115,10 @@ export function createHeldLock(
     get lost() {
       // After a process pause, the caller may run before any timer has.
       if (lease.ended.aborted) onLeaseEnded();
-      return loss.signal;
+      return lostController.signal;
     },
     async release() {
-      released.abort();
+      releaseController.abort();
       await lease.revoke();
     },
   };

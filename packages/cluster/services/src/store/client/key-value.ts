@@ -1,17 +1,17 @@
 import type {
   Comparison,
   KeyValue,
-  RangeQuestion,
+  RangeQuery,
   RangeReply,
   RevisionBounds,
-  StoreAnswer,
+  StoreResult,
   StoreSize,
   WatchReply,
 } from '../commands.js';
 import type { Data, Keys } from './arguments.js';
 
 /** A key-value pair as the client returns it. `String(value)` decodes the value as UTF-8. */
-export interface Stored extends KeyValue {
+export interface StoredKeyValue extends KeyValue {
   readonly key: Buffer;
   readonly value: Buffer;
 }
@@ -32,7 +32,7 @@ export interface PutOptions {
 }
 
 /** `revision` reads the store as of that revision. Keys are returned in byte order, unless `sort` is given. */
-export type RangeOptions = Omit<RangeQuestion, 'type' | 'key' | 'rangeEnd'> & RevisionBounds;
+export type RangeOptions = Omit<RangeQuery, 'type' | 'key' | 'rangeEnd'> & RevisionBounds;
 
 export interface ReadOptions {
   /**
@@ -42,11 +42,11 @@ export interface ReadOptions {
 }
 
 /** The store's response to a command of this type, with Buffers for bytes. */
-type ResponseTo<Type> = Omit<Extract<StoreAnswer<Stored>, { readonly type: Type }>, 'type'>;
+type ResponseTo<Type> = Omit<Extract<StoreResult<StoredKeyValue>, { readonly type: Type }>, 'type'>;
 
-export type PutAnswer = ResponseTo<'put'>;
-export type DeleteAnswer = ResponseTo<'delete'>;
-export type RangeAnswer = RangeReply<Stored>;
+export type PutResponse = ResponseTo<'put'>;
+export type DeleteResponse = ResponseTo<'delete'>;
+export type RangeResponse = RangeReply<StoredKeyValue>;
 
 /**
  * A comparison in a transaction. For a missing key, the revisions, version and lease are 0. A detached lease is given
@@ -57,7 +57,7 @@ export interface Condition extends Omit<Comparison, 'key' | 'value'> {
   readonly value: Data | number;
 }
 
-export type TransactionPart =
+export type TransactionOperation =
   | ({ readonly type: 'put'; readonly key: Data; readonly value: Data } & PutOptions)
   | { readonly type: 'delete'; readonly keys: Keys; readonly prevKv?: boolean | undefined }
   | ({ readonly type: 'range'; readonly keys: Keys } & RangeOptions);
@@ -65,27 +65,30 @@ export type TransactionPart =
 /** Runs `success` if all comparisons hold, and otherwise `failure`, atomically and in one revision. */
 export interface Transaction {
   readonly compare?: readonly Condition[] | undefined;
-  readonly success?: readonly TransactionPart[] | undefined;
-  readonly failure?: readonly TransactionPart[] | undefined;
+  readonly success?: readonly TransactionOperation[] | undefined;
+  readonly failure?: readonly TransactionOperation[] | undefined;
 }
 
 /** `responses` has one response for each operation of the branch that ran. */
-export interface TransactionAnswer extends Omit<ResponseTo<'txn'>, 'responses'> {
-  readonly responses: readonly Extract<StoreAnswer<Stored>, { readonly type: TransactionPart['type'] }>[];
+export interface TransactionResponse extends Omit<ResponseTo<'txn'>, 'responses'> {
+  readonly responses: readonly Extract<
+    StoreResult<StoredKeyValue>,
+    { readonly type: TransactionOperation['type'] }
+  >[];
 }
 
 /** A transaction that contains others. All comparisons see the store as it was before the outermost transaction. */
 export interface NestedTransaction extends Pick<Transaction, 'compare'> {
-  readonly success?: readonly NestedPart[] | undefined;
-  readonly failure?: readonly NestedPart[] | undefined;
+  readonly success?: readonly NestedOperation[] | undefined;
+  readonly failure?: readonly NestedOperation[] | undefined;
 }
 
-export type NestedPart = TransactionPart | ({ readonly type: 'txn' } & NestedTransaction);
+export type NestedOperation = TransactionOperation | ({ readonly type: 'txn' } & NestedTransaction);
 
-export interface NestedAnswer extends Omit<TransactionAnswer, 'responses'> {
+export interface NestedTransactionResponse extends Omit<TransactionResponse, 'responses'> {
   readonly responses: readonly (
-    | TransactionAnswer['responses'][number]
-    | ({ readonly type: 'txn' } & NestedAnswer)
+    | TransactionResponse['responses'][number]
+    | ({ readonly type: 'txn' } & NestedTransactionResponse)
   )[];
 }
 
@@ -113,7 +116,7 @@ export interface QuotaLimits {
 }
 
 /** All events of one revision, or a progress notification without events. The `kv` of a deletion has an empty value. */
-export type Changes = WatchReply<Stored>;
+export type WatchResponse = WatchReply<StoredKeyValue>;
 
 /** A session lease, which keys can be attached to. The client keeps it alive until `revoke`. */
 export interface Lease {
@@ -130,23 +133,23 @@ export interface Lease {
 
 /** The key-value operations of the store. A failed call rejects with a `ServiceError`. */
 export interface KeyValueClient {
-  put(key: Data, value: Data, options?: PutOptions): Promise<PutAnswer>;
+  put(key: Data, value: Data, options?: PutOptions): Promise<PutResponse>;
   /** Returns undefined if there is no such key. */
-  get(key: Data, options?: ReadOptions & Pick<RangeOptions, 'revision'>): Promise<Stored | undefined>;
+  get(key: Data, options?: ReadOptions & Pick<RangeOptions, 'revision'>): Promise<StoredKeyValue | undefined>;
   /** Reads a range of any size. A large result is fetched in pages and assembled in memory. */
-  range(keys: Keys, options?: RangeOptions & ReadOptions): Promise<RangeAnswer>;
+  range(keys: Keys, options?: RangeOptions & ReadOptions): Promise<RangeResponse>;
   /** Iterates over any number of keys in byte order, all at one revision. */
   list(
     keys: Keys,
     options?: ReadOptions & Pick<RangeOptions, 'revision' | 'limit' | 'keysOnly'>,
-  ): AsyncIterableIterator<Stored>;
-  delete(keys: Keys, options?: Pick<PutOptions, 'prevKv'>): Promise<DeleteAnswer>;
-  txn(transaction: Transaction): Promise<TransactionAnswer>;
+  ): AsyncIterableIterator<StoredKeyValue>;
+  delete(keys: Keys, options?: Pick<PutOptions, 'prevKv'>): Promise<DeleteResponse>;
+  txn(transaction: Transaction): Promise<TransactionResponse>;
   /**
    * Iterates over changes in revision order, without gaps or duplicates. @throws CompactedError if changes were
    * compacted before delivery
    */
-  watch(keys: Keys, options?: WatchOptions): AsyncIterableIterator<Changes>;
+  watch(keys: Keys, options?: WatchOptions): AsyncIterableIterator<WatchResponse>;
   /** Discards the history before this revision. */
   compact(revision: number): Promise<void>;
   /** Applies the given limits for data (`bytes`) and for `history`, and returns the size of the store. */

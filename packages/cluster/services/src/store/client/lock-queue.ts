@@ -1,8 +1,8 @@
 import { checkName } from './arguments.js';
-import type { KeyValueClient, Stored } from './key-value.js';
+import type { KeyValueClient, StoredKeyValue } from './key-value.js';
 
 /** The holder of a lock, or a client that is waiting for it. */
-export interface LockPlace {
+export interface LockEntry {
   /** The fencing token that it has or will have as the holder. The entry with the lowest token holds the lock. */
   readonly token: number;
   /** The client's description of itself; empty if it gave none. */
@@ -12,10 +12,10 @@ export interface LockPlace {
 }
 
 /** A held lock and its queue. */
-export interface LockState extends LockPlace {
+export interface LockState extends LockEntry {
   readonly name: string;
   /** The waiters, in the order in which they will acquire the lock. */
-  readonly waiting: readonly LockPlace[];
+  readonly waiting: readonly LockEntry[];
 }
 
 /**
@@ -33,7 +33,7 @@ export function encodeLockValue(holder: string, since: number = Date.now()): str
   return JSON.stringify({ holder, since });
 }
 
-export function toLockEntry({ createRevision: token, value }: Stored): LockPlace {
+export function toLockEntry({ createRevision: token, value }: StoredKeyValue): LockEntry {
   const { holder, since } = parseLockValue(String(value));
   return {
     token,
@@ -56,7 +56,7 @@ export async function listLocks(
   store: Pick<KeyValueClient, 'list'>,
   onlyName?: string,
 ): Promise<readonly LockState[]> {
-  const queues = new Map<string, Stored[]>();
+  const queues = new Map<string, StoredKeyValue[]>();
   for await (const kv of store.list({ prefix: onlyName === undefined ? 'lock/' : lockPrefix(onlyName) })) {
     const name = /^lock\/((?:[^%/]|%25|%2F)*)\/[^/]+$/.exec(String(kv.key))?.[1];
     if (name === undefined) continue;
@@ -71,7 +71,7 @@ export async function listLocks(
 }
 
 /** The oldest key holds the lock. */
-export function sortByCreation(queue: Iterable<Stored>): readonly Stored[] {
+export function sortByCreation(queue: Iterable<StoredKeyValue>): readonly StoredKeyValue[] {
   return [...queue].toSorted((a, b) => a.createRevision - b.createRevision);
 }
 
@@ -86,7 +86,7 @@ export async function breakLock(
   store: Pick<KeyValueClient, 'range' | 'txn'>,
   name: string,
   token?: number,
-): Promise<LockPlace | undefined> {
+): Promise<LockEntry | undefined> {
   const { kvs } = await store.range({ prefix: lockPrefix(name) }, { sort: 'create', limit: 1 });
   const [first] = kvs;
   if (first === undefined || (token !== undefined && token !== first.createRevision)) return undefined;

@@ -1,6 +1,6 @@
 import { connectLog, type LogStatus } from '@synod/log';
 import type { ChannelOptions } from '@synod/runtime';
-import { checkOptions, type Kinds } from '@synod/runtime/internal';
+import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import {
   createDialer,
   createMemberConnection,
@@ -34,7 +34,7 @@ export interface MemberStatusOptions extends Omit<ChannelOptions, 'limits' | 'co
   readonly timeout: number;
 }
 
-const optionKinds: Kinds<MemberStatusOptions> = { timeout: 'time', cluster: 'text', tls: 'object' };
+const optionKinds: OptionKinds<MemberStatusOptions> = { timeout: 'time', cluster: 'text', tls: 'object' };
 
 /**
  * Requests the status of all members concurrently: those at the given addresses, and every member that they list.

@@ -26,7 +26,7 @@ export function createVariable(store: Pick<KeyValueClient, 'get' | 'put' | 'txn'
   // Numbers are accepted as names for compatibility.
   if (typeof name !== 'number') checkName(name, 'a variable');
   const key = `var/${name}`;
-  const decided = `decided/${name}`;
+  const decidedKey = `decided/${name}`;
   const readString = async (from: string): Promise<string | undefined> =>
     (await store.get(from))?.value.toString();
   return {
@@ -47,13 +47,13 @@ export function createVariable(store: Pick<KeyValueClient, 'get' | 'put' | 'txn'
     },
     async propose(value) {
       const { responses } = await store.txn({
-        compare: [{ key: decided, target: 'create', result: '=', value: 0 }],
-        success: [{ type: 'put', key: decided, value }],
-        failure: [{ type: 'range', keys: decided }],
+        compare: [{ key: decidedKey, target: 'create', result: '=', value: 0 }],
+        success: [{ type: 'put', key: decidedKey, value }],
+        failure: [{ type: 'range', keys: decidedKey }],
       });
       const [existing] = responses;
       return existing?.type === 'range' ? String(existing.kvs[0]?.value) : value;
     },
-    query: () => readString(decided),
+    query: () => readString(decidedKey),
   };
 }

@@ -1,10 +1,10 @@
-import type { Kinds } from '@synod/runtime/internal';
+import type { OptionKinds } from '@synod/runtime/internal';
 import type { ServiceClient } from '../../client/connect.js';
 import { isNewCluster, newClusterError, ServiceError } from '../../protocol/errors.js';
 import { unlessAborted } from '../../util/async.js';
-import type { StoreQuestion, StoreReply } from '../commands.js';
+import type { StoreQuery, StoreReply } from '../commands.js';
 import { checkFields, type Keys, toKeyRange } from './arguments.js';
-import type { Changes, WatchOptions } from './key-value.js';
+import type { WatchOptions, WatchResponse } from './key-value.js';
 
 const rereadAdvice = 'Read the keys again, then watch from the revision after that read';
 
@@ -21,9 +21,9 @@ export class CompactedError extends ServiceError {
   }
 }
 
-type Service = Pick<ServiceClient<unknown, unknown, StoreQuestion, object>, 'read' | 'subscribe'>;
+type Service = Pick<ServiceClient<unknown, unknown, StoreQuery, object>, 'read' | 'subscribe'>;
 
-const optionKinds: Kinds<WatchOptions> = {
+const optionKinds: OptionKinds<WatchOptions> = {
   revision: 'number',
   prevKv: 'flag',
   progress: 'flag',
@@ -38,7 +38,7 @@ export function watch(
   service: Service,
   keys: Keys,
   options: WatchOptions = {},
-): AsyncGenerator<Changes, void, undefined> {
+): AsyncGenerator<WatchResponse, void, undefined> {
   checkFields(options, optionKinds, 'watch');
   const { prevKv, signal } = options;
   const range = toKeyRange(keys);
@@ -46,7 +46,7 @@ export function watch(
   const startRevision = options.revision ?? readStatus(service).then(({ revision }) => revision + 1);
   if (typeof startRevision !== 'number') startRevision.catch(() => undefined);
   const cursor = { next: 0 };
-  const query = (): StoreQuestion => ({ type: 'watch', ...range, revision: cursor.next, prevKv });
+  const query = (): StoreQuery => ({ type: 'watch', ...range, revision: cursor.next, prevKv });
   // Subscribe now too, which binds the watch to this cluster: its revisions are meaningless in a later one.
   return changesFrom(service, service.subscribe(query, signal), cursor, startRevision, options);
 }
@@ -57,7 +57,7 @@ async function* changesFrom(
   cursor: { next: number },
   startRevision: number | Promise<number>,
   { progress, signal }: WatchOptions,
-): AsyncGenerator<Changes, void, undefined> {
+): AsyncGenerator<WatchResponse, void, undefined> {
   const first = await unlessAborted(signal, Promise.resolve(startRevision)).catch((error: unknown) => {
     if (signal?.aborted !== true) throw error;
   });
@@ -66,7 +66,7 @@ async function* changesFrom(
   let lastRevision = 0;
   try {
     for await (const reply of replies) {
-      const changes = reply as Changes;
+      const changes = reply as WatchResponse;
       cursor.next = Math.max(cursor.next, changes.revision + 1);
       // The store sends progress notifications, and repeats them after each reconnection.
       if (changes.events.length === 0 && (progress !== true || changes.revision <= lastRevision)) continue;

@@ -18,18 +18,19 @@ const effects: Readonly<Record<AlarmType, string>> = {
 export function reportAlarms(service: Service, log: NodeLog, stopped: Promise<void>): Service {
   let logged: readonly AlarmType[] = [];
   const status = (): ServiceStatus => {
-    const plain = service.status();
+    const baseStatus = service.status();
     const { alarms: raised } = new ClusterMetadata(service.machine.query({ type: 'notes' }));
     const alarms = alarmTypes.filter(
       (type) =>
-        raised.some(({ alarm }) => alarm === type) || (type === 'CORRUPT' && plain.different !== undefined),
+        raised.some(({ alarm }) => alarm === type) ||
+        (type === 'CORRUPT' && baseStatus.different !== undefined),
     );
     for (const alarm of alarmTypes) {
       const isActive = alarms.includes(alarm);
       if (isActive !== logged.includes(alarm)) logChange(log, alarm, isActive);
     }
     logged = alarms;
-    return { ...plain, alarms };
+    return { ...baseStatus, alarms };
   };
   const timer = setInterval(status, intervalMs).unref();
   const stop = (): void => clearInterval(timer);

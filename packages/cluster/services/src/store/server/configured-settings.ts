@@ -3,7 +3,13 @@ import { formatValue } from '@synod/runtime/internal';
 import type { StoreSettings, StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { noHistoryLimit } from '../history-limit.js';
-import { defaultSettings, type SettingName, settingNames, settingNote, settingProblem } from '../settings.js';
+import {
+  defaultSettings,
+  type SettingName,
+  settingNames,
+  settingNoteName,
+  settingProblem,
+} from '../settings.js';
 
 /** Separates the store's settings from a member's other options. @throws RuntimeError `bad-option` */
 export function splitSettings<Options extends StoreSettings>(
@@ -53,13 +59,13 @@ export interface SettingsView {
 }
 
 /** The note in which a member records the configuration that it last applied. */
-export function recordNote(id: string): string {
+export function recordNoteName(id: string): string {
   return `configured ${id}`;
 }
 
 function readRecord(notes: SettingsView['notes'], id: string): StoreSettings | undefined {
   try {
-    return readSettings(JSON.parse(notes.get(recordNote(id)) ?? '') as StoreSettings);
+    return readSettings(JSON.parse(notes.get(recordNoteName(id)) ?? '') as StoreSettings);
   } catch {
     // There is no record, or a client has overwritten it.
     return undefined;
@@ -90,7 +96,7 @@ export function editedSettings(configured: StoreSettings, view: SettingsView): r
 export function settingsCommands(configured: StoreSettings, view: SettingsView): readonly CommandV2[] {
   const commands = editedSettings(configured, view).flatMap((name) => commandsFor(name, configured));
   const text = Object.keys(configured).length === 0 ? undefined : JSON.stringify(configured);
-  const name = recordNote(view.id);
+  const name = recordNoteName(view.id);
   return view.notes.get(name) === text ? commands : [...commands, { type: 'note', name, text }];
 }
 
@@ -100,12 +106,12 @@ function commandsFor(name: SettingName, configured: StoreSettings): readonly Com
   if (name === 'historyBytes')
     return [configured[name] === undefined ? automatic : { type: 'quota', history: configured[name] }];
   if (name === 'historyRetentionSeconds')
-    return [{ type: 'note', name: settingNote(name), text: configured[name]?.toString() }];
+    return [{ type: 'note', name: settingNoteName(name), text: configured[name]?.toString() }];
   // These notes are never deleted, because they stop earlier versions from opening data that they would treat
   // differently.
   const note = {
     type: 'note',
-    name: settingNote(name),
+    name: settingNoteName(name),
     text: String(configured[name] ?? defaultSettings[name]),
   } as const;
   // A fixed history limit would still compact.

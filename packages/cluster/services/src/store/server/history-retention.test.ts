@@ -6,7 +6,7 @@ import { storeV2 } from '../state-machine.js';
 import { HistoryRetention, type RetentionView } from './history-retention.js';
 
 const mebibyte = 1024 ** 2;
-const allowance = 64 * mebibyte;
+const baseHistoryBytes = 64 * mebibyte;
 const value = Buffer.alloc(mebibyte);
 
 /** A store and the retention of its leader, with a manual clock. */
@@ -15,7 +15,8 @@ function createManagedStore(memoryBytes = Infinity) {
   const retention = new HistoryRetention(memoryBytes);
   const apply = (command: CommandV2) => store.apply(command, { index: 1, session: 1, isOpen: () => true });
   const size = () => store.query({ type: 'status' }) as StoreSize;
-  const queryRetention = (keep?: number) => store.query({ type: 'retention', keep }) as RetentionReply;
+  const queryRetention = (keepBytes?: number) =>
+    store.query({ type: 'retention', keepBytes }) as RetentionReply;
   const status: { -readonly [Name in keyof RetentionView['status']]: RetentionView['status'][Name] } = {
     role: 'leading',
     ledger: 4,
@@ -77,14 +78,14 @@ describe('by default', () => {
   it('keeps only 64 MiB on a machine with little memory or disk space', () => {
     const small = createManagedStore(600 * mebibyte);
     small.tick();
-    expect(small.size().historyQuota).toBe(allowance);
+    expect(small.size().historyQuota).toBe(baseHistoryBytes);
     for (const disk of [{ short: true }, { space: { free: 700 * mebibyte, total: Infinity, data: 0 } }]) {
       const { tick, size, status } = createManagedStore();
       tick();
-      expect(size().historyQuota).toBeGreaterThan(allowance);
+      expect(size().historyQuota).toBeGreaterThan(baseHistoryBytes);
       Object.assign(status, disk);
       tick();
-      expect(size().historyQuota).toBe(allowance);
+      expect(size().historyQuota).toBe(baseHistoryBytes);
     }
   });
 
@@ -93,7 +94,7 @@ describe('by default', () => {
     const isLiftedAt = (ledger: number, role: typeof status.role): boolean => {
       Object.assign(status, { ledger, role });
       tick();
-      return size().historyQuota > allowance;
+      return size().historyQuota > baseHistoryBytes;
     };
     expect([isLiftedAt(3, 'leading'), isLiftedAt(2, 'leading'), isLiftedAt(4, 'follower')]).not.toContain(
       true,
@@ -104,7 +105,7 @@ describe('by default', () => {
   });
 });
 
-it.each([1000, allowance, Number.MAX_SAFE_INTEGER])(
+it.each([1000, baseHistoryBytes, Number.MAX_SAFE_INTEGER])(
   'respects a fixed limit of %i bytes, also after a restart, until it is reset',
   async (history) => {
     const { apply, tick, size, reload, next } = createManagedStore();
@@ -116,7 +117,7 @@ it.each([1000, allowance, Number.MAX_SAFE_INTEGER])(
     await reload();
     tick();
     expect(size().historyQuota).toBe(history);
-    apply({ type: 'quota', history: allowance, mode: 'auto' });
+    apply({ type: 'quota', history: baseHistoryBytes, mode: 'auto' });
     tick();
     await reload();
     expect(size().historyQuota).toBe(size().quota);

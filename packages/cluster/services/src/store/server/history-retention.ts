@@ -3,7 +3,7 @@ import type { ServiceStatus } from '../../protocol/status.js';
 import type { StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { isManagedLimit, noHistoryLimit } from '../history-limit.js';
-import { defaultSettings, settingNote } from '../settings.js';
+import { defaultSettings, settingNoteName } from '../settings.js';
 
 /** The log format version (`status.ledger`) from which members manage retention and support all settings. */
 export const settingsVersion = 4;
@@ -11,11 +11,12 @@ export const settingsVersion = 4;
 /** A member's view of the store and the cluster. */
 export interface RetentionView {
   readonly size: StoreSize;
-  readonly retention: (keep?: number) => RetentionReply;
+  readonly retention: (keepBytes?: number) => RetentionReply;
   readonly status: Pick<ServiceStatus, 'role' | 'ledger' | 'short' | 'space'>;
 }
 
-const allowance = defaultSettings.historyBytes;
+/** The history that is kept whatever its age and however full the store is. */
+const baseHistoryBytes = defaultSettings.historyBytes;
 
 /** Memory and disk space that are not available for data. */
 const reserveBytes = 512 * 1024 ** 2;
@@ -31,7 +32,7 @@ export class HistoryRetention {
   /** The store's revision at earlier times, oldest first. After a restart, all history counts as new. */
   readonly #samples: { readonly time: number; readonly revision: number }[] = [];
   /** The revision that the store had a retention period ago, or earlier. */
-  #expired = 0;
+  #expiredRevision = 0;
   readonly #memoryBytes: number;
 
   constructor(memoryBytes: number = Math.min(totalmem(), process.constrainedMemory() || Infinity)) {
@@ -44,36 +45,37 @@ export class HistoryRetention {
     const samples = this.#samples;
     if (now - (samples.at(-1)?.time ?? -Infinity) >= periodMs / samplesPerPeriod)
       samples.push({ time: now, revision });
-    while (now - (samples[0]?.time ?? now) >= periodMs) this.#expired = samples.shift()?.revision ?? 0;
+    while (now - (samples[0]?.time ?? now) >= periodMs)
+      this.#expiredRevision = samples.shift()?.revision ?? 0;
   }
 
   /** The next command that this member should propose, if any. */
   next(view: RetentionView): CommandV2 | undefined {
-    const { role, ledger = 1 } = view.status;
+    const { role, ledger: formatVersion = 1 } = view.status;
     const { limit, fixedLimit, settings } = view.retention();
     const isManaged =
       limit === noHistoryLimit && fixedLimit === undefined && settings.autoCompaction !== false;
     // An earlier version does not compact when it leads, so any member restores the limit when one comes back.
-    if (ledger === settingsVersion - 1 && isManaged)
-      return { type: 'quota', history: allowance, mode: 'managed' };
+    if (formatVersion === settingsVersion - 1 && isManaged)
+      return { type: 'quota', history: baseHistoryBytes, mode: 'managed' };
     if (role !== 'leading') return undefined;
     const targetLimit = fixedLimit ?? this.#managedLimit(view);
     if (targetLimit !== limit) return { type: 'quota', history: targetLimit, mode: 'managed' };
-    const noted = fixedLimit !== undefined && isManagedLimit(fixedLimit) ? fixedLimit : undefined;
-    if (noted !== settings.historyBytes && ledger >= settingsVersion)
-      return { type: 'note', name: settingNote('historyBytes'), text: noted?.toString() };
+    const recordedLimit = fixedLimit !== undefined && isManagedLimit(fixedLimit) ? fixedLimit : undefined;
+    if (recordedLimit !== settings.historyBytes && formatVersion >= settingsVersion)
+      return { type: 'note', name: settingNoteName('historyBytes'), text: recordedLimit?.toString() };
     if (settings.autoCompaction === false) return undefined;
     const revision = this.#compactionTarget(view);
     return revision > Math.max(1, view.size.compacted) ? { type: 'compact', revision } : undefined;
   }
 
-  /** The state machine enforces the allowance exactly. The limit is lifted while there is space for clearly more. */
+  /** The state machine enforces `baseHistoryBytes` exactly. The limit is lifted while there is space for clearly more. */
   #managedLimit(view: RetentionView): number {
     const { limit, settings } = view.retention();
     if (settings.autoCompaction === false) return noHistoryLimit;
     const availableBytes = this.#availableBytes(view);
-    if (availableBytes <= allowance) return allowance;
-    return availableBytes >= 1.125 * allowance && (view.status.ledger ?? 1) >= settingsVersion
+    if (availableBytes <= baseHistoryBytes) return baseHistoryBytes;
+    return availableBytes >= 1.125 * baseHistoryBytes && (view.status.ledger ?? 1) >= settingsVersion
       ? noHistoryLimit
       : limit;
   }
@@ -81,21 +83,24 @@ export class HistoryRetention {
   #compactionTarget(view: RetentionView): number {
     const { limit, fixedLimit, settings } = view.retention();
     const isManaged = limit === noHistoryLimit && fixedLimit === undefined;
-    // By default, the history within the allowance does not expire.
-    const expirable = isManaged ? view.retention(allowance).oldest : 0;
+    // By default, the history within `baseHistoryBytes` does not expire.
+    const expirable = isManaged ? view.retention(baseHistoryBytes).oldest : 0;
     const byAge = Math.min(
-      this.#expired,
+      this.#expiredRevision,
       settings.historyRetentionSeconds === undefined ? expirable : Infinity,
     );
     const availableBytes = this.#availableBytes(view);
     if (!isManaged || view.size.history <= availableBytes) return byAge;
     // Free a little more than necessary, so that the next write does not need another compaction.
-    return Math.max(byAge, view.retention(Math.max(allowance, availableBytes - allowance / 4)).oldest);
+    return Math.max(
+      byAge,
+      view.retention(Math.max(baseHistoryBytes, availableBytes - baseHistoryBytes / 4)).oldest,
+    );
   }
 
   /** The bytes available for history: within the quota, and within what this machine can hold. */
-  #availableBytes({ size, status: { short, space } }: RetentionView): number {
-    if (short === true) return 0;
+  #availableBytes({ size, status: { short: isLowDisk, space } }: RetentionView): number {
+    if (isLowDisk === true) return 0;
     // The disk holds two snapshots while one is written, and a log that may be longer than a snapshot.
     const disk = space === undefined ? Infinity : (space.free + space.data - reserveBytes) / 5;
     const memory = (this.#memoryBytes - reserveBytes) / 2.5;

@@ -9,7 +9,7 @@ import { gatedSettings, hasGatedSettings, settingNames } from '../settings.js';
 import {
   editedSettings,
   effectiveSettings,
-  recordNote,
+  recordNoteName,
   type SettingsView,
   settingsCommands,
 } from './configured-settings.js';
@@ -45,21 +45,21 @@ export function maintainStore(
   const afterStartup =
     <Args extends unknown[], Result>(call: (...args: Args) => Promise<Result>) =>
     (...args: Args): Promise<Result> =>
-      maintenance.starting?.then(() => call(...args)) ?? call(...args);
-  if (maintenance.starting === undefined) return service;
+      maintenance.startup?.then(() => call(...args)) ?? call(...args);
+  if (maintenance.startup === undefined) return service;
   return {
     ...service,
     send: afterStartup(service.send),
     readBarrier: afterStartup(service.readBarrier),
     unconfirmedReadPosition: () =>
-      maintenance.starting === undefined ? service.unconfirmedReadPosition() : undefined,
+      maintenance.startup === undefined ? service.unconfirmedReadPosition() : undefined,
   };
 }
 
 class Maintenance {
   /** Pending while requests wait for the settings. */
-  starting: Promise<void> | undefined;
-  #release = (): void => {};
+  startup: Promise<void> | undefined;
+  #finishStartup = (): void => {};
   readonly #service: Service;
   readonly #configured: StoreSettings;
   readonly #log: NodeLog;
@@ -76,25 +76,25 @@ class Maintenance {
     this.#configured = configured;
     this.#log = log;
     if (Object.keys(configured).length === 0) return;
-    this.starting = new Promise((resolve) => {
-      this.#release = () => {
-        this.starting = undefined;
+    this.startup = new Promise((resolve) => {
+      this.#finishStartup = () => {
+        this.startup = undefined;
         resolve();
       };
     });
     // Without a leader, requests must still fail in the usual way.
-    setTimeout(this.#release, 2 * maxStartupDelayMs).unref();
+    setTimeout(this.#finishStartup, 2 * maxStartupDelayMs).unref();
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#release();
+    this.#finishStartup();
   }
 
   async step(): Promise<void> {
     const [{ index }, time, last] = [this.#service.machine, performance.now(), this.#lastStep];
     const isIdle =
-      this.starting === undefined &&
+      this.startup === undefined &&
       last !== undefined &&
       last.index === index &&
       time - last.time < idleIntervalMs;
@@ -106,7 +106,7 @@ class Maintenance {
     const view = this.#view(status);
     this.#retention.observe(view.retention(), performance.now());
     if (this.#retention.next(view) !== undefined) await this.#run(this.#retentionCommands());
-    if (this.#isConfigured) this.#release();
+    if (this.#isConfigured) this.#finishStartup();
   }
 
   /** Each command is planned just before it is sent, from the latest state. */
@@ -125,16 +125,18 @@ class Maintenance {
     const configured = this.#configured;
     // Without settings, there is work only if some were removed. Check each time: the record may appear while the log
     // is replayed.
-    if (Object.keys(configured).length === 0 && !this.#notes().has(recordNote(status.member))) return;
+    if (Object.keys(configured).length === 0 && !this.#notes().has(recordNoteName(status.member))) return;
     if (this.#upToDateSince === undefined) await this.#service.readBarrier();
     this.#upToDateSince ??= performance.now();
     const view = this.#settingsView(status);
     const edited = editedSettings(configured, view);
-    const { ledger = 1 } = status;
+    const { ledger: formatVersion = 1 } = status;
     const isGated =
       edited.some((name) => gatedSettings.includes(name)) &&
       !hasGatedSettings(this.#queryRetention().settings);
-    if (isGated ? ledger < settingsVersion : !machine.isUpgraded && ledger < settingsVersion - 1)
+    if (
+      isGated ? formatVersion < settingsVersion : !machine.isUpgraded && formatVersion < settingsVersion - 1
+    )
       return this.#waitForMembers(this.#upToDateSince);
     const commands = settingsCommands(configured, view);
     if (commands.length > 0) await this.#run(commands);
@@ -145,7 +147,7 @@ class Maintenance {
   #waitForMembers(since: number): void {
     if (this.#hasWarned || performance.now() - since < maxStartupDelayMs) return;
     this.#hasWarned = true;
-    this.#release();
+    this.#finishStartup();
     const message = 'the configured store settings take effect when all members are running this version.';
     this.#log({ level: 'warn', event: 'settings-pending', fields: {}, message });
   }
@@ -175,13 +177,13 @@ class Maintenance {
     }
   }
 
-  #queryRetention(keep?: number): RetentionReply {
-    return this.#service.machine.query({ type: 'retention', keep }) as RetentionReply;
+  #queryRetention(keepBytes?: number): RetentionReply {
+    return this.#service.machine.query({ type: 'retention', keepBytes }) as RetentionReply;
   }
 
   #view(status: ServiceStatus): RetentionView {
     const size = this.#service.machine.query({ type: 'status' }) as StoreSize;
-    return { size, status, retention: (keep) => this.#queryRetention(keep) };
+    return { size, status, retention: (keepBytes) => this.#queryRetention(keepBytes) };
   }
 
   #notes(): ReadonlyMap<string, string> {

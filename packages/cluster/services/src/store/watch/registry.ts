@@ -43,20 +43,20 @@ export function createWatchRegistry(): WatchRegistry {
   const synced: SyncedWatchers = new Map();
   /** All synced watchers have been notified of this revision or a later one. */
   let notifiedRevision = 0;
-  const join = (state: State, watcher: Watcher): void => {
+  const addSynced = (state: State, watcher: Watcher): void => {
     if (synced.size === 0) notifiedRevision = state.revision;
-    const key = keyWatched(watcher);
+    const key = watchedKey(watcher);
     synced.set(key, (synced.get(key) ?? new Set()).add(watcher));
   };
   const unsynced: UnsyncedGroups = {
-    ranges: createUnsyncedWatchers(join),
-    singleKeys: createUnsyncedWatchers(join),
+    ranges: createUnsyncedWatchers(addSynced),
+    singleKeys: createUnsyncedWatchers(addSynced),
   };
   return {
     subscribe(state, query, send, end = () => {}) {
       const watcher = parseWatcher(state, query, send, end);
       if (isFarBehind(state, watcher)) unsynced.ranges.add(state, watcher);
-      else if (catchUp(state, watcher)) join(state, watcher);
+      else if (catchUp(state, watcher)) addSynced(state, watcher);
       else return () => {};
       return () => {
         for (const group of [unsynced.ranges, unsynced.singleKeys]) group.remove(watcher);
@@ -88,12 +88,12 @@ export function createWatchRegistry(): WatchRegistry {
  */
 type SyncedWatchers = Map<string | undefined, Set<Watcher>>;
 
-function keyWatched({ span }: Watcher): string | undefined {
+function watchedKey({ span }: Watcher): string | undefined {
   return span.to === undefined ? span.from : undefined;
 }
 
 function remove(synced: SyncedWatchers, watcher: Watcher): void {
-  const key = keyWatched(watcher);
+  const key = watchedKey(watcher);
   const group = synced.get(key);
   if (group?.delete(watcher) === true && group.size === 0) synced.delete(key);
 }
@@ -105,22 +105,22 @@ interface UnsyncedGroups {
 }
 
 function notifyOne(synced: SyncedWatchers, state: State, watcher: Watcher, changes: readonly Change[]): void {
-  if (!sendChanges(state.slabs.arrays, watcher, state.revision, changes)) remove(synced, watcher);
+  if (!sendChanges(state.slabs.buffers, watcher, state.revision, changes)) remove(synced, watcher);
 }
 
 /** Delivers the changes from this position in the history on. They all belong to one revision. */
 function notifyAll(synced: SyncedWatchers, state: State, start: number): void {
   const { history, slabs } = state;
   const changes = Array.from({ length: history.end - start }, (_, i) => changeAt(history, start + i));
-  const { arrays } = slabs;
+  const { buffers } = slabs;
   const ranges = synced.get(undefined);
   if (synced.size > (ranges === undefined ? 0 : 1))
     for (const change of changes) {
-      const key = keyOf(arrays, change[0] || change[1]);
+      const key = keyOf(buffers, change[0] || change[1]);
       for (const watcher of synced.get(key) ?? []) notifyOne(synced, state, watcher, [change]);
     }
   for (const watcher of ranges ?? []) {
-    const matching = changes.filter((change) => isWatched(arrays, watcher, change));
+    const matching = changes.filter((change) => isWatched(buffers, watcher, change));
     if (matching.length > 0) notifyOne(synced, state, watcher, matching);
   }
 }
@@ -130,8 +130,8 @@ function notifyAsynchronously(synced: SyncedWatchers, state: State, unsynced: Un
   const { revision } = state;
   // The revision may be compacted before all watchers have received it.
   const view = viewHistory(state);
-  const due: (readonly [Watcher, Change])[] = [];
-  const fallBehind = (watcher: Watcher): boolean => {
+  const pending: (readonly [Watcher, Change])[] = [];
+  const markUnsynced = (watcher: Watcher): boolean => {
     remove(synced, watcher);
     return (
       watcher.inProcess !== true || sendTo(watcher, { revision: revision - 1, events: [], isBehind: true })
@@ -139,17 +139,17 @@ function notifyAsynchronously(synced: SyncedWatchers, state: State, unsynced: Un
   };
   for (const [key, group] of synced) {
     const change = key === undefined ? undefined : lastChange(state, key);
-    if (change !== undefined) for (const watcher of group) due.push([watcher, change]);
+    if (change !== undefined) for (const watcher of group) pending.push([watcher, change]);
   }
-  if (due.length <= maxSyncChanges)
-    for (const [watcher, change] of due) notifyOne(synced, state, watcher, [change]);
+  if (pending.length <= maxSyncChanges)
+    for (const [watcher, change] of pending) notifyOne(synced, state, watcher, [change]);
   else
-    for (const [watcher, change] of due)
-      if (fallBehind(watcher))
-        unsynced.singleKeys.add(state, watcher, { arrays: view.arrays, revision, change });
+    for (const [watcher, change] of pending)
+      if (markUnsynced(watcher))
+        unsynced.singleKeys.add(state, watcher, { buffers: view.buffers, revision, change });
   for (const watcher of synced.get(undefined) ?? []) {
     watcher.from = Math.max(watcher.from, revision);
-    if (fallBehind(watcher)) unsynced.ranges.add(state, watcher, view);
+    if (markUnsynced(watcher)) unsynced.ranges.add(state, watcher, view);
   }
 }
 
@@ -158,7 +158,7 @@ function lastChange(state: State, key: string): Change | undefined {
   const { live, tombstones, slabs, revision } = state;
   if (lastChangeOf(state, key) !== revision) return undefined;
   const item = getItem(live, key);
-  return item === 0 ? [0, getItem(tombstones, key)] : [item, itemAt(slabs.arrays, item, 0, revision - 1)];
+  return item === 0 ? [0, getItem(tombstones, key)] : [item, itemAt(slabs.buffers, item, 0, revision - 1)];
 }
 
 function parseWatcher(state: State, query: unknown, send: Watcher['send'], end: () => void): Watcher {

@@ -1,14 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { decodeData, encodeData } from '../../protocol/data.js';
 import { encodedResults } from '../../protocol/results.js';
-import type {
-  RangeReply,
-  StoreCommand,
-  StoreQuestion,
-  StoreReply,
-  StoreSize,
-  WatchReply,
-} from '../commands.js';
+import type { RangeReply, StoreCommand, StoreQuery, StoreReply, StoreSize, WatchReply } from '../commands.js';
 import { store } from '../state-machine.js';
 
 const bytes = (text: string): Buffer => Buffer.from(text);
@@ -18,7 +11,7 @@ const count = 1500;
 const keys = Array.from({ length: count }, (_, i) => `job/${String(i).padStart(4, '0')}`);
 
 /** A store with many keys, two thirds of which belong to a lease. */
-function filled(): {
+function createFilledStore(): {
   readonly kvStore: ReturnType<typeof store>;
   readonly run: (command: StoreCommand) => void;
 } {
@@ -29,7 +22,7 @@ function filled(): {
   return { kvStore, run };
 }
 
-const other = (value: string): StoreCommand => ({ type: 'put', key: bytes('other'), value: bytes(value) });
+const putOther = (value: string): StoreCommand => ({ type: 'put', key: bytes('other'), value: bytes(value) });
 
 /** The timeout is generous, for overloaded machines. */
 const eventually = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 50_000 });
@@ -54,18 +47,18 @@ function recorder(): { readonly received: unknown[]; readonly send: (reply: Stor
   };
 }
 
-const watch = (keysOf: object, prevKv = false): StoreQuestion =>
-  ({ type: 'watch', ...keysOf, prevKv }) as StoreQuestion;
+const watch = (keysOf: object, prevKv = false): StoreQuery =>
+  ({ type: 'watch', ...keysOf, prevKv }) as StoreQuery;
 
 test('later commands do not wait until a large revision is delivered', async () => {
-  const { kvStore, run } = filled();
-  const [all, some, one] = [recorder(), recorder(), recorder()];
+  const { kvStore, run } = createFilledStore();
+  const [all, some, watcher] = [recorder(), recorder(), recorder()];
   kvStore.subscribe?.(watch({ key: bytes('a'), rangeEnd: bytes('z') }), all.send);
   kvStore.subscribe?.(watch(jobs, true), some.send);
-  kvStore.subscribe?.(watch({ key: bytes('job/0007') }, true), one.send);
+  kvStore.subscribe?.(watch({ key: bytes('job/0007') }, true), watcher.send);
   const overwrite = { type: 'put', key: bytes('job/0007'), value: bytes('w') } as const;
   run({ type: 'txn', compare: [], success: [{ type: 'delete', ...jobs }] });
-  for (const command of [other('x'), overwrite, other('y')]) run(command);
+  for (const command of [putOther('x'), overwrite, putOther('y')]) run(command);
   expect([all.received, some.received]).toEqual([[], []]);
   await eventually(() => expect(all.received).toHaveLength(4));
   expect(all.received).toEqual([
@@ -80,17 +73,17 @@ test('later commands do not wait until a large revision is delivered', async () 
     [3, 1, 'put job/0007 undefined', 'put job/0007 undefined'],
   ]);
   const [deleted, written] = ['delete job/0007 v', 'put job/0007 undefined'];
-  expect(one.received).toEqual([
+  expect(watcher.received).toEqual([
     [1, 1, deleted, deleted],
     [3, 1, written, written],
   ]);
   // The watchers are synced again.
-  run(other('z'));
+  run(putOther('z'));
   expect(all.received).toHaveLength(5);
 });
 
 test('many single-key watchers receive the deletion and later changes, once and in order', async () => {
-  const { kvStore, run } = filled();
+  const { kvStore, run } = createFilledStore();
   const received = new Map<string, string[]>(keys.map((key) => [key, []]));
   for (const [key, events] of received)
     kvStore.subscribe?.(watch({ key: bytes(key) }), (reply) => {
@@ -107,7 +100,7 @@ test('many single-key watchers receive the deletion and later changes, once and 
 });
 
 test('the end of a lease deletes all its keys in one revision, and no others', async () => {
-  const { kvStore, run } = filled();
+  const { kvStore, run } = createFilledStore();
   run({ type: 'delete', key: bytes('job/0001') });
   const { received, send } = recorder();
   kvStore.subscribe?.(watch(jobs), send);
@@ -127,29 +120,29 @@ test('the end of a lease deletes all its keys in one revision, and no others', a
 });
 
 test('a cancelled watcher receives nothing more, and one that misses compacted changes resubscribes', async () => {
-  const { kvStore, run } = filled();
+  const { kvStore, run } = createFilledStore();
   const [cancelled, lagging] = [recorder(), recorder()];
   const end = vi.fn<() => void>();
   const cancel = kvStore.subscribe?.(watch(jobs), cancelled.send);
   kvStore.subscribe?.(watch(jobs), lagging.send, end);
   run({ type: 'delete', ...jobs });
   cancel?.();
-  for (const value of ['x', 'y', 'z']) run(other(value));
+  for (const value of ['x', 'y', 'z']) run(putOther(value));
   run({ type: 'compact', revision: count + 5 });
   await eventually(() => expect(end).toHaveBeenCalledOnce());
   expect([cancelled.received, lagging.received.length]).toEqual([[], 1]);
 });
 
 test('all watchers receive a large revision, although it is compacted immediately', async () => {
-  const { kvStore, run } = filled();
+  const { kvStore, run } = createFilledStore();
   run({ type: 'quota', history: 100_000 });
   const all = ['x', 'y', 'z'].map((end) => {
-    const one = { ...recorder(), end: vi.fn<() => void>() };
-    kvStore.subscribe?.(watch({ key: bytes('a'), rangeEnd: bytes(end) }), one.send, one.end);
-    return one;
+    const watcher = { ...recorder(), end: vi.fn<() => void>() };
+    kvStore.subscribe?.(watch({ key: bytes('a'), rangeEnd: bytes(end) }), watcher.send, watcher.end);
+    return watcher;
   });
   run({ type: 'delete', ...jobs });
-  run(other('x'));
+  run(putOther('x'));
   const { compacted } = kvStore.query({ type: 'status' }) as StoreSize;
   expect(compacted).toBe(count + 3);
   await eventually(() => expect(all.map(({ received }) => received.length)).toEqual([2, 2, 2]));
@@ -157,10 +150,10 @@ test('all watchers receive a large revision, although it is compacted immediatel
 });
 
 test('a watcher of an unchanged key is synced immediately, however much else has changed', () => {
-  const { kvStore, run } = filled();
+  const { kvStore, run } = createFilledStore();
   run({ type: 'delete', key: bytes('job/0001') });
   const from = count + 3;
-  for (let i = 0; i < count; i += 1) run(other(String(i)));
+  for (let i = 0; i < count; i += 1) run(putOther(String(i)));
   for (const key of ['job/0000', 'job/0001', 'none']) {
     const send = vi.fn<() => boolean>().mockReturnValue(true);
     kvStore.subscribe?.(watch({ key: bytes(key), revision: from }), send);
@@ -169,12 +162,12 @@ test('a watcher of an unchanged key is synced immediately, however much else has
 });
 
 test('a watcher receives the old keys and values, although their memory has been reused', async () => {
-  const { kvStore, run } = filled();
+  const { kvStore, run } = createFilledStore();
   const { received, send } = recorder();
   const end = vi.fn<() => void>();
   kvStore.subscribe?.(watch(jobs, true), send, end);
   run({ type: 'delete', ...jobs });
-  for (const value of ['x', 'y']) run(other(value));
+  for (const value of ['x', 'y']) run(putOther(value));
   run({ type: 'compact', revision: count + 4 });
   for (let i = 0; i < 100; i += 1) run({ type: 'put', key: bytes(`new/${i + 1000}`), value: bytes('n') });
   await eventually(() => expect(end).toHaveBeenCalledOnce());

@@ -1,4 +1,4 @@
-import { paced } from '@synod/log';
+import { throttleChunks } from '@synod/log';
 import { encodeData } from '../../protocol/data.js';
 import { CommandRejectedError } from '../../protocol/errors.js';
 import { maxResultBytes } from '../../protocol/messages.js';
@@ -6,7 +6,7 @@ import { encodedResults, toRejection } from '../../protocol/results.js';
 import type { StoreEvent, WatchReply } from '../commands.js';
 import { bytesFrom, changeFrom, type History, revisionOf, snapshotHistory } from '../history.js';
 import { type SlabBuffers, sizeAt } from '../items.js';
-import { copyArrays } from '../slabs.js';
+import { snapshotBuffers } from '../slabs.js';
 import type { State } from '../state.js';
 import {
   type Change,
@@ -21,8 +21,8 @@ import {
 } from './watcher.js';
 
 /**
- * Watchers that are so far behind that catching them up at once would block the member. They catch up incrementally, in
- * turn.
+ * Watchers that are so far behind that catching them up at once would block the member. They catch up incrementally, one
+ * after another.
  */
 export interface UnsyncedWatchers {
   /** @param first what to deliver before anything else, even if it has been compacted by then */
@@ -34,12 +34,12 @@ export interface UnsyncedWatchers {
 /** An immutable view of the history. */
 export interface HistoryView {
   readonly history: History;
-  readonly arrays: SlabBuffers;
+  readonly buffers: SlabBuffers;
 }
 
 /** An undelivered change for a single-key watcher, with a view of the items at that time. */
 export interface PendingChange {
-  readonly arrays: SlabBuffers;
+  readonly buffers: SlabBuffers;
   readonly revision: number;
   readonly change: Change;
 }
@@ -79,8 +79,8 @@ export function createUnsyncedWatchers(onSynced: (state: State, watcher: Watcher
     for (const [watcher, { state, first }] of unsynced) {
       let view = first !== undefined && 'history' in first ? first : undefined;
       if (first !== undefined && 'change' in first) {
-        const { arrays, revision, change } = first;
-        if (!sendChanges(arrays, watcher, revision, [change])) unsynced.delete(watcher);
+        const { buffers, revision, change } = first;
+        if (!sendChanges(buffers, watcher, revision, [change])) unsynced.delete(watcher);
         watcher.from = Math.max(watcher.from, revision + 1);
       }
       while (isUnsynced(watcher) && (view !== undefined || isFarBehind(state, watcher))) {
@@ -99,7 +99,7 @@ export function createUnsyncedWatchers(onSynced: (state: State, watcher: Watcher
   const run = async (): Promise<void> => {
     isRunning = true;
     // Watchers may be added just as a pass ends.
-    while (unsynced.size > 0) for await (const _ of paced(syncAll()));
+    while (unsynced.size > 0) for await (const _ of throttleChunks(syncAll()));
     isRunning = false;
   };
   return {
@@ -113,7 +113,7 @@ export function createUnsyncedWatchers(onSynced: (state: State, watcher: Watcher
 }
 
 export function viewHistory({ history, slabs }: State): HistoryView {
-  return { history: snapshotHistory(history), arrays: copyArrays(slabs) };
+  return { history: snapshotHistory(history), buffers: snapshotBuffers(slabs) };
 }
 
 /** Sends a watcher all its changes in a view. @returns false if nothing more can be sent */
@@ -135,7 +135,7 @@ function* sendFromView(
 
 /** Finds the next revision that affects a watcher. Most do not, so skipping one must be cheap. */
 function* nextReply(
-  { history, arrays }: HistoryView,
+  { history, buffers }: HistoryView,
   watcher: Watcher,
   from: number,
   cache: ReplyCache,
@@ -149,14 +149,14 @@ function* nextReply(
   let end = from;
   for (; end < history.end && (revision === 0 || revisionOf(history, end) === revision); end += 1) {
     const change = changeAt(history, end);
-    if (isWatched(arrays, watcher, change)) {
+    if (isWatched(buffers, watcher, change)) {
       revision = revisionOf(history, end);
       changes.push(change);
     }
     if ((end - from) % changesPerStep === changesPerStep - 1) yield '';
   }
   const build = inProcess ? buildReply : encodeReply;
-  const reply = revision === 0 ? undefined : yield* build(arrays, { revision, prevKv, changes });
+  const reply = revision === 0 ? undefined : yield* build(buffers, { revision, prevKv, changes });
   cache.latest = { cacheKey, reply, end };
   return cache.latest;
 }
@@ -185,12 +185,12 @@ interface LargeRevision {
 
 /** Builds a reply incrementally. */
 function* buildReply(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   { revision, prevKv, changes }: LargeRevision,
 ): Generator<string, WatchReply> {
   const events: StoreEvent[] = [];
   for (const change of changes)
-    if (events.push(toEvent(arrays, { prevKv }, revision, change)) % changesPerStep === 0) yield '';
+    if (events.push(toEvent(buffers, { prevKv }, revision, change)) % changesPerStep === 0) yield '';
   return { revision, events };
 }
 
@@ -206,13 +206,13 @@ const stepBytes = 262_144;
  * @returns the reply, which can be sent when all steps are done
  */
 function* encodeReply(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   { revision, prevKv, changes }: LargeRevision,
 ): Generator<string, WatchReply> {
   const parts: Uint8Array[] = [];
   let bytes = 0;
   const eventsFrom = (from: number, to?: number): WatchReply['events'] =>
-    changes.slice(from, to).map((change) => toEvent(arrays, { prevKv }, revision, change));
+    changes.slice(from, to).map((change) => toEvent(buffers, { prevKv }, revision, change));
   for (let index = 0; index < changes.length && bytes <= maxResultBytes; ) {
     const from = index;
     for (
@@ -220,7 +220,7 @@ function* encodeReply(
       index < changes.length && index - from < changesPerStep && size < stepBytes;
       index += 1
     )
-      for (const item of changes[index] ?? []) size += item === 0 ? 0 : sizeAt(arrays, item);
+      for (const item of changes[index] ?? []) size += item === 0 ? 0 : sizeAt(buffers, item);
     const list = encodeData(eventsFrom(from, index));
     // Strip the array header, which has one byte or three.
     const part = list.subarray(index - from < 16 ? 1 : 3);

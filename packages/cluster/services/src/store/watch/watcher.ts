@@ -28,8 +28,8 @@ export function changeAt(history: History, index: number): Change {
   return [changedItem(history, index), itemBefore(history, index)];
 }
 
-export function isWatched(arrays: SlabBuffers, { span }: Watcher, [item, previous]: Change): boolean {
-  return isItemWithin(arrays, item || previous, span);
+export function isWatched(buffers: SlabBuffers, { span }: Watcher, [item, previous]: Change): boolean {
+  return isItemWithin(buffers, item || previous, span);
 }
 
 /**
@@ -37,13 +37,13 @@ export function isWatched(arrays: SlabBuffers, { span }: Watcher, [item, previou
  * be sent
  */
 export function sendChanges(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   watcher: Watcher,
   revision: number,
   changes: readonly Change[],
 ): boolean {
   if (changes.length > 0 && revision < watcher.from) return true;
-  const events = changes.map((change) => toEvent(arrays, watcher, revision, change));
+  const events = changes.map((change) => toEvent(buffers, watcher, revision, change));
   return sendTo(watcher, { revision, events });
 }
 
@@ -58,16 +58,16 @@ export function sendTo({ send }: Watcher, reply: WatchReplyV2): boolean {
 
 /** Converts a change to the event that watchers receive. */
 export function toEvent(
-  arrays: SlabBuffers,
+  buffers: SlabBuffers,
   { prevKv }: Pick<Watcher, 'prevKv'>,
   revision: number,
   [item, previous]: Change,
 ): StoreEvent {
   const event: StoreEvent =
     item === 0
-      ? { type: 'delete', kv: deletionOf(fromBinaryString(keyOf(arrays, previous)), revision) }
-      : { type: 'put', kv: readKeyValue(arrays, item) };
-  return prevKv && previous !== 0 ? { ...event, prevKv: readKeyValue(arrays, previous) } : event;
+      ? { type: 'delete', kv: deletionOf(fromBinaryString(keyOf(buffers, previous)), revision) }
+      : { type: 'put', kv: readKeyValue(buffers, item) };
+  return prevKv && previous !== 0 ? { ...event, prevKv: readKeyValue(buffers, previous) } : event;
 }
 
 function deletionOf(key: Bytes, modRevision: number): KeyValue {
@@ -77,7 +77,7 @@ function deletionOf(key: Bytes, modRevision: number): KeyValue {
 /** The revision that last changed or deleted a key; 0 if there is none, or the deletion was compacted. */
 export function lastChangeOf({ live, tombstones, slabs }: State, key: string): number {
   const item = getItem(live, key);
-  if (item !== 0) return numberOf(slabs.arrays, item, 'mod');
+  if (item !== 0) return numberOf(slabs.buffers, item, 'mod');
   return getItem(tombstones, key) === 0 ? 0 : deletionRevision(tombstones, key);
 }
 
@@ -94,21 +94,21 @@ export function firstMissedChange(state: State, { span, from }: Watcher): number
  * can be sent
  */
 export function catchUp(state: State, watcher: Watcher): boolean {
-  const { history, slabs, revision: now } = state;
-  const { arrays } = slabs;
+  const { history, slabs, revision: currentRevision } = state;
+  const { buffers } = slabs;
   let revision = 0;
   let changes: Change[] = [];
   for (let index = firstMissedChange(state, watcher); index < history.end; index += 1) {
     const change = changeAt(history, index);
-    if (!isWatched(arrays, watcher, change)) continue;
+    if (!isWatched(buffers, watcher, change)) continue;
     const mod = revisionOf(history, index);
     if (mod > revision && changes.length > 0) {
-      if (!sendChanges(arrays, watcher, revision, changes)) return false;
+      if (!sendChanges(buffers, watcher, revision, changes)) return false;
       changes = [];
     }
     revision = mod;
     changes.push(change);
   }
-  if (changes.length > 0 && !sendChanges(arrays, watcher, revision, changes)) return false;
-  return sendChanges(arrays, watcher, now, []);
+  if (changes.length > 0 && !sendChanges(buffers, watcher, revision, changes)) return false;
+  return sendChanges(buffers, watcher, currentRevision, []);
 }

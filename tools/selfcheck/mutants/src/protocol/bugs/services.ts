@@ -1,16 +1,16 @@
-import { type Mistake, parseBugs } from '../bug.js';
+import { parseBugs, type SeededBug } from '../bug.js';
 
 /** Seeded bugs in the services, each with the check that must kill it. */
-export const serviceBugs: readonly Mistake[] = parseBugs(`
+export const serviceBugs: readonly SeededBug[] = parseBugs(`
 # Client sessions, leases and reads
 
 session/repeats (retried commands): Does not deduplicate commands, so a retried command is executed again.
 @ state/machine.js
-- sequence !== open.lastSequence + 1
-+ sequence > open.lastSequence + 1
+- sequence !== record.lastSequence + 1
++ sequence > record.lastSequence + 1
 @ state/machine.js
-- open.lastSequence = sequence
-+ open.lastSequence = Math.max(open.lastSequence, sequence)
+- record.lastSequence = sequence
++ record.lastSequence = Math.max(record.lastSequence, sequence)
 
 session/answers-forgotten-early (retried commands): Discards a result that the client has not yet received.
 @ state/machine.js
@@ -24,12 +24,12 @@ session/not-in-snapshot (retried commands): Omits sessions from snapshots.
 
 session/runs-after-its-end (ended sessions): Treats a command from an expired session as the first command of a new session.
 @ state/machine.js
-- const open = sessions.get(session);
--         if (open === undefined)
+- const record = sessions.get(session);
+-         if (record === undefined)
 -             return;
--         open.activity
-+ const open = sessions.get(session) ?? { lastSequence: sequence - 1, results: new Map() };
-+         open.activity
+-         record.activity
++ const record = sessions.get(session) ?? { lastSequence: sequence - 1, results: new Map() };
++         record.activity
 
 lease/ends-without-condition (ended sessions): Expires a session although a keep-alive arrived after the expiry was proposed.
 @ state/machine.js
@@ -61,9 +61,9 @@ read/not-applied (waiting reads): Obtains the read index, but does not wait unti
 
 read/second-member-not-asked (a leader that was replaced): Accepts the response of a presumed leader without waiting for confirmation from a second member.
 @ client/quorum-read.js
-- if (response?.type !== 'glanced')
+- if (response?.type !== 'ballot-position')
 -         return response;
-+ if (response?.type === 'glanced')
++ if (response?.type === 'ballot-position')
 +         return { ...response, type: 'result' };
 
 read/ballots-not-compared (a leader that was replaced): Treats any response from the second member as confirmation, regardless of its ballot.
@@ -111,8 +111,8 @@ store/snapshot-changes (snapshots): Modifies keys in place while a snapshot of t
 @ store/key-index.js
 - keyIndex.generation += 1;
 @ store/snapshot.js
-- ...pinArrays(state.slabs)
-+ arrays: state.slabs.arrays, release() {}
+- ...pinBuffers(state.slabs)
++ buffers: state.slabs.buffers, release() {}
 
 # Client recipes: locks and write-once values
 

@@ -7,7 +7,7 @@ import { createStateMachine, type SessionStateMachine } from '../../src/state/ma
  * Drives an implementation through every transition that TLC found for a model. In every state it also tries all
  * disabled actions, which the implementation must reject.
  */
-export async function expectEveryStep(name: string, adapter: Adapter): Promise<void> {
+export async function expectAllTransitions(name: string, adapter: Adapter): Promise<void> {
   const model = await openSpecification({
     graph: new URL(`../../../../../traces/tlc/${name}`, import.meta.url),
   });
@@ -21,7 +21,7 @@ export async function expectEveryStep(name: string, adapter: Adapter): Promise<v
 }
 
 /** A copy of the state machine that was restored from its snapshot. */
-export async function restored(
+export async function restoredCopy(
   state: SessionStateMachine,
   application: StateMachine,
 ): Promise<SessionStateMachine> {
