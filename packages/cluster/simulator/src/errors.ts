@@ -1,6 +1,6 @@
 import { unknownName } from '@synod/options';
 
-/** An invalid schedule file. The one-line message says what is wrong, where, and what was expected. */
+/** An invalid schedule file. The one-line message gives the problem, its location and the expected input. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
   /** One of `empty`, `json`, `version`, `field`, `cluster`, `limit` and `log`. */

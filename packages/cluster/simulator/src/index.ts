@@ -51,11 +51,21 @@ export { type Saving, type SavingsOptions, savings } from './savings/optimisatio
 export { logScheduleText, readLogSchedule } from './schedule/log.js';
 export { readSchedule, scheduleText } from './schedule/paxos.js';
 export { allFaults, type FaultName, type Faults, faultNames, noFaults } from './simulation/fault-rates.js';
-export { deployed, deployedLog, type LogProtocol, type Protocol } from './simulation/protocols.js';
-export { type ShrinkOptions, type Shrunk, shrinkLog, shrinkSchedule } from './simulation/shrink.js';
+export {
+  type LogProtocol,
+  type Protocol,
+  productionLogProtocol,
+  productionProtocol,
+} from './simulation/protocols.js';
+export {
+  type ShrinkOptions,
+  type ShrinkResult as Shrunk,
+  shrinkLog,
+  shrinkSchedule,
+} from './simulation/shrink.js';
 export { logStories } from './stories/cases/new-leader.js';
 export { stories } from './stories/catalog.js';
-export type { Answer, Fact, Vote } from './stories/fact.js';
+export type { AcceptorPromise as Answer, StoryEvent as Fact, Vote } from './stories/event.js';
 export { type LogStory, logStorySchedule, narrateLogStory } from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
 export { narrateStory, type StorySchedule, storySchedules } from './stories/render.js';
@@ -73,8 +83,8 @@ export {
 } from './study/run.js';
 export type { StepContext as Surroundings, StudyCluster, StudyProgram } from './study/world.js';
 export {
-  answersIn,
-  movesFrom,
+  enabledMoves as movesFrom,
+  queryResults as answersIn,
   type StudyMove,
   type StudySystem,
   type StudyWorld,

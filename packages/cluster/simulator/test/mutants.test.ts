@@ -1,8 +1,8 @@
 import type { AcceptorState, Action, Effect, Input, LedgerRecord, NodeState, Role, Step } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import {
-  deployed,
   type Protocol,
+  productionProtocol,
   type Run,
   readSchedule,
   replay,
@@ -15,16 +15,21 @@ import { run } from './support.js';
 /** The production protocol with a seeded bug in a role. */
 function withBug(change: (role: Role<NodeState>, id: string) => Partial<Role<NodeState>>): Protocol {
   return {
-    ...deployed,
+    ...productionProtocol,
     node(id, cluster) {
-      const role = deployed.node(id, cluster);
+      const role = productionProtocol.node(id, cluster);
       return { ...role, ...change(role, id) };
     },
   };
 }
 
 /** The acceptor votes in a ballot below its promise. */
-function voteBelow(id: string, role: Role<NodeState>, state: NodeState, input: Input): Step<NodeState> {
+function voteBelowPromise(
+  id: string,
+  role: Role<NodeState>,
+  state: NodeState,
+  input: Input,
+): Step<NodeState> {
   const { acceptor } = state;
   const below =
     input.type === 'message' && input.message.type === '2a' && input.message.bal < (acceptor?.maxBal ?? -1);
@@ -60,16 +65,16 @@ const mutants: readonly {
     name: 'a vote below a promise',
     expectedViolation: 'refinement',
     moves: 17,
-    protocol: withBug((role, id) => ({ step: (state, input) => voteBelow(id, role, state, input) })),
+    protocol: withBug((role, id) => ({ step: (state, input) => voteBelowPromise(id, role, state, input) })),
   },
   {
     name: 'a response that is sent before its record is durable',
     expectedViolation: 'durability',
     moves: 5,
     protocol: {
-      ...deployed,
+      ...productionProtocol,
       effectQueue: (append) => {
-        const queue = deployed.effectQueue(append);
+        const queue = productionProtocol.effectQueue(append);
         return { ...queue, release: () => queue.release(Infinity) };
       },
     },

@@ -60,7 +60,7 @@ const readId = 1000;
 
 /**
  * Drives `@synod/replica` through the steps of a bounded model of Reads.tla. The adapter delivers the read and the
- * acceptors' responses when the model says so, and the leader decides whether to respond.
+ * acceptors' responses at the model's steps, and the leader decides whether to respond.
  */
 export function readAdapter(model: LogModel, open: typeof openReplica): ReadAdapter {
   let world = start();
@@ -75,10 +75,10 @@ export function readAdapter(model: LogModel, open: typeof openReplica): ReadAdap
     step(action, params) {
       const [parameter] = Object.values(params as object) as (string | number)[];
       if (action === 'Execute') return execute(world, Number(parameter));
-      if (action === 'Ask') return ask(world, Number(parameter));
+      if (action === 'Ask') return startRead(world, Number(parameter));
       if (action === 'Confirm') return confirm(world, String(parameter));
-      if (action === 'Look') return look(world);
-      if (action === 'Answer') return answer(world);
+      if (action === 'Look') return readState(world);
+      if (action === 'Answer') return completeRead(world);
       return performAction(world, action, params);
     },
     observe() {
@@ -93,7 +93,7 @@ export function readAdapter(model: LogModel, open: typeof openReplica): ReadAdap
 }
 
 /** Delivers a ballot's promises to its leader, and returns it if it then leads. Its re-proposals go to its outbox. */
-function lead({ leaders, network }: World, bal: number): Leader | undefined {
+function completePhase1({ leaders, network }: World, bal: number): Leader | undefined {
   const leader = leaders[bal];
   if (leader === undefined) return undefined;
   const promises = [...network.values()].filter(
@@ -112,7 +112,7 @@ function lead({ leaders, network }: World, bal: number): Leader | undefined {
 
 /** The leader receives votes, or fetches what an earlier leader has executed. */
 function execute(world: ReadWorld, bal: number): boolean {
-  const leader = lead(world, bal);
+  const leader = completePhase1(world, bal);
   if (leader === undefined) return false;
   const votes = [...world.network.values()].filter(
     ({ message }) => message.type === '2b' && message.bal === bal,
@@ -131,7 +131,7 @@ function execute(world: ReadWorld, bal: number): boolean {
 
 /** A member's response to a fetch of the slots after the first `slots`. */
 function fetchChosen(member: Member, slots: number): readonly LogInput[] {
-  const effects = applyInputs(cloneMember(member), [received('asking', { type: 'fetch', from: slots + 1 })]);
+  const effects = applyInputs(cloneMember(member), [received('fetcher', { type: 'fetch', from: slots + 1 })]);
   return effects.flatMap((effect) =>
     effect.type === 'send' && effect.message.type === 'chosen' && effect.message.batches.length > 0
       ? [received(member.id, effect.message)]
@@ -139,7 +139,7 @@ function fetchChosen(member: Member, slots: number): readonly LogInput[] {
   );
 }
 
-function ask(world: ReadWorld, bal: number): boolean {
+function startRead(world: ReadWorld, bal: number): boolean {
   if (world.read.call !== 'new') return false;
   const started = {
     call: 'begun',
@@ -147,7 +147,7 @@ function ask(world: ReadWorld, bal: number): boolean {
     seen: Math.max(...executedSlots(world)),
     responses: new Map(),
   } as const;
-  const leader = lead(world, bal);
+  const leader = completePhase1(world, bal);
   if (leader === undefined) {
     world.read = started;
     return true;
@@ -190,9 +190,9 @@ function confirm(world: ReadWorld, id: NodeId): boolean {
  * The leader reports its executed index, provided that it has caught up with everything that earlier leaders may have
  * acknowledged.
  */
-function look(world: ReadWorld): boolean {
+function readState(world: ReadWorld): boolean {
   const { read, leaders } = world;
-  const leader = read.heartbeat === undefined ? lead(world, read.bal) : leaders[read.bal];
+  const leader = read.heartbeat === undefined ? completePhase1(world, read.bal) : leaders[read.bal];
   if (read.call !== 'begun' || read.ran !== undefined || leader === undefined) return false;
   const { isCurrent, index } = leader.member.replica.status;
   if (isCurrent) world.read = { ...read, ran: index };
@@ -203,7 +203,7 @@ function look(world: ReadWorld): boolean {
  * The client has enough confirmations. If the leader also ran a ReadIndex round, it must reach the same decision in its
  * current state.
  */
-function answer(world: ReadWorld): boolean {
+function completeRead(world: ReadWorld): boolean {
   const { read, leaders, acceptors } = world;
   const leader = leaders[read.bal];
   if (read.call !== 'begun' || read.ran === undefined || leader === undefined) return false;

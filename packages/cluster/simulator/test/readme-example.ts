@@ -1,8 +1,8 @@
 import { clusterOf } from '@synod/roles';
 import {
   allFaults,
-  deployed,
   type Protocol,
+  productionProtocol,
   readSchedule,
   replay,
   scheduleText,
@@ -19,10 +19,10 @@ export const learned: readonly string[] = run.learned.map(({ val }) => val);
 export const trace: readonly string[] = traceOf(run);
 
 /** A seeded bug: acceptors lose their promises on restart. */
-const forgetful: Protocol = {
-  ...deployed,
+const buggyProtocol: Protocol = {
+  ...productionProtocol,
   node(id, cluster) {
-    const role = deployed.node(id, cluster);
+    const role = productionProtocol.node(id, cluster);
     return { ...role, restore: (state, r) => (r.type === 'promise' ? state : role.restore(state, r)) };
   },
 };
@@ -30,13 +30,13 @@ const forgetful: Protocol = {
 /** Finds the first seed that exposes the bug, then shrinks, saves and replays its schedule. */
 export function findBug(): string {
   for (let seed = 0; seed < 1000; seed += 1) {
-    const failing = simulate(seed, { ...options, protocol: forgetful });
+    const failing = simulate(seed, { ...options, protocol: buggyProtocol });
     if (failing.violations.length === 0) continue;
     const { schedule } = shrinkSchedule(failing, (candidate) => candidate.violations.length > 0, {
-      protocol: forgetful,
+      protocol: buggyProtocol,
     });
     const file = scheduleText(schedule);
-    const [violation] = replay(readSchedule(file), { protocol: forgetful }).violations;
+    const [violation] = replay(readSchedule(file), { protocol: buggyProtocol }).violations;
     return `${schedule.moves.length} moves: ${violation?.message}`;
   }
   return 'not found';

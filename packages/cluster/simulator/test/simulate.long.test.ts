@@ -3,11 +3,11 @@ import { clusterOf } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import {
   allFaults,
-  deployed,
   type FaultName,
   faultNames,
   noFaults,
   outcomeOf,
+  productionProtocol,
   replay,
   scheduleText,
   simulate,
@@ -129,10 +129,10 @@ describe.each(Object.entries(shapes))('with all faults, in the cluster: %s', (_,
 });
 
 it('an exception in a role is reported as a violation', () => {
-  const protocol: typeof deployed = {
-    ...deployed,
+  const protocol: typeof productionProtocol = {
+    ...productionProtocol,
     node(id, cluster) {
-      const role = deployed.node(id, cluster);
+      const role = productionProtocol.node(id, cluster);
       const step: typeof role.step = (state, input) => {
         if (input.type === 'message' && input.message.type === '2b') throw new Error('injected failure');
         return role.step(state, input);

@@ -5,7 +5,7 @@ import { interval, modelValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { traceOf } from '../src/paxos/run.js';
 import { replay } from '../src/paxos/world.js';
-import { deployed } from '../src/simulation/protocols.js';
+import { productionProtocol } from '../src/simulation/protocols.js';
 import { stories } from '../src/stories/catalog.js';
 import { narrateStory, storySchedules } from '../src/stories/render.js';
 import { claim, type Part, type Story } from '../src/stories/story.js';
@@ -90,7 +90,7 @@ describe('claims are checked against the run', () => {
 
   it('forgotten-promise violates agreement only because of its seeded bug', () => {
     const story = storyNamed('forgotten-promise');
-    const violations = (protocol = deployed) =>
+    const violations = (protocol = productionProtocol) =>
       storySchedules(story).flatMap(({ schedule }) => replay(schedule, { protocol }).violations);
     expect(violations(story.protocol).map(({ type }) => type)).toContain('agreement');
     expect(violations()).toEqual([]);
@@ -110,8 +110,8 @@ describe('claims are checked against the run', () => {
   });
 
   it('stories that depend on adopting a reported value throw if proposers ignore reported votes', () => {
-    const node: typeof deployed.node = (id, cluster) => {
-      const role = deployed.node(id, cluster);
+    const node: typeof productionProtocol.node = (id, cluster) => {
+      const role = productionProtocol.node(id, cluster);
       return {
         ...role,
         step(state, input) {
@@ -124,13 +124,15 @@ describe('claims are checked against the run', () => {
     const affected = stories.filter(({ name }) => !unaffected.has(name));
     expect(affected).toHaveLength(7);
     for (const story of affected) {
-      expect(() => narrateStory(story, { protocol: { ...deployed, node } })).toThrow('false claim in story');
+      expect(() => narrateStory(story, { protocol: { ...productionProtocol, node } })).toThrow(
+        'false claim in story',
+      );
     }
   });
 
   it('stories that depend on promises throw if acceptors vote below their promise', () => {
-    const node: typeof deployed.node = (id, cluster) => {
-      const role = deployed.node(id, cluster);
+    const node: typeof productionProtocol.node = (id, cluster) => {
+      const role = productionProtocol.node(id, cluster);
       return {
         ...role,
         step(state, input) {
@@ -143,7 +145,7 @@ describe('claims are checked against the run', () => {
       };
     };
     for (const name of ['duel', 'free-choice', 'six-acceptors']) {
-      expect(() => narrateStory(storyNamed(name), { protocol: { ...deployed, node } })).toThrow(
+      expect(() => narrateStory(storyNamed(name), { protocol: { ...productionProtocol, node } })).toThrow(
         'false claim in story',
       );
     }

@@ -77,17 +77,17 @@ export async function conforms(run: Run, order: 'total' | 'clock' = 'total'): Pr
  */
 function events({ events }: Run, order: 'total' | 'clock'): Run['events'] {
   if (order === 'clock') return events.filter(({ action }) => action !== undefined);
-  const joined: SimulatedEvent[] = [];
+  const merged: SimulatedEvent[] = [];
   for (const { process: _, seq: __, ...event } of events as readonly MergedEvent[]) {
-    const before = joined.at(-1);
-    if (event.action !== undefined || before === undefined) joined.push(event as SimulatedEvent);
+    const previous = merged.at(-1);
+    if (event.action !== undefined || previous === undefined) merged.push(event as SimulatedEvent);
     else
-      joined[joined.length - 1] = {
-        ...before,
+      merged[merged.length - 1] = {
+        ...previous,
         ...(event.derived === undefined ? {} : { derived: event.derived }),
       };
   }
-  return joined;
+  return merged;
 }
 
 type MergedEvent = Omit<SimulatedEvent, 'process' | 'seq'> & {

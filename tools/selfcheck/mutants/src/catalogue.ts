@@ -27,9 +27,9 @@ function mutantsOf(file: SourceFile, reach: (definition: string) => Reach): read
   const module = moduleOf(file);
   const mutants: Mutant[] = [];
   const texts = new Set<string>();
-  const add = (definition: string, damage: string, mutation: Mutation): void => {
+  const add = (definition: string, operatorName: string, mutation: Mutation): void => {
     const id = `${module}!${definition}`;
-    const mutant = createMutant(file, id, damage, mutation, reach(id));
+    const mutant = createMutant(file, id, operatorName, mutation, reach(id));
     const { start, end, text } = mutant.change;
     const result = (file.text.slice(0, start) + text.trim() + file.text.slice(end)).replace(/\s+/g, '');
     if (texts.has(result)) return;
@@ -39,8 +39,12 @@ function mutantsOf(file: SourceFile, reach: (definition: string) => Reach): read
 
   for (const definition of definitions(file)) {
     const { name } = definition;
-    for (const { damage, mutation } of specificMutationsFor(file, `${module}!${name}`, definition)) {
-      add(name, damage, mutation);
+    for (const { name: operatorName, mutation } of specificMutationsFor(
+      file,
+      `${module}!${name}`,
+      definition,
+    )) {
+      add(name, operatorName, mutation);
     }
     fullAncestor(definition.node, (node, _, ancestors) => {
       if (!ancestors.some(isFunction)) return;
@@ -66,7 +70,7 @@ function isFunction({ type }: AnyNode): boolean {
 function createMutant(
   file: SourceFile,
   definition: string,
-  damage: string,
+  operatorName: string,
   { node, text, from, to }: Mutation,
   reach: Reach,
 ): Mutant {
@@ -77,7 +81,7 @@ function createMutant(
   return {
     id: `${definition}:${abbreviate(from)}→${abbreviate(to)}`,
     definition,
-    damage,
+    damage: operatorName,
     transcription: file.transcription,
     file: file.file,
     change: { start: node.start, end: node.end, before, text: text + '\n'.repeat(lines) },
@@ -91,8 +95,8 @@ function createMutant(
 
 /** Abbreviates code for an id: removes spaces around punctuation, and elides the middle of a long text. */
 function abbreviate(text: string): string {
-  const tight = text.replace(/\s*([^\w\s.'$]+)\s*/g, '$1').replace(/\$/g, '');
-  return tight.length <= 60 ? tight : `${tight.slice(0, 36)}…${tight.slice(-20)}`;
+  const compact = text.replace(/\s*([^\w\s.'$]+)\s*/g, '$1').replace(/\$/g, '');
+  return compact.length <= 60 ? compact : `${compact.slice(0, 36)}…${compact.slice(-20)}`;
 }
 
 /** Makes ids unique by appending `#2`, `#3` and so on to duplicates. */

@@ -15,14 +15,14 @@ import { transcriptionOf } from '@synod/models/internal';
 import { shortestPaths, type TransitionSystem } from '@synod/spec';
 import { key, SynodError } from '@synod/tla';
 import { notEvaluated, rethrowUnlessFromMutant } from './errors.js';
-import { type DamagedModel, type HostedModel } from './host.js';
-import { triedModels } from './models.js';
+import { type HostedModel, type MutatedModel } from './host.js';
+import { mutationModels } from './models.js';
 import type { Mutant } from './mutant.js';
 import type { Reach } from './reach.js';
 import { loadSpecification, type MutatedTree } from './tree.js';
 
 /** How a model killed a mutant: the first divergence between the mutated code and TLC's results. */
-export interface Catch {
+export interface Kill {
   readonly model: string;
   /** The kind of divergence, or `error` if the mutated code throws or violates a rule of TLA+. */
   readonly kind: Divergence['type'] | 'error';
@@ -48,21 +48,25 @@ export async function checkMutantOnModel(
   model: HostedModel,
   mutant: Mutant,
   tree: MutatedTree,
-): Promise<Catch | undefined> {
+): Promise<Kill | undefined> {
   const specification = await loadSpecification(tree, model.module);
-  let mutated: DamagedModel | undefined;
-  let first: Divergence | undefined;
+  let mutated: MutatedModel | undefined;
+  let divergence: Divergence | undefined;
   try {
     mutated = await model.open(specification, tree.urlOf(model.module));
-    first = firstDivergence(mutated.system, model, mutant);
+    divergence = firstDivergence(mutated.system, model, mutant);
   } catch (error) {
     rethrowUnlessFromMutant(error);
     if (mutated === undefined) await checkOpens(model);
     return { model: model.name, kind: 'error', what: (error as Error).message, decides: [] };
   }
-  if (first === undefined) return undefined;
-  const decides = await explain(mutated, first);
-  return { model: model.name, ...summarizeDivergence(first), decides: decides.map(toOriginalLocation) };
+  if (divergence === undefined) return undefined;
+  const conjuncts = await explain(mutated, divergence);
+  return {
+    model: model.name,
+    ...summarizeDivergence(divergence),
+    decides: conjuncts.map(toOriginalLocation),
+  };
 }
 
 /** A model that fails to open is evidence against a mutant only if it opens with the original specification. */
@@ -83,7 +87,7 @@ function firstDivergence(
 ): Divergence | undefined {
   if (reach.what === 'operators') {
     const [mutatedModule = ''] = definition.split('!');
-    const isExtended = triedModels.some((model) => model.name === name && model.module === mutatedModule);
+    const isExtended = mutationModels.some((model) => model.name === name && model.module === mutatedModule);
     return firstOperatorDivergence(system, expected, reach, isExtended ? mutatedModule : system.name);
   }
   const withoutOperators = restricted(system, () => false);
@@ -108,14 +112,14 @@ function firstOperatorDivergence(
   const affected = restricted(system, isAffected);
   const { graph, operators } = restrictedExport(expected, affected);
   if (operators.signatures.length === 0) return undefined;
-  const numbers = Array.from({ length: graph.size }, (_, state) => state);
-  const states = numbers.map((state) => stateValues(graph, state));
+  const stateIds = Array.from({ length: graph.size }, (_, state) => state);
+  const states = stateIds.map((state) => stateValues(graph, state));
   const values = evaluateOperators(affected, states);
-  return compareOperators(graph, shortestPaths(graph), Int32Array.from(numbers), operators, values)[0];
+  return compareOperators(graph, shortestPaths(graph), Int32Array.from(stateIds), operators, values)[0];
 }
 
 /** Returns no conjuncts if the TLA+ source cannot be evaluated, as for a step with ill-typed parameters. */
-async function explain(mutated: DamagedModel, divergence: Divergence): Promise<readonly Conjunct[]> {
+async function explain(mutated: MutatedModel, divergence: Divergence): Promise<readonly Conjunct[]> {
   try {
     return await mutated.explain(divergence);
   } catch (error) {
@@ -126,7 +130,7 @@ async function explain(mutated: DamagedModel, divergence: Divergence): Promise<r
 
 function summarizeDivergence(
   divergence: Divergence,
-): Pick<Catch, 'kind' | 'what' | 'onlyIn' | 'depth' | 'state' | 'count'> {
+): Pick<Kill, 'kind' | 'what' | 'onlyIn' | 'depth' | 'state' | 'count'> {
   const kind = divergence.type;
   switch (divergence.type) {
     case 'initial': {
@@ -160,14 +164,14 @@ function pathSummary({
 }: {
   path: Path;
   count: number;
-}): Pick<Catch, 'depth' | 'state' | 'count'> {
+}): Pick<Kill, 'depth' | 'state' | 'count'> {
   const state = path.steps.at(-1)?.state ?? path.initial;
   const values = Object.entries(state).map(([variable, value]) => [variable, key(value)]);
   return { depth: path.steps.length, state: Object.fromEntries(values), count };
 }
 
 /** A conjunct in a copy is reported at its original location. In an installed package, source maps lead to `packages`. */
-function toOriginalLocation({ text, file, line }: Conjunct): Catch['decides'][number] {
+function toOriginalLocation({ text, file, line }: Conjunct): Kill['decides'][number] {
   const inTree = /synod-mutant-\w+\/node_modules\/(?:@synod|packages)\/(\w+\/src\/.+)$/.exec(file)?.[1];
   return { text, file: inTree === undefined ? file : `packages/${inTree}`, line };
 }
@@ -198,9 +202,13 @@ function restricted<S>(
 function restrictedExport({ graph, operators }: TlcExport, system: TransitionSystem): TlcExport {
   const selected = new Set(signatures(system).map(({ name }) => name));
   const indexes = operators.signatures.flatMap(({ name }, index) => (selected.has(name) ? [index] : []));
-  const at = <T>(list: readonly T[]): readonly T[] => indexes.map((index) => list[index] as T);
+  const select = <T>(list: readonly T[]): readonly T[] => indexes.map((index) => list[index] as T);
   return {
     graph,
-    operators: operatorTable(at(operators.signatures), at(operators.arguments), at(operators.columns)),
+    operators: operatorTable(
+      select(operators.signatures),
+      select(operators.arguments),
+      select(operators.columns),
+    ),
   };
 }

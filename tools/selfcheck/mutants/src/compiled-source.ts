@@ -42,8 +42,8 @@ export async function sourceFiles(transcription: TranscriptionName): Promise<rea
     .filter((file) => file.endsWith('.js') && !skippedFiles.has(basename(file)))
     .filter((file) => findModule({ transcription, file }) !== undefined)
     .toSorted();
-  const read = await Promise.all(compiled.map((file) => readSource(transcription, folder, file)));
-  return read.filter((source) => source !== undefined);
+  const sources = await Promise.all(compiled.map((file) => readSource(transcription, folder, file)));
+  return sources.filter((source) => source !== undefined);
 }
 
 /** Returns undefined for a stale build output whose TypeScript source no longer exists. */
@@ -55,9 +55,9 @@ async function readSource(
   const path = join(folder, 'dist', file);
   const text = await readFile(path, 'utf8');
   const map = new SourceMap(JSON.parse(await readFile(`${path}.map`, 'utf8')));
-  const typescript = join(dirname(path), map.payload.sources[0] ?? '');
-  if (!existsSync(typescript)) return undefined;
-  const original = await readFile(typescript, 'utf8');
+  const sourcePath = join(dirname(path), map.payload.sources[0] ?? '');
+  if (!existsSync(sourcePath)) return undefined;
+  const original = await readFile(sourcePath, 'utf8');
   const lines = original.split('\n');
   const comments: Comment[] = [];
   const program = parse(text, { ecmaVersion: 2023, sourceType: 'module', onComment: comments });
@@ -68,8 +68,8 @@ async function readSource(
     program,
     textOf: (node) => withoutComments(text, comments, node),
     origin(offset) {
-      const before = text.slice(0, offset).split('\n');
-      const entry = map.findEntry(before.length - 1, before.at(-1)?.length ?? 0);
+      const precedingLines = text.slice(0, offset).split('\n');
+      const entry = map.findEntry(precedingLines.length - 1, precedingLines.at(-1)?.length ?? 0);
       const line = 'originalLine' in entry ? entry.originalLine : 0;
       return { line: line + 1, conjunct: /\/\/ *(.*?) *$/.exec(lines[line] ?? '')?.[1] ?? '' };
     },
@@ -92,18 +92,18 @@ export interface Definition {
   readonly name: string;
   readonly node: AnyNode;
   /** Whether it is an object that assembles definitions into a specification for the engines. */
-  readonly isWiring: boolean;
+  readonly isSpecObject: boolean;
 }
 
 export function* definitions({ program }: SourceFile): Iterable<Definition> {
   for (const statement of program.body) {
     const node = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
-    if (node?.type === 'FunctionDeclaration') yield { name: node.id.name, node, isWiring: false };
+    if (node?.type === 'FunctionDeclaration') yield { name: node.id.name, node, isSpecObject: false };
     if (node?.type !== 'VariableDeclaration') continue;
     for (const declarator of node.declarations) {
       if (declarator.id.type !== 'Identifier') continue;
-      const isWiring = declarator.init?.type === 'ObjectExpression';
-      yield { name: declarator.id.name, node: declarator, isWiring };
+      const isSpecObject = declarator.init?.type === 'ObjectExpression';
+      yield { name: declarator.id.name, node: declarator, isSpecObject };
     }
   }
 }

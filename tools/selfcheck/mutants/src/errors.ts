@@ -1,13 +1,13 @@
 import { InputError } from '@synod/tla';
 
 /** The error for a mutant whose check could not be loaded or run. Such a mutant is neither killed nor a survivor. */
-export function notEvaluated(what: string, cause: unknown): InputError {
+export function notEvaluated(context: string, cause: unknown): InputError {
   const detail = cause instanceof Error ? cause.message : String(cause);
-  return new InputError('not-evaluated', `${what}: ${detail}`, undefined, { cause });
+  return new InputError('not-evaluated', `${context}: ${detail}`, undefined, { cause });
 }
 
 /**
- * Call this before an exception counts as a kill. It rethrows the errors that say nothing about the mutant's behaviour.
+ * Call this before an exception counts as a kill. It rethrows errors that are unrelated to the mutant's behaviour.
  */
 export function rethrowUnlessFromMutant(error: unknown): void {
   // Any check would kill a mutant that is not valid JavaScript, so this is a bug in the mutation operator.

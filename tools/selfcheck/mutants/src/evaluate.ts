@@ -1,4 +1,4 @@
-import { type Catch, checkMutantOnModel } from './check-model.js';
+import { checkMutantOnModel, type Kill } from './check-model.js';
 import { type HostedModel } from './host.js';
 import type { Mutant } from './mutant.js';
 import { withTree } from './tree.js';
@@ -11,40 +11,41 @@ export interface Task {
   readonly mutant: Mutant;
   /** The names of the models that can kill it. */
   readonly models: readonly string[];
-  /** The witness to evaluate if no model kills the mutant. `beneath` is the witness's second mutant. */
+  /** The witness to evaluate if no model kills the mutant. */
   readonly witness?: StateWitness | TestWitness | undefined;
-  readonly beneath?: Mutant | undefined;
+  /** The mutant that the witness's `beneath` field names. */
+  readonly baseMutant?: Mutant | undefined;
 }
 
-export type Judgement =
+export type Verdict =
   /** A model kills the mutant. */
-  | { readonly type: 'caught'; readonly by: Catch }
+  | { readonly type: 'caught'; readonly by: Kill }
   /** No model kills the mutant, but its witness distinguishes it from the original. */
   | ({ readonly type: 'equivalent' } & Difference)
   /** Neither a model nor a witness distinguishes the mutant. */
   | { readonly type: 'survived' }
   /** A model kills the mutant, so its witness is unnecessary. */
-  | { readonly type: 'stale'; readonly by: Catch };
+  | { readonly type: 'stale'; readonly by: Kill };
 
 /** Loads a model by name. */
 export type LoadModel = (name: string) => Promise<HostedModel>;
 
 /** Tests a mutant on its models until one kills it, and then on its witness. */
 export function evaluateMutant(
-  { mutant, models: names, witness, beneath }: Task,
-  models: LoadModel,
+  { mutant, models: names, witness, baseMutant }: Task,
+  loadModel: LoadModel,
   tests: UnitTests,
   scratch?: string,
-): Promise<Judgement> {
-  return withTree([mutant], scratch, async (tree): Promise<Judgement> => {
+): Promise<Verdict> {
+  return withTree([mutant], scratch, async (tree): Promise<Verdict> => {
     for (const name of names) {
-      const by = await checkMutantOnModel(await models(name), mutant, tree);
-      if (by !== undefined) return { type: witness === undefined ? 'caught' : 'stale', by };
+      const kill = await checkMutantOnModel(await loadModel(name), mutant, tree);
+      if (kill !== undefined) return { type: witness === undefined ? 'caught' : 'stale', by: kill };
     }
     if (witness === undefined) return { type: 'survived' };
     const difference = await ('call' in witness
-      ? witnessDifference(witness, mutant, beneath, scratch)
-      : tests(witness.file, mutant, tree, beneath));
+      ? witnessDifference(witness, mutant, baseMutant, scratch)
+      : tests(witness.file, mutant, tree, baseMutant));
     return difference === undefined ? { type: 'survived' } : { type: 'equivalent', ...difference };
   });
 }

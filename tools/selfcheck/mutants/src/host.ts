@@ -14,11 +14,11 @@ export interface HostedModel {
    * @param url the JavaScript module that exports the specification under its TLA+ module's name
    * @throws SynodError if the specification rejects the constants
    */
-  open(specification: Specification, url: string): Promise<DamagedModel>;
+  open(specification: Specification, url: string): Promise<MutatedModel>;
 }
 
 /** A mutated specification, instantiated for a model. */
-export interface DamagedModel {
+export interface MutatedModel {
   readonly system: TransitionSystem;
   /** Returns the conjuncts that explain a divergence. */
   explain(divergence: Divergence): Promise<readonly Conjunct[]>;

@@ -6,12 +6,13 @@
 
 export type { TranscriptionName } from '@synod/models/internal';
 export { catalogue } from './catalogue.js';
-export type { Catch } from './check-model.js';
-export type { Judgement } from './evaluate.js';
-export type { DamagedModel, Host, HostedModel } from './host.js';
+export type { Kill } from './check-model.js';
+export * from './deprecated.js';
+export type { Verdict } from './evaluate.js';
+export type { Host, HostedModel, MutatedModel } from './host.js';
 export type { Change, Mutant } from './mutant.js';
-export type { HiddenMistake, Mistake, Patch, Place } from './protocol/bug.js';
-export { hiddenMistakes, mistakes, protocolMarkdown } from './protocol/catalogue.js';
+export type { Patch, PatchLocation, SeededBug, UndetectableBug } from './protocol/bug.js';
+export { protocolMarkdown, seededBugs, undetectableBugs } from './protocol/catalogue.js';
 export {
   type DeployedResult,
   type ProtocolReport,
@@ -21,7 +22,7 @@ export {
   runProtocolMutants,
 } from './protocol/run.js';
 export type { Scenario } from './protocol/scenario.js';
-export type { Found, Trial } from './protocol/simulate.js';
+export type { Detection, SimulationResult } from './protocol/simulate.js';
 export type { GuardsOf } from './protocol/validate-paxos.js';
 export {
   exitCode,

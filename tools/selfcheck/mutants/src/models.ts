@@ -1,5 +1,5 @@
 /** The models that mutants run against, with their modules. Models that kill the most mutants per second come first. */
-export const triedModels: readonly { readonly name: string; readonly module: string }[] = [
+export const mutationModels: readonly { readonly name: string; readonly module: string }[] = [
   { name: 'MCConsensus', module: 'Consensus' },
   { name: 'MCPaxosOne', module: 'Paxos' },
   { name: 'MCVoting', module: 'Voting' },

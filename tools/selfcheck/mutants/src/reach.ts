@@ -24,8 +24,8 @@ export function analyzeReach(files: readonly SourceFile[]): (definition: string)
   for (const file of files) {
     const imported = importedNames(file);
     const qualified = (name: string): string => imported.get(name) ?? `${moduleOf(file)}!${name}`;
-    for (const { name, node, isWiring } of definitions(file)) {
-      if (isWiring) {
+    for (const { name, node, isSpecObject } of definitions(file)) {
+      if (isSpecObject) {
         stepDefinitions.add(qualified(name));
         for (const used of namesIn(node, isOperators)) stepDefinitions.add(qualified(used));
         continue;
@@ -38,12 +38,13 @@ export function analyzeReach(files: readonly SourceFile[]): (definition: string)
   return (definition) => {
     const dependents = new Set([definition]);
     // Iterating over a Set also visits the elements that are added during the iteration.
-    for (const each of dependents) for (const user of users.get(each) ?? []) dependents.add(user);
+    for (const name of dependents) for (const user of users.get(name) ?? []) dependents.add(user);
     const reached = [...dependents];
-    const reachedStepDefinitions = reached.filter((each) => stepDefinitions.has(each));
-    const constants = reachedStepDefinitions.every((each) => each.endsWith('!constants'));
-    const what = reachedStepDefinitions.length === 0 ? 'operators' : constants ? 'constants' : 'steps';
-    return { what, definitions: reached };
+    const reachedStepDefinitions = reached.filter((name) => stepDefinitions.has(name));
+    const affectsOnlyConstants = reachedStepDefinitions.every((name) => name.endsWith('!constants'));
+    const kind =
+      reachedStepDefinitions.length === 0 ? 'operators' : affectsOnlyConstants ? 'constants' : 'steps';
+    return { what: kind, definitions: reached };
   };
 }
 

@@ -6,14 +6,14 @@ import type { Specification } from '@synod/spec';
 import { SynodError } from '@synod/tla';
 import { type JobPool, jobPool } from '@synod/tla/node';
 import { moduleOf } from './compiled-source.js';
-import type { Judgement, Task } from './evaluate.js';
-import { triedModels } from './models.js';
+import type { Task, Verdict } from './evaluate.js';
+import { mutationModels } from './models.js';
 import type { Mutant } from './mutant.js';
 import { type StateWitness, type TestWitness, type Witness, withTestFile } from './witnesses/witness.js';
 import type { WorkerData } from './worker.js';
 
 /** The verdict on a mutant, or `undecided` if it timed out or could not be evaluated. */
-export type Outcome = Judgement | { readonly type: 'undecided'; readonly reason: string };
+export type Outcome = Verdict | { readonly type: 'undecided'; readonly reason: string };
 
 /** The result for one mutant. */
 export interface Result {
@@ -59,17 +59,17 @@ export async function runMutants(options: RunOptions): Promise<Report> {
     options.witnesses.flatMap((witness) => witness.mutants.map((id) => [id, witness] as const)),
   );
   const byId = new Map(options.all.map((mutant) => [mutant.id, mutant]));
-  const beneathOf = ({ beneath }: StateWitness | TestWitness): Mutant | undefined =>
+  const baseMutantOf = ({ beneath }: StateWitness | TestWitness): Mutant | undefined =>
     beneath === undefined ? undefined : byId.get(beneath);
   const tasks = options.mutants.map((mutant): Task => {
     const witness = witnessOf.get(mutant.id);
-    return { mutant, models: modelsFor(mutant), witness, beneath: witness && beneathOf(witness) };
+    return { mutant, models: modelsFor(mutant), witness, baseMutant: witness && baseMutantOf(witness) };
   });
 
   // Remove the whole directory at the end, because a terminated worker leaves its copies behind.
   const scratch = await mkdtemp(join(tmpdir(), 'synod-mutants-'));
   const data: WorkerData = { host: options.host, project: options.project, scratch };
-  const pool = jobPool<Task, Judgement>({
+  const pool = jobPool<Task, Verdict>({
     worker: new URL('./worker.js', import.meta.url),
     data,
     most: options.workers ?? Math.min(4, availableParallelism()),
@@ -119,7 +119,7 @@ function completeWitness(witness: StateWitness | TestWitness, mutant: Mutant, ou
 
 const undecidedCodes: ReadonlySet<string> = new Set(['job-timeout', 'needs-clone', 'not-evaluated']);
 
-async function outcomeOf(task: Task, pool: JobPool<Task, Judgement>): Promise<Outcome> {
+async function outcomeOf(task: Task, pool: JobPool<Task, Verdict>): Promise<Outcome> {
   try {
     return await pool.run(task);
   } catch (error) {
@@ -129,7 +129,7 @@ async function outcomeOf(task: Task, pool: JobPool<Task, Judgement>): Promise<Ou
 }
 
 /** The verdicts that count as a pass. */
-const passingOutcomes: ReadonlySet<Outcome['type']> = new Set<Judgement['type']>(['caught', 'equivalent']);
+const passingOutcomes: ReadonlySet<Outcome['type']> = new Set<Verdict['type']>(['caught', 'equivalent']);
 
 /** Returns 1 if a mutant survived or a witness is stale, otherwise 2 if a mutant is undecided, otherwise 0. */
 export function exitCode({ results, unknown }: Report): 0 | 1 | 2 {
@@ -147,7 +147,7 @@ function modelsFor(mutant: Pick<Mutant, 'transcription' | 'file'>): readonly str
   const mutatedModule = moduleOf(mutant);
   const refining = transcriptions.filter(({ specification }) => refines(specification, mutatedModule));
   const modules = new Set(refining.map(({ specification }) => specification.name));
-  return triedModels.filter(({ module }) => modules.has(module)).map(({ name }) => name);
+  return mutationModels.filter(({ module }) => modules.has(module)).map(({ name }) => name);
 }
 
 /**

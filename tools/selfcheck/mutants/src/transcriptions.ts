@@ -13,4 +13,4 @@ export {
   transcriptionOf,
   transcriptions,
 } from '@synod/models/internal';
-export { triedModels } from './models.js';
+export { mutationModels as triedModels } from './models.js';

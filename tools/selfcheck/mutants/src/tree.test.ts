@@ -19,7 +19,7 @@ function mutant(id: string): Mutant {
 const votedFor = mutant('Voting!VotedFor:return at(s.votes,a).has([b,v])→TRUE');
 
 /** Evaluates `VotedFor` for an acceptor that has not voted, in the Voting that this copy of Paxos refines. */
-async function seesVote(url: string): Promise<unknown> {
+async function evaluateVotedFor(url: string): Promise<unknown> {
   const { Paxos } = (await import(/* @vite-ignore */ url)) as { Paxos: Specification };
   const operator = Paxos.refinements.at(0)?.above.operators['VotedFor'];
   const state = { votes: parseValue('(a1 :> {} @@ a2 :> {})'), maxBal: parseValue('(a1 :> 0 @@ a2 :> 0)') };
@@ -31,8 +31,8 @@ describe('createMutatedTree', () => {
     const before = readFileSync(join(packageFolder('voting'), 'dist', votedFor.file), 'utf8');
     const tree = await createMutatedTree([votedFor]);
     try {
-      expect(await seesVote(tree.urlOf('Paxos'))).toBe(true);
-      expect(await seesVote(import.meta.resolve('@synod/paxos'))).toBe(false);
+      expect(await evaluateVotedFor(tree.urlOf('Paxos'))).toBe(true);
+      expect(await evaluateVotedFor(import.meta.resolve('@synod/paxos'))).toBe(false);
       expect(readFileSync(join(packageFolder('voting'), 'dist', votedFor.file), 'utf8')).toBe(before);
     } finally {
       await tree.remove();

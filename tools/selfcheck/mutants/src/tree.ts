@@ -31,8 +31,8 @@ export async function createMutatedTree(
   scratch: string = tmpdir(),
 ): Promise<MutatedTree> {
   const names = transcribedPackages;
-  const lowest = Math.min(...mutants.map(({ transcription }) => names.indexOf(transcription)));
-  const { folder, scope } = await copyPackages(names.slice(lowest), scratch);
+  const firstMutated = Math.min(...mutants.map(({ transcription }) => names.indexOf(transcription)));
+  const { folder, scope } = await copyPackages(names.slice(firstMutated), scratch);
   // Apply the changes back to front, so that the remaining offsets stay valid.
   for (const mutant of mutants.toSorted((left, right) => right.change.start - left.change.start)) {
     const file = join(scope, mutant.transcription, 'dist', mutant.file);
@@ -110,10 +110,10 @@ export function applyMutation(text: string, { change, file }: Mutant): string {
   }
   const mutated = text.slice(0, start) + change.text + text.slice(end);
   // Imports are hoisted, so adding them at the end shifts no line numbers.
-  const map = mutated.lastIndexOf('//# sourceMappingURL');
-  const last = map < 0 ? mutated.length : map;
+  const sourceMapOffset = mutated.lastIndexOf('//# sourceMappingURL');
+  const insertAt = sourceMapOffset < 0 ? mutated.length : sourceMapOffset;
   const imports = helperFunctions
     .filter((name) => change.text.includes(`$${name}`))
     .map((name) => `import { ${name} as $${name} } from '${import.meta.resolve('@synod/tla')}';\n`);
-  return mutated.slice(0, last) + imports.join('') + mutated.slice(last);
+  return mutated.slice(0, insertAt) + imports.join('') + mutated.slice(insertAt);
 }

@@ -1,7 +1,7 @@
 import { workerData } from 'node:worker_threads';
 import { InputError } from '@synod/tla';
 import { serveJobs } from '@synod/tla/node';
-import { evaluateMutant, type Judgement, type Task } from './evaluate.js';
+import { evaluateMutant, type Task, type Verdict } from './evaluate.js';
 import type { Host, HostedModel } from './host.js';
 import { createUnitTestRunner } from './witnesses/unit-tests.js';
 
@@ -26,11 +26,11 @@ function loadModel(name: string): Promise<HostedModel> {
   return model;
 }
 
-serveJobs<Task, Judgement>(async (task) => {
+serveJobs<Task, Verdict>(async (task) => {
   try {
     return await evaluateMutant(task, loadModel, tests, scratch);
   } catch (error) {
-    // Never let an internal error pass for a verdict.
+    // An internal error must never be reported as a verdict.
     if (error instanceof InputError) throw error;
     throw new Error(`cannot evaluate the mutant ${task.mutant.id}`, { cause: error });
   }

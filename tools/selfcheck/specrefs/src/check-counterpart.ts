@@ -31,9 +31,9 @@ export async function checkFunction(
 function checkParameters(definition: SpecDefinition, counterpart: Counterpart): readonly Problem[] {
   const { formals } = definition;
   const { parameters } = counterpart;
-  const before = parameters.slice(0, Math.max(0, parameters.length - formals.length));
-  const formalsMatch = parameters.slice(before.length).join() === formals.join();
-  if (formalsMatch && /^(?:[k_] ?)?(?:s|state)?$/.test(before.join(' '))) return [];
+  const leading = parameters.slice(0, Math.max(0, parameters.length - formals.length));
+  const formalsMatch = parameters.slice(leading.length).join() === formals.join();
+  if (formalsMatch && /^(?:[k_] ?)?(?:s|state)?$/.test(leading.join(' '))) return [];
   const expected = formals.length === 0 ? 'has no parameters' : `has (${formals.join(', ')})`;
   const actual = parameters.join(', ');
   const message = `${counterpart.name} has the parameters (${actual}), but ${definition.file}:${definition.line} ${expected}; expected k and s first, then the TLA+ parameters`;
@@ -90,9 +90,9 @@ export function checkDeclaration(
   const { kind, name, file, line } = counterpart;
   const location = { file, line, ...definitionFields(definition) };
   const problems: Problem[] = [];
-  const declared = definition.kind === 'constant' || definition.kind === 'variable';
-  if (declared !== (kind === 'field')) {
-    const expected = declared ? 'a field of a type' : 'a function';
+  const isConstantOrVariable = definition.kind === 'constant' || definition.kind === 'variable';
+  if (isConstantOrVariable !== (kind === 'field')) {
+    const expected = isConstantOrVariable ? 'a field of a type' : 'a function';
     const message = `${definition.module}!${definition.name} is a ${definition.kind} at ${definition.file}:${definition.line}, so its counterpart must be ${expected}`;
     problems.push({ type: 'kind', message, ...location });
   }
@@ -185,7 +185,7 @@ export interface Problem {
     | 'exception';
   readonly file: string;
   readonly line: number;
-  /** One sentence, without the location. */
+  /** The description, without the location. */
   readonly message: string;
   readonly module?: string;
   readonly name?: string;

@@ -64,10 +64,10 @@ export async function compareText(
       definitions.set(`${module}!${definition.name}`, definition);
     }
   }
-  const claims = transcriptions.map((transcription) =>
-    collectClaims(transcription, definitions, packageFolders),
+  const tagged = transcriptions.map((transcription) =>
+    collectCounterparts(transcription, definitions, packageFolders),
   );
-  const counterpartsOf = (key: string) => claims.flatMap(({ counterparts }) => counterparts.get(key) ?? []);
+  const counterpartsOf = (key: string) => tagged.flatMap(({ counterparts }) => counterparts.get(key) ?? []);
   const exceptionFor = (key: string) => exceptions.find((exception) => exception.definitions.includes(key));
 
   const entries: Entry[] = [];
@@ -88,22 +88,22 @@ export async function compareText(
     );
     entries.push(toEntry(definition, counterparts, exception));
   }
-  problems.push(...claims.flatMap((claim) => claim.problems));
+  problems.push(...tagged.flatMap((result) => result.problems));
   problems.push(...checkExceptions(exceptions, definitions));
   return { entries, references: entries.flatMap(({ counterparts }) => counterparts), problems };
 }
 
-interface Claims {
+interface TaggedCounterparts {
   readonly counterparts: ReadonlyMap<string, readonly Counterpart[]>;
   readonly problems: readonly Problem[];
 }
 
 /** Collects a package's counterparts by `Module!Name`, and reports invalid `@spec` tags. */
-function collectClaims(
+function collectCounterparts(
   { module, folder, sources }: Transcription,
   definitions: ReadonlyMap<string, SpecDefinition>,
   packageFolders: { readonly [module: string]: string },
-): Claims {
+): TaggedCounterparts {
   const counterparts = new Map<string, readonly Counterpart[]>();
   const problems: Problem[] = [];
   for (const { file, tags } of sources) {
@@ -173,7 +173,7 @@ function checkExceptions(
 /** The inputs for checking one definition. */
 interface DefinitionCheck {
   readonly definition: SpecDefinition;
-  /** The declarations that claim to transcribe the definition. */
+  /** The declarations whose `@spec` tag names the definition. */
   readonly counterparts: readonly Counterpart[];
   readonly exception: Exception | undefined;
   readonly transcription: Transcription;
@@ -212,9 +212,9 @@ async function checkSingleCounterpart(check: DefinitionCheck): Promise<readonly 
 
 function missingMessage({ definition, transcription }: DefinitionCheck): string {
   const { module, name, kind } = definition;
-  const declared = kind === 'constant' || kind === 'variable';
+  const isConstantOrVariable = kind === 'constant' || kind === 'variable';
   for (const { file, declarations } of transcription.sources) {
-    const expected = declared ? 'field' : 'function';
+    const expected = isConstantOrVariable ? 'field' : 'function';
     const untagged = declarations.find(
       (declaration) => declaration.name === name && declaration.kind === expected,
     );
@@ -222,7 +222,7 @@ function missingMessage({ definition, transcription }: DefinitionCheck): string 
       return `${name} has no counterpart; is "@spec ${module}!${name}" missing at ${file}:${untagged.line}?`;
     }
   }
-  const expected = declared ? 'a field' : 'an exported function';
+  const expected = isConstantOrVariable ? 'a field' : 'an exported function';
   return `${name} has no counterpart in ${transcription.folder}; add ${expected} of that name tagged "@spec ${module}!${name}", or an exception in ${exceptionsFile}`;
 }
 
@@ -261,13 +261,13 @@ async function checkNames(check: DefinitionCheck, names: readonly string[]): Pro
     if (!names.includes(counterpart.name)) problems.push(wrongName(check, counterpart));
     problems.push(...checkExported(check, counterpart));
   }
-  const quoting = counterparts.filter(({ trailing }) => trailing.length > 0);
-  if (quoting.length === 0 && counterparts.length > 0) {
+  const withComments = counterparts.filter(({ trailing }) => trailing.length > 0);
+  if (withComments.length === 0 && counterparts.length > 0) {
     problems.push(
       problem('text', check, `no counterpart of ${definition.name} quotes the definition in its comments`),
     );
   }
-  for (const counterpart of quoting) problems.push(...(await checkText(definition, counterpart)));
+  for (const counterpart of withComments) problems.push(...(await checkText(definition, counterpart)));
   return problems;
 }
 

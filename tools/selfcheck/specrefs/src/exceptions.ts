@@ -3,7 +3,7 @@ export type Exception = {
   /** Each has the form `Module!Name`. */
   readonly definitions: readonly string[];
   readonly reason: string;
-} & (
+} /** The definitions have no counterpart. */ & (
   | { readonly type: 'none' }
   /** The definitions are identical to those of the same names in module `from`, and share their counterparts. */
   | { readonly type: 'taken over'; readonly from: string }

@@ -94,7 +94,10 @@ function implementationCell(
 ): string {
   return implementations
     .filter(({ action }) => action === name)
-    .map(({ name: step, file }) => `\`${step}\` [${path(bases.root, file)}](${path(bases.page, file)})`)
+    .map(
+      ({ name: functionName, file }) =>
+        `\`${functionName}\` [${path(bases.root, file)}](${path(bases.page, file)})`,
+    )
     .join(', ');
 }
 
@@ -105,8 +108,8 @@ function definitionCell({ name, kind }: Entry): string {
 /** The entry's own counterparts, or those of the module that it shares them with. */
 function transcribedBy(entry: Entry, { entries }: Comparison): readonly Reference[] {
   if (entry.takenFrom === undefined) return entry.counterparts;
-  const isOther = ({ module, name }: Entry): boolean => module === entry.takenFrom && name === entry.name;
-  return entries.find(isOther)?.counterparts ?? [];
+  const isShared = ({ module, name }: Entry): boolean => module === entry.takenFrom && name === entry.name;
+  return entries.find(isShared)?.counterparts ?? [];
 }
 
 function codeLink(reference: Reference, bases: LinkBases): string {
@@ -153,12 +156,12 @@ function findImplementations(folder: string): readonly Implementation[] {
 }
 
 function implementationsIn(file: string): readonly Implementation[] {
-  const steps: Implementation[] = [];
+  const implementations: Implementation[] = [];
   let name = '';
   for (const text of readFileSync(file, 'utf8').split('\n')) {
     name = /^(?:export )?function (\w+)/.exec(text)?.[1] ?? name;
     const action = /type: 'action', action: '(\w+)'/.exec(text)?.[1];
-    if (action !== undefined) steps.push({ action, name, file });
+    if (action !== undefined) implementations.push({ action, name, file });
   }
-  return steps;
+  return implementations;
 }

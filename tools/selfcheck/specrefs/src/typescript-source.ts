@@ -101,8 +101,8 @@ function locateFunction(
 }
 
 function fieldsIn(node: Node, parsed: ParsedFile): readonly LocatedDeclaration[] {
-  const own = node.type === 'TSPropertySignature' ? locate(node.start, 'field', node, parsed) : [];
-  return [...own, ...childrenOf(node).flatMap((child) => fieldsIn(child, parsed))];
+  const field = node.type === 'TSPropertySignature' ? locate(node.start, 'field', node, parsed) : [];
+  return [...field, ...childrenOf(node).flatMap((child) => fieldsIn(child, parsed))];
 }
 
 function locate(

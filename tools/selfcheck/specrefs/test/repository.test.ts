@@ -28,11 +28,11 @@ describe('this repository', () => {
     const page = markdownPage(await compareTree(root), root, join(root, 'docs'));
     expect(readFileSync(join(root, 'docs/spec-to-code.md'), 'utf8')).toBe(page);
     // The production functions that implement each action of Paxos.
-    const deployed = Array.from(page.matchAll(/^\| `(Phase\w+)` .* \| (`.*) \|$/gm), ([, action, cell]) => [
-      action,
-      cell?.replaceAll(/`(\w+)` \[[^\]]*\]\([^)]*\)/g, '$1'),
-    ]);
-    expect(deployed).toEqual([
+    const implementations = Array.from(
+      page.matchAll(/^\| `(Phase\w+)` .* \| (`.*) \|$/gm),
+      ([, action, cell]) => [action, cell?.replaceAll(/`(\w+)` \[[^\]]*\]\([^)]*\)/g, '$1')],
+    );
+    expect(implementations).toEqual([
       ['Phase1a', 'startBallot, raiseAcceptorBallot'],
       ['Phase1b', 'promise'],
       ['Phase2a', 'propose'],

@@ -4,8 +4,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { connectLog, type LogClient, type LogStatus } from '@synod/log';
 import { InputError } from '@synod/tla';
-import { noFaults, type Trouble } from './faults/in-process.js';
-import type { Child, TrialHost } from './host.js';
+import { type InjectedFaults, noFaults } from './faults/in-process.js';
+import type { Child, FaultTestHost } from './host.js';
 import { eventually, type Processes, superviseProcesses } from './processes.js';
 
 /** The argument of a member process. Members of earlier versions read it too, so its property names must not change. */
@@ -22,17 +22,18 @@ export interface MemberTask {
     readonly trace?: string;
     readonly snapshotEvery: number;
     readonly reserve?: number;
-    /** The number of slots retained behind a snapshot. A member that lags further receives the snapshot. */
+    /** The number of slots retained before the latest snapshot. A member that lags further receives the snapshot. */
     readonly limits?: { readonly kept: number };
   };
 }
 
 /** A JSON line to a member: its new fault settings, or a request to read a key. */
 export type MemberMessage =
-  | { readonly trouble: Trouble }
+  | { readonly trouble: InjectedFaults }
+  /** `question` is the request id. */
   | { readonly question: number; readonly key: string };
 
-/** A JSON line from a member: the response to a read. `value` is absent if the read failed. */
+/** A JSON line from a member: the response to a read. `question` is the request id. `value` is absent if the read failed. */
 export interface ReadResponse {
   readonly question: number;
   readonly value?: string | null;
@@ -47,7 +48,7 @@ interface StartOptions {
 }
 
 /** A local cluster of log or store members, each in its own process. */
-export interface Members extends Processes<StartOptions> {
+export interface TestCluster extends Processes<StartOptions> {
   readonly ids: readonly string[];
   /** The `HOST:PORT` of each member. */
   readonly addresses: Readonly<Record<string, string>>;
@@ -68,7 +69,7 @@ export interface Members extends Processes<StartOptions> {
    */
   readonly leader: (except?: string) => Promise<string>;
   /** Changes the faults that are injected into a member. A restart clears them. */
-  readonly trouble: (id: string, change: Partial<Trouble>) => void;
+  readonly trouble: (id: string, change: Partial<InjectedFaults>) => void;
   /**
    * Reads a key linearizably inside one member's process.
    *
@@ -78,13 +79,15 @@ export interface Members extends Processes<StartOptions> {
   readonly ask: (id: string, key: string) => Promise<string | null>;
 }
 
-export interface MembersOptions extends Pick<MemberTask, 'program'> {
-  readonly host: TrialHost;
+export interface TestClusterOptions extends Pick<MemberTask, 'program'> {
+  readonly host: FaultTestHost;
   /** An empty directory for the members' data and traces. */
   readonly folder: string;
+  /** The number of members (default: 3). */
   readonly count?: number;
-  /** The number of command bytes between snapshots. `kept` is the number of slots retained behind a snapshot. */
+  /** The number of command bytes between snapshots. */
   readonly snapshotEvery: number;
+  /** The number of slots retained before the latest snapshot. */
   readonly kept?: number;
   readonly isTraced?: boolean;
   /** The directory of a built checkout of an earlier version. */
@@ -95,14 +98,14 @@ export interface MembersOptions extends Pick<MemberTask, 'program'> {
 const timeoutsMs = { read: 3000, status: 200, leader: 30_000 };
 
 /** Allocates ports for a local cluster, without starting its members. */
-export async function trialMembers(options: MembersOptions): Promise<Members> {
+export async function createTestCluster(options: TestClusterOptions): Promise<TestCluster> {
   const { host, folder, program, count = 3, snapshotEvery, kept, isTraced = true, earlier } = options;
   const ids = Array.from({ length: count }, (_, i) => `a${i + 1}`);
   const ports = await host.freePorts(count);
   const addresses = Object.fromEntries(ids.map((id, i) => [id, `127.0.0.1:${ports[i]}`]));
   const entry = new URL('./member-process.js', import.meta.url);
   const earlierEntry = earlier === undefined ? entry : findEarlierEntry(earlier);
-  const commands = (id: string): string => join(folder, `${id}.commands`);
+  const commandsFile = (id: string): string => join(folder, `${id}.commands`);
   const processes = superviseProcesses<StartOptions>(host, (id, { isEarlier = false, ...overrides } = {}) => {
     const memberOptions: MemberTask['options'] = {
       ...overrides,
@@ -112,7 +115,7 @@ export async function trialMembers(options: MembersOptions): Promise<Members> {
       ...(kept === undefined ? {} : { limits: { kept } }),
       ...(isTraced ? { trace: join(folder, 'traces') } : {}),
     };
-    const task: MemberTask = { id, program, commands: commands(id), options: memberOptions };
+    const task: MemberTask = { id, program, commands: commandsFile(id), options: memberOptions };
     // Earlier versions expect all options in one flat object, and select the store with `services`.
     const earlierTask = { ...memberOptions, ...task, services: true };
     const child = isEarlier ? host.startProcess(earlierEntry, earlierTask) : host.startProcess(entry, task);
@@ -128,7 +131,7 @@ export async function trialMembers(options: MembersOptions): Promise<Members> {
     ids,
     addresses,
     linesOf(id) {
-      const file = commands(id);
+      const file = commandsFile(id);
       return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : undefined;
     },
     async stop() {
@@ -140,36 +143,36 @@ export async function trialMembers(options: MembersOptions): Promise<Members> {
 
 /** Manages a log client for each member. */
 function createClientPool(
-  addresses: Members['addresses'],
-): Pick<Members, 'client' | 'status' | 'leader'> & { readonly close: () => Promise<void> } {
+  addresses: TestCluster['addresses'],
+): Pick<TestCluster, 'client' | 'status' | 'leader'> & { readonly close: () => Promise<void> } {
   const clients = new Map<string, Promise<LogClient | undefined>>();
   const connect = (id: string): Promise<LogClient | undefined> =>
     connectLog(addresses[id] ?? '', { connectTimeout: 2000 }).catch(() => undefined);
-  const client: Members['client'] = async (id) => {
-    const before = clients.get(id);
-    const last = await before;
-    if (last?.isOpen === true) return last;
+  const client: TestCluster['client'] = async (id) => {
+    const connecting = clients.get(id);
+    const existing = await connecting;
+    if (existing?.isOpen === true) return existing;
     // Concurrent callers share one connection attempt.
-    if (clients.get(id) === before) clients.set(id, connect(id));
+    if (clients.get(id) === connecting) clients.set(id, connect(id));
     return clients.get(id);
   };
-  const status: Members['status'] = async (id) => (await client(id))?.status().catch(() => undefined);
+  const status: TestCluster['status'] = async (id) => (await client(id))?.status().catch(() => undefined);
   const reportedLeader = async (id: string): Promise<string | undefined> =>
     (await Promise.race([status(id), delay(timeoutsMs.status, undefined, { ref: false })]))?.leader;
   return {
     client,
     status,
     async leader(except) {
-      const others = Object.keys(addresses).filter((id) => id !== except);
+      const candidates = Object.keys(addresses).filter((id) => id !== except);
       const leaderId = await eventually(async () => {
-        const reported = await Promise.all(others.map(reportedLeader));
+        const reported = await Promise.all(candidates.map(reportedLeader));
         return reported.find((id) => id !== undefined && id !== except);
       }, timeoutsMs.leader);
       if (leaderId !== undefined) return leaderId;
       throw new Error(`no leader for ${timeoutsMs.leader / 1000} s, although a majority is healthy.`);
     },
     async close() {
-      await Promise.all([...clients.values()].map(async (each) => (await each)?.close()));
+      await Promise.all([...clients.values()].map(async (connection) => (await connection)?.close()));
     },
   };
 }
@@ -177,8 +180,8 @@ function createClientPool(
 /** Exchanges JSON lines with faulty stores over standard input and output. */
 function createControlChannel(
   send: (id: string, message: MemberMessage) => void,
-): Pick<Members, 'trouble' | 'ask'> & { readonly attach: (child: Child) => void } {
-  const faults = new Map<string, Trouble>();
+): Pick<TestCluster, 'trouble' | 'ask'> & { readonly attach: (child: Child) => void } {
+  const faults = new Map<string, InjectedFaults>();
   const pendingReads = new Map<number, (response: ReadResponse) => void>();
   let readCount = 0;
   return {
@@ -191,22 +194,22 @@ function createControlChannel(
       };
     },
     trouble(id, change) {
-      const trouble = { ...(faults.get(id) ?? noFaults), ...change };
-      faults.set(id, trouble);
-      send(id, { trouble });
+      const updated = { ...(faults.get(id) ?? noFaults), ...change };
+      faults.set(id, updated);
+      send(id, { trouble: updated });
     },
     async ask(id, key) {
       readCount += 1;
-      const question = readCount;
+      const requestId = readCount;
       const pendingResponse = new Promise<ReadResponse>((resolve) => {
-        pendingReads.set(question, resolve);
+        pendingReads.set(requestId, resolve);
       });
-      send(id, { question, key });
+      send(id, { question: requestId, key });
       const response = await Promise.race([
         pendingResponse,
         delay(timeoutsMs.read, undefined, { ref: false }),
       ]);
-      pendingReads.delete(question);
+      pendingReads.delete(requestId);
       if (response?.value === undefined) throw new Error(`${id} did not return a result`);
       return response.value;
     },

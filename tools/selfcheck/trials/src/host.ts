@@ -11,10 +11,10 @@ export interface Exit {
 export interface Child {
   readonly id: string;
   readonly pid: number | undefined;
-  /** Resolves when it accepts connections. */
+  /** Resolves when the process accepts connections. */
   readonly ready: Promise<void>;
   readonly exited: Promise<Exit>;
-  /** Returns its last output on standard error. */
+  /** Returns the process's last output on standard error. */
   readonly lastWords: () => string;
   readonly signal: (signal: NodeJS.Signals) => void;
   /** Writes a line of JSON to its standard input. */
@@ -24,19 +24,19 @@ export interface Child {
 }
 
 /** A crash point: the node kills itself when it reaches `moment` for the `times`-th time. */
-export interface DieAfter {
+export interface CrashPoint {
   readonly moment: 'ledger' | 'trace' | 'send';
   readonly times: number;
 }
 
 /** A cluster of single-decree Paxos nodes. */
-export interface ValueNodes {
+export interface SingleDecreeCluster {
   readonly name: string;
   /** The path of the configuration file. */
   readonly config: string;
   readonly ids: readonly string[];
   readonly addresses: Readonly<Record<string, { readonly host: string; readonly port: number }>>;
-  readonly start: (id: string, dieAfter?: DieAfter) => Child;
+  readonly start: (id: string, crashPoint?: CrashPoint) => Child;
 }
 
 /** The result of validating traces against their specification. */
@@ -50,7 +50,7 @@ export interface CheckedTrace {
 }
 
 /** The parts of the CLI that the fault-injection tests use, so that they run and check the same code as users do. */
-export interface TrialHost {
+export interface FaultTestHost {
   /** Finds unused ports on this machine. */
   readonly freePorts: (count: number) => Promise<readonly number[]>;
   /**
@@ -62,7 +62,7 @@ export interface TrialHost {
   /** Asks processes to stop, and kills those that do not. */
   readonly stopChildren: (children: readonly Child[]) => Promise<void>;
   /** Writes the configuration of a single-decree cluster to a directory, without starting the nodes. */
-  readonly valueNodes: (folder: string, count: number, timing: object) => Promise<ValueNodes>;
+  readonly valueNodes: (folder: string, count: number, timing: object) => Promise<SingleDecreeCluster>;
   /**
    * Adds a member back to the cluster after it has lost its disk.
    *

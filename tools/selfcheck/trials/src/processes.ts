@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { makeFolder } from '@synod/runtime';
 import { InputError } from '@synod/tla';
-import type { Child, Exit, TrialHost } from './host.js';
+import type { Child, Exit, FaultTestHost } from './host.js';
 
 /** Child processes that can be started, killed and restarted, keyed by node id. */
 export interface Processes<Options> {
@@ -22,7 +22,7 @@ export interface Processes<Options> {
 }
 
 export function superviseProcesses<Options>(
-  { stopChildren }: Pick<TrialHost, 'stopChildren'>,
+  { stopChildren }: Pick<FaultTestHost, 'stopChildren'>,
   spawn: (id: string, options?: Options) => Child,
 ): Processes<Options> {
   const running = new Map<string, Child>();

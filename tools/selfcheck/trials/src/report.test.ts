@@ -13,7 +13,7 @@ const report = {
 it('reports a pass, even if the test was interrupted', () => {
   const text = '3 rounds, seed 7: passed\n  faults   kill 2\n  time     1 s';
   expect(formatReport(report)).toEqual({ exitCode: 0, text });
-  expect(formatReport({ ...report, stopped: '3 of 5 rounds completed' })).toEqual({
+  expect(formatReport({ ...report, interrupted: '3 of 5 rounds completed' })).toEqual({
     exitCode: 0,
     text: `${text}\ninterrupted: 3 of 5 rounds completed, with no failures.`,
   });

@@ -1,9 +1,9 @@
 import { thousands } from '@synod/tla';
-import type { Progress, TrialHost } from './host.js';
+import type { FaultTestHost, Progress } from './host.js';
 
 /** The options of all fault-injection tests that run real processes. */
-export interface TrialOptions {
-  readonly host: TrialHost;
+export interface FaultTestOptions {
+  readonly host: FaultTestHost;
   /** An empty directory for the members' files. */
   readonly folder: string;
   readonly seed: number;
@@ -27,9 +27,9 @@ export interface Findings {
   maxWriteLatencyMs: number;
   /** The number of trace events that were validated. */
   events: number;
-  /** One sentence per failed check. */
+  /** One message per failed check. */
   readonly failures: string[];
-  /** One sentence per inconclusive check. */
+  /** One message per inconclusive check. */
   readonly inconclusive: string[];
 }
 
@@ -54,7 +54,7 @@ export function hasPassed({ failures, inconclusive }: Pick<Findings, 'failures' 
 }
 
 /** The result of a test: a readable report, and an exit code (0 passed, 1 failed, 2 inconclusive). */
-export interface TrialResult {
+export interface FaultTestResult {
   readonly exitCode: 0 | 1 | 2;
   readonly text: string;
 }
@@ -65,7 +65,7 @@ export interface Report extends Pick<Findings, 'failures' | 'inconclusive'> {
   readonly lines: readonly (readonly [label: string, text: string])[];
   readonly table?: string;
   /** Set if the user interrupted the test, such as `3 of 8 rounds completed`. */
-  readonly stopped?: string | undefined;
+  readonly interrupted?: string | undefined;
   /** Whether too little was tested for a verdict. */
   readonly isIncomplete?: boolean;
   /** The directory in which the files remain unless the test passes. */
@@ -80,12 +80,12 @@ const verdicts = { 0: 'passed', 1: 'FAILED', 2: 'inconclusive' };
 const maxProblemsShown = 10;
 
 /** Formats a report. The exit code is 1 if a check failed, and 2 if the test was inconclusive. */
-export function formatReport(report: Report): TrialResult {
+export function formatReport(report: Report): FaultTestResult {
   const {
     title,
     lines,
     table,
-    stopped,
+    interrupted,
     isIncomplete = false,
     folder,
     failures,
@@ -100,12 +100,12 @@ export function formatReport(report: Report): TrialResult {
     ...(table === undefined ? [] : ['', table]),
   ];
   if (hasPassed(report)) {
-    if (stopped !== undefined && table !== undefined) parts.push('');
-    if (stopped !== undefined) parts.push(`interrupted: ${stopped}, with no failures.`);
+    if (interrupted !== undefined && table !== undefined) parts.push('');
+    if (interrupted !== undefined) parts.push(`interrupted: ${interrupted}, with no failures.`);
     return { exitCode, text: parts.join('\n') };
   }
   const problems = [...failures, ...inconclusive];
-  parts.push('', ...problems.slice(0, maxProblemsShown).map((sentence) => `  ${sentence}`));
+  parts.push('', ...problems.slice(0, maxProblemsShown).map((problem) => `  ${problem}`));
   if (problems.length > maxProblemsShown)
     parts.push(`  … and ${thousands(problems.length - maxProblemsShown)} more`);
   return { exitCode, text: [...parts, '', ...advice, `The files are in ${folder}.`].join('\n') };

@@ -3,16 +3,16 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Members, trialMembers } from '@synod/trials';
+import { createTestCluster, type TestCluster } from '@synod/trials';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { trialHost } from '../../src/cluster/local/fault-injection.js';
+import { faultTestHost } from '../../src/cluster/local/fault-injection.js';
 import { terminalProgress } from '../../src/terminal/display.js';
 import { run } from './nodes.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
 
 /** Proposes a command at a member until it is acknowledged. The command may be in the log more than once. */
-async function propose(members: Members, id: string, command: string): Promise<number> {
+async function propose(members: TestCluster, id: string, command: string): Promise<number> {
   for (;;) {
     const client = await members.client(id);
     const index = await client?.propose(command).catch(() => undefined);
@@ -27,15 +27,15 @@ async function waitUntil(condition: () => boolean | Promise<boolean>): Promise<v
 }
 
 describe('a replicated log of real processes', () => {
-  let members: Members;
+  let members: TestCluster;
   let leader = '';
   let followers: readonly [string, string] = ['', ''];
 
   const leaderOf = async (id: string): Promise<string | undefined> => (await members.status(id))?.leader;
 
   beforeAll(async () => {
-    members = await trialMembers({
-      host: trialHost(terminalProgress()),
+    members = await createTestCluster({
+      host: faultTestHost(terminalProgress()),
       folder,
       program: 'log',
       snapshotEvery: 16_777_216,

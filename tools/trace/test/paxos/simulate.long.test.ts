@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openProject } from '@synod/models/internal';
 import type { Input } from '@synod/roles';
-import { deployed, type Protocol } from '@synod/simulator';
+import { type Protocol, productionProtocol } from '@synod/simulator';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { simulateCommand } from '../../src/paxos/simulate/handler.js';
 import type { SimulateOptions } from '../../src/paxos/simulate/options.js';
@@ -20,9 +20,9 @@ afterEach(() => {
 
 /** A faulty protocol whose proposers ignore the votes reported in 1b messages. */
 const ignoresVotes: Protocol = {
-  ...deployed,
+  ...productionProtocol,
   node: (id, cluster) => {
-    const role = deployed.node(id, cluster);
+    const role = productionProtocol.node(id, cluster);
     return { ...role, step: (state, input) => role.step(state, withoutVote(input)) };
   },
 };

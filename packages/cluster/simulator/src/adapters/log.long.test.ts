@@ -56,9 +56,9 @@ describe('model-based test of the replicas against MCMultiPaxosLeader', () => {
   });
 
   it('detects replicas that lose their promises on restart', async () => {
-    const forgetful: typeof openReplica = (options, { records } = { records: [] }) =>
+    const losesState: typeof openReplica = (options, { records } = { records: [] }) =>
       openReplica(options, { records: records.filter(({ type }) => type !== 'promise') });
-    expect((await drive({ openReplica: forgetful }, 1)).failure).toBeUndefined();
-    expect((await drive({ openReplica: forgetful, restart: true }, 1)).failure?.kind).toBe('not-allowed');
+    expect((await drive({ openReplica: losesState }, 1)).failure).toBeUndefined();
+    expect((await drive({ openReplica: losesState, restart: true }, 1)).failure?.kind).toBe('not-allowed');
   });
 });

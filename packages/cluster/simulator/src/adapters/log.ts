@@ -70,7 +70,7 @@ export interface World {
 
 /**
  * Creates an adapter that drives `@synod/replica` through the steps of a bounded model of MultiPaxosLeader.tla. The
- * adapter provides only the clients and the network, which keeps every message and delivers it on demand. The replicas
+ * adapter provides only the clients and the network, which retains every message and delivers it on demand. The replicas
  * make all protocol decisions, and a step that no replica takes is rejected.
  *
  * @throws RangeError for an unknown option
@@ -142,7 +142,7 @@ function phase1a({ model, leaders, network }: World, bal: number): boolean {
   if ([...network.values()].some(({ message }) => message.type === '1a' && message.bal === bal)) return true;
   const effects = applyInputs(leader.member, [{ type: 'tick', chance: 0 }, ...preVotes]);
   send(network, sentMessages(leader.member, effects));
-  return hasTaken(effects, 'Phase1a', { b: bal });
+  return reportsAction(effects, 'Phase1a', { b: bal });
 }
 
 /**
@@ -187,11 +187,11 @@ function phase2a({ model, leaders, network }: World, bal: number, slot: number, 
   const promises = [...network.values()].filter(
     ({ message }) => message.type === '1b' && message.bal === bal,
   );
-  for (const arrived of subsets(promises)) {
+  for (const delivered of subsets(promises)) {
     const member = cloneMember(leader.member);
     const proposalsAfter = (inputs: readonly LogInput[]): readonly SentMessage[] =>
       sentMessages(member, applyInputs(member, inputs)).filter(({ message }) => message.type === '2a');
-    let proposals = proposalsAfter(arrived.map(({ from, message }) => received(from, message)));
+    let proposals = proposalsAfter(delivered.map(({ from, message }) => received(from, message)));
     if (proposals.length === 0 && val !== model.noop) proposals = proposalsAfter([command]);
     if (release(proposals, member)) return true;
   }
@@ -220,7 +220,7 @@ function keyOf({ from, message }: SentMessage): string {
   return `${from} ${message.type} ${message.bal} ${'slot' in message ? message.slot : ''}`;
 }
 
-function hasTaken(effects: readonly LogEffect[], action: string, params: object): boolean {
+function reportsAction(effects: readonly LogEffect[], action: string, params: object): boolean {
   return effects.some(
     (effect) =>
       effect.type === 'action' &&
@@ -285,9 +285,9 @@ export function applyInputs(
   const queue = [...newInputs];
   inputs.push(...newInputs);
   for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-    const { atOnce, afterSync } = replica.step(next);
+    const { atOnce: immediate, afterSync } = replica.step(next);
     const loopback: LogInput[] = [];
-    for (const effect of [...atOnce, ...afterSync]) {
+    for (const effect of [...immediate, ...afterSync]) {
       if (effect.type === 'send' && effect.to === id) loopback.push(received(id, effect.message));
       else effects.push(effect);
     }

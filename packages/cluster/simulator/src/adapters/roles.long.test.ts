@@ -64,10 +64,10 @@ function withOverrides<S>(role: Role<S>, change: Partial<Role<S>>): Role<S> {
   return { ...role, ...change };
 }
 
-const forgetsItsPromise: DrivenRoles['acceptor'] = (id, cluster) =>
+const losesPromise: DrivenRoles['acceptor'] = (id, cluster) =>
   withOverrides(acceptor(id, cluster), { restore: (state) => state });
 
-const votesBelowItsPromise: DrivenRoles['acceptor'] = (id, cluster) => {
+const votesBelowPromise: DrivenRoles['acceptor'] = (id, cluster) => {
   const role = acceptor(id, cluster);
   const isVote = (input: Input): boolean => input.type === 'message' && input.message.type === '2a';
   return withOverrides(role, {
@@ -92,7 +92,7 @@ const ignoresVotes: DrivenRoles['proposer'] = (id, cluster) => {
   return withOverrides(role, { step: (state, input) => role.step(state, dropVote(input)) });
 };
 
-const reusesItsBallot: DrivenRoles['proposer'] = (id, cluster) =>
+const reusesBallot: DrivenRoles['proposer'] = (id, cluster) =>
   withOverrides(proposer(id, cluster), { restore: (state) => state });
 
 const singletonQuorums: DrivenRoles['proposer'] = (id, cluster) =>
@@ -103,11 +103,11 @@ const onlyOneQuorum: DrivenRoles['proposer'] = (id, cluster) =>
 
 describe('model-based testing detects', () => {
   it.each<[string, boolean, Partial<DrivenRoles>, string]>([
-    ['an acceptor that forgets its promise', true, { acceptor: forgetsItsPromise }, 'changed'],
-    ['an acceptor that votes below its promise', false, { acceptor: votesBelowItsPromise }, 'not-allowed'],
+    ['an acceptor that forgets its promise', true, { acceptor: losesPromise }, 'changed'],
+    ['an acceptor that votes below its promise', false, { acceptor: votesBelowPromise }, 'not-allowed'],
     ['an acceptor that promises again', false, { acceptor: promisesTwice }, 'not-allowed'],
     ['a proposer that ignores reported votes', false, { proposer: ignoresVotes }, 'not-allowed'],
-    ['a proposer that reuses its ballot', true, { proposer: reusesItsBallot }, 'not-allowed'],
+    ['a proposer that reuses its ballot', true, { proposer: reusesBallot }, 'not-allowed'],
     ['a proposer that treats one promise as a quorum', false, { proposer: singletonQuorums }, 'not-allowed'],
     ['a proposer that knows only one quorum', false, { proposer: onlyOneQuorum }, 'refused'],
   ])('%s (restart: %s)', async (_, restart, buggy, kind) => {
@@ -116,7 +116,7 @@ describe('model-based testing detects', () => {
   });
 
   it('recovery bugs only if restarts are enabled', async () => {
-    const roles = { acceptor: forgetsItsPromise, proposer: reusesItsBallot };
+    const roles = { acceptor: losesPromise, proposer: reusesBallot };
     const without = await drive({ roles }, 10);
     expect(without).toMatchObject({ verdict: 'conforms', behaviours: 10 });
     const { verdict } = await drive({ roles, restart: true }, 10);

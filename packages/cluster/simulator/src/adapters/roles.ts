@@ -45,7 +45,7 @@ export interface RolesAdapter {
 
 /**
  * Creates an adapter that drives the acceptors and proposers of `@synod/roles` through the steps of a bounded model of
- * Paxos.tla. The adapter provides only the client and the network, which keeps every message and delivers it on demand.
+ * Paxos.tla. The adapter provides only the client and the network, which retains every message and delivers it on demand.
  * The roles make all protocol decisions, and a step that no role takes is rejected.
  *
  * @throws RangeError for an unknown option
@@ -79,7 +79,7 @@ const startBallotRequest: Input = {
 };
 
 /**
- * Phase1a: tells the ballot's proposer to start it. If the ballot has already started, this is a stuttering step that
+ * Phase1a: makes the ballot's proposer start it. If the ballot has already started, this is a stuttering step that
  * repeats the 1a: by the proposer's retransmission during phase 1, and by network duplication afterwards.
  */
 function phase1a(world: World, bal: number): boolean {
@@ -89,7 +89,7 @@ function phase1a(world: World, bal: number): boolean {
   const id = host.state.timer;
   const retransmitted = applyInputs(host, [{ type: 'timeout', timer: { of: 'proposer', id }, chance: 0 }]);
   const isSent = retransmitted.sent.some((message) => message.type === '1a' && message.bal === bal);
-  const outcome = hasTaken(started, { action: 'Phase1a', params: { b: bal } })
+  const outcome = reportsAction(started, { action: 'Phase1a', params: { b: bal } })
     ? started
     : isSent
       ? retransmitted
@@ -122,7 +122,7 @@ function deliverToAcceptor(
     const isRepeatedVote = action === 'Phase2b' && wasSent(world, outcome.sent);
     world.acceptors.set(acceptor, outcome.host);
     send(world, outcome);
-    if (isRepeatedVote || hasTaken(outcome, { action, params: { a: acceptor } })) return true;
+    if (isRepeatedVote || reportsAction(outcome, { action, params: { a: acceptor } })) return true;
   }
   return false;
 }
@@ -137,7 +137,7 @@ function phase2a(world: World, bal: number, val: string): boolean {
   const proposal: Input = { type: 'propose', value: val, chance: 0 };
   for (const promises of subsets(messages(world, '1b', bal))) {
     const outcome = applyInputs(host, [proposal, ...promises.map(received)]);
-    if (!hasTaken(outcome, { action: 'Phase2a', params: { b: bal, v: val } })) continue;
+    if (!reportsAction(outcome, { action: 'Phase2a', params: { b: bal, v: val } })) continue;
     world.proposers[bal] = outcome.host;
     send(world, outcome);
     return true;
@@ -203,7 +203,7 @@ function messages({ network }: World, type: PaxosMessage['type'], bal?: number):
 }
 
 /** Whether the role reported this action. */
-function hasTaken(
+function reportsAction(
   { actions }: Outcome<unknown>,
   { action, params }: Pick<Action, 'action' | 'params'>,
 ): boolean {

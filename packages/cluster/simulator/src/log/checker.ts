@@ -1,4 +1,4 @@
-import { type Batch, batchName, type LogAction, type Outcome } from '@synod/replica';
+import { type Batch, batchId, type LogAction, type Outcome } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { LogAnswers, LogEvent, LogSnapshot, LogViolation, MachineState } from './run.js';
 
@@ -32,12 +32,14 @@ export class LogChecker {
     this.moves = moves;
   }
 
+  /** The number of client requests with each outcome. */
   get answers(): LogAnswers {
-    const answers = { executed: 0, 'not-executed': 0, unknown: 0, none: 0 };
-    for (const { outcome } of this.requests) if (outcome !== undefined) answers[outcome.type] += 1;
-    return answers;
+    const counts = { executed: 0, 'not-executed': 0, unknown: 0, none: 0 };
+    for (const { outcome } of this.requests) if (outcome !== undefined) counts[outcome.type] += 1;
+    return counts;
   }
 
+  /** Records a traced action. */
   act(process: NodeId, seq: number, action: LogAction): void {
     const { action: name, params } = action;
     this.events.push({ process, seq, action: name, params } as LogEvent);
@@ -59,6 +61,7 @@ export class LogChecker {
     return id;
   }
 
+  /** Records and checks a node's response to a client request. */
   answer(node: NodeId, id: number, outcome: Outcome): void {
     const request = this.requests[id - 1];
     if (request === undefined || this.pending.get(node)?.delete(id) !== true) {
@@ -83,10 +86,10 @@ export class LogChecker {
   }
 
   /** Checks linearizability: a read must see everything that any node had executed when it was submitted. */
-  private checkReadOutcome({ asked, outcome }: ClientRequest): string | undefined {
+  private checkReadOutcome({ asked: minIndex, outcome }: ClientRequest): string | undefined {
     if (outcome?.type !== 'executed') return undefined;
-    if (outcome.index < asked) {
-      return `returned the stale read index ${outcome.index}: ${asked} commands had been executed before the read started.`;
+    if (outcome.index < minIndex) {
+      return `returned the stale read index ${outcome.index}: ${minIndex} commands had been executed before the read started.`;
     }
     return outcome.index > this.log.length
       ? `returned the read index ${outcome.index}, but the log has only ${this.log.length} commands.`
@@ -109,15 +112,15 @@ export class LogChecker {
       this.violate('execution', `${node} executed slot ${slot} starting at index ${index}, but ${actual}.`);
     }
     const existing = this.slots[slot - 1];
-    if (existing === undefined) this.add(node, slot, batch);
+    if (existing === undefined) this.appendSlot(node, slot, batch);
     else if (!equalBatches(existing.batch, batch)) {
-      const names = `${batchName(batch)} in slot ${slot}, where ${batchName(existing.batch)}`;
+      const names = `${batchId(batch)} in slot ${slot}, where ${batchId(existing.batch)}`;
       this.violate('agreement', `${node} executed ${names} had already been executed.`);
     }
     return { slot, index: before.index + batch.commands.length };
   }
 
-  private add(node: NodeId, slot: number, batch: Batch): void {
+  private appendSlot(node: NodeId, slot: number, batch: Batch): void {
     for (const bytes of batch.commands) {
       const command = decoder.decode(bytes);
       const request = this.proposed.get(command);
@@ -146,6 +149,7 @@ export class LogChecker {
     return state;
   }
 
+  /** Records a violation, unless one of this type has already been recorded. */
   violate(type: LogViolation['type'], message: string): void {
     if (this.violations.some((existing) => existing.type === type)) return;
     this.violations.push({ type, message, moves: this.moves() + 1 });

@@ -9,12 +9,12 @@ export interface DeliveryOptions {
   /** Decides what happens to each packet. By default all are delivered. Packets to a node that is down are dropped. */
   readonly outcome?: (packet: InFlightPacket) => DeliveryOutcome;
   /** Whether a node's syncs complete. By default all do. */
-  readonly syncs?: (node: NodeId) => boolean;
+  readonly canSync?: (node: NodeId) => boolean;
 }
 
 /** Delivers packets and completes syncs until the cluster is quiescent. No ticks occur. */
 export function deliverAll(world: LogWorld, options: DeliveryOptions = {}): void {
-  const { outcome = () => 'deliver', syncs = () => true } = options;
+  const { outcome = () => 'deliver', canSync = () => true } = options;
   for (let progressed = true; progressed; ) {
     progressed = false;
     for (const packet of world.network.flights) {
@@ -25,7 +25,7 @@ export function deliverAll(world: LogWorld, options: DeliveryOptions = {}): void
     }
     if (progressed) continue;
     for (const node of world.cluster.acceptors) {
-      if (syncs(node)) progressed = world.apply({ move: 'sync', node }) || progressed;
+      if (canSync(node)) progressed = world.apply({ move: 'sync', node }) || progressed;
     }
   }
 }

@@ -1,4 +1,4 @@
-import { actionsOf, batchName, type LogAction, type LogRecord } from '@synod/replica';
+import { actionsOf, batchId, type LogAction, type LogRecord } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 
 /** A node's promises and votes according to its trace. Other nodes may rely on them. */
@@ -76,7 +76,7 @@ export function checkDurability(
   for (const record of records) {
     if (record.type === 'learned') continue;
     maxBal = Math.max(maxBal, record.bal);
-    if (record.type === 'vote') votes.set(record.slot, { bal: record.bal, v: batchName(record.batch) });
+    if (record.type === 'vote') votes.set(record.slot, { bal: record.bal, v: batchId(record.batch) });
   }
   if (maxBal < traced.maxBal) {
     return `${id} had promised ballot ${traced.maxBal}, but restarted with maxBal ${maxBal}.`;

@@ -51,10 +51,11 @@ function electionCheck(
   const { events } = world.journal;
   const isLeader = (id: string): boolean =>
     world.node(id).up && world.node(id).replica.status.role === 'leading';
-  let seen = events.length;
+  let nextEvent = events.length;
   let ballots = 0;
   return (ticks) => {
-    for (; seen < events.length; seen += 1) if (events[seen]?.action === 'Phase1a') ballots += 1;
+    for (; nextEvent < events.length; nextEvent += 1)
+      if (events[nextEvent]?.action === 'Phase1a') ballots += 1;
     if (ballots > max.ballots)
       return `the election after the last fault took more than ${max.ballots} ballots (sync latency: ${syncMs} ms).`;
     if (ticks > max.ticks && !world.cluster.acceptors.some(isLeader))

@@ -36,8 +36,8 @@ const messageTypes: readonly (LogMessage['type'] | 'state')[] = [
 
 export function drawLogFaultRates(random: Random, faults: Faults, nodes: number): LogFaultRates {
   const rates = drawFaultRates(random, faults, nodes, false, messageTypes);
-  const { isChaotic, latencyMs, slowTimers } = rates;
-  const tickMs = (isChaotic ? latencyMs : productionTickMs) * 2 ** slowTimers;
+  const { isChaotic, latencyMs, timerSlowdown } = rates;
+  const tickMs = (isChaotic ? latencyMs : productionTickMs) * 2 ** timerSlowdown;
   const minTimeout = 3 + random.below(4);
   // Usually cap the loss rates. With so many message types, most runs would otherwise lose nearly all messages of some
   // type and execute almost nothing.

@@ -12,8 +12,9 @@ export interface InFlightPacket {
   readonly message: Packet;
 }
 
-/** The simulated network. `flights` lists the in-flight packets, oldest first. */
+/** The simulated network. */
 export interface LogNetwork {
+  /** The in-flight packets, oldest first. */
   readonly flights: readonly InFlightPacket[];
   push(packet: InFlightPacket): void;
   find(name: LogMessageName): InFlightPacket | undefined;
@@ -31,9 +32,9 @@ export function newLogNetwork(): LogNetwork {
   const link = (from: NodeId, to: NodeId): InFlightPacket[] => {
     let outgoing = links.get(from);
     if (outgoing === undefined) links.set(from, (outgoing = new Map()));
-    let flights = outgoing.get(to);
-    if (flights === undefined) outgoing.set(to, (flights = []));
-    return flights;
+    let packets = outgoing.get(to);
+    if (packets === undefined) outgoing.set(to, (packets = []));
+    return packets;
   };
   return {
     get flights() {
@@ -50,9 +51,9 @@ export function newLogNetwork(): LogNetwork {
       return link(name.from, name.to).find((packet) => matches(packet, name) && nth-- === 0);
     },
     take(packet) {
-      const flights = link(packet.from, packet.to);
-      const index = flights.indexOf(packet);
-      if (index !== -1) flights.splice(index, 1);
+      const packets = link(packet.from, packet.to);
+      const index = packets.indexOf(packet);
+      if (index !== -1) packets.splice(index, 1);
       return index !== -1;
     },
     nameOf(packet) {

@@ -43,9 +43,9 @@ export class LogNode extends SimulatedNode {
   replica: Replica;
   /** The in-memory state of the state machine. */
   program: MachineState = { slot: 0, index: 0 };
-  /** The latest durable snapshot. `saving` becomes durable with the next sync. */
+  /** The latest durable snapshot. `pendingSnapshot` becomes durable with the next sync. */
   snapshot: LogSnapshot | undefined;
-  private saving: { readonly snapshot: LogSnapshot; readonly isLocal: boolean } | undefined;
+  private pendingSnapshot: { readonly snapshot: LogSnapshot; readonly isLocal: boolean } | undefined;
   /** The records of a new WAL segment. The old segment is deleted once this one is durable. */
   private segment: LogRecord[] | undefined;
   /** The number of records written. The first `durable` of them are synced. */
@@ -56,7 +56,7 @@ export class LogNode extends SimulatedNode {
   private incarnation = 0;
   private seq = 0;
   /** The last slot whose execution is in the trace. */
-  private traced = 0;
+  private tracedSlot = 0;
   private tracedVotes = newTracedVotes();
   private readonly env: LogNodeEnvironment;
 
@@ -67,11 +67,12 @@ export class LogNode extends SimulatedNode {
   }
 
   get isDirty(): boolean {
-    return this.disk.dirty || this.saving !== undefined;
+    return this.disk.dirty || this.pendingSnapshot !== undefined;
   }
 
   step(...inputs: readonly LogInput[]): void {
-    if (!this.takesPart && inputs.some(this.env.protocol.asksToTakePartInLog)) return;
+    const { asksToTakePartInLog: requiresVoter } = this.env.protocol;
+    if (!this.takesPart && inputs.some(requiresVoter)) return;
     this.apply(this.replica.step(...inputs));
     this.drainLoopback();
   }
@@ -83,8 +84,8 @@ export class LogNode extends SimulatedNode {
     }
   }
 
-  private apply({ atOnce, records, afterSync }: LogStep): void {
-    for (const effect of atOnce) this.runEffect(effect);
+  private apply({ atOnce: immediate, records, afterSync }: LogStep): void {
+    for (const effect of immediate) this.runEffect(effect);
     this.write(records);
     for (const effect of afterSync) this.deferred.push({ requiredRecords: this.written, effect });
     this.release();
@@ -139,18 +140,18 @@ export class LogNode extends SimulatedNode {
     this.env.checker.act(this.id, this.seq, step);
     this.seq += 1;
     recordAction(this.tracedVotes, step);
-    if (step.action === 'Execute' || step.action === 'Install') this.traced = step.params.s;
+    if (step.action === 'Execute' || step.action === 'Install') this.tracedSlot = step.params.s;
   }
 
   /** Receives a snapshot from another node. It is installed once it is durable. */
   receive(snapshot: LogSnapshot): void {
-    const { slot = 0 } = this.saving?.snapshot ?? this.snapshot ?? {};
+    const { slot = 0 } = this.pendingSnapshot?.snapshot ?? this.snapshot ?? {};
     if (snapshot.slot > slot) this.save(snapshot, false);
   }
 
   /** Writes a snapshot. `isLocal` is false if it came from another node. */
   save(snapshot: LogSnapshot, isLocal: boolean): void {
-    this.saving = { snapshot, isLocal };
+    this.pendingSnapshot = { snapshot, isLocal };
     this.env.onWrite(this.id);
   }
 
@@ -176,10 +177,10 @@ export class LogNode extends SimulatedNode {
       this.disk.sync();
       this.segment = undefined;
     }
-    const { saving } = this;
-    this.saving = undefined;
-    if (saving !== undefined) this.snapshot = saving.snapshot;
-    return saving;
+    const { pendingSnapshot } = this;
+    this.pendingSnapshot = undefined;
+    if (pendingSnapshot !== undefined) this.snapshot = pendingSnapshot.snapshot;
+    return pendingSnapshot;
   }
 
   crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void {
@@ -199,7 +200,7 @@ export class LogNode extends SimulatedNode {
     this.up = false;
     this.deferred = [];
     this.loopback = [];
-    this.saving = undefined;
+    this.pendingSnapshot = undefined;
     this.segment = undefined;
     this.env.checker.leave(this.id);
   }
@@ -207,8 +208,8 @@ export class LogNode extends SimulatedNode {
   restart(): void {
     const { protocol, cluster, checker } = this.env;
     const bytes = this.disk.read();
-    const { records, rest } = protocol.readRecords(bytes);
-    if (rest === 'damaged') throw new Error('its write-ahead log is corrupt.');
+    const { records, rest: tail } = protocol.readRecords(bytes);
+    if (tail === 'damaged') throw new Error('its write-ahead log is corrupt.');
     const intact = new Disk();
     for (const record of records) intact.write(() => protocol.encodeRecord(record));
     this.disk.replace(intact.read(), protocol.replaceSteps);
@@ -229,14 +230,14 @@ export class LogNode extends SimulatedNode {
 
   private open(records: readonly LogRecord[]): Replica {
     const { protocol, cluster, timing, limits } = this.env;
-    const { id, snapshot, traced } = this;
+    const { id, snapshot, tracedSlot } = this;
     this.incarnation += 1;
     this.written = 0;
     this.durable = 0;
     this.program = { slot: 0, index: 0 };
     const { replica, start } = protocol.openReplica(
       { id, cluster, life: this.incarnation, timing, limits },
-      { snapshot, records, traced, tracedBase: this.tracedVotes.base },
+      { snapshot, records, traced: tracedSlot, tracedBase: this.tracedVotes.base },
     );
     this.replica = replica;
     this.apply(start);

@@ -61,7 +61,7 @@ export interface LogViolation {
    * - `crash`: a replica threw an error.
    */
   readonly type: 'agreement' | 'execution' | 'answer' | 'durability' | 'progress' | 'crash';
-  /** A one-sentence description. */
+  /** A description of the violation. */
   readonly message: string;
   /** The number of the move at which it was detected, from 1. */
   readonly moves: number;
@@ -84,6 +84,7 @@ export interface LogRun {
   readonly events: readonly LogEvent[];
   /** The commands that at least one node has executed. */
   readonly log: readonly string[];
+  /** The number of client requests with each outcome. */
   readonly answers: LogAnswers;
   readonly violations: readonly LogViolation[];
 }
@@ -94,7 +95,7 @@ export interface MachineState {
   readonly index: number;
 }
 
-/** A snapshot: a state, and the log position that it claims to represent. */
+/** A snapshot: a state, and the log position that it is labelled with. */
 export interface LogSnapshot extends MachineState {
   readonly state: MachineState;
 }

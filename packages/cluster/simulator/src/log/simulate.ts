@@ -56,7 +56,7 @@ type LogSchedulerEvent =
   | { readonly type: 'tick'; readonly node: NodeId; readonly incarnation: number }
   /** Clients submit this many commands to a node; 0 means a read. */
   | { readonly type: 'clients'; readonly node: NodeId; readonly commands: number }
-  | { readonly type: 'snapshot'; readonly node: NodeId; readonly behind: number }
+  | { readonly type: 'snapshot'; readonly node: NodeId; readonly lagSlots: number }
   /** A process is paused until the given time, and then resumes with its stale state. */
   | { readonly type: 'pause'; readonly node: NodeId; readonly until: number };
 
@@ -68,16 +68,17 @@ const steadySyncLatenciesMs = [1, 10, 30, 100, 300];
 
 class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent, LogFaultRates> {
   protected readonly world: LogWorld;
-  private readonly paused = new Map<NodeId, number>();
+  /** The time at which each paused node resumes. */
+  private readonly resumeTimes = new Map<NodeId, number>();
   /** The number of commands proposed so far. */
-  private commands = 0;
+  private commandCount = 0;
   /** Each node's probe: the command that its client submits after the faults stop. */
   private readonly probes = new Map<NodeId, ClientRequest | undefined>();
   private readonly steadySyncMs: number;
   private isFailoverPending: boolean;
   /** The time of the last fault, and the bounds on the election that follows it. */
-  private lastFault: number;
-  private election: ElectionCheck | undefined;
+  private lastFaultMs: number;
+  private electionCheck: ElectionCheck | undefined;
 
   constructor(seed: number, { cluster, faults, protocol, count }: SimulateLogOptions) {
     const random = seededRandom(seed);
@@ -105,7 +106,7 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
     });
     this.steadySyncMs = faults.has('slow-disk') ? oneOf(random, steadySyncLatenciesMs) : 1;
     this.isFailoverPending = faults.has('crash');
-    this.lastFault = rates.faultsEndMs;
+    this.lastFaultMs = rates.faultsEndMs;
     if (diskLossNode !== undefined) this.queue.add(this.drawTime(), { type: 'replace', node: diskLossNode });
     this.scheduleWorkload();
   }
@@ -124,9 +125,9 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
         if (this.crashLeader(quorums)) continue;
         break;
       }
-      const ticks = (this.now - this.lastFault) / productionTickMs;
+      const ticks = (this.now - this.lastFaultMs) / productionTickMs;
       const isStuck = ticks >= progressDeadlineTicks || this.moves >= maxMoves;
-      const problem = this.election?.(ticks) ?? (isStuck ? this.describeStall(lagging) : undefined);
+      const problem = this.electionCheck?.(ticks) ?? (isStuck ? this.describeStall(lagging) : undefined);
       if (problem === undefined) continue;
       world.journal.violate('progress', problem);
       break;
@@ -153,8 +154,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
     for (const packet of world.network.flights) this.applyMove({ move: 'lose', ...this.nameOf(packet) });
     if (!quorums.isQuorum(new Set(this.liveNodes()))) this.restart(leader);
     this.probes.clear();
-    this.lastFault = this.now;
-    this.election = failoverCheck(world, this.electionConditions());
+    this.lastFaultMs = this.now;
+    this.electionCheck = failoverCheck(world, this.electionConditions());
     return true;
   }
 
@@ -178,11 +179,11 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
   }
 
   private describeStall(id: NodeId): string {
-    const { program, replica } = this.world.node(id);
+    const { program: machine, replica } = this.world.node(id);
     const { role, leader = 'none', ballot } = replica.status;
-    const seconds = ((this.now - this.lastFault) / 1000).toFixed(0);
+    const seconds = ((this.now - this.lastFaultMs) / 1000).toFixed(0);
     const state = `${id} (role ${role}, leader ${leader}, ballot ${ballot})`;
-    return `${seconds} s after the last fault, ${state} has executed ${program.slot} of ${this.world.journal.slots.length} slots, and its client is still waiting.`;
+    return `${seconds} s after the last fault, ${state} has executed ${machine.slot} of ${this.world.journal.slots.length} slots, and its client is still waiting.`;
   }
 
   /** Schedules the ticks, client requests, snapshots and faults. */
@@ -197,8 +198,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
       queue.add(this.drawTime(), { type: 'clients', node: node(), commands });
     });
     repeat(rates.snapshots, () => {
-      const behind = random.bernoulli(512) ? 0 : random.below(4);
-      queue.add(this.drawTime(), { type: 'snapshot', node: node(), behind });
+      const lagSlots = random.bernoulli(512) ? 0 : random.below(4);
+      queue.add(this.drawTime(), { type: 'snapshot', node: node(), lagSlots });
     });
     this.scheduleFaults();
     repeat(rates.pauses, () => {
@@ -210,7 +211,7 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
   /** If the event's node is paused, the time at which it resumes. */
   private pausedUntil(event: SharedEvent<InFlightPacket> | LogSchedulerEvent): number | undefined {
     const node = event.type === 'arrival' ? event.packet.to : 'node' in event ? event.node : undefined;
-    const until = node === undefined ? undefined : this.paused.get(node);
+    const until = node === undefined ? undefined : this.resumeTimes.get(node);
     return until !== undefined && until > this.now && event.type !== 'crash' ? until : undefined;
   }
 
@@ -221,10 +222,10 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
       case 'clients':
         return this.submit(event.node, event.commands);
       case 'snapshot':
-        if (!this.faultsEnded) this.applyMove({ move: 'snapshot', node: event.node, behind: event.behind });
+        if (!this.faultsEnded) this.applyMove({ move: 'snapshot', node: event.node, behind: event.lagSlots });
         return;
       case 'pause':
-        if (!this.faultsEnded) this.paused.set(event.node, event.until);
+        if (!this.faultsEnded) this.resumeTimes.set(event.node, event.until);
         this.onFault('skew');
         return;
       default:
@@ -257,8 +258,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
 
   private submit(node: NodeId, count: number): void {
     if (!this.world.node(node).up) return;
-    const commands = Array.from({ length: count }, (_, i) => `c${this.commands + i + 1}`);
-    this.commands += count;
+    const commands = Array.from({ length: count }, (_, i) => `c${this.commandCount + i + 1}`);
+    this.commandCount += count;
     this.applyMove(count === 0 ? { move: 'read', node } : { move: 'propose', node, commands });
   }
 
@@ -271,8 +272,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
 
   protected recover(): void {
     const { world, syncing, queue, now, incarnations } = this;
-    this.paused.clear();
-    this.election = recoveryCheck(world, this.electionConditions());
+    this.resumeTimes.clear();
+    this.electionCheck = recoveryCheck(world, this.electionConditions());
     for (const node of this.nodes) {
       // Pending ticks and syncs may be far in the future. Invalidate them, and schedule new ones now.
       const incarnation = (incarnations.get(node) ?? 0) + 1;

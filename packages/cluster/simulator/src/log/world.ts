@@ -1,7 +1,7 @@
 import type { LogInput, ReplicaLimits, ReplicaTiming } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import { validateOptions } from '../errors.js';
-import { deployedLog, type LogProtocol } from '../simulation/protocols.js';
+import { type LogProtocol, productionLogProtocol } from '../simulation/protocols.js';
 import { LogChecker } from './checker.js';
 import { type InFlightPacket, type LogNetwork, newLogNetwork } from './network.js';
 import { LogNode } from './node.js';
@@ -34,6 +34,7 @@ const optionNames: Record<keyof LogWorldOptions, true> = {
 export interface LogWorld {
   readonly cluster: Cluster;
   readonly network: LogNetwork;
+  /** Records the run and checks its safety properties. */
   readonly journal: LogChecker;
   /** Applies a move. Returns false, and changes nothing, if the move is not enabled. */
   apply(move: LogMove): boolean;
@@ -52,7 +53,7 @@ const encoder = new TextEncoder();
  */
 export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): LogWorld {
   validateOptions(options, optionNames, 'openLogWorld');
-  const { timing = {}, limits = {}, protocol = deployedLog, onSent, onWrote, onReceived } = options;
+  const { timing = {}, limits = {}, protocol = productionLogProtocol, onSent, onWrote, onReceived } = options;
   const moves: LogMove[] = [];
   const network = newLogNetwork();
   const checker = new LogChecker(() => moves.length);
@@ -172,9 +173,9 @@ function deliver(
   return true;
 }
 
-/** Snapshots the state as of `behind` slots ago, as a lagging state machine would. */
-function saveSnapshot(host: LogNode, { slots }: LogChecker, behind: number): boolean {
-  const slot = host.program.slot - behind;
+/** Snapshots the state as of `lagSlots` slots ago, as a lagging state machine would. */
+function saveSnapshot(host: LogNode, { slots }: LogChecker, lagSlots: number): boolean {
+  const slot = host.program.slot - lagSlots;
   const index = slots[slot - 1]?.index;
   const state: MachineState | undefined = index === undefined ? undefined : { slot, index };
   if (state === undefined || slot <= (host.snapshot?.slot ?? 0)) return false;

@@ -29,6 +29,7 @@ export class PaxosChecker {
     this.recordsFullState = recordsFullState;
   }
 
+  /** Records a traced action, and checks it against its guards. */
   action({ process, seq, clock }: EventOrigin, action: Action): void {
     const violation = this.mapping.apply(action);
     if (violation !== undefined) this.violate('refinement', violation);
@@ -37,6 +38,7 @@ export class PaxosChecker {
     this.events.push({ action: action.action, params, state, process, seq, clock });
   }
 
+  /** Records that a learner has learned a value, and checks agreement and validity. */
   learn(origin: EventOrigin, bal: number, val: string): void {
     const { process: node } = origin;
     const state = this.recordsFullState ? { state: { ...this.mapping.state() } } : {};
@@ -50,6 +52,7 @@ export class PaxosChecker {
     if (!isChosen(this.mapping, val)) this.violate('refinement', `${prefix} but no quorum voted for it.`);
   }
 
+  /** Records a violation, unless one of this type has already been recorded. */
   violate(type: Violation['type'], message: string): void {
     if (this.violations.some((earlier) => earlier.type === type)) return;
     this.violations.push({ type, message, moves: this.moves() + 1 });

@@ -1,21 +1,21 @@
 import {
   type Action,
-  asksToTakePart,
   type Cluster,
   type Effect,
   type EffectQueue,
   type Input,
-  type LedgerReading,
   type LedgerRecord,
   type Message,
   type NodeId,
   type NodeState,
-  nothingTraced,
-  type Released,
+  noTracedBallots,
+  type ParsedLedger,
+  type ReadyEffect,
   type Role,
   replaceSteps,
-  type Traced,
-  traced,
+  requiresVoter,
+  type TracedBallots,
+  updateTracedBallots,
 } from '@synod/roles';
 import { SimulatedNode } from '../simulation/node.js';
 import type { Protocol } from '../simulation/protocols.js';
@@ -35,7 +35,7 @@ export interface NodeEnvironment {
   onEffect(node: NodeId, effect: ReleasedEffect): void;
 }
 
-function recordsOf({ entries }: LedgerReading): readonly LedgerRecord[] {
+function recordsOf({ entries }: ParsedLedger): readonly LedgerRecord[] {
   return entries.map(({ record }) => record);
 }
 
@@ -55,7 +55,7 @@ export class PaxosNode extends SimulatedNode {
   /** The vector clock of the last trace event. It is all that survives a restart. */
   private tracedClock: Clock = {};
   private seq = 0;
-  private traced: Traced = nothingTraced;
+  private traced: TracedBallots = noTracedBallots;
   private readonly cluster: Cluster;
   constructor(id: NodeId, cluster: Cluster, protocol: Protocol, env: NodeEnvironment) {
     super(id, cluster, protocol);
@@ -74,7 +74,7 @@ export class PaxosNode extends SimulatedNode {
 
   override empty(): void {
     super.empty();
-    this.traced = nothingTraced;
+    this.traced = noTracedBallots;
     this.initLedger();
   }
 
@@ -98,8 +98,8 @@ export class PaxosNode extends SimulatedNode {
   }
 
   step(input: Input): void {
-    const { asksToTakePart: requiresVoter = asksToTakePart } = this.protocol;
-    if (!this.takesPart && requiresVoter(input)) return;
+    const isVoterInput = this.protocol.asksToTakePart ?? requiresVoter;
+    if (!this.takesPart && isVoterInput(input)) return;
     const { state, effects } = this.role.step(this.state, input);
     this.state = state;
     if (effects.length === 0) return;
@@ -165,14 +165,14 @@ export class PaxosNode extends SimulatedNode {
   /** Reads the ledger, and rewrites it without a torn tail. */
   private recover(): readonly LedgerRecord[] {
     const bytes = this.disk.read();
-    const reading = this.protocol.readLedger(bytes);
-    if (reading.rest === 'damaged')
-      throw new Error(`its write-ahead log is corrupt: ${reading.reason ?? ''}`);
+    const contents = this.protocol.readLedger(bytes);
+    if (contents.rest === 'damaged')
+      throw new Error(`its write-ahead log is corrupt: ${contents.reason ?? ''}`);
     this.disk.replace(
-      reading.rest === 'torn' ? this.protocol.mendLedger(bytes, reading) : bytes,
+      contents.rest === 'torn' ? this.protocol.mendLedger(bytes, contents) : bytes,
       this.protocol.replaceSteps ?? replaceSteps,
     );
-    return recordsOf(reading);
+    return recordsOf(contents);
   }
 
   private newQueue(): EffectQueue<undefined> {
@@ -208,7 +208,7 @@ export class PaxosNode extends SimulatedNode {
     this.env.send(this.id, to, message, this.clock);
   }
 
-  private traceEffects(released: readonly Released<undefined>[]): void {
+  private traceEffects(released: readonly ReadyEffect<undefined>[]): void {
     for (const { effect } of released) {
       if (effect.type === 'action') this.traceAction(effect);
       if (effect.type === 'learned') this.env.checker.learn(this.nextOrigin(), effect.bal, effect.val);
@@ -216,7 +216,7 @@ export class PaxosNode extends SimulatedNode {
   }
 
   private traceAction(action: Action): void {
-    this.traced = traced(this.traced, action);
+    this.traced = updateTracedBallots(this.traced, action);
     this.env.checker.action(this.nextOrigin(), action);
   }
 

@@ -10,7 +10,7 @@ import {
   type PaxosMessage,
   type PaxosState,
   paxosState,
-  type Traced,
+  type TracedBallots,
 } from '@synod/roles';
 import { type ClusterInfo, clusterInfo } from './cluster-info.js';
 
@@ -53,7 +53,7 @@ export function checkDurability(
   id: NodeId,
   { acceptor, proposer }: NodeState,
   mapping: PaxosMapping,
-  traced: Traced,
+  traced: TracedBallots,
 ): string | undefined {
   if (proposer !== undefined && proposer.ballot < traced.ballot) {
     return `${id} had started ballot ${traced.ballot}, but restarted with ballot ${proposer.ballot}.`;

@@ -25,7 +25,7 @@ export interface MessageName {
 export type Move =
   /** A client proposes a value to a node. */
   | { readonly move: 'propose'; readonly node: NodeId; readonly value: string; readonly chance?: number }
-  /** A client asks a node for the chosen value. */
+  /** A client queries a node for the chosen value. */
   | { readonly move: 'query'; readonly node: NodeId; readonly chance?: number }
   | ({ readonly move: 'deliver'; readonly chance?: number } & MessageName)
   /** The network drops the message. */
@@ -66,7 +66,7 @@ export interface Violation {
    * - `crash`: a role threw an error.
    */
   readonly type: 'agreement' | 'validity' | 'durability' | 'refinement' | 'crash';
-  /** A one-sentence description. */
+  /** A description of the violation. */
   readonly message: string;
   /** The number of the move at which it was detected, from 1. */
   readonly moves: number;
@@ -94,13 +94,13 @@ export function outcomeOf({
 }: Run): 'decided' | 'undecided' | 'no-quorum' {
   if (learned.length > 0) return 'decided';
   const down = new Set<NodeId>();
-  const emptied = new Set<NodeId>();
+  const wiped = new Set<NodeId>();
   for (const move of moves) {
     if (move.move === 'crash') down.add(move.node);
-    if (move.move === 'empty') emptied.add(move.node);
+    if (move.move === 'empty') wiped.add(move.node);
     if (move.move === 'restart') down.delete(move.node);
   }
-  const up = new Set(cluster.acceptors.filter((node) => !down.has(node) && !emptied.has(node)));
+  const up = new Set(cluster.acceptors.filter((node) => !down.has(node) && !wiped.has(node)));
   return quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(up) ? 'undecided' : 'no-quorum';
 }
 

@@ -138,7 +138,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
       rates.isChaotic && !faultsEnded
         ? random.exponential(rates.latencyMs)
         : Math.floor((delay * 100) / speed);
-    const time = this.now + (faultsEnded ? delayMs : delayMs * 2 ** rates.slowTimers);
+    const time = this.now + (faultsEnded ? delayMs : delayMs * 2 ** rates.timerSlowdown);
     this.queue.add(time, { type: 'timer', node, of, id, incarnation: this.incarnations.get(node) ?? 0 });
   }
 

@@ -1,6 +1,6 @@
 import { clusterOf } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
-import { deployed } from '../simulation/protocols.js';
+import { productionProtocol } from '../simulation/protocols.js';
 import type { Move } from './run.js';
 import { type MoveResult, openWorld, type World } from './world.js';
 
@@ -16,7 +16,7 @@ const deliver = (from: string, to: string, type: string, bal?: number): Move => 
 });
 
 /** Applies moves, and asserts that each is enabled. */
-function after(moves: readonly Move[], options: Parameters<typeof openWorld>[1] = {}): World {
+function worldAfter(moves: readonly Move[], options: Parameters<typeof openWorld>[1] = {}): World {
   const world = openWorld(cluster, options);
   for (const move of moves) expect([move, world.apply(move)]).toEqual([move, true]);
   return world;
@@ -30,7 +30,7 @@ const unsyncedPromise: readonly Move[] = [propose, sync('a1'), deliver('a1', 'a2
 
 describe('effects wait for the sync', () => {
   it('trace events and messages', () => {
-    const world = after([propose]);
+    const world = worldAfter([propose]);
     expect(actions(world)).toEqual([]);
     expect(world.messages).toEqual([]);
     expect(world.node('a1').waiting).toBeGreaterThan(0);
@@ -41,9 +41,9 @@ describe('effects wait for the sync', () => {
   });
 
   it('timers', () => {
-    expect(after([propose]).node('a1').timer('proposer')).toBeUndefined();
+    expect(worldAfter([propose]).node('a1').timer('proposer')).toBeUndefined();
     expect(
-      after([propose, sync('a1')])
+      worldAfter([propose, sync('a1')])
         .node('a1')
         .timer('proposer'),
     ).toBe(1);
@@ -52,7 +52,11 @@ describe('effects wait for the sync', () => {
 
 describe('a crash', () => {
   const restarted = (crash: Partial<Move & { move: 'crash' }>): World =>
-    after([...unsyncedPromise, { move: 'crash', node: 'a2', ...crash }, { move: 'restart', node: 'a2' }]);
+    worldAfter([
+      ...unsyncedPromise,
+      { move: 'crash', node: 'a2', ...crash },
+      { move: 'restart', node: 'a2' },
+    ]);
 
   it('loses unsynced records', () => {
     const world = restarted({});
@@ -62,7 +66,7 @@ describe('a crash', () => {
   });
 
   it('drops a torn record, and later records can be appended', () => {
-    const before = after(unsyncedPromise).node('a2').disk;
+    const before = worldAfter(unsyncedPromise).node('a2').disk;
     const size = before.length - before.durable;
     for (const kept of [1, 12, size - 2]) {
       const world = restarted({ kept });
@@ -78,7 +82,7 @@ describe('a crash', () => {
   });
 
   it('may keep a complete record: its action is traced on restart, and nothing is sent', () => {
-    const before = after(unsyncedPromise).node('a2').disk;
+    const before = worldAfter(unsyncedPromise).node('a2').disk;
     const size = before.length - before.durable;
     for (const kept of [size - 1, size, size + 100]) {
       const world = restarted({ kept });
@@ -91,20 +95,20 @@ describe('a crash', () => {
   });
 
   it('between ledger and trace: the action is traced on restart', () => {
-    const crashed = after([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'ledger' }]);
+    const crashed = worldAfter([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'ledger' }]);
     expect(actions(crashed)).toEqual(['Phase1a']);
     expect(actions(restarted({ between: 'ledger' }))).toEqual(['Phase1a', 'Phase1b']);
   });
 
   it('between trace and send: the action is traced once, and nothing is sent', () => {
-    const crashed = after([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'trace' }]);
+    const crashed = worldAfter([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'trace' }]);
     expect(actions(crashed)).toEqual(['Phase1a', 'Phase1b']);
     expect(crashed.messages.map(({ to }) => to)).toEqual(['a1', 'a3']);
     expect(actions(restarted({ between: 'trace' }))).toEqual(['Phase1a', 'Phase1b']);
   });
 
   it('leaves messages in flight, and preserves the sequence number and vector clock', () => {
-    const world = after([
+    const world = worldAfter([
       propose,
       sync('a1'),
       { move: 'crash', node: 'a1' },
@@ -128,7 +132,7 @@ describe('a failed sync', () => {
   const restart: Move = { move: 'restart', node: 'a2' };
 
   it('leaves records that are readable but not durable until the ledger is rewritten', () => {
-    const world = after([...unsyncedPromise, failed]);
+    const world = worldAfter([...unsyncedPromise, failed]);
     expect(world.node('a2').records()).toEqual([{ type: 'promise', bal: 0 }]);
     expect(world.node('a2').disk.durable).toBeLessThan(world.node('a2').disk.length);
     for (const move of [restart, crash, restart]) expect(world.apply(move)).toBe(true);
@@ -169,7 +173,7 @@ describe('a failed sync', () => {
   ];
 
   it('does not lead to a second chosen value', () => {
-    const { learned, violations } = after(conflictingProposals).run();
+    const { learned, violations } = worldAfter(conflictingProposals).run();
     expect(learned.map(({ node, val }) => [node, val])).toEqual([
       ['a1', 'v'],
       ['a3', 'v'],
@@ -178,8 +182,8 @@ describe('a failed sync', () => {
   });
 
   it('violates agreement if recovery only retries the sync instead of rewriting the ledger', () => {
-    const { violations } = after(conflictingProposals, {
-      protocol: { ...deployed, replaceSteps: ['sync'] },
+    const { violations } = worldAfter(conflictingProposals, {
+      protocol: { ...productionProtocol, replaceSteps: ['sync'] },
     }).run();
     expect(violations).toContainEqual(
       expect.objectContaining({
@@ -200,14 +204,14 @@ describe('a disabled move changes nothing', () => {
     { move: 'lose', from: 'a3', to: 'a2', type: '1a' },
     { move: 'timeout', node: 'a2', of: 'proposer' },
   ])('%j', (move) => {
-    const world = after([propose, sync('a1')]);
+    const world = worldAfter([propose, sync('a1')]);
     const before = JSON.stringify([world.run(), world.messages]);
     expect(world.apply(move)).toBe(false);
     expect(JSON.stringify([world.run(), world.messages])).toBe(before);
   });
 
   it('a node that is down cannot receive, sync or propose', () => {
-    const world = after([propose, sync('a1'), { move: 'crash', node: 'a2' }]);
+    const world = worldAfter([propose, sync('a1'), { move: 'crash', node: 'a2' }]);
     for (const move of [deliver('a1', 'a2', '1a'), sync('a2'), { ...propose, node: 'a2' }]) {
       expect(world.apply(move)).toBe(false);
     }
@@ -216,7 +220,7 @@ describe('a disabled move changes nothing', () => {
 });
 
 it('a move selects the oldest matching message, and a duplicate is appended', () => {
-  const world = after([propose, sync('a1'), { move: 'duplicate', from: 'a1', to: 'a2', type: '1a' }]);
+  const world = worldAfter([propose, sync('a1'), { move: 'duplicate', from: 'a1', to: 'a2', type: '1a' }]);
   expect(world.messages.map(({ to }) => to)).toEqual(['a1', 'a2', 'a3', 'a2']);
   world.apply({ move: 'lose', from: 'a1', to: 'a2', type: '1a' });
   expect(world.messages.map(({ to }) => to)).toEqual(['a1', 'a3', 'a2']);
@@ -224,7 +228,7 @@ it('a move selects the oldest matching message, and a duplicate is appended', ()
 
 it('onMove reports the result of every move', () => {
   const results: [string, MoveResult][] = [];
-  after(unsyncedPromise, { onMove: (move, result) => results.push([move.move, result]) });
+  worldAfter(unsyncedPromise, { onMove: (move, result) => results.push([move.move, result]) });
   expect(results.map(([move]) => move)).toEqual(['propose', 'sync', 'deliver']);
   expect(results.map(([, { written }]) => written)).toEqual([
     [{ type: 'ballot', bal: 0 }],
@@ -237,11 +241,13 @@ it('onMove reports the result of every move', () => {
 });
 
 it('a corrupt ledger stops the node', () => {
-  const readLedger: typeof deployed.readLedger = (bytes) => ({
-    ...deployed.readLedger(bytes),
+  const readLedger: typeof productionProtocol.readLedger = (bytes) => ({
+    ...productionProtocol.readLedger(bytes),
     rest: 'damaged',
   });
-  const world = after([{ move: 'crash', node: 'a1' }], { protocol: { ...deployed, readLedger } });
+  const world = worldAfter([{ move: 'crash', node: 'a1' }], {
+    protocol: { ...productionProtocol, readLedger },
+  });
   expect(world.apply({ move: 'restart', node: 'a1' })).toBe(true);
   expect(world.node('a1').up).toBe(false);
   expect(world.violations.map(({ type }) => type)).toEqual(['crash']);

@@ -1,6 +1,6 @@
 import type { Cluster, Effect, LedgerRecord, Message, NodeId, PaxosState } from '@synod/roles';
 import { validateOptions } from '../errors.js';
-import { deployed, type Protocol } from '../simulation/protocols.js';
+import { type Protocol, productionProtocol } from '../simulation/protocols.js';
 import { PaxosChecker } from './checker.js';
 import { clusterInfo } from './cluster-info.js';
 import { type NodeEnvironment, PaxosNode } from './node.js';
@@ -85,7 +85,7 @@ export function openWorld(cluster: Cluster, options: WorldOptions = {}): World {
 
 export function openWorldWithHooks(cluster: Cluster, options: WorldOptions, hooks: Hooks): World {
   validateOptions(options, optionNames, 'openWorld');
-  const { protocol = deployed, observe = 'own', onMove } = options;
+  const { protocol = productionProtocol, observe = 'own', onMove } = options;
   const { nodes } = clusterInfo(cluster);
   const moves: Move[] = [];
   const messages: InFlight[] = [];

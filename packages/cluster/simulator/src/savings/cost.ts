@@ -5,7 +5,7 @@ import { type Move, nameOf } from '../paxos/run.js';
 import { allLearned } from '../paxos/simulate.js';
 import { openWorldWithHooks } from '../paxos/world.js';
 import { EventQueue } from '../simulation/event-queue.js';
-import { deployed, type LogProtocol, type Protocol } from '../simulation/protocols.js';
+import { type LogProtocol, type Protocol, productionProtocol } from '../simulation/protocols.js';
 import { drawChance, seededRandom } from '../simulation/random.js';
 
 /** The cost of choosing a value or executing a command. */
@@ -49,7 +49,10 @@ export interface ValueScenario {
 }
 
 /** Measures the cost from time 0 until every running learner has learned the chosen value. */
-export function costOfValue({ cluster, protocol = deployed, moves }: ValueScenario, seed: number): Cost {
+export function costOfValue(
+  { cluster, protocol = productionProtocol, moves }: ValueScenario,
+  seed: number,
+): Cost {
   const timeline = new Timeline();
   const random = seededRandom(seed);
   let messages = 0;

@@ -1,6 +1,6 @@
 import { clusterOf, defaultTiming } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
-import { deployed, type Protocol } from '../simulation/protocols.js';
+import { type Protocol, productionProtocol } from '../simulation/protocols.js';
 import { costOfValue, messageDelayMs } from './cost.js';
 import { savings } from './optimisations.js';
 
@@ -52,7 +52,7 @@ describe("the measured savings match the protocol's analysis", () => {
 it('measuring a run with a violation throws', () => {
   const cluster = clusterOf(['n1', 'n2', 'n3']);
   const unsafe = { ...cluster, quorums: { type: 'explicit', quorums: [['n1'], ['n2'], ['n3']] } } as const;
-  const protocol: Protocol = { ...deployed, node: (id) => deployed.node(id, unsafe) };
+  const protocol: Protocol = { ...productionProtocol, node: (id) => productionProtocol.node(id, unsafe) };
   const moves = [{ time: 0, move: { move: 'propose', node: 'n1', value: 'A' } }] as const;
   expect(() => costOfValue({ cluster, protocol, moves }, 0)).toThrow('safety violation in a measured run: ');
 });

@@ -1,7 +1,12 @@
 import type { LogInput, LogStep, Replica } from '@synod/replica';
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
 import { validateOptions } from '../errors.js';
-import { deployed, deployedLog, type LogProtocol, type Protocol } from '../simulation/protocols.js';
+import {
+  type LogProtocol,
+  type Protocol,
+  productionLogProtocol,
+  productionProtocol,
+} from '../simulation/protocols.js';
 import { seededRandom } from '../simulation/random.js';
 import { type Cost, costOfCommand, costOfValue, messageDelayMs, type ValueScenario } from './cost.js';
 
@@ -122,8 +127,8 @@ function smallerQuorums(): Saving {
  * The cost of a command with the given phase 1 and phase 2 quorum sizes. The leader is thrifty: it sends each 2a to one
  * quorum only.
  */
-function costWithQuorums(promises: number, votes: number): Cost {
-  const open = openFlexible(combinations(promises, nodes), combinations(votes, nodes));
+function costWithQuorums(phase1Size: number, phase2Size: number): Cost {
+  const open = openFlexible(combinations(phase1Size, nodes), combinations(phase2Size, nodes));
   const protocol = logWithPhase1('once', open);
   return costOfCommand({ cluster, protocol, limits: { spare: 0 }, distance }, commands);
 }
@@ -138,9 +143,9 @@ function combinations(size: number, candidates: readonly NodeId[]): readonly (re
 
 /** Acceptors that ignore a stale ballot instead of rejecting it. */
 const silentAcceptors: Protocol = {
-  ...deployed,
+  ...productionProtocol,
   node(id, nodeCluster) {
-    const role = deployed.node(id, nodeCluster);
+    const role = productionProtocol.node(id, nodeCluster);
     return {
       ...role,
       step(state, input) {
@@ -155,7 +160,7 @@ const silentAcceptors: Protocol = {
 };
 
 /** How often a leader runs phase 1: once, or for every command. */
-type Phase1 = 'once' | 'each time';
+type Phase1Frequency = 'once' | 'each time';
 
 const paxosTypes = new Set(['1a', '1b', '2a', '2b']);
 
@@ -164,19 +169,19 @@ const paxosTypes = new Set(['1a', '1b', '2a', '2b']);
  * heartbeats and catch-up does not depend on the commands.
  */
 function logWithPhase1(
-  when: Phase1,
-  openReplica: LogProtocol['openReplica'] = deployedLog.openReplica,
+  frequency: Phase1Frequency,
+  openReplica: LogProtocol['openReplica'] = productionLogProtocol.openReplica,
 ): LogProtocol {
   return {
-    ...deployedLog,
+    ...productionLogProtocol,
     openReplica(options, recovered) {
       const { replica, start } = openReplica(options, recovered);
       const step = (...inputs: readonly LogInput[]): LogStep => {
         const startInputs = inputs.some(({ type }) => type === 'propose')
-          ? startBallot(options.id, replica, when)
+          ? startBallot(options.id, replica, frequency)
           : [];
-        const { atOnce, ...rest } = replica.step(...startInputs, ...inputs);
-        const paxosEffects = atOnce.filter(
+        const { atOnce: immediate, ...rest } = replica.step(...startInputs, ...inputs);
+        const paxosEffects = immediate.filter(
           (effect) => effect.type !== 'send' || paxosTypes.has(effect.message.type),
         );
         return { ...rest, atOnce: paxosEffects };
@@ -190,9 +195,9 @@ function logWithPhase1(
  * The input that makes a replica start a ballot. If there is a leader, it must be a leadership transfer, here from the
  * leader to itself.
  */
-function startBallot(id: NodeId, { status }: Replica, when: Phase1): readonly LogInput[] {
+function startBallot(id: NodeId, { status }: Replica, frequency: Phase1Frequency): readonly LogInput[] {
   if (status.leader === undefined) return [{ type: 'lead' }];
-  return when === 'once'
+  return frequency === 'once'
     ? []
     : [{ type: 'message', from: id, message: { type: 'lead', bal: status.ballot } }];
 }
@@ -202,11 +207,11 @@ function startBallot(id: NodeId, { status }: Replica, when: Phase1): readonly Lo
  * this swaps it according to the messages in each step.
  */
 function openFlexible(
-  promises: readonly (readonly NodeId[])[],
-  votes: readonly (readonly NodeId[])[],
+  phase1Quorums: readonly (readonly NodeId[])[],
+  phase2Quorums: readonly (readonly NodeId[])[],
 ): LogProtocol['openReplica'] {
   return (options, recovered) => {
-    let activeQuorums = promises;
+    let activeQuorums = phase1Quorums;
     const quorums = {
       type: 'explicit',
       get quorums() {
@@ -214,10 +219,13 @@ function openFlexible(
       },
     } as const;
     const flexible = { ...options.cluster, quorums };
-    const { replica, start } = deployedLog.openReplica({ ...options, cluster: flexible }, recovered);
+    const { replica, start } = productionLogProtocol.openReplica(
+      { ...options, cluster: flexible },
+      recovered,
+    );
     const step = (...inputs: readonly LogInput[]): LogStep => {
       const isVote = inputs.some((input) => input.type === 'message' && input.message.type === '2b');
-      activeQuorums = isVote ? votes : promises;
+      activeQuorums = isVote ? phase2Quorums : phase1Quorums;
       return replica.step(...inputs);
     };
     return { replica: withStep(replica, step), start };

@@ -1,4 +1,4 @@
-import { type Cluster, type Learning, type Quorums, validateCluster } from '@synod/roles';
+import { type Cluster, type LearningMode, type Quorums, validateCluster } from '@synod/roles';
 import { ScheduleError } from '../errors.js';
 import type { MachineMove } from '../simulation/node.js';
 import { expectString, type FieldReader, fieldReader } from './field-reader.js';
@@ -18,7 +18,7 @@ interface ParsedSchedule {
   readonly moves: readonly { readonly fields: FieldReader; readonly lineNumber: number }[];
 }
 
-export function openSchedule(text: string): ParsedSchedule {
+export function parseSchedule(text: string): ParsedSchedule {
   // Editors may add a byte-order mark and blank lines.
   const lines = text.replace(/^\uFEFF/, '').split('\n');
   const [first, ...rest] = Array.from(lines, (line, i) => ({ line, lineNumber: i + 1 })).filter(
@@ -75,13 +75,13 @@ export function readMoves<M extends { readonly move: string }>(
   const names = Object.keys(fieldsByMove) as M['move'][];
   return moves.map(({ fields, lineNumber }) => {
     const move = fields.oneOf('move', names);
-    const read: Record<string, unknown> = { move };
+    const values: Record<string, unknown> = { move };
     for (const field of fieldsByMove[move]) {
       const name = field.replace('?', '');
-      if (name === field || fields.has(name)) read[name] = moveField(fields, name, nodes, lineNumber);
+      if (name === field || fields.has(name)) values[name] = moveField(fields, name, nodes, lineNumber);
     }
     fields.end();
-    return read as M;
+    return values as M;
   });
 }
 
@@ -166,7 +166,7 @@ function readWeights(fields: FieldReader): readonly (readonly [name: string, amo
   return fields.names().map((name) => [name, fields.nonNegative(name)]);
 }
 
-function readLearning(fields: FieldReader): Learning {
+function readLearning(fields: FieldReader): LearningMode {
   const type = fields.oneOf('type', ['all', 'distinguished', 'set']);
   if (type === 'all') return { type };
   return type === 'set'
@@ -175,9 +175,9 @@ function readLearning(fields: FieldReader): Learning {
 }
 
 function readTiming(fields: FieldReader): Cluster['timing'] {
-  const backoff = fields.object('backoff', (times) => ({
-    least: times.nonNegative('least'),
-    most: times.nonNegative('most'),
+  const backoff = fields.object('backoff', (range) => ({
+    least: range.nonNegative('least'),
+    most: range.nonNegative('most'),
   }));
   return { retry: fields.nonNegative('retry'), tries: fields.integer('tries', 1), backoff };
 }

@@ -2,7 +2,7 @@ import { defaultReplicaLimits, defaultReplicaTiming } from '@synod/replica';
 import { ScheduleError } from '../errors.js';
 import type { LogMove, LogSchedule } from '../log/run.js';
 import type { FieldReader } from './field-reader.js';
-import { type MoveFields, machineMoves, openSchedule, readMoves } from './format.js';
+import { type MoveFields, machineMoves, parseSchedule, readMoves } from './format.js';
 
 /**
  * Serializes a schedule of the replicated log, like `scheduleText`. The header line also contains the timing and
@@ -20,8 +20,8 @@ export function logScheduleText({ cluster, timing, limits, moves, seed }: LogSch
  * @throws ScheduleError with the line and the invalid field
  */
 export function readLogSchedule(text: string): LogSchedule {
-  const opened = openSchedule(text);
-  const { header, seed, cluster } = opened;
+  const parsed = parseSchedule(text);
+  const { header, seed, cluster } = parsed;
   if (!header.has('log')) {
     const message = 'this is a single-decree Paxos schedule: omit --log.';
     throw new ScheduleError('log', message, 1);
@@ -31,7 +31,7 @@ export function readLogSchedule(text: string): LogSchedule {
     limits: fields.object('limits', (limits) => readIntegers(limits, Object.keys(defaultReplicaLimits), 0)),
   }));
   header.end();
-  return { cluster, ...log, moves: readMoves(opened, moveFields), ...seed };
+  return { cluster, ...log, moves: readMoves(parsed, moveFields), ...seed };
 }
 
 function readTiming(fields: FieldReader): LogSchedule['timing'] {
@@ -39,9 +39,9 @@ function readTiming(fields: FieldReader): LogSchedule['timing'] {
   return {
     ...readIntegers(fields, [...rest, 'startup'], 1),
     ...(fields.has('patience') && {
-      patience: fields.object('patience', (times) => ({
-        least: times.integer('least', 1),
-        most: times.integer('most', 1),
+      patience: fields.object('patience', (range) => ({
+        least: range.integer('least', 1),
+        most: range.integer('most', 1),
       })),
     }),
   };

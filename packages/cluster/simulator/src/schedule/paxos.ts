@@ -1,6 +1,6 @@
 import { ScheduleError } from '../errors.js';
 import type { Move, Schedule } from '../paxos/run.js';
-import { type MoveFields, machineMoves, openSchedule, readMoves, scheduleVersion } from './format.js';
+import { type MoveFields, machineMoves, parseSchedule, readMoves, scheduleVersion } from './format.js';
 
 /** Serializes a schedule as JSON lines: a header with the cluster and the seed, then one move per line. */
 export function scheduleText({ cluster, moves, seed }: Schedule): string {
@@ -15,14 +15,14 @@ export function scheduleText({ cluster, moves, seed }: Schedule): string {
  * @throws ScheduleError with the line and the invalid field
  */
 export function readSchedule(text: string): Schedule {
-  const opened = openSchedule(text);
-  const { header, seed, cluster } = opened;
+  const parsed = parseSchedule(text);
+  const { header, seed, cluster } = parsed;
   if (header.has('log')) {
     const message = 'this is a replicated log schedule: replay it with "synod simulate --log".';
     throw new ScheduleError('log', message, 1);
   }
   header.end();
-  return { cluster, moves: readMoves(opened, moveFields), ...seed };
+  return { cluster, moves: readMoves(parsed, moveFields), ...seed };
 }
 
 const moveFields: MoveFields<Move> = {

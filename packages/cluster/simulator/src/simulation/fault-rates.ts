@@ -52,19 +52,19 @@ export interface FaultRates {
   readonly latencyMs: number;
   /** The probability of loss, by message type. */
   readonly loss: Readonly<Record<string, number>>;
-  /** Latency exponents by message type (and, in `slowNodes`, by receiver): the latency is multiplied by 2^n. */
-  readonly slowTypes: Readonly<Record<string, number>>;
-  readonly slowNodes: readonly number[];
-  /** The probability that a message is duplicated. `delayed` is the probability of a very long delay. */
-  readonly duplicated: number;
-  readonly delayed: number;
+  /** Latency exponents by message type (and, in `slowdownByNode`, by receiver): the latency is multiplied by 2^n. */
+  readonly slowdownByType: Readonly<Record<string, number>>;
+  readonly slowdownByNode: readonly number[];
+  /** The probability that a message is duplicated. `delayRate` is the probability of a very long delay. */
+  readonly duplicationRate: number;
+  readonly delayRate: number;
   /** Whether messages between two nodes can be reordered. */
   readonly reorders: boolean;
   /** Each node's mean sync latency. `clockSpeedPercent` is the speed of each node's timers. */
   readonly syncMs: readonly number[];
   readonly clockSpeedPercent: readonly number[];
   /** An exponent for all timers: their durations are multiplied by 2^n. */
-  readonly slowTimers: number;
+  readonly timerSlowdown: number;
   /** The probability that a proposer receives a competing value early in the run. */
   readonly contention: number;
   /** The number of crashes to inject. `partitions` is the number of partitions. */
@@ -92,7 +92,7 @@ function drawLossRate(random: Random, baseRate: number): number {
  * Draws the fault rates of one run.
  *
  * @param nodes the number of nodes
- * @param fewBallots whether ballots are bounded. If so, events that end a ballot early are rarer, so that ballots
+ * @param hasBoundedBallots whether ballots are bounded. If so, events that end a ballot early are rarer, so that ballots
  * overlap in more ways.
  * @param types the message types
  */
@@ -100,7 +100,7 @@ export function drawFaultRates(
   random: Random,
   faults: Faults,
   nodes: number,
-  fewBallots: boolean,
+  hasBoundedBallots: boolean,
   types: readonly string[] = paxosTypes,
 ): FaultRates {
   const perType = (draw: () => number): Readonly<Record<string, number>> =>
@@ -109,16 +109,16 @@ export function drawFaultRates(
     const drawn = random.bernoulli(640) ? draw() : 0;
     return faults.has(fault) ? drawn : 0;
   };
-  const isChaotic = random.bernoulli(fewBallots ? 768 : 512) && faults.size > 0;
+  const isChaotic = random.bernoulli(hasBoundedBallots ? 768 : 512) && faults.size > 0;
   const latencyMs = 1 << random.below(7);
   const perNode = (draw: () => number): readonly number[] => Array.from({ length: nodes }, draw);
   const baseSyncMs = 1 + random.below(4);
-  const baseLoss = drawIfEnabled('loss', () => 1 << random.below(fewBallots ? 8 : 10));
-  const dropsRejections = faults.has('loss') && random.bernoulli(fewBallots ? 896 : 512);
-  const noCrashes = fewBallots && random.bernoulli(832);
-  const unevenLatency = faults.has('delay') && random.bernoulli(fewBallots ? 832 : 512);
+  const baseLoss = drawIfEnabled('loss', () => 1 << random.below(hasBoundedBallots ? 8 : 10));
+  const dropsRejections = faults.has('loss') && random.bernoulli(hasBoundedBallots ? 896 : 512);
+  const noCrashes = hasBoundedBallots && random.bernoulli(832);
+  const unevenLatency = faults.has('delay') && random.bernoulli(hasBoundedBallots ? 832 : 512);
   const drawSlowdown = (): number =>
-    unevenLatency && random.bernoulli(fewBallots ? 384 : 256) ? random.below(6) : 0;
+    unevenLatency && random.bernoulli(hasBoundedBallots ? 384 : 256) ? random.below(6) : 0;
   return {
     isChaotic,
     latencyMs,
@@ -127,18 +127,22 @@ export function drawFaultRates(
       // A proposer that receives no rejection continues its ballot. Only then do ballots overlap often.
       ...(dropsRejections ? { rejected: 1024 } : {}),
       // Dropping 1a messages makes some acceptors vote without having promised.
-      ...(fewBallots && dropsRejections && random.bernoulli(896) ? { '1a': 64 << random.below(4) } : {}),
-      ...(dropsRejections && random.bernoulli(fewBallots ? 704 : 512) ? { '2b': 1024, chosen: 1024 } : {}),
+      ...(hasBoundedBallots && dropsRejections && random.bernoulli(896)
+        ? { '1a': 64 << random.below(4) }
+        : {}),
+      ...(dropsRejections && random.bernoulli(hasBoundedBallots ? 704 : 512)
+        ? { '2b': 1024, chosen: 1024 }
+        : {}),
     },
-    slowTimers: isChaotic
-      ? (fewBallots ? 3 : 1) + random.below(6)
+    timerSlowdown: isChaotic
+      ? (hasBoundedBallots ? 3 : 1) + random.below(6)
       : faults.has('skew') && random.bernoulli(256)
         ? random.below(4)
         : 0,
-    slowTypes: perType(drawSlowdown),
-    slowNodes: perNode(drawSlowdown),
-    duplicated: drawIfEnabled('duplication', () => 1 << random.below(10)),
-    delayed: drawIfEnabled('delay', () => 1 << random.below(10)),
+    slowdownByType: perType(drawSlowdown),
+    slowdownByNode: perNode(drawSlowdown),
+    duplicationRate: drawIfEnabled('duplication', () => 1 << random.below(10)),
+    delayRate: drawIfEnabled('delay', () => 1 << random.below(10)),
     reorders: faults.has('reordering'),
     syncMs: perNode(() => baseSyncMs + drawIfEnabled('slow-disk', () => 1 << random.below(9))),
     clockSpeedPercent: perNode(() => 100 + drawIfEnabled('skew', () => random.below(200) - 80)),

@@ -1,10 +1,10 @@
 import {
-  type AcquaintanceInput,
-  type AcquaintanceRecord,
   type Cluster,
-  type Greeting,
+  type HandshakeInput,
+  type HandshakeRecord,
+  type IdentityGreeting,
+  identityHandshake,
   type NodeId,
-  acquaintance as productionHandshake,
 } from '@synod/roles';
 import type { Protocol } from './protocols.js';
 
@@ -13,11 +13,14 @@ import type { Protocol } from './protocols.js';
  * ledger identity of every other.
  */
 export interface Handshake {
+  /** Whether the node is a voter. */
   readonly takesPart: boolean;
+  /** Whether the node accepts messages from a peer. */
   listensTo(from: NodeId): boolean;
-  greeting(to: NodeId): Greeting;
+  /** Returns the handshake message for a peer. */
+  greeting(to: NodeId): IdentityGreeting;
   /** Receives a peer's handshake message. Returns false if this node must stop. */
-  hear(from: NodeId, greeting: Greeting): boolean;
+  hear(from: NodeId, greeting: IdentityGreeting): boolean;
   /** Replaces the node's ledger with an empty one that has a new identity. */
   lose(): void;
   /** Restores the handshake state from the ledger. */
@@ -30,16 +33,16 @@ export function newHandshake(
   cluster: Cluster,
   protocol: Pick<Protocol, 'acquaintance'>,
 ): Handshake {
-  const { acquaintance = productionHandshake } = protocol;
-  const machine = acquaintance(id, cluster);
+  const { acquaintance: createMachine = identityHandshake } = protocol;
+  const machine = createMachine(id, cluster);
   const peers = new Set([...cluster.acceptors, ...cluster.proposers].filter((peer) => peer !== id));
   let ledgerGeneration = 1;
-  let records: AcquaintanceRecord[] = [
+  let records: HandshakeRecord[] = [
     ...Array.from(peers, (node) => ({ type: 'known', node, identity: `${node}/1` }) as const),
     { type: 'met' },
   ];
   let state = machine.restored(`${id}/1`, records);
-  const apply = (input: AcquaintanceInput): boolean => {
+  const apply = (input: HandshakeInput): boolean => {
     const { state: after, effects } = machine.step(state, input);
     state = after;
     for (const effect of effects) {

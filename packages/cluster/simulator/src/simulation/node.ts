@@ -28,7 +28,7 @@ export type MachineMove =
   | { readonly move: 'restart'; readonly node: NodeId }
   /** The data directory of a stopped node is wiped. */
   | { readonly move: 'empty'; readonly node: NodeId }
-  /** `to` receives an identity handshake message from `from`, which says what `from` knows about both ledgers. */
+  /** `to` receives an identity handshake message from `from`, which carries the ledger identities of both. */
   | { readonly move: 'greet'; readonly from: NodeId; readonly to: NodeId };
 
 /** The base class of simulated processes: a disk, and the identity handshake with the peers. */
@@ -51,7 +51,7 @@ export abstract class SimulatedNode {
   abstract get isDirty(): boolean;
   abstract sync(): void;
   /** Crashes the machine. With `between`, the crash comes just after a sync, before or after tracing. */
-  abstract crash(kept: number, between: 'ledger' | 'trace' | undefined): void;
+  abstract crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void;
   abstract restart(): void;
   protected abstract stop(): void;
 
@@ -89,7 +89,7 @@ export abstract class SimulatedNode {
     this.disk = new Disk();
   }
 
-  /** Runs `act`. If the protocol code throws, reports a violation and crashes the node. */
+  /** Runs `action`. If the protocol code throws, reports a violation and crashes the node. */
   attempt(checker: { violate(type: 'crash', message: string): void }, action: () => boolean): boolean {
     try {
       return action();

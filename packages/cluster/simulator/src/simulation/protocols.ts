@@ -1,19 +1,19 @@
-import { asksToTakePartInLog, decodeRecord, encodeRecord, type LogRecord, openReplica } from '@synod/replica';
+import { decodeRecord, encodeRecord, type LogRecord, openReplica, requiresLogVoter } from '@synod/replica';
 import {
-  acquaintance,
-  asksToTakePart,
   effectQueue,
   encodeEntry,
-  encodeHead,
+  encodeLedgerHeader,
   frame,
   frameAt,
-  mendLedger,
+  identityHandshake,
+  lengthWithoutTrailingZeros,
   missingActions,
   node,
   type ReplaceStep,
   readLedger,
   replaceSteps,
-  writtenLength,
+  requiresVoter,
+  truncateTornTail,
 } from '@synod/roles';
 
 /** The parts of single-decree Paxos that the simulator runs. Tests replace some of them with seeded bugs. */
@@ -21,29 +21,31 @@ export interface Protocol {
   readonly node: typeof node;
   readonly effectQueue: typeof effectQueue;
   readonly missingActions: typeof missingActions;
-  readonly encodeHead: typeof encodeHead;
+  readonly encodeHead: typeof encodeLedgerHeader;
   readonly encodeEntry: typeof encodeEntry;
   readonly readLedger: typeof readLedger;
-  readonly mendLedger: typeof mendLedger;
+  /** Truncates a torn tail. */
+  readonly mendLedger: typeof truncateTornTail;
   /** The file operations with which a node rewrites its ledger at startup. Default: the production ones. */
   readonly replaceSteps?: typeof replaceSteps;
-  /** The identity handshake. This and `asksToTakePart` default to the production implementation. */
-  readonly acquaintance?: typeof acquaintance;
-  readonly asksToTakePart?: typeof asksToTakePart;
+  /** The identity handshake. Default: the production implementation. */
+  readonly acquaintance?: typeof identityHandshake;
+  /** Whether only a voter may handle an input. Default: the production implementation. */
+  readonly asksToTakePart?: typeof requiresVoter;
 }
 
 /** The production implementation, from `@synod/roles`. */
-export const deployed: Protocol = {
+export const productionProtocol: Protocol = {
   node,
   effectQueue,
   missingActions,
-  encodeHead,
+  encodeHead: encodeLedgerHeader,
   encodeEntry,
   readLedger,
-  mendLedger,
+  mendLedger: truncateTornTail,
   replaceSteps,
-  acquaintance,
-  asksToTakePart,
+  acquaintance: identityHandshake,
+  asksToTakePart: requiresVoter,
 };
 
 /** The result of decoding a WAL. */
@@ -59,22 +61,23 @@ interface WalContents {
 /** The parts of the replicated log that the simulator runs. Tests replace some of them with seeded bugs. */
 export interface LogProtocol {
   readonly openReplica: typeof openReplica;
-  readonly asksToTakePartInLog: typeof asksToTakePartInLog;
+  /** Whether only a voter may handle an input. */
+  readonly asksToTakePartInLog: typeof requiresLogVoter;
   readonly encodeRecord: (record: LogRecord) => Uint8Array;
   readonly readRecords: (bytes: Uint8Array) => WalContents;
   /** The file operations with which a node rewrites its WAL at startup. */
   readonly replaceSteps: readonly ReplaceStep[];
   /** The identity handshake. Default: the production implementation. */
-  readonly acquaintance?: typeof acquaintance;
+  readonly acquaintance?: typeof identityHandshake;
 }
 
 /** The production implementation of the replicated log: the replica and the encoding of its records. */
-export const deployedLog: LogProtocol = {
+export const productionLogProtocol: LogProtocol = {
   openReplica,
-  asksToTakePartInLog,
+  asksToTakePartInLog: requiresLogVoter,
   encodeRecord: (record) => frame(encodeRecord(record)),
   readRecords(bytes) {
-    const written = writtenLength(bytes);
+    const written = lengthWithoutTrailingZeros(bytes);
     const records: LogRecord[] = [];
     for (let offset = 0; offset < bytes.length; ) {
       const result = frameAt(bytes, written, offset);

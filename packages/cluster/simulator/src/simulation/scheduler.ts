@@ -32,9 +32,9 @@ export type SharedEvent<F> =
   | { readonly type: 'arrival'; readonly packet: F }
   | { readonly type: 'sync'; readonly node: NodeId; readonly incarnation: number }
   /**
-   * `replace`: the node's disk is replaced with an empty one. `greet`: it runs the identity handshake with its peers.
+   * `replace`: the node's disk is replaced with an empty one. `handshake`: it runs the identity handshake with its peers.
    */
-  | { readonly type: 'crash' | 'restart' | 'replace' | 'greet'; readonly node: NodeId }
+  | { readonly type: 'crash' | 'restart' | 'replace' | 'handshake'; readonly node: NodeId }
   | { readonly type: 'partition'; readonly until: number }
   | { readonly type: 'heal' }
   /** Fault injection stops. */
@@ -50,6 +50,7 @@ export interface SchedulerOptions<R> {
   readonly rates: R;
   /** The node, if any, that is not restarted after a crash. If a node loses its ledger, it is this one. */
   readonly permanentlyDown: NodeId | undefined;
+  /** Called for each injected fault. */
   readonly count: ((fault: FaultName) => void) | undefined;
 }
 
@@ -159,7 +160,7 @@ export abstract class Scheduler<
       case 'replace':
         if (!this.faultsEnded) this.replaceDisk(event.node);
         return;
-      case 'greet':
+      case 'handshake':
         return this.runHandshake(event.node);
       case 'partition':
         if (this.faultsEnded) return;
@@ -190,11 +191,11 @@ export abstract class Scheduler<
     const { random, now } = this;
     if (from === to) return Math.max(now, lastArrival);
     if (this.faultsEnded) return now + 1 + random.below(8);
-    const { isChaotic, delayed, reorders, slowTypes, slowNodes } = this.rates;
-    const slowness = Math.max(slowTypes[message.type] ?? 0, slowNodes[this.nodes.indexOf(to)] ?? 0);
-    const latency = this.rates.latencyMs << slowness;
+    const { isChaotic, delayRate, reorders, slowdownByType, slowdownByNode } = this.rates;
+    const slowdown = Math.max(slowdownByType[message.type] ?? 0, slowdownByNode[this.nodes.indexOf(to)] ?? 0);
+    const latency = this.rates.latencyMs << slowdown;
     let time = now + (isChaotic ? random.exponential(latency) : 1 + random.below(2 * latency));
-    if (random.bernoulli(delayed)) {
+    if (random.bernoulli(delayRate)) {
       this.onFault('delay');
       time += random.exponential(32 * latency);
     }
@@ -238,7 +239,7 @@ export abstract class Scheduler<
       this.applyMove({ move: 'lose', ...name });
       return;
     }
-    if (!faultsEnded && from !== to && random.bernoulli(rates.duplicated)) {
+    if (!faultsEnded && from !== to && random.bernoulli(rates.duplicationRate)) {
       this.onFault('duplication');
       this.applyMove({ move: 'duplicate', ...name });
     }
@@ -274,11 +275,11 @@ export abstract class Scheduler<
     const { durable, length } = this.world.node(node).disk;
     const unsynced = length - durable;
     const isTorn = point === 'disk' && this.faults.has('torn');
-    const kept = isTorn ? this.random.below(Math.min(unsynced, 65535) + 1) : 0;
-    const details = point === 'disk' ? (kept > 0 ? { kept } : {}) : { between: point };
+    const keptBytes = isTorn ? this.random.below(Math.min(unsynced, 65535) + 1) : 0;
+    const details = point === 'disk' ? (keptBytes > 0 ? { kept: keptBytes } : {}) : { between: point };
     if (!this.applyMove({ move: 'crash', node, ...details })) return;
     this.onFault('crash');
-    if (kept > 0 && kept < unsynced) this.onFault('torn');
+    if (keptBytes > 0 && keptBytes < unsynced) this.onFault('torn');
     this.markDown(node);
   }
 
@@ -305,7 +306,7 @@ export abstract class Scheduler<
     this.applyMove({ move: 'empty', node });
     this.onFault('lost-ledger');
     this.restart(node);
-    this.queue.add(this.now + this.random.exponential(this.rates.latencyMs), { type: 'greet', node });
+    this.queue.add(this.now + this.random.exponential(this.rates.latencyMs), { type: 'handshake', node });
   }
 
   /** Runs the identity handshake with all reachable peers, and retries until the node is a voter. */
@@ -315,9 +316,9 @@ export abstract class Scheduler<
       if (!isBlocked(this.partition, node, peer)) this.applyMove({ move: 'greet', from: node, to: peer });
       if (!isBlocked(this.partition, peer, node)) this.applyMove({ move: 'greet', from: peer, to: node });
     }
-    const { up, takesPart } = this.world.node(node);
-    if (!up || takesPart) return;
-    this.queue.add(this.now + 1 + random.exponential(8 * rates.latencyMs), { type: 'greet', node });
+    const { up, takesPart: isVoter } = this.world.node(node);
+    if (!up || isVoter) return;
+    this.queue.add(this.now + 1 + random.exponential(8 * rates.latencyMs), { type: 'handshake', node });
   }
 }
 

@@ -10,7 +10,7 @@ export interface ShrinkOptions extends WorldOptions {
 }
 
 /** The shrunk schedule, its run, and the number of replays used. */
-export interface Shrunk {
+export interface ShrinkResult {
   readonly schedule: Schedule;
   readonly run: Run;
   readonly replays: number;
@@ -26,7 +26,7 @@ export function shrinkSchedule(
   run: Run,
   fails: (run: Run) => boolean,
   { replays = 10_000, ...options }: ShrinkOptions = {},
-): Shrunk {
+): ShrinkResult {
   const { cluster } = run.schedule;
   const rerun = (moves: readonly Move[]): Run => replay({ cluster, moves }, options);
   const shrunk = shrinkMoves(run, { fails, rerun, limit: replays });

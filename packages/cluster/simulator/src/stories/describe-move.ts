@@ -1,9 +1,7 @@
 import {
   type AcceptorState,
-  asksToTakePart,
   backoffDelay,
   type Cluster,
-  helperOf,
   type Input,
   type LearnerState,
   type Message,
@@ -11,10 +9,12 @@ import {
   type NodeId,
   type NodeState,
   type ProposerState,
-  type Reported,
+  type ReportedVote,
+  requiresVoter,
+  selectRecoveryProposer,
 } from '@synod/roles';
 import { findMessage, type InFlight, type Move } from '../paxos/run.js';
-import type { Fact, TimedFact, Vote } from './fact.js';
+import type { StoryEvent, TimedEvent, Vote } from './event.js';
 import { lastVote, type NodeView, type View } from './view.js';
 
 /**
@@ -29,28 +29,28 @@ export function applyAndDescribe(
   cluster: Cluster,
   move: Move,
   next: Move | undefined,
-): { readonly described: TimedFact | undefined; readonly synced: boolean } | undefined {
+): { readonly described: TimedEvent | undefined; readonly synced: boolean } | undefined {
   const node = 'node' in move ? move.node : move.to;
   const message = 'type' in move ? view.world.messages[findMessage(view.world.messages, move)] : undefined;
   const before = view.inspect(node);
   if (!view.apply(move)) return undefined;
   const after = view.inspect(node);
-  const fact = factOfMove(cluster, move, message, before, after);
-  if (fact === undefined) return { described: undefined, synced: false };
+  const event = eventOfMove(cluster, move, message, before, after);
+  if (event === undefined) return { described: undefined, synced: false };
   const records = after.unsynced.slice(before.unsynced.length);
   const needsSync = records.length > 0 && move.move !== 'crash';
-  if (!needsSync) return { described: { fact, records: [], when: 'now' }, synced: false };
+  if (!needsSync) return { described: { event, records: [], visibility: 'immediate' }, synced: false };
   const synced = next?.move === 'sync' && next.node === node && view.apply(next);
-  return { described: { fact, records, when: synced ? 'now' : 'waiting' }, synced };
+  return { described: { event, records, visibility: synced ? 'immediate' : 'after sync' }, synced };
 }
 
-function factOfMove(
+function eventOfMove(
   cluster: Cluster,
   move: Move,
   message: InFlight | undefined,
   before: NodeView,
   after: NodeView,
-): Fact | undefined {
+): StoryEvent | undefined {
   switch (move.move) {
     case 'sync':
       return undefined;
@@ -64,24 +64,24 @@ function factOfMove(
         message: message.message,
       };
     case 'crash': {
-      const { node: who, kept = 0, between, sync } = move;
-      return { type: 'crashes', who, forgotten: before.unsynced, kept, between, sync };
+      const { node, kept = 0, between, sync } = move;
+      return { type: 'crashes', who: node, forgotten: before.unsynced, kept, between, sync };
     }
     case 'empty':
       return { type: 'is emptied', who: move.node };
     case 'greet':
-      return after.down ? { type: 'is outcast', who: move.to } : undefined;
+      return after.isDown ? { type: 'is outcast', who: move.to } : undefined;
     case 'restart':
       return { type: 'restarts', who: move.node, records: after.durable };
     case 'deliver':
     case 'propose':
     case 'query':
     case 'timeout': {
-      const who: NodeId = move.move === 'deliver' ? move.to : move.node;
+      const node: NodeId = move.move === 'deliver' ? move.to : move.node;
       const input = inputOf(move, message, before);
-      if (input !== undefined && !before.takesPart && asksToTakePart(input))
-        return { type: 'stands by', who };
-      return input === undefined ? undefined : factOfInput(who, cluster, input, before.state, after.state);
+      if (input !== undefined && !before.isVoter && requiresVoter(input))
+        return { type: 'stands by', who: node };
+      return input === undefined ? undefined : eventOfInput(node, cluster, input, before.state, after.state);
     }
   }
 }
@@ -107,144 +107,177 @@ function inputOf(
 }
 
 /** Describes how a node handled an input, from the viewpoint of the role that it affected. */
-function factOfInput(who: NodeId, cluster: Cluster, input: Input, before: NodeState, after: NodeState): Fact {
+function eventOfInput(
+  node: NodeId,
+  cluster: Cluster,
+  input: Input,
+  before: NodeState,
+  after: NodeState,
+): StoryEvent {
   const { acceptor, proposer, learner } = before;
   const response =
     input.type === 'message' && input.message.type === 'ask'
-      ? queryResponseFact(who, input.from, before)
+      ? queryResponseEvent(node, input.from, before)
       : undefined;
   return (
     response ??
     (input.type === 'message' && acceptor !== undefined
-      ? acceptorFact(who, acceptor, input.message)
+      ? acceptorEvent(node, acceptor, input.message)
       : undefined) ??
     (proposer !== undefined && after.proposer !== undefined
-      ? proposerFact(who, cluster, input, proposer, after.proposer)
+      ? proposerEvent(node, cluster, input, proposer, after.proposer)
       : undefined) ??
     (learner !== undefined && after.learner !== undefined
-      ? learnerFact(who, cluster, input, learner, after.learner)
+      ? learnerEvent(node, cluster, input, learner, after.learner)
       : undefined) ??
     (input.type === 'message'
-      ? { type: 'ignores', who, from: input.from, message: input.message }
-      : { type: 'idles', who })
+      ? { type: 'ignores', who: node, from: input.from, message: input.message }
+      : { type: 'idles', who: node })
   );
 }
 
 /** Describes a node's response to a learner's query. */
-function queryResponseFact(who: NodeId, to: NodeId, { acceptor, learner }: NodeState): Fact | undefined {
+function queryResponseEvent(
+  node: NodeId,
+  to: NodeId,
+  { acceptor, learner }: NodeState,
+): StoryEvent | undefined {
   const vote = acceptor === undefined ? undefined : lastVote(acceptor);
-  const chosen = to === who ? undefined : learner?.chosen?.val;
-  return vote === undefined && chosen === undefined ? undefined : { type: 'tells', who, to, vote, chosen };
+  const chosen = to === node ? undefined : learner?.chosen?.val;
+  return vote === undefined && chosen === undefined
+    ? undefined
+    : { type: 'tells', who: node, to, vote, chosen };
 }
 
 /** Describes how a learner handled an input. Returns undefined if there is nothing to narrate. */
-function learnerFact(
-  who: NodeId,
+function learnerEvent(
+  node: NodeId,
   cluster: Cluster,
   input: Input,
   before: LearnerState,
   after: LearnerState,
-): Fact | undefined {
+): StoryEvent | undefined {
   if (input.type === 'query') {
     return before.chosen === undefined
-      ? { type: 'inquires', who, client: true, helper: undefined }
-      : { type: 'knows', who, val: before.chosen.val };
+      ? { type: 'inquires', who: node, client: true, helper: undefined }
+      : { type: 'knows', who: node, val: before.chosen.val };
   }
   if (input.type === 'timeout' && after.timer > before.timer) {
-    return { type: 'inquires', who, client: false, helper: helperOf(cluster, after, input.chance) };
+    return {
+      type: 'inquires',
+      who: node,
+      client: false,
+      helper: selectRecoveryProposer(cluster, after, input.chance),
+    };
   }
   if (input.type !== 'message' || before.chosen !== undefined) return undefined;
   const { from, message } = input;
-  if (message.type === 'nothing') return { type: 'hears of nothing', who, bal: message.bal };
+  if (message.type === 'nothing') return { type: 'hears of nothing', who: node, bal: message.bal };
   if (message.type === 'chosen') {
-    return { type: 'learns', who, from, bal: message.bal, val: message.val, voters: undefined };
+    return { type: 'learns', who: node, from, bal: message.bal, val: message.val, voters: undefined };
   }
   if (message.type !== '2b') return undefined;
   const { bal, val, acc } = message;
-  if (after.chosen === undefined) return { type: 'counts', who, from, bal, val };
+  if (after.chosen === undefined) return { type: 'counts', who: node, from, bal, val };
   const voters = [...new Set(before.votes.get(bal)?.voters).add(acc)];
-  return { type: 'learns', who, from, bal, val, voters };
+  return { type: 'learns', who: node, from, bal, val, voters };
 }
 
 /** Describes how an acceptor handled a message. Returns undefined if the message is not for acceptors. */
-function acceptorFact(who: NodeId, before: AcceptorState, message: Message): Fact | undefined {
+function acceptorEvent(node: NodeId, before: AcceptorState, message: Message): StoryEvent | undefined {
   const vote = lastVote(before);
   if (message.type === '1a') {
     const { bal } = message;
-    if (bal < before.maxBal) return { type: 'refuses', who, bal, maxBal: before.maxBal };
-    if (bal > before.maxBal) return { type: 'promises', who, bal, vote, again: false };
-    return before.maxVBal < bal ? { type: 'promises', who, bal, vote, again: true } : undefined;
+    if (bal < before.maxBal) return { type: 'refuses', who: node, bal, maxBal: before.maxBal };
+    if (bal > before.maxBal) return { type: 'promises', who: node, bal, vote, again: false };
+    return before.maxVBal < bal ? { type: 'promises', who: node, bal, vote, again: true } : undefined;
   }
   if (message.type === '2a') {
     const { bal } = message;
-    if (bal < before.maxBal) return { type: 'refuses', who, bal, maxBal: before.maxBal };
-    const again = bal === before.maxVBal;
-    return { type: 'votes', who, bal, val: again ? (before.maxVal ?? message.val) : message.val, again };
+    if (bal < before.maxBal) return { type: 'refuses', who: node, bal, maxBal: before.maxBal };
+    const isRepeat = bal === before.maxVBal;
+    return {
+      type: 'votes',
+      who: node,
+      bal,
+      val: isRepeat ? (before.maxVal ?? message.val) : message.val,
+      again: isRepeat,
+    };
   }
   return undefined;
 }
 
 /** Describes how a proposer handled an input. Returns undefined if there is nothing to narrate. */
-function proposerFact(
-  who: NodeId,
+function proposerEvent(
+  node: NodeId,
   cluster: Cluster,
   input: Input,
   before: ProposerState,
   after: ProposerState,
-): Fact | undefined {
-  if (after.ballot > before.ballot) return ballotStartFact(who, input, after);
+): StoryEvent | undefined {
+  if (after.ballot > before.ballot) return ballotStartEvent(node, input, after);
   if (after.phase.type === 'waiting' && before.phase.type !== 'waiting') {
     const wasRejected = input.type === 'message' && input.message.type === 'rejected';
     return {
       type: 'waits',
-      who,
+      who: node,
       bal: before.ballot,
       higher: wasRejected ? after.highest : undefined,
       delay: backoffDelay(cluster.timing, before.attempts, input.chance),
     };
   }
   if (input.type === 'propose') {
-    return { type: 'notes', who, value: input.value, decided: after.phase.type === 'decided' };
+    return { type: 'notes', who: node, value: input.value, decided: after.phase.type === 'decided' };
   }
   if (input.type === 'timeout' && input.timer.of === 'proposer' && after.timer > before.timer) {
     const requested = after.phase.type === 'preparing' ? 'promises' : 'votes';
-    return { type: 'asks again', who, bal: after.ballot, for: requested };
+    return { type: 'asks again', who: node, bal: after.ballot, for: requested };
   }
   if (input.type === 'message' && input.message.type === 'finish')
-    return finishRequestFact(who, input.from, before);
+    return finishRequestEvent(node, input.from, before);
   return input.type === 'message' && input.message.type === '1b' && input.message.bal === before.ballot
-    ? promiseFact(who, input.message, before, after)
+    ? promiseEvent(node, input.message, before, after)
     : undefined;
 }
 
 /** Describes a learner's request for a proposal that does not start a ballot. */
-function finishRequestFact(who: NodeId, from: NodeId, { phase }: ProposerState): Fact | undefined {
-  if (phase.type === 'decided') return { type: 'tells', who, to: from, vote: undefined, chosen: phase.val };
-  return phase.type === 'idle' ? undefined : { type: 'is at it', who, from };
+function finishRequestEvent(node: NodeId, from: NodeId, { phase }: ProposerState): StoryEvent | undefined {
+  if (phase.type === 'decided')
+    return { type: 'tells', who: node, to: from, vote: undefined, chosen: phase.val };
+  return phase.type === 'idle' ? undefined : { type: 'is at it', who: node, from };
 }
 
-function ballotStartFact(who: NodeId, input: Input, { ballot: bal, value }: ProposerState): Fact {
-  const why = input.type === 'propose' ? 'client' : input.type === 'timeout' ? 'time' : 'asker';
-  return { type: 'begins', who, bal, why, value };
+function ballotStartEvent(node: NodeId, input: Input, { ballot: bal, value }: ProposerState): StoryEvent {
+  const cause = input.type === 'propose' ? 'client' : input.type === 'timeout' ? 'time' : 'asker';
+  return { type: 'begins', who: node, bal, why: cause, value };
 }
 
-function promiseFact(
-  who: NodeId,
+function promiseEvent(
+  node: NodeId,
   { acc, bal, mbal, mval }: Message1b,
   before: ProposerState,
-  { phase, value: wanted }: ProposerState,
-): Fact | undefined {
+  { phase, value: clientValue }: ProposerState,
+): StoryEvent | undefined {
   if (before.phase.type !== 'preparing') return undefined;
-  if (phase.type === 'preparing') return { type: 'hears', who, from: acc, bal };
-  if (phase.type === 'idle') return { type: 'finds nothing', who, bal };
+  if (phase.type === 'preparing') return { type: 'hears', who: node, from: acc, bal };
+  if (phase.type === 'idle') return { type: 'finds nothing', who: node, bal };
   if (phase.type !== 'proposing') return undefined;
   const promises = new Map(before.phase.promises).set(acc, { mbal, mval });
-  const answers = Array.from(promises, ([acceptor, vote]) => ({ acceptor, vote: voteOf(vote) }));
-  const votes = answers.flatMap(({ vote }) => (vote === undefined ? [] : [vote]));
+  const responses = Array.from(promises, ([acceptor, vote]) => ({ acceptor, vote: voteOf(vote) }));
+  const votes = responses.flatMap(({ vote }) => (vote === undefined ? [] : [vote]));
   const highest = votes.toSorted((a, b) => b.bal - a.bal)[0];
-  return { type: 'proposes', who, from: acc, bal, val: phase.val, wanted, answers, highest };
+  return {
+    type: 'proposes',
+    who: node,
+    from: acc,
+    bal,
+    val: phase.val,
+    wanted: clientValue,
+    answers: responses,
+    highest,
+  };
 }
 
-function voteOf({ mbal, mval }: Reported): Vote | undefined {
+function voteOf({ mbal, mval }: ReportedVote): Vote | undefined {
   return mval === undefined ? undefined : { bal: mbal, val: mval };
 }

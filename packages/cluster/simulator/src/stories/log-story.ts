@@ -87,10 +87,10 @@ export interface LogStoryState {
 
 /** @param received all packets delivered so far */
 function logStoryState(world: LogWorld, received: readonly InFlightPacket[]): LogStoryState {
-  const { cluster, journal } = world;
+  const { cluster, journal: checker } = world;
   const quorums = quorumSystem(cluster.quorums, cluster.acceptors);
   const actionsNamed = <N extends LogAction['action']>(name: N): readonly (LogAction & { action: N })[] =>
-    journal.events.filter((event): event is typeof event & { action: N } => event.action === name);
+    checker.events.filter((event): event is typeof event & { action: N } => event.action === name);
   const byQuorum = (votes: readonly { readonly slot: number; readonly voter: NodeId }[]): readonly number[] =>
     sorted(votes.map(({ slot }) => slot)).filter((slot) =>
       quorums.isQuorum(new Set(votes.filter((vote) => vote.slot === slot).map(({ voter }) => voter))),
@@ -136,8 +136,8 @@ function sorted(slots: readonly number[]): readonly number[] {
 }
 
 /** In a story, each batch has one command, and commands are proposed in slot order. */
-function commandOf({ journal }: LogWorld, name: string): string {
+function commandOf({ journal: checker }: LogWorld, name: string): string {
   if (name === 'noop') return 'no-op';
   const slot = Number(name.split('.')[1]);
-  return journal.requests.filter(({ command }) => command !== undefined)[slot - 1]?.command ?? name;
+  return checker.requests.filter(({ command }) => command !== undefined)[slot - 1]?.command ?? name;
 }

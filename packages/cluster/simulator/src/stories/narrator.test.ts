@@ -1,7 +1,7 @@
 import { clusterOf } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import type { Move } from '../paxos/run.js';
-import { deployed } from '../simulation/protocols.js';
+import { productionProtocol } from '../simulation/protocols.js';
 import { narrateSchedule } from './narrator.js';
 
 const cluster = clusterOf(['a1', 'a2', 'a3']);
@@ -108,16 +108,16 @@ describe('narrateSchedule', () => {
 
   it('reports a violation where it occurs', () => {
     const skipsSync = {
-      ...deployed,
+      ...productionProtocol,
       effectQueue: ((append) => {
-        const queue = deployed.effectQueue(append);
+        const queue = productionProtocol.effectQueue(append);
         // The seeded bug: effects do not wait for the sync.
         return {
           push: (of, effects) => queue.push(of, effects),
           release: () => queue.release(Infinity),
           size: 0,
         };
-      }) as typeof deployed.effectQueue,
+      }) as typeof productionProtocol.effectQueue,
     };
     const moves: readonly Move[] = [
       ...started,

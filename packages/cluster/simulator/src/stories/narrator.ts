@@ -3,7 +3,7 @@ import { validateOptions } from '../errors.js';
 import type { Move, Run, Schedule } from '../paxos/run.js';
 import type { Protocol } from '../simulation/protocols.js';
 import { applyAndDescribe } from './describe-move.js';
-import type { Fact, TimedFact } from './fact.js';
+import type { StoryEvent, TimedEvent } from './event.js';
 import { wrap } from './layout.js';
 import { parliamentVocabulary } from './parliament-vocabulary.js';
 import { paxosVocabulary } from './paxos-vocabulary.js';
@@ -11,6 +11,7 @@ import { canMerge, list, mergePhrases, type Phrase, type Vocabulary } from './ph
 import { openView, type View } from './view.js';
 
 export interface NarrateOptions {
+  /** The vocabulary: that of Paxos.tla (the default), or that of "The Part-Time Parliament". */
   readonly words?: 'paxos' | 'parliament' | undefined;
   readonly protocol?: Protocol | undefined;
   /** The line width in characters. Default: 96. */
@@ -26,7 +27,7 @@ const optionNames: Record<keyof NarrateOptions, true> = { words: true, protocol:
  */
 export function narrateSchedule(schedule: Schedule, options: NarrateOptions = {}): string {
   validateOptions(options, optionNames, 'narrateSchedule');
-  const { words = 'paxos', width = 96, protocol } = options;
+  const { words: vocabulary = 'paxos', width = 96, protocol } = options;
   const { cluster, moves, seed } = schedule;
   const view = openView(cluster, { protocol });
   let reported = 0;
@@ -38,7 +39,7 @@ export function narrateSchedule(schedule: Schedule, options: NarrateOptions = {}
   const scheduleNarrator = createNarrator(
     view,
     cluster,
-    words === 'paxos' ? paxosVocabulary : parliamentVocabulary,
+    vocabulary === 'paxos' ? paxosVocabulary : parliamentVocabulary,
     {
       extraSentences,
     },
@@ -87,7 +88,7 @@ interface NarratedPart {
 }
 
 interface NarratorOptions {
-  readonly onFact?: (fact: Fact) => void;
+  readonly onEvent?: (event: StoryEvent) => void;
   /** Called after each move for additional sentences. */
   readonly extraSentences?: () => readonly string[];
 }
@@ -98,9 +99,9 @@ export function createNarrator(
   vocabulary: Vocabulary,
   options: NarratorOptions = {},
 ): Narrator {
-  const { onFact, extraSentences } = options;
-  // For each node, the facts that are waiting for a sync.
-  const waiting = new Map<NodeId, readonly TimedFact[]>();
+  const { onEvent, extraSentences } = options;
+  // For each node, the events that are waiting for a sync.
+  const waiting = new Map<NodeId, readonly TimedEvent[]>();
   return {
     narrate(moves) {
       const parts: NarratedPart[] = [];
@@ -110,55 +111,58 @@ export function createNarrator(
         if (result === undefined) continue;
         if (result.synced) i += 1;
         parts.push(...phrasesOf(move, result.described, waiting, vocabulary));
-        if (result.described !== undefined) onFact?.(result.described.fact);
+        if (result.described !== undefined) onEvent?.(result.described.event);
         for (const text of extraSentences?.() ?? [])
-          parts.push({ phrase: { who: '', singular: text }, entries: [] });
+          parts.push({ phrase: { subject: '', singular: text }, entries: [] });
       }
       return mergeSentences(parts);
     },
   };
 }
 
-/** The phrases for one move. A fact that waits for a sync is narrated when the sync completes. */
+/** The phrases for one move. An event that waits for a sync is narrated when the sync completes. */
 function phrasesOf(
   move: Move,
-  timed: TimedFact | undefined,
-  waiting: Map<NodeId, readonly TimedFact[]>,
+  timed: TimedEvent | undefined,
+  waiting: Map<NodeId, readonly TimedEvent[]>,
   vocabulary: Vocabulary,
 ): readonly NarratedPart[] {
   if (move.move === 'sync') return flushWaiting(move.node, waiting, vocabulary);
   if (timed === undefined) return [];
-  const { fact, records, when } = timed;
-  const { who } = fact;
-  if (fact.type === 'crashes') waiting.delete(who);
-  const before = waiting.get(who);
+  const { event, records, visibility } = timed;
+  const { who: node } = event;
+  if (event.type === 'crashes') waiting.delete(node);
+  const pending = waiting.get(node);
   if (
-    when === 'waiting' ||
-    (before !== undefined && records.length === 0 && observableFacts.has(fact.type))
+    visibility === 'after sync' ||
+    (pending !== undefined && records.length === 0 && observableEvents.has(event.type))
   ) {
-    waiting.set(who, [...(before ?? []), timed]);
-    return records.length === 0 ? [] : [{ phrase: vocabulary.describeUnsynced(who, records), entries: [] }];
+    waiting.set(node, [...(pending ?? []), timed]);
+    return records.length === 0 ? [] : [{ phrase: vocabulary.describeUnsynced(node, records), entries: [] }];
   }
-  // This sync also covers the node's earlier writes, so narrate their facts first.
-  const earlier = records.length > 0 ? flushWaiting(who, waiting, vocabulary) : [];
-  return [...earlier, { phrase: vocabulary.describe(fact, records), entries: entriesOf(timed) }];
+  // This sync also covers the node's earlier writes, so narrate their events first.
+  const earlier = records.length > 0 ? flushWaiting(node, waiting, vocabulary) : [];
+  return [...earlier, { phrase: vocabulary.describe(event, records), entries: entriesOf(timed) }];
 }
 
 function flushWaiting(
-  who: NodeId,
-  waiting: Map<NodeId, readonly TimedFact[]>,
+  node: NodeId,
+  waiting: Map<NodeId, readonly TimedEvent[]>,
   vocabulary: Vocabulary,
 ): readonly NarratedPart[] {
-  const held = waiting.get(who) ?? [];
-  waiting.delete(who);
+  const held = waiting.get(node) ?? [];
+  waiting.delete(node);
   return held.map((timed) => {
-    const { singular } = vocabulary.describe(timed.fact, timed.records);
-    return { phrase: { who: `${vocabulary.afterSyncPrefix} ${who}`, singular }, entries: entriesOf(timed) };
+    const { singular } = vocabulary.describe(timed.event, timed.records);
+    return {
+      phrase: { subject: `${vocabulary.afterSyncPrefix} ${node}`, singular },
+      entries: entriesOf(timed),
+    };
   });
 }
 
-/** The facts that other nodes or clients can observe. They wait until all earlier writes of their node are synced. */
-const observableFacts: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
+/** The events that other nodes or clients can observe. They wait until all earlier writes of their node are synced. */
+const observableEvents: ReadonlySet<StoryEvent['type']> = new Set<StoryEvent['type']>([
   'begins',
   'promises',
   'refuses',
@@ -173,8 +177,8 @@ const observableFacts: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   'hears of nothing',
 ]);
 
-function entriesOf({ fact, records }: TimedFact): readonly Entry[] {
-  return records.map((record) => ({ node: fact.who, record }));
+function entriesOf({ event, records }: TimedEvent): readonly Entry[] {
+  return records.map((record) => ({ node: event.who, record }));
 }
 
 function mergeSentences(parts: readonly NarratedPart[]): readonly Sentence[] {

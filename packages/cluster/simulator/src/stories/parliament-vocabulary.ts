@@ -7,9 +7,9 @@ import { list, type Phrase, type Phrases, phraseOf, possessive, type Vocabulary 
  * and an acceptor is a legislator with a ledger.
  */
 export const parliamentVocabulary: Vocabulary = {
-  describe: (fact, records) => phraseOf(parliamentPhrases, fact, ledgerSuffix(records)),
-  describeUnsynced: (who, records) => ({
-    who,
+  describe: (event, records) => phraseOf(parliamentPhrases, event, ledgerSuffix(records)),
+  describeUnsynced: (node, records) => ({
+    subject: node,
     singular: `starts a ledger entry (${ledgerLines(records)}), and sends no messenger until the ink is dry.`,
   }),
   afterSyncPrefix: 'Once the ink is dry,',
@@ -22,13 +22,13 @@ const parliamentPhrases: Phrases = {
     const reason = value === undefined ? 'is asked what the law is' : `wants to pass "${value}"`;
     return `${reason}, and calls an election: NextBallot(${bal}).${ledger}`;
   },
-  hears: (fact) => `receives ${possessive(fact, 'their own')} LastVote: no majority yet.`,
-  proposes({ bal, val, highest, answers }) {
+  hears: (event) => `receives ${possessive(event, 'their own')} LastVote: no majority yet.`,
+  proposes({ bal, val, highest, answers: promises }) {
     const reason =
       highest === undefined
         ? 'None of them has voted before, so the bill can be any decree'
         : `Their latest vote was in ballot ${highest.bal}, so the bill must be the decree of that ballot`;
-    const voters = list(answers.map(({ acceptor }) => acceptor));
+    const voters = list(promises.map(({ acceptor }) => acceptor));
     return `has received LastVote from a majority (${voters}), and becomes president of ballot ${bal}. ${reason}: BeginBallot(${bal}, "${val}").`;
   },
   waits: ({ bal, delay }) => `abandons ballot ${bal} and waits ${delay} ms.`,
@@ -42,7 +42,7 @@ const parliamentPhrases: Phrases = {
     const detail = ` for "${val}" in ballot ${bal}.${ledger}`;
     return again ? inflect('repeats the vote', 'repeat the vote', detail) : inflect('votes', 'vote', detail);
   },
-  counts: (fact) => `counts ${possessive(fact, 'their own')} vote for "${fact.val}": no majority yet.`,
+  counts: (event) => `counts ${possessive(event, 'their own')} vote for "${event.val}": no majority yet.`,
   learns: ({ from, bal, val, voters }) =>
     voters === undefined
       ? `receives Success from ${from}: "${val}" is law.`
@@ -54,14 +54,15 @@ const parliamentPhrases: Phrases = {
   },
   knows: ({ val }) => `is asked what the law is, and answers "${val}".`,
   lost: ({ from }) => `never receives ${from}'s message: the messenger got lost.`,
-  crashes: ({ forgotten }) => `leaves the Chamber${forgotten.length > 0 ? ' before the ink is dry' : ''}.`,
+  crashes: ({ forgotten: unsynced }) =>
+    `leaves the Chamber${unsynced.length > 0 ? ' before the ink is dry' : ''}.`,
   restarts: ({ records }) =>
     records.length === 0
       ? 'returns to the Chamber with an empty ledger.'
       : `returns to the Chamber and reads the ledger: ${ledgerLines(records)}.`,
 };
 
-function inflect(singular: string, plural: string, rest: string): Omit<Phrase, 'who'> {
+function inflect(singular: string, plural: string, rest: string): Omit<Phrase, 'subject'> {
   return { singular: singular + rest, plural: plural + rest };
 }
 

@@ -1,12 +1,12 @@
 import type { LedgerRecord, Message } from '@synod/roles';
-import type { Fact } from './fact.js';
+import type { StoryEvent } from './event.js';
 import { list, type Phrases, phraseOf, possessive, type Vocabulary } from './phrases.js';
 
 /** The vocabulary of Paxos.tla and the roles. */
 export const paxosVocabulary: Vocabulary = {
-  describe: (fact) => phraseOf(paxosPhrases, fact, ''),
-  describeUnsynced: (who, records) => ({
-    who,
+  describe: (event) => phraseOf(paxosPhrases, event, ''),
+  describeUnsynced: (node, records) => ({
+    subject: node,
     singular: `appends to its WAL (${list(records.map(recordText))}), and holds its messages until the sync completes.`,
   }),
   afterSyncPrefix: 'After the sync,',
@@ -15,10 +15,10 @@ export const paxosVocabulary: Vocabulary = {
 
 export const paxosPhrases: Phrases = {
   // Proposers
-  begins({ bal, why, value }) {
-    if (why === 'client') return `receives a client request for ${value} and starts ballot ${bal}.`;
+  begins({ bal, why: cause, value }) {
+    if (cause === 'client') return `receives a client request for ${value} and starts ballot ${bal}.`;
     const intent = value === undefined ? '' : ` for ${value}`;
-    return why === 'time'
+    return cause === 'time'
       ? `times out and starts ballot ${bal}${intent}.`
       : `starts ballot ${bal}${intent}, because a learner asked whether a value was chosen.`;
   },
@@ -26,9 +26,9 @@ export const paxosPhrases: Phrases = {
     `receives a client request for ${value}, but ${decided ? 'has already learned the chosen value' : 'is already running a ballot'}.`,
   'is at it': ({ from }) =>
     `receives a request for a proposal from ${from}, but is already running a ballot.`,
-  hears: (fact) => ({
-    singular: `receives ${possessive(fact)} promise: no quorum yet.`,
-    from: { name: fact.from, template: 'receives promises from %: no quorum yet.' },
+  hears: (event) => ({
+    singular: `receives ${possessive(event)} promise: no quorum yet.`,
+    from: { name: event.from, template: 'receives promises from %: no quorum yet.' },
   }),
   proposes: proposal,
   'finds nothing': ({ bal }) =>
@@ -57,20 +57,20 @@ export const paxosPhrases: Phrases = {
   },
 
   // Learners, and responses to their queries
-  counts(fact) {
-    const detail = `for ${fact.val} in ballot ${fact.bal}: no quorum yet.`;
+  counts(event) {
+    const detail = `for ${event.val} in ballot ${event.bal}: no quorum yet.`;
     return {
-      singular: `receives ${possessive(fact)} vote ${detail}`,
-      from: { name: fact.from, template: `receives votes from % ${detail}` },
+      singular: `receives ${possessive(event)} vote ${detail}`,
+      from: { name: event.from, template: `receives votes from % ${detail}` },
     };
   },
-  learns(fact) {
-    const { from, bal, val, voters } = fact;
+  learns(event) {
+    const { from, bal, val, voters } = event;
     if (voters === undefined) {
       const detail = `from ${from} that ${val} is chosen.`;
       return { singular: `learns ${detail}`, plural: `learn ${detail}` };
     }
-    const counted = `${possessive(fact)} vote for ${val} in ballot ${bal}, which completes a quorum (${list(voters)}). ${val} is chosen.`;
+    const counted = `${possessive(event)} vote for ${val} in ballot ${bal}, which completes a quorum (${list(voters)}). ${val} is chosen.`;
     return { singular: `receives ${counted}`, plural: `receive ${counted}` };
   },
   inquires({ client, helper }) {
@@ -106,46 +106,52 @@ export const paxosPhrases: Phrases = {
   'is emptied': () => 'loses its WAL, and with it all its promises.',
   'is outcast': () => 'finds out in the handshake that it has lost its previous WAL, and stops.',
   'stands by': () => 'does not participate, because its peers have not yet acknowledged its new WAL.',
-  crashes: (fact) => ({ singular: crash(fact), plural: crash(fact).replace('crashes', 'crash') }),
+  crashes: (event) => ({ singular: crash(event), plural: crash(event).replace('crashes', 'crash') }),
   restarts: ({ records }) =>
     `restarts and recovers ${list(records.map(recordText)) || 'no records'} from its WAL.`,
 };
 
 function proposal({
-  who,
+  who: node,
   from,
   bal,
   val,
-  wanted,
-  answers,
+  wanted: clientValue,
+  answers: promises,
   highest,
-}: Fact & { readonly type: 'proposes' }): string {
-  const earlierResponders = answers.map(({ acceptor }) => acceptor).filter((acceptor) => acceptor !== from);
+}: StoryEvent & { readonly type: 'proposes' }): string {
+  const earlierResponders = promises.map(({ acceptor }) => acceptor).filter((acceptor) => acceptor !== from);
   const quorum = earlierResponders.length === 0 ? from : list([...earlierResponders, from]);
-  const received = `receives ${possessive({ who, from })} promise, which completes a quorum (${quorum}).`;
+  const received = `receives ${possessive({ who: node, from })} promise, which completes a quorum (${quorum}).`;
   const request = `proposes ${val} in ballot ${bal}`;
   if (highest === undefined) return `${received} No votes are reported, so any value is safe. It ${request}.`;
   if (highest.val !== val) return `${received} It ${request}.`;
-  const votes = answers.filter(({ vote }) => vote !== undefined).length;
+  const votes = promises.filter(({ vote }) => vote !== undefined).length;
   const reason =
     votes === 1
       ? `The only reported vote is for ${val} in ballot ${highest.bal}`
       : `The highest reported vote is for ${val} in ballot ${highest.bal}`;
-  const instead = wanted === undefined || wanted === val ? '' : ` instead of its client's value, ${wanted}`;
+  const instead =
+    clientValue === undefined || clientValue === val ? '' : ` instead of its client's value, ${clientValue}`;
   return `${received} ${reason}, so it ${request}${instead}.`;
 }
 
-function crash({ forgotten, kept, between, sync }: Fact & { readonly type: 'crashes' }): string {
+function crash({
+  forgotten: unsynced,
+  kept: keptBytes,
+  between,
+  sync,
+}: StoryEvent & { readonly type: 'crashes' }): string {
   if (sync === 'failed') {
-    return `crashes after a failed sync. Readable but not durable: ${list(forgotten.map(recordText))}.`;
+    return `crashes after a failed sync. Readable but not durable: ${list(unsynced.map(recordText))}.`;
   }
   const lostRecords =
-    forgotten.length === 0 ? '.' : ` before a sync, losing ${list(forgotten.map(recordText))}.`;
+    unsynced.length === 0 ? '.' : ` before a sync, losing ${list(unsynced.map(recordText))}.`;
   if (between === 'ledger') return 'crashes after writing the WAL, but before writing the trace.';
   if (between === 'trace') return 'crashes after writing the trace, but before sending any message.';
-  return kept === 0
+  return keptBytes === 0
     ? `crashes${lostRecords}`
-    : `crashes during a write: ${kept} of the unsynced bytes reached the disk.`;
+    : `crashes during a write: ${keptBytes} of the unsynced bytes reached the disk.`;
 }
 
 /** Describes a message: `the 1a of ballot 4`. */

@@ -1,9 +1,9 @@
 import type { LedgerRecord, NodeId } from '@synod/roles';
-import type { Fact } from './fact.js';
+import type { StoryEvent } from './event.js';
 
 /** A sentence whose subject is a node. */
 export interface Phrase {
-  readonly who: NodeId;
+  readonly subject: NodeId;
   readonly singular: string;
   /** The plural form, for several subjects. */
   readonly plural?: string;
@@ -13,30 +13,33 @@ export interface Phrase {
 
 /** A narration vocabulary. */
 export interface Vocabulary {
-  /** @param records the durable records that were written for this fact */
-  describe(fact: Fact, records: readonly LedgerRecord[]): Phrase;
+  /** @param records the durable records that were written for this event */
+  describe(event: StoryEvent, records: readonly LedgerRecord[]): Phrase;
   /** Describes records that are not durable yet. */
-  describeUnsynced(who: NodeId, records: readonly LedgerRecord[]): Phrase;
+  describeUnsynced(node: NodeId, records: readonly LedgerRecord[]): Phrase;
   /** The prefix of a sentence about an effect that waited for a sync. */
   readonly afterSyncPrefix: string;
   record(record: LedgerRecord): string;
 }
 
 /**
- * For each kind of fact, a function that returns the sentence without its subject. `ledger` describes the records
+ * For each kind of event, a function that returns the sentence without its subject. `ledger` describes the records
  * written.
  */
 export type Phrases = {
-  readonly [T in Fact['type']]: (
-    fact: Fact & { readonly type: T },
+  readonly [T in StoryEvent['type']]: (
+    event: StoryEvent & { readonly type: T },
     ledger: string,
-  ) => string | Omit<Phrase, 'who'>;
+  ) => string | Omit<Phrase, 'subject'>;
 };
 
-export function phraseOf(phrases: Phrases, fact: Fact, ledger: string): Phrase {
-  const phrase = phrases[fact.type] as (fact: Fact, ledger: string) => string | Omit<Phrase, 'who'>;
-  const result = phrase(fact, ledger);
-  return { who: fact.who, ...(typeof result === 'string' ? { singular: result } : result) };
+export function phraseOf(phrases: Phrases, event: StoryEvent, ledger: string): Phrase {
+  const phrase = phrases[event.type] as (
+    event: StoryEvent,
+    ledger: string,
+  ) => string | Omit<Phrase, 'subject'>;
+  const result = phrase(event, ledger);
+  return { subject: event.who, ...(typeof result === 'string' ? { singular: result } : result) };
 }
 
 /** Joins names: `a1`, `a1 and a2`, `a1, a2 and a3`. */
@@ -46,10 +49,10 @@ export function list(names: readonly string[]): string {
 
 /** `its own` if the sender is the node itself, and otherwise `a1's`. */
 export function possessive(
-  { who, from }: { readonly who: NodeId; readonly from: NodeId },
-  own = 'its own',
+  { who: receiver, from }: { readonly who: NodeId; readonly from: NodeId },
+  reflexive = 'its own',
 ): string {
-  return from === who ? own : `${from}'s`;
+  return from === receiver ? reflexive : `${from}'s`;
 }
 
 /** Whether the phrases can be merged into one sentence. */
@@ -61,15 +64,15 @@ export function canMerge(phrases: readonly Phrase[]): boolean {
 export function mergePhrases(phrases: readonly Phrase[]): string {
   const [first] = phrases;
   if (first === undefined) return '';
-  if (phrases.length === 1) return `${first.who} ${first.singular}`.trim();
-  if (differOnlyInSubject(phrases)) return `${list(phrases.map(({ who }) => who))} ${first.plural}`;
+  if (phrases.length === 1) return `${first.subject} ${first.singular}`.trim();
+  if (differOnlyInSubject(phrases)) return `${list(phrases.map(({ subject }) => subject))} ${first.plural}`;
   const names = list(phrases.map(({ from }) => from?.name ?? ''));
-  return `${first.who} ${first.from?.template.replace('%', () => names)}`;
+  return `${first.subject} ${first.from?.template.replace('%', () => names)}`;
 }
 
 function differOnlyInSubject(phrases: readonly Phrase[]): boolean {
   const [first] = phrases;
-  const names = new Set(phrases.map(({ who }) => who));
+  const names = new Set(phrases.map(({ subject }) => subject));
   return (
     names.size === phrases.length &&
     phrases.every(({ plural, singular }) => plural !== undefined && singular === first?.singular)
@@ -82,7 +85,8 @@ function differOnlyInSender(phrases: readonly Phrase[]): boolean {
   return (
     names.size === phrases.length &&
     phrases.every(
-      ({ who, from }) => who === first?.who && from !== undefined && from.template === first.from?.template,
+      ({ subject, from }) =>
+        subject === first?.subject && from !== undefined && from.template === first.from?.template,
     )
   );
 }

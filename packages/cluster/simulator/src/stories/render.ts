@@ -1,8 +1,8 @@
 import type { Cluster } from '@synod/roles';
 import type { Move, Schedule } from '../paxos/run.js';
 import { openWorld } from '../paxos/world.js';
-import { deployed, type Protocol } from '../simulation/protocols.js';
-import type { Fact } from './fact.js';
+import { type Protocol, productionProtocol } from '../simulation/protocols.js';
+import type { StoryEvent } from './event.js';
 import { acceptorTable, table, wrap } from './layout.js';
 import { createNarrator, type Entry, type Narrator } from './narrator.js';
 import { parliamentVocabulary } from './parliament-vocabulary.js';
@@ -18,7 +18,7 @@ interface Narration {
   readonly story: Story;
   readonly view: View;
   readonly narrator: Narrator;
-  readonly facts: Fact[];
+  readonly events: StoryEvent[];
   readonly savedStates: Map<string, string>;
   readonly steps: NarratedStep[];
   readonly applied: Move[];
@@ -62,19 +62,23 @@ function mergeMoves<P extends Part>(parts: readonly P[]): readonly P[] {
 }
 
 function startNarration(story: Story, options: { readonly protocol?: Protocol }): Narration {
-  const view = openView(story.cluster, { protocol: options.protocol ?? story.protocol ?? deployed });
-  const facts: Fact[] = [];
+  const view = openView(story.cluster, {
+    protocol: options.protocol ?? story.protocol ?? productionProtocol,
+  });
+  const events: StoryEvent[] = [];
   const vocabulary = story.words === 'paxos' ? paxosVocabulary : parliamentVocabulary;
-  const narrator = createNarrator(view, story.cluster, vocabulary, { onFact: (fact) => facts.push(fact) });
-  return { story, view, narrator, facts, savedStates: new Map(), steps: [], applied: [] };
+  const narrator = createNarrator(view, story.cluster, vocabulary, {
+    onEvent: (event) => events.push(event),
+  });
+  return { story, view, narrator, events, savedStates: new Map(), steps: [], applied: [] };
 }
 
 function renderPart(
   narration: Narration,
   part: Exclude<Part, { readonly type: 'branch' }>,
 ): readonly string[] {
-  const { story, view, facts, savedStates, steps } = narration;
-  const currentState = () => storyState(view, story.cluster, facts, savedStates);
+  const { story, view, events, savedStates, steps } = narration;
+  const currentState = () => storyState(view, story.cluster, events, savedStates);
   switch (part.type) {
     case 'prose':
       return [wrap(part.text, width)];

@@ -1,5 +1,5 @@
 import { type Cluster, type NodeId, quorumSystem, safeValue } from '@synod/roles';
-import type { Fact, Vote } from './fact.js';
+import type { StoryEvent, Vote } from './event.js';
 import { lastVote, type View } from './view.js';
 
 /** Queries on the current state of a story, for its claims. */
@@ -18,8 +18,8 @@ export interface StoryState {
   readonly quorums: readonly (readonly NodeId[])[];
   /** The value that a learner has learned. */
   readonly knows: (learner: NodeId) => string | undefined;
-  /** All facts narrated so far. */
-  readonly facts: readonly Fact[];
+  /** All events narrated so far. */
+  readonly facts: readonly StoryEvent[];
   /** The serialized state that a `remember` part saved under this name. */
   readonly remembered: (name: string) => string | undefined;
   /**
@@ -32,7 +32,7 @@ export interface StoryState {
 export function storyState(
   view: View,
   cluster: Cluster,
-  facts: readonly Fact[],
+  events: readonly StoryEvent[],
   savedStates: ReadonlyMap<string, string>,
 ): StoryState {
   const quorums = quorumSystem(cluster.quorums, cluster.acceptors);
@@ -53,7 +53,7 @@ export function storyState(
       ),
     quorums: minimal,
     knows: (id) => view.inspect(id).state.learner?.chosen?.val,
-    facts,
+    facts: events,
     remembered: (name) => savedStates.get(name),
     everything: (ballotOffset = 0) => serializeState(view, cluster, ballotOffset),
   };
@@ -83,17 +83,17 @@ function chosenValues(
 
 function serializeState(view: View, { acceptors, proposers }: Cluster, ballotOffset: number): string {
   const shift = (bal: number): number => (bal < 0 ? bal : bal - ballotOffset);
-  const up = (id: NodeId): boolean => !view.inspect(id).down;
+  const isUp = (id: NodeId): boolean => !view.inspect(id).isDown;
   const replacer = (key: string, value: unknown): unknown => {
     if (value instanceof Map) return [...value];
     if (key === 'timer' || key === 'attempts' || key === 'asked') return undefined;
     const isBallot = ['maxBal', 'maxVBal', 'ballot', 'highest', 'bal', 'mbal'].includes(key);
     return isBallot && typeof value === 'number' ? shift(value) : value;
   };
-  const nodes = [...new Set([...acceptors, ...proposers])].filter(up);
+  const nodes = [...new Set([...acceptors, ...proposers])].filter(isUp);
   const states = nodes.map((id) => [id, view.inspect(id).state, view.inspect(id).unsynced]);
   const messages = view.world.messages
-    .filter(({ from, to }) => up(from) && up(to))
+    .filter(({ from, to }) => isUp(from) && isUp(to))
     .map(({ from, to, message }) => JSON.stringify({ from, to, message }, replacer))
     .toSorted();
   return JSON.stringify([states, messages], replacer);

@@ -13,6 +13,7 @@ export interface Story {
   readonly cluster: Cluster;
   /** An implementation with a seeded bug, for a story that shows its effect. Default: the production code. */
   readonly protocol?: Protocol;
+  /** The vocabulary: that of Paxos.tla, or that of "The Part-Time Parliament". */
   readonly words: 'paxos' | 'parliament';
   readonly parts: readonly Part[];
 }

@@ -1,13 +1,13 @@
 import type { AcceptorState, Cluster, LedgerRecord, NodeId, NodeState } from '@synod/roles';
 import type { Move } from '../paxos/run.js';
 import { openWorld, type World, type WorldOptions } from '../paxos/world.js';
-import type { Vote } from './fact.js';
+import type { Vote } from './event.js';
 
 /** A read-only view of a node. */
 export interface NodeView {
   readonly state: NodeState;
-  readonly down: boolean;
-  readonly takesPart: boolean;
+  readonly isDown: boolean;
+  readonly isVoter: boolean;
   readonly durable: readonly LedgerRecord[];
   /** The records that are not durable yet. */
   readonly unsynced: readonly LedgerRecord[];
@@ -50,11 +50,11 @@ export function openView(cluster: Cluster, options: WorldOptions = {}): View {
       return true;
     },
     inspect(id) {
-      const { up, takesPart, state } = world.node(id);
+      const { up, takesPart: isVoter, state } = world.node(id);
       const records = recordsOf(id);
       const durable = durableCounts.get(id) ?? 0;
       const [synced, unsynced] = [records.slice(0, durable), records.slice(durable)];
-      return { state, down: !up, takesPart, durable: synced, unsynced };
+      return { state, isDown: !up, isVoter, durable: synced, unsynced };
     },
   };
 }

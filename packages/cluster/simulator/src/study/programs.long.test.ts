@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { studyPrograms } from './programs.js';
 import { findStudyFailure, type StudyFailure } from './run.js';
 import {
-  movesFrom,
+  enabledMoves,
   openStudy,
   type StudyMove,
   type StudySystem,
@@ -78,7 +78,7 @@ function firstDifference(graph: StateGraph, system: StudySystem): unknown {
   }
   for (const [state, world] of seen) {
     const expected = stepsOf(graph, state);
-    const moves = movesFrom(system, world);
+    const moves = enabledMoves(system, world);
     const [actual, specified] = [moves.map(textOf).toSorted(), [...expected.keys()].toSorted()];
     if (actual.join() !== specified.join())
       return { state: stateValues(graph, state), program: actual, specification: specified };
@@ -91,7 +91,7 @@ function firstDifference(graph: StateGraph, system: StudySystem): unknown {
 }
 
 /** These models are too large or have no program. Their programs are shared with models that are tested. */
-const left = new Set([
+const skippedModels = new Set([
   'MajorityThreeValues',
   'MajorityOfFour',
   'ViewServerDoubled',
@@ -99,7 +99,7 @@ const left = new Set([
   'PaxosTwoBallots',
 ]);
 
-describe.each(algorithms.filter(({ model }) => !left.has(model)))('$model', ({ model, fails }) => {
+describe.each(algorithms.filter(({ model }) => !skippedModels.has(model)))('$model', ({ model, fails }) => {
   it('the program matches the specification, and random simulation finds the same shortest failures as model checking', async () => {
     const { graph, system } = await openModel(model);
     expect(firstDifference(graph, system)).toBeUndefined();

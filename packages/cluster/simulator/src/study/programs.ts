@@ -13,35 +13,35 @@ interface Register {
 /** The first node stores the value, and each proposal overwrites it. */
 const plainVariable: StudyProgram<Register> = {
   start: () => ({}),
-  propose: (state, value, { me, cluster }) => (me === cluster.nodes[0] ? { value } : state),
+  propose: (state, value, { me: self, cluster }) => (self === cluster.nodes[0] ? { value } : state),
   query: (up, { nodes }) => [up.get(nodes[0] as string)?.value],
 };
 
 /** The first node stores the first value that it receives. */
 const oneLeader: StudyProgram<Register> = {
   ...plainVariable,
-  propose: (state, value, { me, cluster }) =>
-    me === cluster.nodes[0] && state.value === undefined ? { value } : state,
+  propose: (state, value, { me: self, cluster }) =>
+    self === cluster.nodes[0] && state.value === undefined ? { value } : state,
 };
 
 interface ReplicaState extends Register {
-  readonly leads: boolean;
+  readonly isLeading: boolean;
 }
 
 /** The leader replicates its value to the others, and any node takes over after a timeout. */
 const failover: StudyProgram<ReplicaState> = {
-  start: (me, { nodes }) => ({ leads: me === nodes[0] }),
-  propose: (state, value) => (state.leads && state.value === undefined ? { ...state, value } : state),
-  hear(state, { leads, value }) {
-    return leads && value !== undefined && state.value === undefined ? { ...state, value } : state;
+  start: (self, { nodes }) => ({ isLeading: self === nodes[0] }),
+  propose: (state, value) => (state.isLeading && state.value === undefined ? { ...state, value } : state),
+  hear(state, { isLeading, value }) {
+    return isLeading && value !== undefined && state.value === undefined ? { ...state, value } : state;
   },
-  timeOut: (state) => (state.leads ? state : { ...state, leads: true }),
-  query: (up) => [...up.values()].map(({ leads, value }) => (leads ? value : undefined)),
+  timeOut: (state) => (state.isLeading ? state : { ...state, isLeading: true }),
+  query: (up) => [...up.values()].map(({ isLeading, value }) => (isLeading ? value : undefined)),
 };
 
 interface ExchangeState {
-  /** The node's own proposal. */
-  readonly says?: string;
+  /** The node's own proposal (`says` in FixedRule.tla). */
+  readonly proposal?: string;
   /** The proposals that it has received, by proposer. */
   readonly values: { readonly [node: string]: string };
 }
@@ -50,12 +50,12 @@ interface ExchangeState {
 function fixedRule(threshold: number): StudyProgram<ExchangeState> {
   return {
     start: () => ({ values: {} }),
-    propose: (state, value, { me }) =>
-      state.says === undefined ? { says: value, values: { ...state.values, [me]: value } } : state,
-    hear: (state, { says }, from) =>
-      says === undefined || from in state.values
+    propose: (state, value, { me: self }) =>
+      state.proposal === undefined ? { proposal: value, values: { ...state.values, [self]: value } } : state,
+    hear: (state, { proposal }, from) =>
+      proposal === undefined || from in state.values
         ? state
-        : { ...state, values: { ...state.values, [from]: says } },
+        : { ...state, values: { ...state.values, [from]: proposal } },
     query: (up, cluster) =>
       [...up.values()].map(({ values }) => {
         const known = Object.values(values);
@@ -67,7 +67,7 @@ function fixedRule(threshold: number): StudyProgram<ExchangeState> {
 interface Server {
   readonly value?: string;
   /** The sole active server, as decided by a view server or as learned by the primary or the backup. */
-  readonly alone?: string;
+  readonly soleServer?: string;
 }
 
 interface ViewServerOptions {
@@ -84,27 +84,27 @@ interface ViewServerOptions {
 function viewServer({ confirmsReads, maySuspectSlow }: ViewServerOptions): StudyProgram<Server> {
   return {
     start: () => ({}),
-    propose(state, value, { me, cluster, up }) {
+    propose(state, value, { me: self, cluster, up }) {
       const [primary, backup] = primaryAndBackup(cluster);
-      if (state.value !== undefined || !(me === primary || me === backup)) return state;
-      const isForwarded = me === backup && state.alone === undefined && isPaired(up(primary));
-      return state.alone === me || isForwarded ? { ...state, value } : state;
+      if (state.value !== undefined || !(self === primary || self === backup)) return state;
+      const isForwarded = self === backup && state.soleServer === undefined && isPaired(up(primary));
+      return state.soleServer === self || isForwarded ? { ...state, value } : state;
     },
-    hear(state, remote, from, { me, cluster }) {
+    hear(state, remote, from, { me: self, cluster }) {
       const [primary, backup] = primaryAndBackup(cluster);
-      if (!(me === primary || me === backup) || state.alone !== undefined) return state;
+      if (!(self === primary || self === backup) || state.soleServer !== undefined) return state;
       if (from !== primary && from !== backup) {
-        return remote.alone === undefined ? state : { ...state, alone: remote.alone };
+        return remote.soleServer === undefined ? state : { ...state, soleServer: remote.soleServer };
       }
-      const isConfirmed = me === primary && from === backup && state.value === undefined;
+      const isConfirmed = self === primary && from === backup && state.value === undefined;
       return isConfirmed && remote.value !== undefined ? { ...state, value: remote.value } : state;
     },
-    timeOut(state, suspect, { me, cluster, up }) {
+    timeOut(state, suspect, { me: self, cluster, up }) {
       const [primary, backup] = primaryAndBackup(cluster);
-      if (me === primary || me === backup || state.alone !== undefined) return state;
+      if (self === primary || self === backup || state.soleServer !== undefined) return state;
       if (suspect !== primary && suspect !== backup) return state;
       const maySuspect = maySuspectSlow || up(suspect) === undefined;
-      return maySuspect ? { ...state, alone: suspect === primary ? backup : primary } : state;
+      return maySuspect ? { ...state, soleServer: suspect === primary ? backup : primary } : state;
     },
     query(up, cluster) {
       const [primary, backup] = primaryAndBackup(cluster);
@@ -112,7 +112,7 @@ function viewServer({ confirmsReads, maySuspectSlow }: ViewServerOptions): Study
       if (confirmsReads && !hasViewServer) return [];
       return [primary, backup].map((node) => {
         const state = up.get(node);
-        const serves = isPaired(state) ? node === primary : state?.alone === node;
+        const serves = isPaired(state) ? node === primary : state?.soleServer === node;
         return serves ? state?.value : undefined;
       });
     },
@@ -124,7 +124,7 @@ function primaryAndBackup({ nodes }: StudyCluster): readonly [string, string] {
 }
 
 function isPaired(state: Server | undefined): boolean {
-  return state !== undefined && state.alone === undefined;
+  return state !== undefined && state.soleServer === undefined;
 }
 
 interface Voter {
@@ -170,22 +170,22 @@ function votesOf(up: ReadonlyMap<string, Voter>): readonly (string | undefined)[
   return [...up.values()].map(({ vote }) => vote);
 }
 
-interface Ballots {
-  /** The value that a ballot's leader has proposed. */
-  readonly named?: string;
+interface BallotState {
+  /** The value that a ballot's leader has proposed (`named` in the specification). */
+  readonly proposal?: string;
   /** A node's last vote. `ballot` is the ballot of that vote. */
   readonly vote?: string;
   readonly ballot: number;
 }
 
 /** Paxos without phase 1: leaders propose without collecting promises. A leader's name is its ballot number. */
-const phaseTwoAlone: StudyProgram<Ballots> = {
+const phaseTwoAlone: StudyProgram<BallotState> = {
   start: () => ({ ballot: 0 }),
-  propose: (state, named, { me, cluster }) =>
-    isLeader(cluster, me) && state.named === undefined ? { ...state, named } : state,
-  hear(state, { named }, from, { me, cluster }) {
-    if (isLeader(cluster, me) || named === undefined || Number(from) <= state.ballot) return state;
-    return { ballot: Number(from), vote: named };
+  propose: (state, proposal, { me: self, cluster }) =>
+    isLeader(cluster, self) && state.proposal === undefined ? { ...state, proposal } : state,
+  hear(state, { proposal }, from, { me: self, cluster }) {
+    if (isLeader(cluster, self) || proposal === undefined || Number(from) <= state.ballot) return state;
+    return { ballot: Number(from), vote: proposal };
   },
   query(up, cluster) {
     const ballots = new Set([...up.values()].map(({ ballot }) => ballot));
@@ -198,8 +198,8 @@ const phaseTwoAlone: StudyProgram<Ballots> = {
   },
 };
 
-function isLeader({ leaders = [] }: StudyCluster, me: string): boolean {
-  return leaders.includes(me);
+function isLeader({ leaders = [] }: StudyCluster, self: string): boolean {
+  return leaders.includes(self);
 }
 
 interface Vote {
@@ -208,12 +208,12 @@ interface Vote {
 }
 
 /** The state of a proposer or an acceptor. */
-interface Paxos {
+interface PaxosState {
   /** A proposer's current ballot, or the highest ballot that an acceptor has seen. */
   readonly ballot: number;
   /** The votes reported to the proposer, by acceptor. */
   readonly promises: { readonly [node: string]: Vote };
-  readonly named?: string;
+  readonly proposal?: string;
   readonly vote: Vote;
 }
 
@@ -221,19 +221,19 @@ interface Paxos {
  * A minimal Paxos for the study; the production implementation is `@synod/roles`. Proposers use the current time as the
  * ballot number, so a higher ballot always exists.
  */
-const paxos: StudyProgram<Paxos> = {
+const paxos: StudyProgram<PaxosState> = {
   start: () => ({ ballot: 0, promises: {}, vote: { ballot: 0 } }),
-  timeOut: ({ vote, ...state }, _, { time, me, cluster: { leaders = [] } }) =>
-    leaders.includes(me) ? { ballot: time, promises: {}, vote } : { ...state, vote },
-  hear(state, remote, from, { me, cluster }) {
+  timeOut: ({ vote, ...state }, _, { time, me: self, cluster: { leaders = [] } }) =>
+    leaders.includes(self) ? { ballot: time, promises: {}, vote } : { ...state, vote },
+  hear(state, remote, from, { me: self, cluster }) {
     const { leaders = [], values, nodes } = cluster;
     if (leaders.includes(from)) return onProposerMessage(state, remote);
     // An acceptor's response: it has either promised this ballot or rejected it for a higher one.
-    if (remote.ballot !== state.ballot || state.named !== undefined) return state;
+    if (remote.ballot !== state.ballot || state.proposal !== undefined) return state;
     const promises = { ...state.promises, [from]: remote.vote };
     if (2 * Object.keys(promises).length <= nodes.length) return { ...state, promises };
     const [latest] = Object.values(promises).toSorted((a, b) => b.ballot - a.ballot);
-    return { ...state, promises, named: latest?.value ?? (values[leaders.indexOf(me)] as string) };
+    return { ...state, promises, proposal: latest?.value ?? (values[leaders.indexOf(self)] as string) };
   },
   query(up, cluster) {
     const votes = [...up.values()].map(({ vote }) => vote);
@@ -246,10 +246,10 @@ const paxos: StudyProgram<Paxos> = {
   },
 };
 
-function onProposerMessage(state: Paxos, { ballot, named }: Paxos): Paxos {
-  if (named === undefined) return ballot > state.ballot ? { ...state, ballot } : state;
+function onProposerMessage(state: PaxosState, { ballot, proposal }: PaxosState): PaxosState {
+  if (proposal === undefined) return ballot > state.ballot ? { ...state, ballot } : state;
   if (ballot < state.ballot || state.vote.ballot === ballot) return state;
-  return { ...state, ballot, vote: { ballot, value: named } };
+  return { ...state, ballot, vote: { ballot, value: proposal } };
 }
 
 /** The algorithms of the study as programs, by the names of their models in `specs/study`. */

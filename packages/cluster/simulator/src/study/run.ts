@@ -1,9 +1,9 @@
 import { seededRandom } from '../simulation/random.js';
 import { reduce } from '../simulation/shrink.js';
 import {
-  answersIn,
-  movesFrom,
+  enabledMoves,
   openStudy,
+  queryResults,
   type StudyMove,
   type StudySystem,
   type StudyWorld,
@@ -27,7 +27,7 @@ export interface StudyRun {
   readonly world: StudyWorld;
 }
 
-/** The limit on the search for a reachable answer. */
+/** The limit on the search for a reachable result. */
 const maxSearchStates = 20_000;
 
 /** Replays moves. Skips those that are not enabled. */
@@ -52,21 +52,21 @@ export function hasFailed(system: StudySystem, { world }: StudyRun, failure: Stu
   const { answers, proposed } = world;
   if (failure === 'two answers') return answers.length > 1;
   if (failure === 'not proposed') return answers.some((answer) => !proposed.includes(answer));
-  return answers.length === 0 && !canAnswer(system, world);
+  return answers.length === 0 && !canReturnResult(system, world);
 }
 
-/** Whether a state with an answer is reachable without further crashes. */
-function canAnswer(system: StudySystem, world: StudyWorld): boolean {
+/** Whether a state with a result is reachable without further crashes. */
+function canReturnResult(system: StudySystem, world: StudyWorld): boolean {
   const seen = new Set<string>();
   const stack = [world];
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
-    if (answersIn(system, next).length > 0) return true;
+    if (queryResults(system, next).length > 0) return true;
     const stateKey = JSON.stringify([...next.states]);
     if (seen.has(stateKey)) continue;
     seen.add(stateKey);
     // The search is inconclusive, so do not report a failure.
     if (seen.size > maxSearchStates) return true;
-    for (const move of movesFrom(system, next)) {
+    for (const move of enabledMoves(system, next)) {
       if (move.type !== 'Crash') stack.push(successor(system, next, move) as StudyWorld);
     }
   }
@@ -85,7 +85,7 @@ export function simulateStudy(system: StudySystem, seed: number, maxMoves: numbe
   let world = openStudy(system, proposed);
   const moves: StudyMove[] = [];
   while (moves.length < maxMoves && world.answers.length < 2) {
-    const enabled = movesFrom(system, world);
+    const enabled = enabledMoves(system, world);
     const move = enabled[random.below(Math.max(1, enabled.length))];
     if (move === undefined) break;
     world = successor(system, world, move) as StudyWorld;

@@ -8,6 +8,7 @@ export interface StudyCluster {
 
 /** What a node can read during a step, apart from its own state. */
 export interface StepContext<S> {
+  /** The node's own name. */
   readonly me: string;
   readonly cluster: StudyCluster;
   /** The state of another node, or undefined if that node has crashed. */
@@ -22,7 +23,7 @@ export interface StepContext<S> {
  * current state, and a delayed message as a state that has not been received yet.
  */
 export interface StudyProgram<S> {
-  start(me: string, cluster: StudyCluster): S;
+  start(self: string, cluster: StudyCluster): S;
   /** A client's proposal arrives. */
   propose?(state: S, value: string, context: StepContext<S>): S;
   /** The node receives another node's state. */
@@ -89,7 +90,10 @@ export function openStudy<S>(
 }
 
 /** The distinct results that a client can get in this state. */
-export function answersIn<S>({ program, cluster }: StudySystem<S>, world: StudyWorld<S>): readonly string[] {
+export function queryResults<S>(
+  { program, cluster }: StudySystem<S>,
+  world: StudyWorld<S>,
+): readonly string[] {
   const up = new Map(cluster.nodes.filter(isUp(world)).map((node) => [node, world.states.get(node) as S]));
   const results = program.query(up, cluster).filter((value): value is string => value !== undefined);
   return [...new Set(results)];
@@ -103,7 +107,7 @@ export function successor<S>(
 ): StudyWorld<S> | undefined {
   const time = world.time + 1;
   if (type === 'Query') {
-    const isNew = !world.answers.includes(to) && answersIn(system, world).includes(to);
+    const isNew = !world.answers.includes(to) && queryResults(system, world).includes(to);
     return isNew ? { ...world, time, answers: [...world.answers, to] } : undefined;
   }
   const state = world.states.get(to);
@@ -143,7 +147,7 @@ function isUp({ crashed }: Pick<StudyWorld, 'crashed'>): (node: string) => boole
 }
 
 /** The enabled moves that change the state. */
-export function movesFrom<S>(system: StudySystem<S>, world: StudyWorld<S>): readonly StudyMove[] {
+export function enabledMoves<S>(system: StudySystem<S>, world: StudyWorld<S>): readonly StudyMove[] {
   const { nodes, values, leaders = [] } = system.cluster;
   const all = [...nodes, ...leaders];
   const moves: readonly StudyMove[] = [

@@ -1,6 +1,6 @@
 import { replaceSteps } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
-import { deployedLog, type LogProtocol } from '../../src/index.js';
+import { type LogProtocol, productionLogProtocol } from '../../src/index.js';
 import { createScenario, expectLog, nodes, type Scenario } from './scenario.js';
 
 // Disk failures that have broken real systems. Where a safeguard in the host prevents the failure, the scenario also
@@ -8,7 +8,7 @@ import { createScenario, expectLog, nodes, type Scenario } from './scenario.js';
 
 /** A cluster led by n1, which has the shortest election timeout. */
 function withLeader(protocol: Partial<LogProtocol> = {}, limits = {}): Scenario {
-  const scenario = createScenario({ protocol: { ...deployedLog, ...protocol }, limits });
+  const scenario = createScenario({ protocol: { ...productionLogProtocol, ...protocol }, limits });
   scenario.run(20);
   expect(scenario.leader()).toBe('n1');
   return scenario;
@@ -145,7 +145,7 @@ describe('distinguishing a torn tail from corruption', () => {
 
   it('treating corruption as a torn tail loses promises', () => {
     const readRecords: LogProtocol['readRecords'] = (bytes) => ({
-      ...deployedLog.readRecords(bytes),
+      ...productionLogProtocol.readRecords(bytes),
       rest: 'torn',
     });
     expect(corrupted(0, { readRecords }).world.journal.violations).toMatchObject([{ type: 'durability' }]);

@@ -49,7 +49,7 @@ export const nodes: readonly string[] = ['n1', 'n2', 'n3'];
 export function createScenario(options: LogWorldOptions = {}): Scenario {
   const world = openLogWorld(clusterOf(nodes), options);
   /** Fails the pending sync of a node with a failing disk, which stops the node. */
-  const fails = (node: string): boolean => {
+  const failSync = (node: string): boolean => {
     const { up, isDirty } = world.node(node);
     return (
       scenario.failing.has(node) && up && isDirty && world.apply({ move: 'crash', node, sync: 'failed' })
@@ -73,7 +73,7 @@ export function createScenario(options: LogWorldOptions = {}): Scenario {
             if (scenario.blocked.has(`${from}>${to}`)) return 'drop';
             return scenario.paused.has(to) || scenario.held.has(message.type) ? 'hold' : 'deliver';
           },
-          syncs: (node) => !scenario.paused.has(node) && !scenario.hanging.has(node) && !fails(node),
+          canSync: (node) => !scenario.paused.has(node) && !scenario.hanging.has(node) && !failSync(node),
         });
       }
     },

@@ -3,11 +3,11 @@ import { clusterOf } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import {
   allFaults,
-  deployedLog,
   type LogProtocol,
   type LogRun,
   logScheduleText,
   noFaults,
+  productionLogProtocol,
   readLogSchedule,
   readSchedule,
   replayLog,
@@ -21,10 +21,10 @@ const run = (seed: number, options: Partial<SimulateLogOptions> = {}): LogRun =>
   simulateLog(seed, { cluster: clusterOf(nodes), faults: allFaults, ...options });
 
 /** A seeded bug: the replica loses its votes on restart. */
-const forgetful: LogProtocol = {
-  ...deployedLog,
+const losesState: LogProtocol = {
+  ...productionLogProtocol,
   readRecords(bytes) {
-    const { records, rest } = deployedLog.readRecords(bytes);
+    const { records, rest } = productionLogProtocol.readRecords(bytes);
     return { records: records.filter(({ type }) => type !== 'vote'), rest };
   },
 };
@@ -48,9 +48,9 @@ describe('simulateLog', () => {
   it('detects a replica that loses its votes, and shrinks the run', () => {
     const isForgotten = ({ violations }: LogRun): boolean => violations[0]?.type === 'durability';
     let seed = 1;
-    while (!isForgotten(run(seed, { protocol: forgetful }))) seed += 1;
-    const candidate = run(seed, { protocol: forgetful });
-    const { run: short } = shrinkLog(candidate, isForgotten, { protocol: forgetful, replays: 300 });
+    while (!isForgotten(run(seed, { protocol: losesState }))) seed += 1;
+    const candidate = run(seed, { protocol: losesState });
+    const { run: short } = shrinkLog(candidate, isForgotten, { protocol: losesState, replays: 300 });
     expect(short.violations[0]?.message).toMatch(/^n\d had (?:voted for|promised) .* but restarted with/);
     expect(short.schedule.moves.length).toBeLessThan(100);
   });
@@ -59,9 +59,9 @@ describe('simulateLog', () => {
 describe('the election check', () => {
   const faults = new Set(['crash', 'slow-disk'] as const);
   const withInputs = (change: (input: LogInput) => readonly LogInput[]): LogProtocol => ({
-    ...deployedLog,
+    ...productionLogProtocol,
     openReplica(...args) {
-      const opened = deployedLog.openReplica(...args);
+      const opened = productionLogProtocol.openReplica(...args);
       const step = opened.replica.step.bind(opened.replica);
       opened.replica.step = (...inputs) => step(...inputs.flatMap(change));
       return opened;

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { deployedLog, logStories, logStorySchedule, narrateLogStory, replayLog } from '../../src/index.js';
+import {
+  logStories,
+  logStorySchedule,
+  narrateLogStory,
+  productionLogProtocol,
+  replayLog,
+} from '../../src/index.js';
 import type { LogStoryState } from '../../src/stories/log-story.js';
 import { expectConforms } from './scenario.js';
 
@@ -31,8 +37,8 @@ describe.each(logStories.map((story) => [story.name, story] as const))('the stor
   });
 
   it('throws if the leader ignores reported votes', () => {
-    const openReplica: typeof deployedLog.openReplica = (options, recovered) => {
-      const opened = deployedLog.openReplica(options, recovered);
+    const openReplica: typeof productionLogProtocol.openReplica = (options, recovered) => {
+      const opened = productionLogProtocol.openReplica(options, recovered);
       const { replica } = opened;
       const step: typeof replica.step = (...inputs) =>
         replica.step(
@@ -53,7 +59,7 @@ describe.each(logStories.map((story) => [story.name, story] as const))('the stor
         },
       };
     };
-    expect(() => narrateLogStory(story, { protocol: { ...deployedLog, openReplica } })).toThrow(
+    expect(() => narrateLogStory(story, { protocol: { ...productionLogProtocol, openReplica } })).toThrow(
       'false claim in story',
     );
   });

@@ -37,7 +37,7 @@ const arithmetic: MutationOperator = {
 };
 
 /** Increments a literal. For an index, selects the other element of a pair instead. */
-const number: MutationOperator = {
+const numberLiteral: MutationOperator = {
   name: 'another number',
   *mutate({ node, parent, text }) {
     const value = integer(node);
@@ -57,20 +57,25 @@ function integer(node: AnyNode): number | undefined {
   return inner === undefined ? undefined : -inner;
 }
 
-const kinds = ['1a', '1b', '2a', '2b'];
+const messageTypes = ['1a', '1b', '2a', '2b'];
 
 /** Replaces a message type with the next one. */
-const messageKind: MutationOperator = {
+const messageType: MutationOperator = {
   name: 'another kind of message',
   *mutate({ node, parent, text }) {
     if (node.type !== 'Literal' || typeof node.value !== 'string' || parent === undefined) return;
-    const kind = kinds.indexOf(node.value);
-    if (kind < 0) return;
-    const other = `'${kinds[(kind + 1) % kinds.length]}'`;
+    const index = messageTypes.indexOf(node.value);
+    if (index < 0) return;
+    const other = `'${messageTypes[(index + 1) % messageTypes.length]}'`;
     const from = parent.type === 'SwitchCase' ? `case ${text(node)}` : text(parent);
     yield { node, text: other, from, to: other };
   },
 };
 
 /** Mutation operators for comparisons, numbers and message types. */
-export const comparisonOperators: readonly MutationOperator[] = [comparison, arithmetic, number, messageKind];
+export const comparisonOperators: readonly MutationOperator[] = [
+  comparison,
+  arithmetic,
+  numberLiteral,
+  messageType,
+];

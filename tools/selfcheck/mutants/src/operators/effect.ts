@@ -5,9 +5,9 @@ import { argumentsOf, callee, type MutationOperator, type Site } from './operato
 const except: MutationOperator = {
   name: 'an EXCEPT forgotten',
   *mutate({ node, text }) {
-    const [before] = argumentsOf(node);
-    if (callee(node) !== 'except' || !before) return;
-    yield { node, text: text(before), from: text(node), to: text(before) };
+    const [original] = argumentsOf(node);
+    if (callee(node) !== 'except' || !original) return;
+    yield { node, text: text(original), from: text(node), to: text(original) };
   },
 };
 
@@ -27,11 +27,11 @@ const field: MutationOperator = {
   *mutate({ node, ancestors, text }) {
     const record = ancestors.at(-2);
     if (node.type !== 'Property' || callee(ancestors.at(-3)) !== 'Send' || !record) return;
-    yield { node, text: '...{}', from: `${kindOf(record, text)}${text(node)}`, to: 'left out' };
+    yield { node, text: '...{}', from: `${messageTypeOf(record, text)}${text(node)}`, to: 'left out' };
   },
 };
 
-function kindOf(record: AnyNode, text: Site['text']): string {
+function messageTypeOf(record: AnyNode, text: Site['text']): string {
   const [first] = record.type === 'ObjectExpression' ? record.properties : [];
   return first?.type === 'Property' ? `${text(first.value)} ` : '';
 }

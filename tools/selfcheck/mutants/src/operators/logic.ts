@@ -1,26 +1,27 @@
 import type { AnyNode, CallExpression, LogicalExpression } from 'acorn';
 import { argumentsOf, callee, type Mutation, type MutationOperator } from './operator.js';
 
-const neutral: { readonly [operator: string]: string } = { '&&': 'true', '||': 'false' };
+const identityElements: { readonly [operator: string]: string } = { '&&': 'true', '||': 'false' };
 
 /** Drops a conjunct or a disjunct. */
 const juncts: MutationOperator = {
   name: 'a conjunct or disjunct dropped',
   *mutate({ node, parent, text }) {
     if (node.type !== 'LogicalExpression') return;
-    const inner = parent?.type === 'LogicalExpression' && parent.operator === node.operator;
-    if (inner && parent.left === node) return;
-    for (const junct of chain(node)) {
-      yield { node: junct, text: neutral[node.operator] ?? '', from: text(junct), to: 'dropped' };
+    const isNested = parent?.type === 'LogicalExpression' && parent.operator === node.operator;
+    if (isNested && parent.left === node) return;
+    for (const junct of operandsOf(node)) {
+      yield { node: junct, text: identityElements[node.operator] ?? '', from: text(junct), to: 'dropped' };
     }
   },
 };
 
 /** The operands of `a && b && c`, which nests to the left. */
-function chain(node: LogicalExpression): readonly AnyNode[] {
+function operandsOf(node: LogicalExpression): readonly AnyNode[] {
   const { left } = node;
-  const before = left.type === 'LogicalExpression' && left.operator === node.operator ? chain(left) : [left];
-  return [...before, node.right];
+  const leftOperands =
+    left.type === 'LogicalExpression' && left.operator === node.operator ? operandsOf(left) : [left];
+  return [...leftOperands, node.right];
 }
 
 /** Replaces the premise or the conclusion of an implication with TRUE. */
@@ -54,14 +55,14 @@ const negation: MutationOperator = {
   },
 };
 
-const swapped: { readonly [quantifier: string]: string } = { exists: 'forAll', forAll: 'exists' };
+const dualQuantifiers: { readonly [quantifier: string]: string } = { exists: 'forAll', forAll: 'exists' };
 
 /** Swaps `\A` and `\E`. */
 const quantifier: MutationOperator = {
   name: 'another quantifier',
   *mutate({ node, text }) {
     const name = callee(node) ?? '';
-    const other = swapped[name];
+    const other = dualQuantifiers[name];
     const [domain] = argumentsOf(node);
     if (other === undefined || domain === undefined || node.type !== 'CallExpression') return;
     yield { node: node.callee, text: `$${other}`, from: `${name}(${text(domain)})`, to: other };
@@ -89,7 +90,7 @@ const nonBooleanFunctions = new Set([
   'steps',
 ]);
 
-const compound = new Set(['exists', 'forAll', 'implies', 'isFunctionOn', 'isSubset']);
+const compoundFormulas = new Set(['exists', 'forAll', 'implies', 'isFunctionOn', 'isSubset']);
 
 /** Replaces a definition, one of its cases or the body of a quantifier with a Boolean constant. */
 const constant: MutationOperator = {
@@ -100,11 +101,12 @@ const constant: MutationOperator = {
       const cases = parent?.type === 'SwitchCase' && parent.test ? `case ${text(parent.test)} ` : '';
       yield* booleanConstants(node.argument, `${cases}return ${text(node.argument)}`);
     }
-    const quantified = parent?.type === 'CallExpression' && callee(parent) !== 'implies';
-    if (node.type !== 'ArrowFunctionExpression' || !quantified) return;
+    const isQuantified = parent?.type === 'CallExpression' && callee(parent) !== 'implies';
+    if (node.type !== 'ArrowFunctionExpression' || !isQuantified) return;
     // Other operators cover junctions, comparisons and nested formulas.
     const { body } = node;
-    if (body.type !== 'CallExpression' || !isFormula(body) || compound.has(callee(body) ?? '')) return;
+    if (body.type !== 'CallExpression' || !isFormula(body) || compoundFormulas.has(callee(body) ?? ''))
+      return;
     yield { node: body, text: 'true', from: text(node), to: 'TRUE' };
   },
 };

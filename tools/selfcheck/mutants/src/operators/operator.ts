@@ -25,7 +25,7 @@ export interface Site {
 
 /** A mutation operator: it proposes the mutations that apply to a node, usually none. */
 export interface MutationOperator {
-  /** Describes the mutants that it creates, such as "a guard dropped". */
+  /** A stable identifier, such as "a guard dropped". It appears in JSON output; text reports show a shorter label. */
   readonly name: string;
   readonly mutate: (site: Site) => Iterable<Mutation>;
 }

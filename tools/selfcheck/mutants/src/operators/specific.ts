@@ -3,20 +3,22 @@ import { full } from 'acorn-walk';
 import type { Definition, SourceFile } from '../compiled-source.js';
 import type { Mutation } from './operator.js';
 
-/** A mutation that applies to only one definition. `replace` must be the text of exactly one node in it. */
+/** A mutation that applies to only one definition. `find` must be the text of exactly one node in it. */
 export interface SpecificMutation {
   readonly definition: string;
-  readonly damage: string;
-  readonly replace: string;
-  readonly by: string;
+  /** See `MutationOperator.name`. */
+  readonly name: string;
+  readonly find: string;
+  readonly replacement: string;
+  /** The text after the arrow in the mutant's id. */
   readonly to: string;
 }
 
 const acceptors = '[...k.Acceptor].map((a) => $set([a]))';
 const singleAcceptorQuorum = {
-  damage: 'a quorum replaced by one acceptor',
-  replace: 'k.Quorum',
-  by: acceptors,
+  name: 'a quorum replaced by one acceptor',
+  find: 'k.Quorum',
+  replacement: acceptors,
   to: 'one acceptor',
 };
 
@@ -29,30 +31,30 @@ const specificMutations: readonly SpecificMutation[] = [
   { definition: 'ReplicatedLog!Phase2a', ...singleAcceptorQuorum },
   {
     definition: 'Consensus!Init',
-    damage: 'another initial state',
-    replace: 'set([])',
-    by: "set([Symbol.for('v1')])",
+    name: 'another initial state',
+    find: 'set([])',
+    replacement: "set([Symbol.for('v1')])",
     to: 'a value chosen',
   },
   {
     definition: 'Voting!Init',
-    damage: 'another initial state',
-    replace: 'set([])',
-    by: "set([[0, Symbol.for('v1')]])",
+    name: 'another initial state',
+    find: 'set([])',
+    replacement: "set([[0, Symbol.for('v1')]])",
     to: 'a vote',
   },
   {
     definition: 'Paxos!Init',
-    damage: 'another initial state',
-    replace: 'k.None',
-    by: '[...k.Value][0]',
+    name: 'another initial state',
+    find: 'k.None',
+    replacement: '[...k.Value][0]',
     to: 'a value',
   },
   {
     definition: 'Paxos!Init',
-    damage: 'another initial state',
-    replace: 'set([])',
-    by: "set([{ type: '1a', bal: 0 }])",
+    name: 'another initial state',
+    find: 'set([])',
+    replacement: "set([{ type: '1a', bal: 0 }])",
     to: 'a message',
   },
 ];
@@ -67,16 +69,16 @@ export function specificMutationsFor(
   definition: string,
   { node }: Definition,
   list: readonly SpecificMutation[] = specificMutations,
-): readonly { readonly damage: string; readonly mutation: Mutation }[] {
+): readonly { readonly name: string; readonly mutation: Mutation }[] {
   return list
     .filter((specific) => specific.definition === definition)
-    .map(({ damage, replace, by, to }) => {
-      const nodes = findNodes(node, (candidate) => file.textOf(candidate) === replace);
+    .map(({ name, find, replacement, to }) => {
+      const nodes = findNodes(node, (candidate) => file.textOf(candidate) === find);
       const [only] = nodes;
       if (only === undefined || nodes.length > 1) {
-        throw new Error(`expected one occurrence of ${replace} in ${definition}, found ${nodes.length}`);
+        throw new Error(`expected one occurrence of ${find} in ${definition}, found ${nodes.length}`);
       }
-      return { damage, mutation: { node: only, text: by, from: replace, to } };
+      return { name, mutation: { node: only, text: replacement, from: find, to } };
     });
 }
 

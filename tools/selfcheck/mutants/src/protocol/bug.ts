@@ -1,7 +1,7 @@
 import { type Scenario, scenarios } from './scenario.js';
 
 /** The target of a patch: a compiled file of the package under test, or one function in it. */
-export interface Place {
+export interface PatchLocation {
   /** The path relative to `dist`, such as `acceptor.js`. */
   readonly file: string;
   /** Restricts the patch to this function, for text that also occurs elsewhere in the file. */
@@ -9,17 +9,17 @@ export interface Place {
 }
 
 /** A text replacement in compiled code. */
-export interface Patch extends Place {
+export interface Patch extends PatchLocation {
   /** The text to replace. It must occur exactly once in the file or function. */
   readonly find: string;
   readonly replace: string;
 }
 
 /** A seeded bug: a known way to implement the protocol incorrectly. */
-export interface Mistake {
+export interface SeededBug {
   /** The component and a name, such as `acceptor/vote-below-promise`. */
   readonly id: string;
-  /** A one-sentence description of the bug. */
+  /** The bug's description. */
   readonly mistake: string;
   readonly patches: readonly Patch[];
   /** The scenario that exposes it. */
@@ -27,7 +27,7 @@ export interface Mistake {
 }
 
 /** An undetectable seeded bug (an equivalent mutant): neither trace validation nor the agreement check can kill it. */
-export interface HiddenMistake extends Mistake {
+export interface UndetectableBug extends SeededBug {
   /** The argument for why its executions are still behaviours of the specification. */
   readonly proof: string;
 }
@@ -43,18 +43,24 @@ export interface HiddenMistake extends Mistake {
  * The first line has the id, the scenario's name and the description. For an undetectable bug, a `Proof: …` line
  * follows. `@` names a file and optionally a function. A block that starts with `#` is a heading.
  */
-export function parseBugs(text: string): readonly (Mistake & Partial<HiddenMistake>)[] {
+export function parseBugs(text: string): readonly (SeededBug & Partial<UndetectableBug>)[] {
   const blocks = text.trim().split(/\n\n+/);
   return blocks.filter((block) => !block.startsWith('#')).map(parseBug);
 }
 
-function parseBug(block: string): Mistake & Partial<HiddenMistake> {
+function parseBug(block: string): SeededBug & Partial<UndetectableBug> {
   const [head = '', ...patches] = block.split(/^@ /m);
-  const [, id = '', name, mistake = '', proof] =
+  const [, id = '', name, description = '', proof] =
     /^(\S+) \((.+?)\): (.*)\n(?:Proof: (.*)\n)?$/.exec(head) ?? [];
   const scenario = scenarios.find((candidate) => candidate.name === name);
   if (scenario === undefined) throw new Error(`malformed seeded bug or unknown scenario: ${head}`);
-  return { id, mistake, scenario, patches: patches.map(parsePatch), ...(proof !== undefined && { proof }) };
+  return {
+    id,
+    mistake: description,
+    scenario,
+    patches: patches.map(parsePatch),
+    ...(proof !== undefined && { proof }),
+  };
 }
 
 function parsePatch(text: string): Patch {

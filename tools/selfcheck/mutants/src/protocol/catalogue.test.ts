@@ -6,16 +6,16 @@ import { parse } from 'acorn';
 import { describe, expect, it } from 'vitest';
 import { packageFolder } from '../compiled-source.js';
 import { parseBugs } from './bug.js';
-import { hiddenMistakes, mistakes } from './catalogue.js';
+import { seededBugs, undetectableBugs } from './catalogue.js';
 import { applyPatch } from './patch.js';
 import { packageUnderTest } from './scenario.js';
 
-const all = [...mistakes, ...hiddenMistakes];
+const all = [...seededBugs, ...undetectableBugs];
 
 describe('the catalogue of seeded bugs', () => {
   it('has at least 30 detectable bugs in the roles, 20 in the log and 15 in the services', () => {
     const countFor = (name: string): number =>
-      mistakes.filter(({ scenario }) => packageUnderTest(scenario) === name).length;
+      seededBugs.filter(({ scenario }) => packageUnderTest(scenario) === name).length;
     expect(countFor('roles')).toBeGreaterThanOrEqual(30);
     expect(countFor('replica')).toBeGreaterThanOrEqual(20);
     expect(countFor('services')).toBeGreaterThanOrEqual(15);
@@ -26,9 +26,9 @@ describe('the catalogue of seeded bugs', () => {
     expect(new Set(all.map(({ patches }) => JSON.stringify(patches))).size).toBe(all.length);
   });
 
-  it('describes each bug in a sentence', () => {
+  it('has a description of each bug', () => {
     for (const { id, mistake } of all) expect(mistake, id).toMatch(/^[A-Z].*\.$/);
-    for (const { id, proof } of hiddenMistakes) expect(proof, id).toMatch(/^[A-Z].*\.$/);
+    for (const { id, proof } of undetectableBugs) expect(proof, id).toMatch(/^[A-Z].*\.$/);
   });
 
   it.each(all)(

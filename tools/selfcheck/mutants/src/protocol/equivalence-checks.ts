@@ -1,4 +1,4 @@
-import type { EffectQueue, Input, Reported } from '@synod/roles';
+import type { EffectQueue, Input, ReportedVote } from '@synod/roles';
 import type { Roles } from './patch.js';
 
 /** Compares the patched code with the production code in all cases for which the proof claims that they are equal. */
@@ -20,12 +20,13 @@ type Cases = (roles: Roles) => Iterable<readonly [name: string, result: unknown]
 function compare(cases: Cases): EquivalenceCheck {
   return (mutated, production) => {
     const expected = [...cases(production)];
-    let at = 0;
+    let count = 0;
     for (const [name, result] of cases(mutated)) {
-      const [, other] = expected[at++] ?? [];
-      if (JSON.stringify(result) !== JSON.stringify(other)) return { tried: at, difference: name };
+      const [, expectedResult] = expected[count++] ?? [];
+      if (JSON.stringify(result) !== JSON.stringify(expectedResult))
+        return { tried: count, difference: name };
     }
-    return { tried: at };
+    return { tried: count };
   };
 }
 
@@ -58,7 +59,7 @@ function* votes(roles: Roles): Iterable<readonly [string, unknown]> {
 /** The value that a proposer picks for any three reported votes that are consistent with one value per ballot. */
 function* choices({ safeValue }: Roles): Iterable<readonly [string, unknown]> {
   for (const value of values()) {
-    const reports = [-1, ...ballots].map((mbal): Reported => ({ mbal, mval: value[mbal] }));
+    const reports = [-1, ...ballots].map((mbal): ReportedVote => ({ mbal, mval: value[mbal] }));
     for (const first of reports) {
       for (const second of reports) {
         for (const third of reports) {
@@ -77,7 +78,7 @@ function* choices({ safeValue }: Roles): Iterable<readonly [string, unknown]> {
 function* releases(roles: Roles): Iterable<readonly [string, unknown]> {
   const length = 7;
   for (let code = 0; code < 4 ** length; code += 1) {
-    const moves = Array.from({ length }, (_, at) => Math.floor(code / 4 ** at) % 4);
+    const moves = Array.from({ length }, (_, i) => Math.floor(code / 4 ** i) % 4);
     yield [moves.join(' '), runMoves(roles, moves)];
   }
 }
@@ -87,9 +88,9 @@ function runMoves(roles: Roles, moves: readonly number[]): unknown {
   let durable = 0;
   const queue: EffectQueue<number> = roles.effectQueue<number>(() => (written += 1));
   const send = { type: 'send', to: 'n1', message: { type: 'ask' } } as const;
-  return moves.map((move, at) => {
-    if (move === 0) queue.push(at, [{ type: 'persist', record: { type: 'promise', bal: at } }]);
-    if (move === 1) queue.push(at, [send]);
+  return moves.map((move, i) => {
+    if (move === 0) queue.push(i, [{ type: 'persist', record: { type: 'promise', bal: i } }]);
+    if (move === 1) queue.push(i, [send]);
     if (move < 2) return queue.size;
     durable = move === 2 ? Math.min(durable + 1, written) : written;
     return queue.release(durable).map(({ of }) => of);

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import type { Mistake } from './bug.js';
+import type { SeededBug } from './bug.js';
 import { serviceBugs } from './bugs/services.js';
-import { mistakes } from './catalogue.js';
+import { seededBugs } from './catalogue.js';
 import { evaluateBug } from './evaluate.js';
 
-const bounds = { seeds: 1, agreementRuns: 0 };
-const service = serviceBugs.find(({ id }) => id === 'store/two-revisions') as Mistake;
+const limits = { seeds: 1, agreementRuns: 0 };
+const service = serviceBugs.find(({ id }) => id === 'store/two-revisions') as SeededBug;
 
 /** A seeded bug that runs a statement whenever a store is created. */
-function inStore(statement: string): Mistake {
+function inStore(statement: string): SeededBug {
   const find = 'const registry = createWatchRegistry()';
   return {
     ...service,
@@ -16,7 +16,7 @@ function inStore(statement: string): Mistake {
   };
 }
 
-it.each<[string, Mistake, RegExp]>([
+it.each<[string, SeededBug, RegExp]>([
   ['an unknown check', { ...service, scenario: { ...service.scenario, check: 'none' } }, /no such check/],
   ['an I/O error', inStore("process.chdir('/none')"), /could not run/],
   ['a crash during set-up', inStore('null.field'), /cannot run the check/],
@@ -24,11 +24,11 @@ it.each<[string, Mistake, RegExp]>([
   [
     'an undefined name in the roles',
     {
-      ...(mistakes[0] as Mistake),
+      ...(seededBugs[0] as SeededBug),
       patches: [{ file: 'acceptor.js', in: 'promise', find: 'bal < state.maxBal', replace: 'missing()' }],
     },
     /is invalid: .*missing is not defined/,
   ],
 ])('reports %s as an error, not as a kill', { timeout: 60_000 }, async (_, bug, message) => {
-  await expect(evaluateBug({ bug, bounds })).rejects.toThrow(message);
+  await expect(evaluateBug({ bug, limits })).rejects.toThrow(message);
 });

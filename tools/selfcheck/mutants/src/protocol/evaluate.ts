@@ -1,27 +1,28 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import * as deployedRoles from '@synod/roles';
-import { deployedLog, type Protocol } from '@synod/simulator';
+import * as productionRoles from '@synod/roles';
+import { type Protocol, productionLogProtocol } from '@synod/simulator';
 import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
 import { checks } from '../services/checks.js';
 import { CheckFailure, type ServiceInternals } from '../services/internals.js';
-import type { Mistake } from './bug.js';
+import type { SeededBug } from './bug.js';
 import { equivalenceChecks } from './equivalence-checks.js';
 import { loadReplica, loadRoles, loadServices, withCompaction } from './patch.js';
-import { type Bounds, type Trial, testLog, testPaxos } from './simulate.js';
+import { type RunLimits, type SimulationResult, testLog, testPaxos } from './simulate.js';
 import type { GuardsOf } from './validate-paxos.js';
 
 /** A job for a worker: test one seeded bug. */
 export interface Task {
-  readonly bug: Pick<Mistake, 'id' | 'patches' | 'scenario'>;
-  readonly bounds: Bounds;
+  readonly bug: Pick<SeededBug, 'id' | 'patches' | 'scenario'>;
+  readonly limits: RunLimits;
 }
 
 /** The result of testing one seeded bug. */
 export interface BugEvaluation {
-  readonly trial: Trial;
+  /** The result of simulating the bug's scenario. */
+  readonly trial: SimulationResult;
   /**
-   * For an undetectable bug with a witness: the number of cases compared with the production code, and the first that
-   * differs.
+   * For an undetectable bug with an equivalence check: the number of cases compared with the production code, and
+   * the first that differs.
    */
   readonly witness?: { readonly tried: number; readonly difference?: string };
 }
@@ -32,7 +33,7 @@ export interface BugEvaluation {
  * @throws InputError if a patch does not apply, or a check cannot be run
  */
 export async function evaluateBug(
-  { bug, bounds }: Task,
+  { bug, limits }: Task,
   guards?: GuardsOf,
   scratch?: string,
 ): Promise<BugEvaluation> {
@@ -40,18 +41,18 @@ export async function evaluateBug(
   if (scenario.check !== undefined)
     return { trial: await runServiceCheck(await loadServices(bug, scratch), scenario.check) };
   if (scenario.log === true) {
-    const { openReplica, asksToTakePartInLog } = await loadReplica(bug, scratch);
-    const protocol = { ...deployedLog, openReplica, asksToTakePartInLog };
-    return { trial: testLog(protocol, scenario, bounds) };
+    const { openReplica, requiresLogVoter } = await loadReplica(bug, scratch);
+    const protocol = { ...productionLogProtocol, openReplica, asksToTakePartInLog: requiresLogVoter };
+    return { trial: testLog(protocol, scenario, limits) };
   }
   const roles = await loadRoles(bug, scratch);
   const protocol: Protocol = scenario.compacted === true ? withCompaction(roles) : roles;
-  const trial = testPaxos(protocol, scenario, bounds, guards);
+  const result = testPaxos(protocol, scenario, limits, guards);
   // The simulator turns any exception into a crash, and a node that always crashes makes no progress.
-  const crash = trial.violations.crash?.sentence;
+  const crash = result.violations.crash?.sentence;
   if (crash?.endsWith(' is not defined') === true) throw notEvaluated(`the patch of ${id} is invalid`, crash);
-  const witness = equivalenceChecks.get(id);
-  return witness === undefined ? { trial } : { trial, witness: witness(roles, deployedRoles) };
+  const equivalenceCheck = equivalenceChecks.get(id);
+  return { trial: result, ...(equivalenceCheck && { witness: equivalenceCheck(roles, productionRoles) }) };
 }
 
 /** The time limit for a check of the services. */
@@ -61,7 +62,7 @@ const checkTimeoutMs = 20_000;
  * Runs one check of the services. Only a failed assertion, or an error that the service returns to a client, kills the
  * bug.
  */
-async function runServiceCheck(internals: ServiceInternals, name: string): Promise<Trial> {
+async function runServiceCheck(internals: ServiceInternals, name: string): Promise<SimulationResult> {
   const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
   if (check === undefined) throw notEvaluated(`cannot run the check "${name}"`, 'no such check');
   const cancelTimeout = new AbortController();
@@ -75,9 +76,9 @@ async function runServiceCheck(internals: ServiceInternals, name: string): Promi
   } catch (error) {
     rethrowUnlessFromMutant(error);
     // Compare by name, because each copy of the services has its own ServiceError class.
-    const isFinding =
+    const isViolation =
       error instanceof CheckFailure || (error instanceof Error && error.name === 'ServiceError');
-    if (!isFinding) throw notEvaluated(`cannot run the check "${name}"`, error);
+    if (!isViolation) throw notEvaluated(`cannot run the check "${name}"`, error);
     return { runs: 1, violations: { answer: { seed: 1, sentence: error.message } } };
   } finally {
     cancelTimeout.abort();

@@ -2,14 +2,14 @@ import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as deployedReplica from '@synod/replica';
-import type * as deployedRoles from '@synod/roles';
+import type * as productionReplica from '@synod/replica';
+import type * as productionRoles from '@synod/roles';
 import type { LedgerRecord } from '@synod/roles';
 import type { Protocol } from '@synod/simulator';
 import { InputError } from '@synod/tla';
 import { copyPackages } from '../copy-packages.js';
 import { internalFiles, type ServiceInternals } from '../services/internals.js';
-import type { Mistake, Patch } from './bug.js';
+import type { Patch, SeededBug } from './bug.js';
 
 /**
  * Loads a copy of `@synod/roles` with a seeded bug.
@@ -40,9 +40,9 @@ export async function loadServices(bug: PatchSet, scratch?: string): Promise<Ser
 }
 
 /** The exports of `@synod/replica`. */
-export type ReplicaPackage = typeof deployedReplica;
+export type ReplicaPackage = typeof productionReplica;
 
-type PatchSet = Pick<Mistake, 'id' | 'patches'>;
+type PatchSet = Pick<SeededBug, 'id' | 'patches'>;
 
 /**
  * Copies a compiled package to a temporary directory, patches it and imports it. The copy is removed once it is loaded.
@@ -84,16 +84,16 @@ export function applyPatch(
   text: string,
   { file, in: name, find, replace }: Patch,
   id: string,
-  from: string = 'roles',
+  packageName: string = 'roles',
 ): string {
   const [start, end] = name === undefined ? [0, text.length] : functionRange(text, name);
   const [before, after, ...more] = text.slice(start, end).split(find);
   if (before !== undefined && after !== undefined && more.length === 0) {
     return text.slice(0, start) + before + replace + after + text.slice(end);
   }
-  const times = after === undefined ? 'does not occur' : `occurs ${more.length + 1} times`;
-  const message = `the source has changed: "${find}" ${times}; update the patch of the mutant ${id}`;
-  throw new InputError('file-changed', message, { file: `${from}/dist/${file}` });
+  const occurrences = after === undefined ? 'does not occur' : `occurs ${more.length + 1} times`;
+  const message = `the source has changed: "${find}" ${occurrences}; update the patch of the mutant ${id}`;
+  throw new InputError('file-changed', message, { file: `${packageName}/dist/${file}` });
 }
 
 /** The offsets of a top-level function in a file. The range is empty if there is no such function. */
@@ -103,7 +103,7 @@ function functionRange(text: string, name: string): readonly [start: number, end
 }
 
 /** The exports of `@synod/roles`, or of a copy with a seeded bug. */
-export type Roles = typeof deployedRoles;
+export type Roles = typeof productionRoles;
 
 /**
  * Makes nodes restart from compacted ledgers. Missing trace events are still derived from the full ledger, as they are
@@ -114,12 +114,12 @@ export function withCompaction(roles: Roles): Protocol {
   return {
     ...roles,
     readLedger(bytes) {
-      const reading = roles.readLedger(bytes);
-      const entries = roles.compactEntries(reading.entries);
+      const contents = roles.readLedger(bytes);
+      const entries = roles.compactEntries(contents.entries);
       const last = entries.at(-1)?.record;
-      const all = reading.entries.map(({ record }) => record);
+      const all = contents.entries.map(({ record }) => record);
       if (last !== undefined) fullLedgers.set(last, all);
-      return { ...reading, entries };
+      return { ...contents, entries };
     },
     missingActions(id, records, trace) {
       const last = [...records].at(-1);

@@ -3,19 +3,20 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type JobPool, jobPool } from '@synod/tla/node';
 import type { WorkerData } from '../worker.js';
-import type { HiddenMistake, Mistake } from './bug.js';
+import type { SeededBug, UndetectableBug } from './bug.js';
 import type { BugEvaluation, Task } from './evaluate.js';
 import type { Scenario } from './scenario.js';
-import { type Bounds, isKilled, type Trial } from './simulate.js';
+import { isKilled, type RunLimits, type SimulationResult } from './simulate.js';
 
 type Pool = JobPool<Task, BugEvaluation>;
 
 /** The result for one seeded bug. */
 export interface ProtocolResult extends BugEvaluation {
-  readonly mistake: Mistake | HiddenMistake;
+  /** The seeded bug. */
+  readonly mistake: SeededBug | UndetectableBug;
   /**
    * `caught`: killed. `hidden`: undetected, as its proof claims. `stale`: killed despite a proof that it cannot be.
-   * `refuted`: its witness found a difference that the proof rules out.
+   * `refuted`: its equivalence check found a difference that the proof rules out.
    */
   readonly outcome: 'caught' | 'survived' | 'hidden' | 'stale' | 'refuted';
 }
@@ -23,19 +24,24 @@ export interface ProtocolResult extends BugEvaluation {
 /** The control run for one scenario: the unmodified production code, with the same seeds as the seeded bugs. */
 export interface DeployedResult {
   readonly scenario: Scenario;
-  readonly trial: Trial;
+  /** The result of simulating the scenario. */
+  readonly trial: SimulationResult;
+  /** Whether all runs passed. */
   readonly isAccepted: boolean;
 }
 
 export interface ProtocolReport {
   readonly results: readonly ProtocolResult[];
+  /** The control runs. */
   readonly deployed: readonly DeployedResult[];
   readonly seconds: number;
 }
 
 export interface ProtocolRunOptions {
-  readonly mistakes: readonly Mistake[];
-  readonly hidden: readonly HiddenMistake[];
+  /** The seeded bugs that must be detected. */
+  readonly mistakes: readonly SeededBug[];
+  /** The seeded bugs that must remain undetected. */
+  readonly hidden: readonly UndetectableBug[];
   /** The maximum number of runs per bug. Defaults to 2,000. */
   readonly seeds?: number | undefined;
   /** The URL of a module that exports a `ProtocolHost`. */
@@ -71,8 +77,8 @@ export async function runProtocolMutants(options: ProtocolRunOptions): Promise<P
   });
   try {
     const results = await evaluateAll(pool, options);
-    const deployed = await runControls(pool, results);
-    return { results, deployed, seconds: (performance.now() - start) / 1000 };
+    const controls = await runControls(pool, results);
+    return { results, deployed: controls, seconds: (performance.now() - start) / 1000 };
   } finally {
     await pool.end();
     await rm(scratch, { recursive: true, force: true });
@@ -80,28 +86,28 @@ export async function runProtocolMutants(options: ProtocolRunOptions): Promise<P
 }
 
 async function evaluateAll(pool: Pool, options: ProtocolRunOptions): Promise<readonly ProtocolResult[]> {
-  const { mistakes, hidden, seeds = 2000, onResult } = options;
+  const { mistakes: detectable, hidden: undetectable, seeds = 2000, onResult } = options;
   let done = 0;
-  const evaluate = async (bug: Mistake | HiddenMistake, bounds: Bounds): Promise<ProtocolResult> => {
-    const evaluation = await pool.run({ bug, bounds });
+  const evaluate = async (bug: SeededBug | UndetectableBug, limits: RunLimits): Promise<ProtocolResult> => {
+    const evaluation = await pool.run({ bug, limits });
     const result = { ...evaluation, mistake: bug, outcome: outcomeOf(bug, evaluation) };
     onResult?.(result, ++done);
     return result;
   };
   return Promise.all([
-    ...mistakes.map((mistake) => evaluate(mistake, { seeds, agreementRuns })),
-    ...hidden.map((mistake) =>
-      evaluate(mistake, { seeds: Math.min(seeds, undetectableRuns), agreementRuns: 0 }),
+    ...detectable.map((bug) => evaluate(bug, { seeds, agreementRuns })),
+    ...undetectable.map((bug) =>
+      evaluate(bug, { seeds: Math.min(seeds, undetectableRuns), agreementRuns: 0 }),
     ),
   ]);
 }
 
 function outcomeOf(
-  bug: Mistake | HiddenMistake,
-  { trial, witness }: BugEvaluation,
+  bug: SeededBug | UndetectableBug,
+  { trial: result, witness }: BugEvaluation,
 ): ProtocolResult['outcome'] {
-  if (!('proof' in bug)) return isKilled(trial) ? 'caught' : 'survived';
-  if (isKilled(trial)) return 'stale';
+  if (!('proof' in bug)) return isKilled(result) ? 'caught' : 'survived';
+  if (isKilled(result)) return 'stale';
   return witness?.difference === undefined ? 'hidden' : 'refuted';
 }
 
@@ -111,26 +117,26 @@ async function runControls(
   results: readonly ProtocolResult[],
 ): Promise<readonly DeployedResult[]> {
   const runs = new Map<string, { readonly scenario: Scenario; readonly seeds: number }>();
-  for (const { mistake, trial } of results) {
-    const { scenario } = mistake;
-    const seeds = trial.validation?.seed ?? Math.min(trial.runs, undetectableRuns);
-    const before = runs.get(scenario.name)?.seeds ?? 0;
-    runs.set(scenario.name, { scenario, seeds: Math.max(seeds, before) });
+  for (const { mistake: bug, trial: result } of results) {
+    const { scenario } = bug;
+    const seeds = result.validation?.seed ?? Math.min(result.runs, undetectableRuns);
+    const previousSeeds = runs.get(scenario.name)?.seeds ?? 0;
+    runs.set(scenario.name, { scenario, seeds: Math.max(seeds, previousSeeds) });
   }
   return Promise.all(
     Array.from(runs.values(), async ({ scenario, seeds }) => {
-      const { trial } = await pool.run({
+      const { trial: result } = await pool.run({
         bug: { id: 'none', patches: [], scenario },
-        bounds: { seeds, agreementRuns: 0 },
+        limits: { seeds, agreementRuns: 0 },
       });
-      const isAccepted = trial.validation === undefined && Object.keys(trial.violations).length === 0;
-      return { scenario, trial, isAccepted };
+      const isAccepted = result.validation === undefined && Object.keys(result.violations).length === 0;
+      return { scenario, trial: result, isAccepted };
     }),
   );
 }
 
 /** Returns 1 if a seeded bug survived, a proof is wrong, or the unmodified code was rejected. Otherwise returns 0. */
-export function protocolExitCode({ results, deployed }: ProtocolReport): 0 | 1 {
+export function protocolExitCode({ results, deployed: controls }: ProtocolReport): 0 | 1 {
   const allKilled = results.every(({ outcome }) => outcome === 'caught' || outcome === 'hidden');
-  return allKilled && deployed.every(({ isAccepted }) => isAccepted) ? 0 : 1;
+  return allKilled && controls.every(({ isAccepted }) => isAccepted) ? 0 : 1;
 }

@@ -25,7 +25,7 @@ export interface Scenario {
 const values = ['A', 'B', 'C'];
 
 function nodes(count: number): readonly NodeId[] {
-  return Array.from({ length: count }, (_, at) => `n${at + 1}`);
+  return Array.from({ length: count }, (_, i) => `n${i + 1}`);
 }
 
 function scenario(name: string, acceptors: number, options: Partial<Cluster> = {}): Scenario {
@@ -35,9 +35,9 @@ function scenario(name: string, acceptors: number, options: Partial<Cluster> = {
 const threeProposers: Partial<Cluster> = { proposers: nodes(3), learners: nodes(3) };
 
 /** Three nodes, each of which is a proposer, an acceptor and a learner. */
-export const three: Scenario = scenario('three nodes', 3);
+export const threeNodes: Scenario = scenario('three nodes', 3);
 
-export const compacted: Scenario = { ...three, name: 'three nodes, ledgers compacted', compacted: true };
+export const compacted: Scenario = { ...threeNodes, name: 'three nodes, ledgers compacted', compacted: true };
 
 /** A replicated log on three nodes. */
 const log: Scenario = { ...scenario('a log on three nodes', 3), values: [], log: true };
@@ -58,7 +58,7 @@ const definitions: readonly Scenario[] = [
     }),
     faults: ['loss', 'delay', 'reordering', 'slow-disk'],
   },
-  three,
+  threeNodes,
   // With five nodes, a minority has two members, so more bugs can show.
   scenario('five nodes', 5, threeProposers),
   // With an even number of nodes, exactly half is not a majority.
@@ -80,21 +80,22 @@ const definitions: readonly Scenario[] = [
   compacted,
   // Syncs fail, and machines crash later.
   {
-    ...three,
+    ...threeNodes,
     name: 'three nodes whose disks fail',
     faults: ['loss', 'delay', 'reordering', 'slow-disk', 'crash', 'failed-sync'],
   },
   // Message loss leaves the nodes with little shared knowledge when one of them loses its ledger.
-  { ...three, name: 'three nodes, one without its ledger', faults: ['loss', 'crash', 'lost-ledger'] },
+  { ...threeNodes, name: 'three nodes, one without its ledger', faults: ['loss', 'crash', 'lost-ledger'] },
   log,
   // Leaders are partitioned and replaced.
   { ...log, name: 'a log on three nodes that are cut off and crash', faults: ['partition', 'crash'] },
   // Two of four votes are not a quorum.
   { ...scenario('a log on four nodes', 4), values: [], log: true },
   // One scenario for each check of the services.
-  ...Object.keys(checks).map((check) => ({ ...three, name: check, values: [], check })),
+  ...Object.keys(checks).map((check) => ({ ...threeNodes, name: check, values: [], check })),
 ];
 
+/** Report labels by scenario name. The names themselves appear in JSON, and cannot change. */
 const labels: Readonly<Record<string, string>> = {
   'five nodes that duel': 'five nodes, duelling proposers',
   'three nodes with slow disks': 'three nodes, slow disks',

@@ -1,24 +1,24 @@
 import * as roles from '@synod/roles';
-import { deployed, type Move, type Protocol, type Run, replay } from '@synod/simulator';
+import { type Move, type Protocol, productionProtocol, type Run, replay } from '@synod/simulator';
 import { describe, expect, it } from 'vitest';
-import type { Mistake } from './bug.js';
-import { hiddenMistakes, mistakes } from './catalogue.js';
+import type { SeededBug } from './bug.js';
+import { seededBugs, undetectableBugs } from './catalogue.js';
 import { equivalenceChecks } from './equivalence-checks.js';
 import { evaluateBug } from './evaluate.js';
 import { loadRoles } from './patch.js';
-import { compacted, scenarios, three } from './scenario.js';
-import { isKilled, type Trial, testPaxos } from './simulate.js';
+import { compacted, scenarios, threeNodes } from './scenario.js';
+import { isKilled, type SimulationResult, testPaxos } from './simulate.js';
 
-const bounds = { seeds: 2000, agreementRuns: 0 };
+const limits = { seeds: 2000, agreementRuns: 0 };
 
-function findBug(id: string): Mistake {
-  const match = [...mistakes, ...hiddenMistakes].find((bug) => bug.id === id);
+function findBug(id: string): SeededBug {
+  const match = [...seededBugs, ...undetectableBugs].find((bug) => bug.id === id);
   if (match === undefined) throw new Error(`unknown bug ${id}`);
   return match;
 }
 
-async function evaluate(bug: Mistake, seeds: number = bounds.seeds): Promise<Trial> {
-  return (await evaluateBug({ bug, bounds: { ...bounds, seeds } })).trial;
+async function evaluate(bug: SeededBug, seeds: number = limits.seeds): Promise<SimulationResult> {
+  return (await evaluateBug({ bug, limits: { ...limits, seeds } })).trial;
 }
 
 describe('seeded protocol bugs', { timeout: 120_000 }, () => {
@@ -28,18 +28,18 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
     ['proposer/no-first-phase', /^action$/, /Phase2a\(\d+, [ABC]\): Phase2a is not enabled/],
     ['quorum/one-less', /^(?:action|parameters)$/, /Phase2a/],
     ['learner/one-vote-is-enough', /^observation$/, /have learned [ABC] .*but chosen is \{\}$/],
-  ])('trace validation kills %s', async (id, kind, sentence) => {
+  ])('trace validation kills %s', async (id, kind, message) => {
     const { validation, runs } = await evaluate(findBug(id));
     expect(validation).toMatchObject({
       kind: expect.stringMatching(kind),
       seed: runs,
-      sentence: expect.stringMatching(sentence),
+      sentence: expect.stringMatching(message),
     });
   });
 
   it('the agreement check alone kills a minority quorum', async () => {
     const bug = findBug('quorum/one-less');
-    const { trial } = await evaluateBug({ bug, bounds: { seeds: 200, agreementRuns: 200 } });
+    const { trial } = await evaluateBug({ bug, limits: { seeds: 200, agreementRuns: 200 } });
     expect(trial.violations.agreement?.sentence).toMatch(
       /^n\d learned that [ABC] is chosen, but n\d had learned [ABC]\.$/,
     );
@@ -80,7 +80,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
 
   it('a patch affects only the copy', async () => {
     const patchedRoles = await loadRoles(findBug('ballot/shared-slice'));
-    const cluster = three.cluster;
+    const cluster = threeNodes.cluster;
     expect(patchedRoles.nextBallot(cluster, 'n2', -1)).toBe(0);
     expect(roles.nextBallot(cluster, 'n2', -1)).toBe(1);
   });
@@ -118,10 +118,10 @@ describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => 
     { move: 'crash', node: 'n1' },
     ...choose('n3', 'n2', 'B', 2),
   ];
-  const run = (protocol: Protocol): Run => replay({ cluster: three.cluster, moves }, { protocol });
+  const run = (protocol: Protocol): Run => replay({ cluster: threeNodes.cluster, moves }, { protocol });
 
   it('B is not chosen', () => {
-    const { learned, violations } = run(deployed);
+    const { learned, violations } = run(productionProtocol);
     expect(learned).toEqual([{ node: 'n1', val: 'A', bal: 0 }]);
     expect(violations).toEqual([]);
   });
@@ -144,7 +144,7 @@ describe('the unmodified protocol', { timeout: 120_000 }, () => {
   it.each(scenarios)('is accepted: $name', async (scenario) => {
     const { trial } = await evaluateBug({
       bug: { id: 'none', patches: [], scenario },
-      bounds: { seeds: 15, agreementRuns: 0 },
+      limits: { seeds: 15, agreementRuns: 0 },
     });
     expect(trial).toEqual({ runs: scenario.check === undefined ? 15 : 1, violations: {} });
   });
@@ -156,17 +156,17 @@ describe('the unmodified protocol', { timeout: 120_000 }, () => {
         throw new Error('no');
       },
     };
-    expect(() => testPaxos(broken as never, compacted, bounds)).toThrow('no');
+    expect(() => testPaxos(broken as never, compacted, limits)).toThrow('no');
   });
 });
 
 describe('undetectable bugs', { timeout: 120_000 }, () => {
-  it.each(hiddenMistakes)('$id is accepted', async (bug) => {
+  it.each(undetectableBugs)('$id is accepted', async (bug) => {
     expect(isKilled(await evaluate(bug, 10))).toBe(false);
   });
 
   it.each([...equivalenceChecks])(
-    '%s equals the production code wherever its proof says so',
+    '%s equals the production code wherever its proof claims that',
     async (id, witness) => {
       const { tried, difference } = witness(await loadRoles(findBug(id)), roles);
       expect(difference).toBeUndefined();
@@ -178,7 +178,7 @@ describe('undetectable bugs', { timeout: 120_000 }, () => {
     ['acceptor/votes-twice', 'acceptor/votes-old-value'],
     ['proposer/last-of-the-highest', 'proposer/last-reported'],
     ['host/picks-what-is-ready', 'host/does-not-wait'],
-  ])('the witness of %s distinguishes %s from the production code', async (id, other) => {
+  ])('the equivalence check of %s distinguishes %s from the production code', async (id, other) => {
     const witness = equivalenceChecks.get(id);
     expect(witness?.(await loadRoles(findBug(other)), roles).difference).toMatch(/./);
   });

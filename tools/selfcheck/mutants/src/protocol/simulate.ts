@@ -15,21 +15,21 @@ import type { Scenario } from './scenario.js';
 import { createPaxosValidator, type GuardsOf, type TraceMismatch } from './validate-paxos.js';
 
 /** The first run in which a check failed. */
-export interface Found {
+export interface Detection {
   /** The run's seed. Seeds start at 1. */
   readonly seed: number;
-  /** A one-sentence description of the failure. */
+  /** The failure message. */
   readonly sentence: string;
 }
 
 /** The results of simulating a protocol with consecutive seeds. */
-export interface Trial {
+export interface SimulationResult {
   /** The number of runs. */
   readonly runs: number;
   /** Set if a trace is not a behaviour of the specification. */
-  readonly validation?: Found & Omit<TraceMismatch, 'sentence'>;
+  readonly validation?: Detection & Omit<TraceMismatch, 'sentence'>;
   /** The violations that the simulator's own checks found, by type. */
-  readonly violations: { readonly [type in ViolationType]?: Found };
+  readonly violations: { readonly [type in ViolationType]?: Detection };
 }
 
 type ViolationType = Violation['type'] | LogViolation['type'];
@@ -41,7 +41,7 @@ export interface SimulatedRun {
 }
 
 /** Limits on the number of runs. */
-export interface Bounds {
+export interface RunLimits {
   /** The maximum number of runs. */
   readonly seeds: number;
   /**
@@ -52,33 +52,43 @@ export interface Bounds {
 }
 
 /** Whether a bug is killed: by trace validation, or by a violation that a client or an application could observe. */
-export function isKilled({ validation, violations }: Trial): boolean {
-  return validation !== undefined || violates(violations);
+export function isKilled({ validation, violations }: SimulationResult): boolean {
+  return validation !== undefined || hasObservableViolation(violations);
 }
 
-function violates(violations: Trial['violations']): boolean {
+function hasObservableViolation(violations: SimulationResult['violations']): boolean {
   const { agreement, validity, execution, answer, progress } = violations;
   return (agreement ?? validity ?? execution ?? answer ?? progress) !== undefined;
 }
 
 /** Simulates single-decree Paxos with the seeds 1, 2, … until a check fails. */
-export function testPaxos(protocol: Protocol, scenario: Scenario, bounds: Bounds, guards?: GuardsOf): Trial {
+export function testPaxos(
+  protocol: Protocol,
+  scenario: Scenario,
+  limits: RunLimits,
+  guards?: GuardsOf,
+): SimulationResult {
   const { cluster, values, faults = allFaults } = scenario;
   const validate = createPaxosValidator(scenario, guards);
-  return runSeeds(bounds, (seed) => {
+  return runSeeds(limits, (seed) => {
     const run = simulate(seed, { cluster, values, faults: new Set<FaultName>(faults), protocol });
     return { violations: run.violations, validate: () => validate(run) };
   });
 }
 
-/** Runs the seeds 1, 2, … until a check fails or the bounds are reached. */
-function runSeeds({ seeds, agreementRuns }: Bounds, simulateSeed: (seed: number) => SimulatedRun): Trial {
-  const violations: { [type in ViolationType]?: Found } = {};
-  let validation: Trial['validation'];
+/** Runs the seeds 1, 2, … until a check fails or the limits are reached. */
+function runSeeds(
+  { seeds, agreementRuns }: RunLimits,
+  simulateSeed: (seed: number) => SimulatedRun,
+): SimulationResult {
+  const violations: { [type in ViolationType]?: Detection } = {};
+  let validation: SimulationResult['validation'];
   let runs = 0;
   const isDone = (): boolean => {
-    const [byTrace, byAgreement] = [validation !== undefined, violates(violations)];
-    return (byTrace && byAgreement) || ((byTrace || byAgreement) && runs >= agreementRuns);
+    const [killedByTrace, killedByAgreement] = [validation !== undefined, hasObservableViolation(violations)];
+    return (
+      (killedByTrace && killedByAgreement) || ((killedByTrace || killedByAgreement) && runs >= agreementRuns)
+    );
   };
   while (runs < seeds && !isDone()) {
     const seed = ++runs;
@@ -92,9 +102,9 @@ function runSeeds({ seeds, agreementRuns }: Bounds, simulateSeed: (seed: number)
 }
 
 /** Simulates a replicated log with the seeds 1, 2, … until a check fails. */
-export function testLog(protocol: LogProtocol, scenario: Scenario, bounds: Bounds): Trial {
+export function testLog(protocol: LogProtocol, scenario: Scenario, limits: RunLimits): SimulationResult {
   const { cluster, faults = allFaults } = scenario;
-  return runSeeds(bounds, (seed) => {
+  return runSeeds(limits, (seed) => {
     const run = simulateLog(seed, { cluster, faults: new Set<FaultName>(faults), protocol });
     return { violations: run.violations, validate: () => validateLogRun(run) };
   });
@@ -104,11 +114,11 @@ export function testLog(protocol: LogProtocol, scenario: Scenario, bounds: Bound
 function validateLogRun({ events, schedule }: LogRun): TraceMismatch | undefined {
   const { acceptors, quorums } = schedule.cluster;
   const window = newWindow({ acceptors, quorums: quorumSystem(quorums, acceptors).smallest() });
-  for (const [at, event] of events.entries()) {
+  for (const [i, event] of events.entries()) {
     const problem = window.take(event);
     if (problem === undefined) continue;
     const text = `${event.action}(${Object.values(event.params).join(', ')})`;
-    return { kind: 'action', sentence: `event ${at + 1}, ${text}: ${problemText(problem)}`, decides: [] };
+    return { kind: 'action', sentence: `event ${i + 1}, ${text}: ${problemText(problem)}`, decides: [] };
   }
   return undefined;
 }

@@ -24,14 +24,14 @@ export type GuardsOf = (constants: Constants, space: StateSpace) => ExplainGuard
 export interface TraceMismatch {
   /** What does not match: the initial state, the action, its parameters, or the observed values. */
   readonly kind: 'init' | 'action' | 'parameters' | 'observation';
-  /** A one-sentence description. */
+  /** The failure message. */
   readonly sentence: string;
   /** The false conjuncts of the action. */
   readonly decides: readonly { readonly text: string; readonly file: string; readonly line: number }[];
 }
 
 /** A longer description of a divergence is truncated. */
-const maxSentenceLength = 200;
+const maxMessageLength = 200;
 
 /** State spaces are cached for this many runs, so that later runs reuse the states of earlier ones. */
 const runsPerCache = 8;
@@ -71,7 +71,7 @@ export function createPaxosValidator(
     const reason = difference === undefined ? message : differenceText(difference);
     return {
       kind: mismatch?.kind ?? 'action',
-      sentence: shorten(`event ${index + 1}, ${text}: ${reason}`, maxSentenceLength),
+      sentence: shorten(`event ${index + 1}, ${text}: ${reason}`, maxMessageLength),
       decides: (mismatch?.conjuncts ?? []).map(toLocation),
     };
   };
@@ -94,9 +94,10 @@ function differenceText({ path, trace, specification = 'nothing' }: Difference):
 function inTotalOrder(events: readonly SimulatedEvent[]): readonly object[] {
   const lines: TraceEvent[] = [];
   for (const { clock: _, seq: __, process: ___, ...event } of events) {
-    const before = lines.at(-1);
-    if (event.action !== undefined || before === undefined) lines.push(event);
-    else lines[lines.length - 1] = { ...before, derived: mergeObservations(before.derived, event.derived) };
+    const previous = lines.at(-1);
+    if (event.action !== undefined || previous === undefined) lines.push(event);
+    else
+      lines[lines.length - 1] = { ...previous, derived: mergeObservations(previous.derived, event.derived) };
   }
   return lines;
 }

@@ -8,26 +8,27 @@ import type { Difference, StateWitness } from './witness.js';
 /**
  * Evaluates a witness's call with and without a mutant.
  *
- * @param beneath another mutant, which is applied in both evaluations
+ * @param baseMutant another mutant, which is applied in both evaluations
  * @returns the two results, if they differ
  * @throws InputError `not-evaluated` if the code cannot be loaded, or the call fails even without the mutant
  */
 export async function witnessDifference(
   witness: StateWitness,
   mutant: Mutant,
-  beneath: Mutant | undefined,
+  baseMutant: Mutant | undefined,
   scratch: string | undefined,
 ): Promise<Difference | undefined> {
-  const baseMutants = beneath === undefined ? [] : [beneath];
-  const before = await withTree(
-    beneath === undefined ? [identityMutant(mutant)] : baseMutants,
+  const baseMutants = baseMutant === undefined ? [] : [baseMutant];
+  const original = await withTree(
+    baseMutant === undefined ? [identityMutant(mutant)] : baseMutants,
     scratch,
     (tree) => evaluate(witness, tree),
   );
-  if (before.error) throw notEvaluated(`the witness ${witness.call} fails without the mutant`, before.error);
-  const after = await withTree([...baseMutants, mutant], scratch, (tree) => evaluate(witness, tree));
-  if (before.text === after.text) return undefined;
-  return { test: witness.test?.title ?? witness.call, specified: before.text, damaged: after.text };
+  if (original.error)
+    throw notEvaluated(`the witness ${witness.call} fails without the mutant`, original.error);
+  const mutated = await withTree([...baseMutants, mutant], scratch, (tree) => evaluate(witness, tree));
+  if (original.text === mutated.text) return undefined;
+  return { test: witness.test?.title ?? witness.call, specified: original.text, damaged: mutated.text };
 }
 
 /** The result of a witness's call: a value in canonical form, or an error message. */
@@ -69,7 +70,7 @@ function valueOf(witness: StateWitness, specification: Specification, constants:
   const parameters = isTuple(parsed) ? parsed : [];
   const operator = system.operators.find((candidate) => candidate.name === name);
   if (operator !== undefined) return key(operator.value(state, parameters));
-  const next = Array.from(system.perform(state, name, parameters), (after) => system.decode(after));
+  const next = Array.from(system.perform(state, name, parameters), (successor) => system.decode(successor));
   return key(set(next));
 }
 

@@ -18,14 +18,14 @@ import type { Difference } from './witness.js';
  *
  * @param file relative to the `src` of the mutated package, such as `Inv.test.ts`
  * @param tree contains only this mutant
- * @param beneath a second mutant that is applied in both runs
+ * @param baseMutant a second mutant that is applied in both runs
  * @throws InputError if the tests cannot be loaded, as in an installed package
  */
 export type UnitTests = (
   file: string,
   mutant: Mutant,
   tree: MutatedTree,
-  beneath: Mutant | undefined,
+  baseMutant: Mutant | undefined,
 ) => Promise<Difference | undefined>;
 
 /** The result of a test, with the expected and actual values if it failed. */
@@ -40,27 +40,27 @@ interface Result {
  * @param scratch the directory for copies
  */
 export function createUnitTestRunner(scratch: string): UnitTests {
-  let compiled: string | undefined;
+  let compiledDir: string | undefined;
   const baselines = new Map<string, readonly Result[]>();
 
-  return async (file, mutant, tree, beneath) => {
-    compiled ??= compile(scratch);
-    const tests = { compiled, name: mutant.transcription, file };
-    const baseMutants = beneath === undefined ? [] : [beneath];
-    const cacheKey = [tests.name, file, beneath?.id].join(' ');
+  return async (file, mutant, tree, baseMutant) => {
+    compiledDir ??= compile(scratch);
+    const tests = { compiledDir, name: mutant.transcription, file };
+    const baseMutants = baseMutant === undefined ? [] : [baseMutant];
+    const cacheKey = [tests.name, file, baseMutant?.id].join(' ');
     const baseline =
       baselines.get(cacheKey) ??
       (await withTree([identityMutant(mutant), ...baseMutants], scratch, (mutatedTree) =>
         allResults(tests, mutatedTree),
       ));
     baselines.set(cacheKey, baseline);
-    const broken = baseline.find(({ failure }) => failure !== undefined);
-    if (beneath === undefined && broken !== undefined) {
-      throw new Error(`the test "${broken.title}" in ${file} fails without any mutation`);
+    const failingTest = baseline.find(({ failure }) => failure !== undefined);
+    if (baseMutant === undefined && failingTest !== undefined) {
+      throw new Error(`the test "${failingTest.title}" in ${file} fails without any mutation`);
     }
     const compare = (mutatedTree: MutatedTree): Promise<Difference | undefined> =>
       firstDifference(tests, mutatedTree, baseline);
-    return beneath === undefined ? compare(tree) : withTree([mutant, beneath], scratch, compare);
+    return baseMutant === undefined ? compare(tree) : withTree([mutant, baseMutant], scratch, compare);
   };
 }
 
@@ -78,31 +78,31 @@ async function firstDifference(
 ): Promise<Difference | undefined> {
   let index = 0;
   for await (const { title, failure } of runTests(tests, tree)) {
-    const earlier = baseline[index++]?.failure;
-    const isSame = (failure === undefined) === (earlier === undefined);
-    if (isSame && isDeepStrictEqual(failure?.actual, earlier?.actual)) continue;
+    const baselineFailure = baseline[index++]?.failure;
+    const isSame = (failure === undefined) === (baselineFailure === undefined);
+    if (isSame && isDeepStrictEqual(failure?.actual, baselineFailure?.actual)) continue;
     // For a passing test, the actual value equals the expected one.
-    const specified = earlier === undefined ? failure?.expected : earlier.actual;
-    const damaged = failure === undefined ? earlier?.expected : failure.actual;
-    return { test: title, ...differingText(specified, damaged) };
+    const original = baselineFailure === undefined ? failure?.expected : baselineFailure.actual;
+    const mutated = failure === undefined ? baselineFailure?.expected : failure.actual;
+    return { test: title, ...differingText(original, mutated) };
   }
   return undefined;
 }
 
 /** The tests of one file. */
 interface Tests {
-  readonly compiled: string;
+  readonly compiledDir: string;
   readonly name: TranscriptionName;
   readonly file: string;
 }
 
 /** Runs the tests against the code of a tree, lazily and one at a time. */
-async function* runTests({ compiled, name, file }: Tests, tree: MutatedTree): AsyncIterable<Result> {
+async function* runTests({ compiledDir, name, file }: Tests, tree: MutatedTree): AsyncIterable<Result> {
   const copy = join(tree.folder, 'node_modules/@synod', name);
-  const helpers = join(compiled, name, 'test');
+  const helpers = join(compiledDir, name, 'test');
   if (existsSync(helpers)) cpSync(helpers, join(copy, 'test'), { recursive: true });
   const script = file.replace(/ts$/, 'js');
-  const source = join(compiled, name, 'src', script);
+  const source = join(compiledDir, name, 'src', script);
   if (!existsSync(source))
     throw notEvaluated(`cannot load ${file}`, `packages/${name}/src has no such test file`);
   const text = readFileSync(source, 'utf8');
@@ -160,13 +160,13 @@ async function runTest(title: string, run: () => unknown): Promise<Result> {
 }
 
 /** Formats two values. For two arrays, formats the first elements that differ. */
-function differingText(specified: unknown, damaged: unknown): Omit<Difference, 'test'> {
-  if (Array.isArray(specified) && Array.isArray(damaged)) {
-    const longer = specified.length < damaged.length ? damaged : specified;
-    const index = longer.findIndex((_, at) => !isDeepStrictEqual(specified[at], damaged[at]));
-    if (index >= 0) return differingText(specified[index], damaged[index]);
+function differingText(original: unknown, mutated: unknown): Omit<Difference, 'test'> {
+  if (Array.isArray(original) && Array.isArray(mutated)) {
+    const longer = original.length < mutated.length ? mutated : original;
+    const index = longer.findIndex((_, i) => !isDeepStrictEqual(original[i], mutated[i]));
+    if (index >= 0) return differingText(original[index], mutated[index]);
   }
-  return { specified: formatValue(specified), damaged: formatValue(damaged) };
+  return { specified: formatValue(original), damaged: formatValue(mutated) };
 }
 
 function formatValue(value: unknown): string {

@@ -3,7 +3,7 @@ interface WitnessBase {
   /** Why no model detects the mutants. */
   readonly why: string;
   /**
-   * The id of a second mutant that is applied on both sides of the comparison. A mutated theorem, for example, differs from the
+   * The id of a base mutant, which is applied on both sides of the comparison. A mutated theorem, for example, differs from the
    * original only if a definition that it depends on is broken too.
    */
   readonly beneath?: string;
@@ -44,7 +44,9 @@ export interface Witness extends StateWitness {
 export interface Difference {
   /** The title of the unit test, or else the witness's call. */
   readonly test: string;
+  /** The result without the mutant. */
   readonly specified: string;
+  /** The result with the mutant. */
   readonly damaged: string;
 }
 

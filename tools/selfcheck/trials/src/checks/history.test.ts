@@ -19,11 +19,11 @@ async function check(
   const history = createHistory(name, services[name].model);
   const caller = { name: 'c', incarnation: 0 };
   for (const [f, answer, value] of responses) {
-    const work = async (): Promise<unknown> => {
+    const invoke = async (): Promise<unknown> => {
       if (answer instanceof Error) throw answer;
       return answer;
     };
-    await history.call(caller, { f, key: 'k', value, work });
+    await history.call(caller, { f, key: 'k', value, invoke });
   }
   const findings = createFindings();
   checkHistories([history], folder, findings);

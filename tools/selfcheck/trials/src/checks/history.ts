@@ -21,12 +21,13 @@ export interface Caller {
 }
 
 export interface Call<T> {
+  /** The operation's name, as in Jepsen's histories. */
   readonly f: string;
   /** The key that the call operates on, if there is exactly one. */
   readonly key?: string | undefined;
   readonly value?: unknown;
-  readonly work: () => Promise<T>;
-  /** Maps the result of `work` to the value of the response event. Defaults to the identity. */
+  readonly invoke: () => Promise<T>;
+  /** Maps the result of `invoke` to the value of the response event. Defaults to the identity. */
   readonly toResponse?: (result: T) => unknown;
 }
 
@@ -55,12 +56,12 @@ export function createHistory(name: string, model: Model<never>): History {
     name,
     model,
     events,
-    async call(caller, { f, key, value = null, work, toResponse = (result) => result }) {
+    async call(caller, { f, key, value = null, invoke, toResponse = (result) => result }) {
       const operation = key === undefined ? { f } : { f, key };
       const process = `${caller.name}.${caller.incarnation}`;
       record({ process, type: 'invoke', ...operation, value });
       try {
-        const result = await work();
+        const result = await invoke();
         record({ process, type: 'ok', ...operation, value: toResponse(result) ?? null });
         return result;
       } catch (error) {

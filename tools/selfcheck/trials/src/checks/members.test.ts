@@ -19,6 +19,6 @@ test.each([
   [logs('xy'), outcomes({ y: 1 }), 'y was acknowledged at index 1, but it is at index 2.'],
   [logs('xy'), outcomes({ z: 3 }), 'z was acknowledged at index 3, but it is not in the log.'],
   [logs('xy'), outcomes({}, ['y']), 'y was reported as not executed, but it is at index 2.'],
-])('reports a mismatch: %#', (members, answers, problem) => {
-  expect(compareLogs(members, answers)).toEqual([problem]);
+])('reports a mismatch: %#', (members, outcomes, problem) => {
+  expect(compareLogs(members, outcomes)).toEqual([problem]);
 });

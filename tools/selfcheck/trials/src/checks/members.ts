@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { type Members, type MembersOptions, trialMembers } from '../cluster.js';
+import { createTestCluster, type TestCluster, type TestClusterOptions } from '../cluster.js';
 import type { CheckedTrace } from '../host.js';
 import { eventually } from '../processes.js';
 import type { Findings } from '../report.js';
@@ -16,23 +16,23 @@ export interface Outcomes {
 const noOutcomes: Outcomes = { executed: new Map(), rejected: new Set() };
 
 /**
- * Starts a cluster and runs `work` on it. Afterwards all members must have the same commands or keys, consistent with
+ * Starts a cluster and runs `runWorkload` on it. Afterwards all members must have the same commands or keys, consistent with
  * what clients received, and their traces must conform.
  *
- * @param work may resolve with the outcomes of individual commands
+ * @param runWorkload may resolve with the outcomes of individual commands
  * @returns the number of commands or keys, and the result of trace validation
  */
 export async function withCheckedCluster(
-  options: MembersOptions,
+  options: TestClusterOptions,
   findings: Findings,
-  work: (members: Members) => Promise<Outcomes | void>,
+  runWorkload: (members: TestCluster) => Promise<Outcomes | void>,
 ): Promise<{ readonly length: number; readonly traces: CheckedTrace }> {
   const { failures, inconclusive } = findings;
-  const members = await trialMembers(options);
+  const members = await createTestCluster(options);
   const { ids } = members;
   try {
     await Promise.all(ids.map((id) => members.start(id, { isEarlier: options.earlier !== undefined })));
-    const outcomes = (await work(members)) ?? noOutcomes;
+    const outcomes = (await runWorkload(members)) ?? noOutcomes;
     failures.push(...(members.failures.length > 0 ? members.failures : await awaitConvergence(members)));
     await members.stop();
     const logs = new Map<string, readonly string[]>();
@@ -67,17 +67,17 @@ const convergenceTimeoutMs = 30_000;
 async function awaitConvergence({
   ids,
   status,
-}: Pick<Members, 'ids' | 'status'>): Promise<readonly string[]> {
+}: Pick<TestCluster, 'ids' | 'status'>): Promise<readonly string[]> {
   let previous = '';
   const poll = async (): Promise<true | undefined> => {
     const statuses = await Promise.all(ids.map(status));
     const states = statuses.map(
-      (current) => current && `${current.slot} slots, ${current.applied} of ${current.index} commands`,
+      (member) => member && `${member.slot} slots, ${member.applied} of ${member.index} commands`,
     );
-    const now = ids.map((id, i) => `${id}: ${states[i] ?? 'no response'}`).join('; ');
+    const current = ids.map((id, i) => `${id}: ${states[i] ?? 'no response'}`).join('; ');
     // Two equal polls in a row show that nothing is in flight.
-    const isSettled = states[0] !== undefined && new Set(states).size === 1 && now === previous;
-    previous = now;
+    const isSettled = states[0] !== undefined && new Set(states).size === 1 && current === previous;
+    previous = current;
     return isSettled || undefined;
   };
   if (await eventually(poll, convergenceTimeoutMs, 200)) return [];
@@ -88,7 +88,7 @@ async function awaitConvergence({
  * Compares the logs of all members with each other and with the outcomes that clients received.
  *
  * @param logs the commands of each member, in order
- * @returns one sentence per problem
+ * @returns one message per problem
  */
 export function compareLogs(
   logs: ReadonlyMap<string, readonly string[]>,
@@ -103,14 +103,14 @@ export function compareLogs(
     let i = 0;
     while (i < length && log[i] === other[i]) i += 1;
     if (i === length) continue;
-    const [one, another] = [log[i] ?? 'nothing', other[i] ?? 'nothing'];
-    problems.push(`at index ${i + 1}, ${firstId} has ${one} but ${id} has ${another}.`);
+    const [expected, actual] = [log[i] ?? 'nothing', other[i] ?? 'nothing'];
+    problems.push(`at index ${i + 1}, ${firstId} has ${expected} but ${id} has ${actual}.`);
   }
   const indexes = new Map<string, number>();
   for (const [i, command] of log.entries()) {
-    const before = indexes.get(command);
-    if (before !== undefined)
-      problems.push(`${command} appears twice in the log, at indexes ${before} and ${i + 1}.`);
+    const earlierIndex = indexes.get(command);
+    if (earlierIndex !== undefined)
+      problems.push(`${command} appears twice in the log, at indexes ${earlierIndex} and ${i + 1}.`);
     indexes.set(command, i + 1);
   }
   for (const [command, index] of executed) {
@@ -130,18 +130,19 @@ export function compareLogs(
 /** Validates the members' traces against ReplicatedLog.tla, one configuration at a time. */
 async function validateTraces(
   ids: readonly string[],
-  { host, folder }: Pick<MembersOptions, 'host' | 'folder'>,
+  { host, folder }: Pick<TestClusterOptions, 'host' | 'folder'>,
 ): Promise<CheckedTrace> {
   const traces = relative(process.cwd(), join(folder, 'traces'));
-  const first = ids.map((id) => join(traces, `${id}.ndjson`));
-  const missing = first.find((file) => !existsSync(file));
+  const firstConfiguration = ids.map((id) => join(traces, `${id}.ndjson`));
+  const missing = firstConfiguration.find((file) => !existsSync(file));
   if (missing !== undefined) return { events: 0, seconds: 0, failure: `the trace ${missing} is missing.` };
-  const later = readdirSync(traces)
+  const laterConfigurations = readdirSync(traces)
     .filter((name) => /^configuration\.\d+$/.test(name))
     .map((name) => join(traces, name))
-    .map((dir) => readdirSync(dir).map((name) => join(dir, name)));
+    .map((dir) => readdirSync(dir).map((name) => join(dir, name)))
+    .map((paths) => paths.filter((file) => file.endsWith('.ndjson')));
   let total: CheckedTrace = { events: 0, seconds: 0, failure: undefined };
-  for (const files of [first, ...later.map((paths) => paths.filter((file) => file.endsWith('.ndjson')))]) {
+  for (const files of [firstConfiguration, ...laterConfigurations]) {
     if (files.length === 0) continue;
     const { events, seconds, failure } = await host.judgeLog(files);
     total = {

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeEntry, encodeHead, type LedgerRecord } from '@synod/roles';
+import { encodeEntry, encodeLedgerHeader, type LedgerRecord } from '@synod/roles';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createLedgerChecker } from './crashing-nodes.js';
 
@@ -22,7 +22,7 @@ afterEach(() => {
 
 function write(...records: readonly LedgerRecord[]): void {
   const entries = records.map((record) => encodeEntry({ instance: 'law', record }));
-  writeFileSync(join(folder, 'a1', 'ledger'), Buffer.concat([encodeHead('local', 'a1'), ...entries]));
+  writeFileSync(join(folder, 'a1', 'ledger'), Buffer.concat([encodeLedgerHeader('local', 'a1'), ...entries]));
   checkLedger('a1');
 }
 
@@ -33,7 +33,7 @@ describe('the ledger check after a kill', () => {
     expect(failures).toEqual([]);
   });
 
-  it('reports a promise that went back and a vote that was lost', () => {
+  it('reports a regressed promise and a lost vote', () => {
     write({ type: 'promise', bal: 4 }, { type: 'vote', bal: 4, val: 'A' });
     write({ type: 'promise', bal: 1 });
     expect(failures).toEqual([

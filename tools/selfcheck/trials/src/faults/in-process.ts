@@ -1,11 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Greeting } from '@synod/roles';
+import type { IdentityGreeting } from '@synod/roles';
 import type { DiskFile, LogDisk, TcpTransport, Transport } from '@synod/runtime';
 
 /** The faults that are currently injected into one member. */
-export interface Trouble {
-  /** The peers whose incoming messages are dropped. `losesTo` does the same for outgoing messages. */
+export interface InjectedFaults {
+  /** Messages from these peers are dropped. */
   readonly losesFrom: readonly string[];
+  /** Messages to these peers are dropped. */
   readonly losesTo: readonly string[];
   /** Latency added to each disk write, in milliseconds. */
   readonly diskDelay: number;
@@ -17,7 +18,7 @@ export interface Trouble {
   readonly speed: number;
 }
 
-export const noFaults: Trouble = {
+export const noFaults: InjectedFaults = {
   losesFrom: [],
   losesTo: [],
   diskDelay: 0,
@@ -27,7 +28,7 @@ export const noFaults: Trouble = {
 };
 
 /** Returns the faults that are currently injected. */
-type CurrentFaults = () => Trouble;
+type CurrentFaults = () => InjectedFaults;
 
 /** Wraps a disk so that its writes can be delayed or made to fail. */
 export function faultyDisk(disk: LogDisk, currentFaults: CurrentFaults): LogDisk {
@@ -60,8 +61,8 @@ function faultyWrite(write: DiskFile['write'], currentFaults: CurrentFaults): Di
   };
 }
 
-/** The interval at which a held-back greeting is retried. */
-const greetingRetryMs = 50;
+/** The interval at which delivery of a delayed handshake message is retried. */
+const handshakeRetryMs = 50;
 
 /** Patches a transport to drop messages between members. Clients can still reach the member. */
 export function faultyTransport(transport: TcpTransport, currentFaults: CurrentFaults): Transport {
@@ -78,13 +79,13 @@ export function faultyTransport(transport: TcpTransport, currentFaults: CurrentF
       if (!currentFaults().losesFrom.includes(from)) onReceive(from, bytes);
     };
     const { onGreeting } = transport;
-    // A greeting is resent only when it changes, so delay it instead of dropping it.
-    const deliverGreeting = (from: string, greeting: Greeting | undefined): void => {
+    // A handshake message is resent only when it changes, so delay it instead of dropping it.
+    const deliverHandshake = (from: string, message: IdentityGreeting | undefined): void => {
       if (currentFaults().losesFrom.includes(from))
-        setTimeout(deliverGreeting, greetingRetryMs, from, greeting);
-      else onGreeting?.(from, greeting);
+        setTimeout(deliverHandshake, handshakeRetryMs, from, message);
+      else onGreeting?.(from, message);
     };
-    transport.onGreeting = deliverGreeting;
+    transport.onGreeting = deliverHandshake;
     return start();
   };
   return transport;

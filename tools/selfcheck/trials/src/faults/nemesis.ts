@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Members } from '../cluster.js';
+import type { TestCluster } from '../cluster.js';
 import { pickRandom, type Random } from '../random.js';
 import { countFault, type Findings } from '../report.js';
 
@@ -10,7 +10,7 @@ type Fault = 'kill' | 'pause' | 'partition' | 'slow disk' | 'failing disk' | 'cl
 const maxFaultMs = 1500;
 
 interface FaultTarget {
-  readonly members: Members;
+  readonly members: TestCluster;
   readonly id: string;
   readonly durationMs: number;
   /** A number in [0, 1) that selects the variant or severity of the fault. */
@@ -40,8 +40,8 @@ const faults: Readonly<Record<Fault, (target: Required<FaultTarget>) => Promise<
   },
   /** Drops messages in both directions or in one. */
   async partition({ members, id, durationMs, variant }) {
-    const others = members.ids.filter((other) => other !== id);
-    members.trouble(id, { losesFrom: variant < 0.75 ? others : [], losesTo: variant > 0.25 ? others : [] });
+    const peers = members.ids.filter((other) => other !== id);
+    members.trouble(id, { losesFrom: variant < 0.75 ? peers : [], losesTo: variant > 0.25 ? peers : [] });
     await delay(durationMs);
     members.trouble(id, { losesFrom: [], losesTo: [] });
   },
@@ -69,15 +69,15 @@ const allFaults = Object.keys(faults) as [Fault, ...Fault[]];
 
 /** Injects independent random faults into up to three members, and resolves when all have been healed. */
 export async function injectRandomFaults(
-  members: Members,
+  members: TestCluster,
   random: Random,
   findings: Findings,
 ): Promise<void> {
   const leader = await members.leader();
-  const others = members.ids.filter((id) => id !== leader);
-  if (random() < 0.5) others.reverse();
+  const peers = members.ids.filter((id) => id !== leader);
+  if (random() < 0.5) peers.reverse();
   // Usually target the leader first, because its faults matter most.
-  const order = random() < 0.3 ? [...others, leader] : [leader, ...others];
+  const order = random() < 0.3 ? [...peers, leader] : [leader, ...peers];
   const targets = order.slice(0, pickRandom(random, [1, 1, 2, 2, 3]));
   await Promise.all(
     targets.map(async (id) => {
@@ -92,7 +92,7 @@ export async function injectRandomFaults(
 /** Kills and pauses members repeatedly until `stop` is aborted. All members are running when it resolves. */
 export async function killAndPauseUntil(
   stop: AbortSignal,
-  members: Members,
+  members: TestCluster,
   random: Random,
   findings: Findings,
 ): Promise<void> {
@@ -102,11 +102,12 @@ export async function killAndPauseUntil(
     const target = pickRandom(random, ids as [string, ...string[]]);
     const roll = random();
     // Occasionally fail a second member, so that no majority remains.
-    const next = roll > 0.15 && roll < 0.3 ? [ids[(ids.indexOf(target) + 1) % ids.length] ?? target] : [];
+    const secondTarget =
+      roll > 0.15 && roll < 0.3 ? [ids[(ids.indexOf(target) + 1) % ids.length] ?? target] : [];
     const fault = roll < 0.15 ? 'pause' : 'kill';
     const durationMs = fault === 'pause' ? maxFaultMs : random() * 900;
     // If a member fails to restart, `members.failures` has the reason.
-    const injected = [...new Set([target, ...next])].map((id) =>
+    const injected = [...new Set([target, ...secondTarget])].map((id) =>
       injectFault(fault, { members, id, durationMs }, findings),
     );
     await Promise.allSettled(injected);

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Members } from '../cluster.js';
+import type { TestCluster } from '../cluster.js';
 import { type Findings } from '../report.js';
 import { injectFault } from './nemesis.js';
 
@@ -19,7 +19,7 @@ export interface Workload {
 }
 
 interface ScenarioOptions extends Workload {
-  readonly members: Members;
+  readonly members: TestCluster;
   readonly findings: Findings;
 }
 
@@ -29,17 +29,17 @@ async function readFromDeposedLeader(
   inject: (id: string) => void,
   heal: (id: string) => void,
 ): Promise<void> {
-  const old = await members.leader();
-  inject(old);
+  const oldLeader = await members.leader();
+  inject(oldLeader);
   let reads: Promise<void> | undefined;
   try {
-    await members.leader(old);
+    await members.leader(oldLeader);
     await awaitWrite();
     // The reads queue up, and are the first input that the old leader handles when it resumes.
-    reads = readFrom(old, 500);
+    reads = readFrom(oldLeader, 500);
     await delay(50);
   } finally {
-    heal(old);
+    heal(oldLeader);
   }
   await reads;
 }
@@ -53,10 +53,10 @@ export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => 
     ),
   'partitioned leader': (options) => {
     const { members } = options;
-    const others = (id: string): readonly string[] => members.ids.filter((other) => other !== id);
+    const peers = (id: string): readonly string[] => members.ids.filter((other) => other !== id);
     return readFromDeposedLeader(
       options,
-      (id) => members.trouble(id, { losesFrom: others(id), losesTo: others(id) }),
+      (id) => members.trouble(id, { losesFrom: peers(id), losesTo: peers(id) }),
       (id) => members.trouble(id, { losesFrom: [], losesTo: [] }),
     );
   },
@@ -66,15 +66,15 @@ export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => 
   async 'new leader'({ members, findings, readFrom, awaitWrite }) {
     const id = await members.leader();
     await awaitWrite();
-    const others = members.ids.filter((other) => other !== id);
+    const peers = members.ids.filter((other) => other !== id);
     await Promise.all([
       injectFault('kill', { members, id, durationMs: 900 }, findings),
-      ...others.map((other) => readFrom(other, 1000)),
+      ...peers.map((other) => readFrom(other, 1000)),
     ]);
   },
   /** Kills two leaders while commands are in flight. Clients retry them, and each must execute exactly once. */
   async 'lost responses'({ members, findings }) {
-    for (let times = 0; times < 2; times += 1)
+    for (let kills = 0; kills < 2; kills += 1)
       await injectFault('kill', { members, id: await members.leader(), durationMs: 300 }, findings);
   },
 };

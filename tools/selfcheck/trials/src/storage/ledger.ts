@@ -1,5 +1,5 @@
 import { type DiskLedger, type LedgerEntry, type MemoryDisk, openLedger } from '@synod/runtime';
-import type { StorageUnderTest, Written } from './recovery.js';
+import type { StorageUnderTest, WriteProgress } from './recovery.js';
 
 const folder = 'data';
 
@@ -35,27 +35,27 @@ function isSame(left: LedgerEntry, right: LedgerEntry): boolean {
 const recordsBeforeRestart = 100;
 
 /** The ledger of a single-decree node. The workload appends and syncs one record at a time. */
-export const ledger: StorageUnderTest<Written> = {
+export const ledger: StorageUnderTest<WriteProgress> = {
   name: '',
   folder,
   corruptionCodes: ['damaged-ledger'],
   initial: { appended: 0, acknowledged: 0 },
   async write(disk, records, written, afterRecord) {
-    let open = await openLedgerOn(disk);
+    let wal = await openLedgerOn(disk);
     try {
       while (written.appended < records) {
-        open.append(entryAt(written.appended));
+        wal.append(entryAt(written.appended));
         written.appended += 1;
-        await open.sync();
+        await wal.sync();
         written.acknowledged = written.appended;
         if (written.appended === Math.min(recordsBeforeRestart, records)) {
-          await open.close();
-          open = await openLedgerOn(disk);
+          await wal.close();
+          wal = await openLedgerOn(disk);
         }
         await afterRecord();
       }
     } finally {
-      await open.close().catch(() => {});
+      await wal.close().catch(() => {});
     }
   },
   async open(disk, { appended, acknowledged }) {

@@ -2,13 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { type LogStorage, openLogStorage } from '@synod/log';
 import { clusterOf } from '@synod/roles';
 import type { MemoryDisk } from '@synod/runtime';
-import type { StorageUnderTest, Written } from './recovery.js';
+import type { StorageUnderTest, WriteProgress } from './recovery.js';
 
 type LogRecord = LogStorage['recovered']['records'][number];
 
-interface WrittenLog extends Written {
-  /** The last slot of the latest snapshot that was started. `snapshot` is that of the latest one that was committed. */
+interface LogWriteProgress extends WriteProgress {
+  /** The last slot of the latest snapshot that was started. */
   startedSnapshot: number;
+  /** The last slot of the latest snapshot that was committed. */
   snapshot: number;
 }
 
@@ -40,7 +41,7 @@ function stateAt(slot: number): Uint8Array {
  * The storage of a replicated-log member. The workload appends votes, syncs, periodically takes a snapshot followed by
  * a new segment, and restarts.
  */
-export const logStorage: StorageUnderTest<WrittenLog> = {
+export const logStorage: StorageUnderTest<LogWriteProgress> = {
   name: 'log: ',
   folder: logFolder,
   corruptionCodes: ['damaged-ledger', 'damaged-snapshot'],
@@ -75,17 +76,17 @@ export const logStorage: StorageUnderTest<WrittenLog> = {
   },
 };
 
-async function acknowledge(storage: LogStorage, written: WrittenLog): Promise<void> {
-  const upTo = written.appended;
+async function acknowledge(storage: LogStorage, written: LogWriteProgress): Promise<void> {
+  const lastSlot = written.appended;
   await storage.sync();
-  written.acknowledged = upTo;
+  written.acknowledged = lastSlot;
 }
 
 /**
  * Takes a snapshot of all but the last `tail` slots. The checkpoint rewrites a tail of one vote, and leaves a longer
  * one in place.
  */
-async function takeSnapshot(storage: LogStorage, written: WrittenLog, tail: number): Promise<void> {
+async function takeSnapshot(storage: LogStorage, written: LogWriteProgress, tail: number): Promise<void> {
   const slot = written.appended - tail;
   written.startedSnapshot = slot;
   const writer = await storage.writeSnapshot({ slot, index: 2 * slot });
@@ -100,7 +101,7 @@ async function takeSnapshot(storage: LogStorage, written: WrittenLog, tail: numb
  *
  * @returns a description of the first problem, if any
  */
-async function checkRecovered(storage: LogStorage, written: WrittenLog): Promise<string | undefined> {
+async function checkRecovered(storage: LogStorage, written: LogWriteProgress): Promise<string | undefined> {
   const { snapshot, records } = storage.recovered;
   const base = snapshot?.slot ?? 0;
   if (base < written.snapshot) return `the snapshot of ${written.snapshot} slots was lost`;

@@ -1,18 +1,20 @@
 import { type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { thousands } from '@synod/tla';
-import type { Progress, TrialHost } from '../host.js';
+import type { FaultTestHost, Progress } from '../host.js';
 
 /** The result of injecting one kind of fault into a node's storage at every position. */
-export interface StorageTrial {
+export interface StorageTestResult {
   readonly name: string;
   readonly records: number;
   /** The total size of the files. */
   readonly bytes: number;
+  /** The number of cases tested. */
   readonly tried: number;
   /** The cases in which recovery found all acknowledged records, and none that was never written. */
   readonly kept: number;
   /** The cases in which recovery reported corruption and refused to open the storage. */
   readonly refused: number;
+  /** The cases that failed. */
   readonly wrong: number;
   /** Descriptions of the first few failures. */
   readonly examples: readonly string[];
@@ -30,13 +32,13 @@ export interface StorageOptions {
 }
 
 /** The number of records (for a log, slots) that were appended and that were acknowledged. */
-export interface Written {
+export interface WriteProgress {
   appended: number;
   acknowledged: number;
 }
 
-/** A storage under test. `W` tracks what was written and what recovery must find. */
-export interface StorageUnderTest<W extends Written> {
+/** A storage implementation under test. `W` tracks what was written and what recovery must find. */
+export interface StorageUnderTest<W extends WriteProgress> {
   /** A prefix for the names of its tests. */
   readonly name: string;
   readonly folder: string;
@@ -62,13 +64,14 @@ export interface StorageUnderTest<W extends Written> {
 interface FaultedDisk<W> {
   readonly disk: MemoryDisk;
   readonly written: W;
-  readonly when: string;
+  /** Describes the fault, for failure messages. */
+  readonly context: string;
 }
 
-/** Recovers a storage from many disk states, and counts the outcomes. */
-class RecoveryChecker<W extends Written> {
+/** Recovers the storage from many disk states, and counts the outcomes. */
+class RecoveryChecker<W extends WriteProgress> {
   private readonly storage: StorageUnderTest<W>;
-  private readonly started = performance.now();
+  private readonly startedAt = performance.now();
   private readonly counts = { kept: 0, refused: 0, wrong: 0 };
   private readonly examples: string[] = [];
 
@@ -82,18 +85,18 @@ class RecoveryChecker<W extends Written> {
    * @returns what was recovered, if the check passed
    */
   async open(
-    { disk, written, when }: FaultedDisk<W>,
+    { disk, written, context }: FaultedDisk<W>,
     corruptionCodes: readonly string[] = [],
   ): Promise<W | undefined> {
     try {
       const recovered = await this.storage.open(disk, written);
-      if (typeof recovered === 'string') return this.fail(`${when}, ${recovered}`);
+      if (typeof recovered === 'string') return this.fail(`${context}, ${recovered}`);
       this.counts.kept += 1;
       return recovered;
     } catch (error) {
       const { code, message } = error as Error & { readonly code?: string };
       // A node must be able to restart after any crash.
-      if (!corruptionCodes.includes(code ?? '')) return this.fail(`${when}, recovery failed: ${message}`);
+      if (!corruptionCodes.includes(code ?? '')) return this.fail(`${context}, recovery failed: ${message}`);
       this.counts.refused += 1;
       return undefined;
     }
@@ -105,8 +108,8 @@ class RecoveryChecker<W extends Written> {
    */
   async openTwice(faulted: FaultedDisk<W>): Promise<void> {
     const written = await this.open(faulted);
-    const when = `${faulted.when}, and a second crash after recovery`;
-    if (written !== undefined) await this.open({ disk: faulted.disk.crashed(), written, when });
+    const context = `${faulted.context}, and a second crash after recovery`;
+    if (written !== undefined) await this.open({ disk: faulted.disk.crashed(), written, context });
   }
 
   private fail(description: string): undefined {
@@ -119,13 +122,13 @@ class RecoveryChecker<W extends Written> {
    *
    * @param disk the disk with the complete workload
    */
-  async result(testName: string, records: number, disk: MemoryDisk): Promise<StorageTrial> {
+  async result(testName: string, records: number, disk: MemoryDisk): Promise<StorageTestResult> {
     const { counts, examples, storage } = this;
-    const tried = counts.kept + counts.refused + counts.wrong;
+    const cases = counts.kept + counts.refused + counts.wrong;
     const files = await readAllFiles(disk, storage.folder);
     const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
-    const seconds = (performance.now() - this.started) / 1000;
-    return { name: storage.name + testName, records, bytes, tried, ...counts, examples, seconds };
+    const seconds = (performance.now() - this.startedAt) / 1000;
+    return { name: storage.name + testName, records, bytes, tried: cases, ...counts, examples, seconds };
   }
 }
 
@@ -139,44 +142,44 @@ async function readAllFiles(disk: MemoryDisk, folder: string): Promise<ReadonlyM
  * each unsynced byte, in some cases with the rest of the write filled with zeros. Before every disk operation, it
  * crashes both with and without the pending renames. Every tenth recovery is followed by a second crash.
  */
-export async function testCrashes<W extends Written>(
+export async function testCrashes<W extends WriteProgress>(
   storage: StorageUnderTest<W>,
   { records, progress }: StorageOptions,
-): Promise<StorageTrial> {
+): Promise<StorageTestResult> {
   const checker = new RecoveryChecker(storage);
   const written = { ...storage.initial };
   const crashes: FaultedDisk<W>[] = [];
-  let [steps, syncs, crashed] = [0, 0, 0];
+  let [steps, syncs, crashCount] = [0, 0, 0];
   const disk: MemoryDisk = memoryDisk({
     fault({ type, path }) {
       steps += 1;
-      const crash = (options: Parameters<MemoryDisk['crashed']>[0], when: string): void =>
-        void crashes.push({ disk: disk.crashed(options), written: { ...written }, when });
-      const before = `before step ${steps} (${type} ${path})`;
-      crash({}, before);
-      crash({ renamed: true }, `${before}, with pending renames applied`);
+      const crash = (options: Parameters<MemoryDisk['crashed']>[0], context: string): void =>
+        void crashes.push({ disk: disk.crashed(options), written: { ...written }, context });
+      const beforeStep = `before step ${steps} (${type} ${path})`;
+      crash({}, beforeStep);
+      crash({ renamed: true }, `${beforeStep}, with pending renames applied`);
       if (type !== 'sync') return undefined;
       syncs += 1;
       // A renamed file is still reported under its original name.
       const length = Math.max(disk.unsynced(path), disk.unsynced(path.replace(/\.new$/, '')));
-      for (let kept = 1; kept <= length; kept += 1) {
-        const when = `${before}, with ${kept} unsynced bytes`;
-        crash({ kept }, when);
-        const zeros = syncs % 10 === 0 ? length - kept : kept % 10 === 0 ? 1 + (kept % 30) : 0;
-        if (zeros > 0) crash({ kept, zeros }, `${when} and ${zeros} zero bytes`);
+      for (let keptBytes = 1; keptBytes <= length; keptBytes += 1) {
+        const context = `${beforeStep}, with ${keptBytes} unsynced bytes`;
+        crash({ kept: keptBytes }, context);
+        const zeros = syncs % 10 === 0 ? length - keptBytes : keptBytes % 10 === 0 ? 1 + (keptBytes % 30) : 0;
+        if (zeros > 0) crash({ kept: keptBytes, zeros }, `${context} and ${zeros} zero bytes`);
       }
       return undefined;
     },
   });
   const checkPendingCrashes = async (): Promise<void> => {
     for (const faulted of crashes.splice(0)) {
-      crashed += 1;
-      await (crashed % 10 === 0 ? checker.openTwice(faulted) : checker.open(faulted));
+      crashCount += 1;
+      await (crashCount % 10 === 0 ? checker.openTwice(faulted) : checker.open(faulted));
     }
-    progress?.(`${storage.name}${crashed} crashes, ${written.acknowledged} of ${records} records`);
+    progress?.(`${storage.name}${crashCount} crashes, ${written.acknowledged} of ${records} records`);
   };
   await storage.write(disk, records, written, checkPendingCrashes);
-  crashes.push({ disk: disk.crashed(), written: { ...written }, when: 'at the end' });
+  crashes.push({ disk: disk.crashed(), written: { ...written }, context: 'at the end' });
   await checkPendingCrashes();
   return checker.result('crash after every byte', records, disk);
 }
@@ -185,36 +188,36 @@ export async function testCrashes<W extends Written>(
  * Fails each disk operation once, which ends the process. The process restarts on the same machine, whose page cache
  * still holds the unsynced data, and then the machine crashes.
  */
-export async function testIoErrors<W extends Written>(
+export async function testIoErrors<W extends WriteProgress>(
   storage: StorageUnderTest<W>,
   { records, progress }: StorageOptions,
-): Promise<StorageTrial> {
+): Promise<StorageTestResult> {
   const checker = new RecoveryChecker(storage);
-  for (let failing = 1; ; failing += 1) {
+  for (let failingStep = 1; ; failingStep += 1) {
     const written = { ...storage.initial };
     let steps = 0;
     const disk = memoryDisk({
       fault({ type }) {
         steps += 1;
-        if (steps === failing) throw Object.assign(new Error('EIO'), { code: 'EIO' });
+        if (steps === failingStep) throw Object.assign(new Error('EIO'), { code: 'EIO' });
         // Occasionally simulate a short write.
         return type === 'write' && steps % 7 === 0 ? 1 : undefined;
       },
     });
     await storage.write(disk, records, written, async () => {}).catch(() => {});
-    const isPastLastStep = steps < failing;
+    const isPastLastStep = steps < failingStep;
     steps = Number.POSITIVE_INFINITY;
-    await checker.openTwice({ disk, written, when: `after an I/O error at step ${failing}` });
-    progress?.(`${storage.name}I/O error at step ${failing}`);
+    await checker.openTwice({ disk, written, context: `after an I/O error at step ${failingStep}` });
+    progress?.(`${storage.name}I/O error at step ${failingStep}`);
     if (isPastLastStep) return checker.result('I/O error, then a crash', records, disk);
   }
 }
 
 /** Corrupts every byte of every file, one at a time, after all writes have been acknowledged. */
-export async function testCorruption<W extends Written>(
+export async function testCorruption<W extends WriteProgress>(
   storage: StorageUnderTest<W>,
   { records, everyValue = false, progress }: StorageOptions,
-): Promise<StorageTrial> {
+): Promise<StorageTestResult> {
   const checker = new RecoveryChecker(storage);
   const written = { ...storage.initial };
   const disk = memoryDisk();
@@ -228,8 +231,8 @@ export async function testCorruption<W extends Written>(
       for (const value of new Set(values)) {
         if (value === original) continue;
         const corrupted = memoryDisk({ files: new Map(files).set(path, bytes.with(offset, value)) });
-        const when = `with byte ${offset} of ${path} set to ${value}`;
-        await checker.open({ disk: corrupted, written, when }, storage.corruptionCodes);
+        const context = `with byte ${offset} of ${path} set to ${value}`;
+        await checker.open({ disk: corrupted, written, context }, storage.corruptionCodes);
       }
       progress?.(`corrupting byte ${offset} of ${bytes.length} in ${path}`);
     }
@@ -241,19 +244,19 @@ const bytesOf = (length: number, value: (i: number) => number): readonly number[
 
 /** Formats the results as a table with one row per test, followed by examples of failures. */
 export function storageText(
-  trials: readonly StorageTrial[],
-  table: TrialHost['table'],
+  results: readonly StorageTestResult[],
+  table: FaultTestHost['table'],
   red: (text: string) => string,
 ): string {
   const headings = ['', 'records', 'bytes', 'cases', 'recovered', 'rejected', 'failed', 'time'];
-  const rows = trials.map((trial) => [
-    trial.name,
-    ...[trial.records, trial.bytes, trial.tried, trial.kept, trial.refused].map(thousands),
-    trial.wrong === 0 ? '0' : red(thousands(trial.wrong)),
-    `${trial.seconds.toFixed(1)} s`,
+  const rows = results.map((result) => [
+    result.name,
+    ...[result.records, result.bytes, result.tried, result.kept, result.refused].map(thousands),
+    result.wrong === 0 ? '0' : red(thousands(result.wrong)),
+    `${result.seconds.toFixed(1)} s`,
   ]);
-  const examples = trials.flatMap((trial) =>
-    trial.examples.map((description) => `${trial.name}: ${description}`),
+  const examples = results.flatMap((result) =>
+    result.examples.map((description) => `${result.name}: ${description}`),
   );
   return [table(headings, rows), ...(examples.length > 0 ? ['', ...examples] : [])].join('\n');
 }

@@ -8,14 +8,14 @@ import type { LogStatus } from '@synod/log';
 import { backUp, connectStore, replicate, restoreBackup, type StoreClient, store } from '@synod/services';
 import { thousands } from '@synod/tla';
 import { withCheckedCluster } from '../checks/members.js';
-import type { Members } from '../cluster.js';
+import type { TestCluster } from '../cluster.js';
 import { injectFault } from '../faults/nemesis.js';
-import type { TrialHost } from '../host.js';
+import type { FaultTestHost } from '../host.js';
 import { ensureEmptyDirectory, eventually } from '../processes.js';
-import { createFindings, formatReport, type TrialOptions, type TrialResult } from '../report.js';
+import { createFindings, type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
 import { openClients, runWorkload } from '../workload/clients.js';
 
-export interface LifeTrialOptions extends TrialOptions {
+export interface LifecycleTestOptions extends FaultTestOptions {
   readonly minutes: number;
   /** The directory of a built checkout of an earlier version. Members start on it and are upgraded. */
   readonly earlier?: string | undefined;
@@ -25,11 +25,11 @@ export interface LifeTrialOptions extends TrialOptions {
 const settleMs = 1000;
 
 /**
- * Runs the lifecycle test, `synod cluster --life`. Clients use all services while the members of a store are upgraded,
+ * Runs the lifecycle test, `synod cluster --lifecycle`. Clients use all services while the members of a store are upgraded,
  * killed, paused and replaced, a disk fills up, and a backup is restored. Then it checks the clients' histories and the
  * members' traces.
  */
-export async function tryLife(options: LifeTrialOptions): Promise<TrialResult> {
+export async function runLifecycleTest(options: LifecycleTestOptions): Promise<FaultTestResult> {
   const { host, folder, minutes, seed, earlier, signal, progress } = options;
   ensureEmptyDirectory(folder);
   const startedAt = performance.now();
@@ -49,7 +49,7 @@ export async function tryLife(options: LifeTrialOptions): Promise<TrialResult> {
       const dir = join(folder, event.name.replaceAll(' ', '-'));
       let maxLatencyMs = 0;
       const nemesis = async (): Promise<void> => {
-        maxLatencyMs = await measureWriteLatency(clients.writer.client, `r${seed + i}/pulse`, () =>
+        maxLatencyMs = await measureWriteLatency(clients.writer.client, `r${seed + i}/probe`, () =>
           runEvent(event, deadline),
         );
       };
@@ -127,8 +127,8 @@ interface LifecycleEvent {
 }
 
 interface LifecycleEventOptions {
-  readonly host: TrialHost;
-  readonly members: Members;
+  readonly host: FaultTestHost;
+  readonly members: TestCluster;
   readonly folder: string;
   /** Whether the members start on an earlier version. */
   readonly isUpgraded: boolean;
@@ -172,14 +172,14 @@ function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEven
  * @throws on timeout
  */
 async function awaitStatus(
-  { status }: Members,
+  { status }: TestCluster,
   id: string,
   description: string,
   predicate: (status: LogStatus) => boolean,
 ): Promise<void> {
   const poll = async (): Promise<true | undefined> => {
-    const now = await status(id);
-    return (now !== undefined && predicate(now)) || undefined;
+    const current = await status(id);
+    return (current !== undefined && predicate(current)) || undefined;
   };
   if ((await eventually(poll, statusTimeoutMs, 100)) === undefined)
     throw new Error(`${id} did not report within ${statusTimeoutMs / 1000} s that ${description}.`);
@@ -203,7 +203,7 @@ async function fillDisk({ members, folder }: LifecycleEventOptions, id: string):
   const { bavail, bsize } = await statfs(folder);
   await members.end(id, 'SIGTERM');
   await members.start(id, { reserve: bavail * bsize - headroomBytes });
-  const file = join(folder, 'filling');
+  const file = join(folder, 'filler');
   try {
     await promisify(execFile)('fallocate', ['-l', String(fillerBytes), file]);
     await awaitStatus(members, id, 'its disk is full', ({ full }) => full === true);

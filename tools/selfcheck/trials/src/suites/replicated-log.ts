@@ -3,12 +3,12 @@ import { LogError } from '@synod/log';
 import { randomNumbers } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
 import { type Outcomes, withCheckedCluster } from '../checks/members.js';
-import type { Members } from '../cluster.js';
+import type { TestCluster } from '../cluster.js';
 import { killAndPauseUntil } from '../faults/nemesis.js';
 import { ensureEmptyDirectory } from '../processes.js';
-import { createFindings, formatReport, type TrialOptions, type TrialResult } from '../report.js';
+import { createFindings, type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
 
-export interface LogTrialOptions extends TrialOptions {
+export interface LogTestOptions extends FaultTestOptions {
   readonly nodes: number;
   /** The number of acknowledged commands after which the test ends. */
   readonly commands: number;
@@ -21,7 +21,7 @@ const clientCount = 256;
  * Runs `synod cluster --log`: clients propose commands while members are killed, paused and restarted. Afterwards all
  * members must have the same log, with every acknowledged command at its index.
  */
-export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
+export async function runLogTest(options: LogTestOptions): Promise<FaultTestResult> {
   const { host, folder, nodes, commands, seed } = options;
   ensureEmptyDirectory(folder);
   const findings = createFindings();
@@ -49,11 +49,11 @@ export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
   const { executed, rejected, unknown } = outcomes;
   const faultCount = (fault: string): string => thousands(findings.faults.get(fault) ?? 0);
   const rate = thousands(Math.round(executed.size / seconds));
-  const equal =
+  const logsVerdict =
     failures.length === 0
       ? 'identical on all members, with every acknowledged command at its index'
       : 'see below';
-  const conform = traces.failure === undefined ? 'conform' : 'do not conform';
+  const tracesVerdict = traces.failure === undefined ? 'conform' : 'do not conform';
   return formatReport({
     title: `${counted(executed.size, 'command')}, seed ${seed}`,
     lines: [
@@ -62,14 +62,14 @@ export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
         'clients',
         `${counted(rejected.size, 'command')} rejected, ${thousands(unknown)} with unknown outcome; ${rate} executed per second`,
       ],
-      ['log', `${thousands(length)} commands, ${equal}`],
+      ['log', `${thousands(length)} commands, ${logsVerdict}`],
       [
         'traces',
-        `${thousands(traces.events)} events ${conform} to ReplicatedLog.tla, checked in ${traces.seconds.toFixed(1)} s`,
+        `${thousands(traces.events)} events ${tracesVerdict} to ReplicatedLog.tla, checked in ${traces.seconds.toFixed(1)} s`,
       ],
       ['time', `${seconds.toFixed(0)} s`],
     ],
-    stopped:
+    interrupted:
       executed.size < commands
         ? `${thousands(executed.size)} of ${thousands(commands)} commands executed`
         : undefined,
@@ -87,8 +87,8 @@ const noOutcomes: LogOutcomes = { executed: new Map(), rejected: new Set(), unkn
 
 /** Proposes commands at all members until enough are acknowledged or a member exits unexpectedly. */
 async function propose(
-  members: Members,
-  { commands, signal, progress }: LogTrialOptions,
+  members: TestCluster,
+  { commands, signal, progress }: LogTestOptions,
 ): Promise<LogOutcomes> {
   const { ids } = members;
   const executed = new Map<string, number>();

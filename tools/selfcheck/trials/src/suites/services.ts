@@ -3,22 +3,22 @@ import { join } from 'node:path';
 import { randomNumbers } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
 import { withCheckedCluster } from '../checks/members.js';
-import type { Members } from '../cluster.js';
+import type { TestCluster } from '../cluster.js';
 import { injectRandomFaults } from '../faults/nemesis.js';
 import { type Scenario, scenarios } from '../faults/scenarios.js';
 import { ensureEmptyDirectory } from '../processes.js';
 import {
   countFault,
   createFindings,
+  type FaultTestOptions,
+  type FaultTestResult,
   type Findings,
   formatReport,
   hasPassed,
-  type TrialOptions,
-  type TrialResult,
 } from '../report.js';
 import { type Clients, openClients, runWorkload } from '../workload/clients.js';
 
-export interface ServiceTrialOptions extends TrialOptions {
+export interface ServicesTestOptions extends FaultTestOptions {
   /** The number of rounds. The first uses `seed`, the second `seed + 1`, and so on. */
   readonly rounds: number;
   /** Whether to keep the files even if the test passes. */
@@ -40,7 +40,7 @@ const scenarioOrder: readonly Scenario[] = [
  * Runs `synod cluster --services`: in each round, clients use all services while faults are injected. Checks the
  * clients' histories and the members' traces, and stops after the first cluster that does not pass.
  */
-export async function tryServices(options: ServiceTrialOptions): Promise<TrialResult> {
+export async function runServicesTest(options: ServicesTestOptions): Promise<FaultTestResult> {
   const { host, folder, rounds: requestedRounds, seed, keep, signal } = options;
   ensureEmptyDirectory(folder);
   const startedAt = performance.now();
@@ -71,7 +71,7 @@ export async function tryServices(options: ServiceTrialOptions): Promise<TrialRe
       ['time', `${((performance.now() - startedAt) / 1000).toFixed(0)} s`],
     ],
     table: host.table(['service', 'operations', 'outcome unknown'], rows),
-    stopped:
+    interrupted:
       rounds < requestedRounds ? `${rounds} of ${counted(requestedRounds, 'round')} completed` : undefined,
     isIncomplete: rounds === 0,
     folder,
@@ -88,7 +88,7 @@ export async function tryServices(options: ServiceTrialOptions): Promise<TrialRe
  *
  * @returns the number of rounds completed
  */
-async function runCluster(options: ServiceTrialOptions, findings: Findings): Promise<number> {
+async function runCluster(options: ServicesTestOptions, findings: Findings): Promise<number> {
   const { host, folder, rounds, seed, signal, progress } = options;
   let completed = 0;
   // Snapshot often and retain little, so that restarted members must install snapshots.
@@ -111,7 +111,7 @@ async function runCluster(options: ServiceTrialOptions, findings: Findings): Pro
 
 interface Round {
   readonly folder: string;
-  readonly members: Members;
+  readonly members: TestCluster;
   readonly clients: Clients;
   readonly seed: number;
 }

@@ -7,20 +7,20 @@ import { randomNumbers } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
 import { checkHistories, createHistory, type History } from '../checks/history.js';
 import { type CrashingNodes, startCrashingNodes } from '../faults/crashing-nodes.js';
-import type { ValueNodes } from '../host.js';
+import type { SingleDecreeCluster } from '../host.js';
 import { ensureEmptyDirectory } from '../processes.js';
 import { pickRandom, type Random } from '../random.js';
 import {
   createFindings,
+  type FaultTestOptions,
+  type FaultTestResult,
   type Findings,
   formatReport,
-  type TrialOptions,
-  type TrialResult,
 } from '../report.js';
 import { services } from '../workload/services.js';
 import { mergeTraces } from './merge-traces.js';
 
-export interface ValueTrialOptions extends TrialOptions {
+export interface SingleDecreeTestOptions extends FaultTestOptions {
   readonly nodes: number;
   readonly rounds: number;
   /** The maximum duration of a round after the last restart, in milliseconds. */
@@ -31,8 +31,8 @@ export interface ValueTrialOptions extends TrialOptions {
 const timing = { retry: 100, tries: 3, backoff: { least: 20, most: 500 } };
 
 /** The state of a running test. */
-interface TestRun extends ValueTrialOptions {
-  readonly cluster: ValueNodes;
+interface TestRun extends SingleDecreeTestOptions {
+  readonly cluster: SingleDecreeCluster;
   readonly random: Random;
   readonly history: History;
   readonly findings: Findings;
@@ -44,9 +44,9 @@ interface TestRun extends ValueTrialOptions {
  * Runs `synod cluster --rounds`: decides values while nodes are killed. Checks the clients' history, the ledgers, and
  * every trace against Paxos.tla.
  */
-export async function tryValues(options: ValueTrialOptions): Promise<TrialResult> {
-  const { host, folder, nodes, rounds, seed, bound } = options;
-  const started = performance.now();
+export async function runSingleDecreeTest(options: SingleDecreeTestOptions): Promise<FaultTestResult> {
+  const { host, folder, nodes, rounds, seed, bound: roundTimeoutMs } = options;
+  const startedAt = performance.now();
   ensureEmptyDirectory(folder);
   const findings = createFindings();
   const run: TestRun = {
@@ -60,9 +60,9 @@ export async function tryValues(options: ValueTrialOptions): Promise<TrialResult
   const { kills, restarts, maxRoundMs } = await runRounds(run);
   await queryAfterRestart(run);
   checkHistories([run.history], folder, findings);
-  const { conforming, ballot } = await validateInstances(run);
+  const { conforming, maxBallot } = await validateInstances(run);
   const roundCount = thousands(run.instances.length);
-  const killCount = Object.values(kills).reduce((sum, times) => sum + times, 0);
+  const killCount = Object.values(kills).reduce((sum, count) => sum + count, 0);
   const responseCount = findings.services.get('values')?.operations ?? 0;
   return formatReport({
     title: `${counted(run.instances.length, 'round')}, seed ${seed}`,
@@ -73,19 +73,19 @@ export async function tryValues(options: ValueTrialOptions): Promise<TrialResult
       ],
       [
         'traces',
-        `${thousands(conforming)} of ${counted(run.instances.length, 'instance')} ${conforming === 1 ? 'conforms' : 'conform'} to Paxos.tla: ${thousands(findings.events)} events, ballots up to ${ballot}`,
+        `${thousands(conforming)} of ${counted(run.instances.length, 'instance')} ${conforming === 1 ? 'conforms' : 'conform'} to Paxos.tla: ${thousands(findings.events)} events, ballots up to ${maxBallot}`,
       ],
       [
         'responses',
         `${thousands(responseCount)} to clients, ${findings.failures.length === 0 ? 'all consistent' : 'see below'}`,
       ],
       [
-        'slowest',
-        `${(maxRoundMs / 1000).toFixed(1)} s from the last restart until all nodes learned the value (limit: ${bound / 1000} s)`,
+        'max round',
+        `${(maxRoundMs / 1000).toFixed(1)} s from the last restart until all nodes learned the value (limit: ${roundTimeoutMs / 1000} s)`,
       ],
-      ['time', `${((performance.now() - started) / 1000).toFixed(0)} s`],
+      ['time', `${((performance.now() - startedAt) / 1000).toFixed(0)} s`],
     ],
-    stopped:
+    interrupted:
       run.instances.length < rounds ? `${roundCount} of ${counted(rounds, 'round')} completed` : undefined,
     folder,
     ...findings,
@@ -127,30 +127,31 @@ async function runRound(
   nodes: CrashingNodes,
   run: TestRun,
 ): Promise<{ readonly failures: readonly string[]; readonly durationMs: number }> {
-  const { cluster, random, instances, bound, signal } = run;
+  const { cluster, random, instances, bound: roundTimeoutMs, signal } = run;
   const count = cluster.ids.length;
   const failures: string[] = [];
-  const isExpired = (): boolean => signal.aborted || nodes.failures.length > 0 || nodes.stableForMs() > bound;
+  const isExpired = (): boolean =>
+    signal.aborted || nodes.failures.length > 0 || nodes.stableForMs() > roundTimeoutMs;
   const query = async (queried: string, node: number): Promise<void> => {
     if (!(await request(queried, undefined, node, run, isExpired))) failures.push(noResponseMessage(queried));
   };
   const values = random() < 0.3 ? ['A', 'B', 'C'] : ['A', 'B'];
-  const first = Math.floor(random() * count);
+  const firstNode = Math.floor(random() * count);
   nodes.startRound();
   const responses = Promise.all(
-    values.map((value, i) => request(instance, `${value}${instance}`, first + i, run, isExpired)),
+    values.map((value, i) => request(instance, `${value}${instance}`, firstNode + i, run, isExpired)),
   );
   await nodes.killOne(responses);
   await responses;
   await nodes.allUp();
   await Promise.all(cluster.ids.map((_, node) => query(instance, node)));
   const durationMs = nodes.stableForMs();
-  if (durationMs > bound)
+  if (durationMs > roundTimeoutMs)
     failures.push(
-      `${instance}: not all nodes learned the chosen value within ${bound / 1000} s of the last restart`,
+      `${instance}: not all nodes learned the chosen value within ${roundTimeoutMs / 1000} s of the last restart`,
     );
-  const [one, ...others] = instances;
-  if (one !== undefined) await query(pickRandom(random, [one, ...others]), Math.floor(random() * count));
+  const [first, ...rest] = instances;
+  if (first !== undefined) await query(pickRandom(random, [first, ...rest]), Math.floor(random() * count));
   return { failures, durationMs };
 }
 
@@ -185,20 +186,20 @@ async function queryAfterRestart(run: TestRun): Promise<void> {
 /** Validates the merged trace of each instance against Paxos.tla. */
 async function validateInstances(
   run: TestRun,
-): Promise<{ readonly conforming: number; readonly ballot: number }> {
+): Promise<{ readonly conforming: number; readonly maxBallot: number }> {
   const { host, folder, rounds, progress, cluster, instances, findings } = run;
   const validate = await host.valuesJudge();
-  let [conforming, ballot] = [0, -1];
+  let [conforming, maxBallot] = [0, -1];
   for (const instance of instances) {
     progress(`${instance} of ${rounds}: validating against Paxos.tla`);
     const file = writeMergedTrace(instance, cluster, folder);
     const result = file === undefined ? undefined : await validate(file);
     findings.events += result?.events ?? 0;
-    ballot = Math.max(ballot, result?.ballots ?? -1);
+    maxBallot = Math.max(maxBallot, result?.ballots ?? -1);
     if (result !== undefined && result.failure === undefined) conforming += 1;
     else findings.failures.push(`${instance}: ${result?.failure ?? 'no node recorded a trace'}`);
   }
-  return { conforming, ballot };
+  return { conforming, maxBallot };
 }
 
 /** How long a client waits for one node before it tries the next. */
@@ -216,11 +217,13 @@ let callerCount = 0;
 async function request(
   instance: string,
   value: string | undefined,
-  first: number,
+  firstNode: number,
   { cluster: { name, ids, addresses }, history }: TestRun,
   isExpired: () => boolean,
 ): Promise<boolean> {
-  const attempt = async (address: ValueNodes['addresses'][string]): Promise<string | null | undefined> => {
+  const attempt = async (
+    address: SingleDecreeCluster['addresses'][string],
+  ): Promise<string | null | undefined> => {
     let client: Client | undefined;
     try {
       client = await connect(address, {
@@ -239,8 +242,8 @@ async function request(
     }
   };
   const retryUntilResponse = async (): Promise<string | null> => {
-    for (let turn = first; !isExpired(); turn += 1) {
-      const address = addresses[ids[turn % ids.length] ?? ''];
+    for (let node = firstNode; !isExpired(); node += 1) {
+      const address = addresses[ids[node % ids.length] ?? ''];
       const response = address && (await attempt(address));
       // Ignore a late response, because a node that is shutting down may have discarded state.
       if (response !== undefined && !isExpired()) return response;
@@ -254,7 +257,7 @@ async function request(
   const response = await history.call(caller, {
     ...(value === undefined ? { f: 'read' } : { f: 'propose', value }),
     key: instance,
-    work: retryUntilResponse,
+    invoke: retryUntilResponse,
   });
   return response !== undefined;
 }
@@ -264,7 +267,11 @@ async function request(
  *
  * @returns the file's path, or undefined if no node recorded an event
  */
-function writeMergedTrace(instance: string, { ids, config }: ValueNodes, folder: string): string | undefined {
+function writeMergedTrace(
+  instance: string,
+  { ids, config }: SingleDecreeCluster,
+  folder: string,
+): string | undefined {
   const texts = ids
     .map((id) => join(folder, 'traces', instance, `${id}.ndjson`))
     .filter((file) => existsSync(file))

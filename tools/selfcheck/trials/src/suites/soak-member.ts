@@ -1,7 +1,7 @@
 // One member of a soak test, served as by `synod serve`. Its only argument is its task as JSON. It prints a line of JSON for
 // each report, and exits when standard input ends.
 import { createInterface } from 'node:readline';
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { pinoLog } from '@synod/runtime';
 import { type MemberConfiguration, type RangeReply, type ServedStore, serveStore } from '@synod/services';
 import { passes, type SoakData, soakKey, soakValue } from '../workload/soak-data.js';
@@ -20,7 +20,7 @@ export interface SoakReport {
   /** The slot of its latest snapshot. */
   readonly snapshot: number;
   /** Sent in response to a line on standard input: the number of keys that have lost a write. */
-  readonly wrongKeys?: number;
+  readonly mismatchedKeys?: number;
 }
 
 const reportIntervalMs = 200;
@@ -47,7 +47,10 @@ async function run({ id, configuration, data }: SoakTask): Promise<void> {
   const stop = (): void => void member.stop().catch(() => {});
   process.on('SIGTERM', stop);
   createInterface(process.stdin)
-    .on('line', () => void countWrongKeys(member, data).then((wrongKeys) => report({ wrongKeys })))
+    .on(
+      'line',
+      () => void countMismatchedKeys(member, data).then((mismatchedKeys) => report({ mismatchedKeys })),
+    )
     .on('close', stop);
   report();
   setInterval(report, reportIntervalMs).unref();
@@ -55,14 +58,14 @@ async function run({ id, configuration, data }: SoakTask): Promise<void> {
 }
 
 /** Compares this member's own copy of every key with what the clients wrote. */
-async function countWrongKeys(member: ServedStore, data: SoakData): Promise<number> {
-  let wrong = 0;
+async function countMismatchedKeys(member: ServedStore, data: SoakData): Promise<number> {
+  let mismatches = 0;
   for (let index = 0; index < data.keys; index += 1) {
     const [kv] = (member.readStale({ type: 'range', key: Buffer.from(soakKey(index)) }) as RangeReply).kvs;
     // A write whose outcome was unknown is repeated, so there may be more versions than passes.
     if (kv === undefined || kv.version < passes || !soakValue(data, index, passes).equals(kv.value))
-      wrong += 1;
-    if (data.valueBytes > 65_536 || index % 256 === 0) await nextTurn();
+      mismatches += 1;
+    if (data.valueBytes > 65_536 || index % 256 === 0) await yieldToEventLoop();
   }
-  return wrong;
+  return mismatches;
 }

@@ -4,11 +4,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { connectStore, ServiceError, type StoreClient } from '@synod/services';
 import { thousands } from '@synod/tla';
 import { ensureEmptyDirectory, eventually, type Processes, superviseProcesses } from '../processes.js';
-import { formatReport, type TrialOptions, type TrialResult } from '../report.js';
+import { type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
 import { passes, type SoakData, soakKey, soakValue } from '../workload/soak-data.js';
 import type { SoakReport, SoakTask } from './soak-member.js';
 
-export interface SoakTrialOptions extends TrialOptions {
+export interface SoakTestOptions extends FaultTestOptions {
   readonly quotaBytes: number;
 }
 
@@ -32,22 +32,22 @@ const keyOverheadBytes = 200;
 /** How long a write may be retried, and how long members have to catch up or verify their keys. */
 const timeoutMs = 300_000;
 
-/** Stored data are the live keys and the retained history, as the store reports them at the end. */
+/** The memory limit. `storedBytes` is the final size of the live keys and the retained history. */
 const maxRssBytes = (storedBytes: number): number => 2.5 * storedBytes + 200e6;
 const megabytes = (bytes: number): string => `${thousands(Math.round(bytes / 1e6))} MB`;
 
 /**
  * `synod cluster --soak`: fills three members to the quota and overwrites every key twice, first with large values and then with
- * small ones. The leader is killed and restarted meanwhile. No member may exit, lose a write, or exceed its bound on memory.
+ * small ones. The leader is killed and restarted meanwhile. No member may exit, lose a write, or exceed its memory limit.
  */
-export async function trySoak(options: SoakTrialOptions): Promise<TrialResult> {
+export async function runSoakTest(options: SoakTestOptions): Promise<FaultTestResult> {
   const { host, folder, quotaBytes, signal } = options;
   ensureEmptyDirectory(folder);
   const failures: string[] = [];
   const rows: (readonly string[])[] = [];
   for (const workload of workloads) {
     const dir = join(folder, String(workload.valueBytes));
-    const row = await soak({ ...options, folder: dir }, workload, failures);
+    const row = await runSoakWorkload({ ...options, folder: dir }, workload, failures);
     if (row !== undefined) rows.push(row);
     if (signal.aborted || failures.length > 0) break;
     rmSync(dir, { recursive: true });
@@ -55,8 +55,8 @@ export async function trySoak(options: SoakTrialOptions): Promise<TrialResult> {
   const headings = [
     'value',
     'stored',
-    'writes',
-    'slowest',
+    'throughput',
+    'max latency',
     'snapshots',
     'elections',
     'peak RSS',
@@ -78,17 +78,17 @@ export async function trySoak(options: SoakTrialOptions): Promise<TrialResult> {
  *
  * @returns its row of the table, if it completed
  */
-async function soak(
-  options: SoakTrialOptions,
+async function runSoakWorkload(
+  options: SoakTestOptions,
   workload: Workload,
   failures: string[],
 ): Promise<readonly string[] | undefined> {
   const { quotaBytes, signal, progress } = options;
   const { valueBytes } = workload;
   const keyBytes = soakKey(0).length + valueBytes + keyOverheadBytes;
-  // The quota admits a request only if all of it would fit in addition.
+  // The quota admits a request only if it fits without counting the values that it overwrites.
   const data = { valueBytes, keys: Math.floor(quotaBytes / keyBytes) - workload.keysPerRequest };
-  const members = await soakMembers(options, data);
+  const members = await createSoakCluster(options, data);
   let client: StoreClient | undefined;
   try {
     await Promise.all(ids.map((id) => members.start(id)));
@@ -124,26 +124,27 @@ async function soak(
   }
 }
 
-interface SoakMembers extends Processes<never> {
+interface SoakCluster extends Processes<never> {
   readonly addresses: readonly string[];
-  readonly latest: ReadonlyMap<string, SoakReport>;
+  /** Each member's most recent report. */
+  readonly latestReports: ReadonlyMap<string, SoakReport>;
   readonly observed: {
     readonly peakRssBytes: Map<string, number>;
-    readonly wrongKeys: Map<string, number>;
+    readonly mismatchedKeys: Map<string, number>;
     readonly snapshots: Set<string>;
     /** The ballots in which a member led. */
     readonly ballots: Set<number>;
   };
 }
 
-async function soakMembers({ host, folder }: SoakTrialOptions, data: SoakData): Promise<SoakMembers> {
+async function createSoakCluster({ host, folder }: SoakTestOptions, data: SoakData): Promise<SoakCluster> {
   const ports = (await host.freePorts(2 * ids.length)).map((port) => `127.0.0.1:${port}`);
   const addresses = ports.slice(0, ids.length);
   const members = Object.fromEntries(ids.map((id, i) => [id, addresses[i] as string]));
-  const latest = new Map<string, SoakReport>();
-  const observed: SoakMembers['observed'] = {
+  const latestReports = new Map<string, SoakReport>();
+  const observed: SoakCluster['observed'] = {
     peakRssBytes: new Map(),
-    wrongKeys: new Map(),
+    mismatchedKeys: new Map(),
     snapshots: new Set(),
     ballots: new Set(),
   };
@@ -154,21 +155,21 @@ async function soakMembers({ host, folder }: SoakTrialOptions, data: SoakData): 
     const child = host.startProcess(new URL('./soak-member.js', import.meta.url), task);
     child.onSaid = (line) => {
       const report = JSON.parse(line) as SoakReport;
-      latest.set(id, report);
+      latestReports.set(id, report);
       observed.peakRssBytes.set(id, Math.max(observed.peakRssBytes.get(id) ?? 0, report.peakRssBytes));
-      if (report.wrongKeys !== undefined) observed.wrongKeys.set(id, report.wrongKeys);
+      if (report.mismatchedKeys !== undefined) observed.mismatchedKeys.set(id, report.mismatchedKeys);
       if (report.snapshot > 0) observed.snapshots.add(`${id} ${report.snapshot}`);
       if (report.isLeader) observed.ballots.add(report.ballot);
     };
     return child;
   });
-  return { ...processes, addresses, latest, observed };
+  return { ...processes, addresses, latestReports, observed };
 }
 
-interface Load extends SoakTrialOptions, Workload {
+interface Load extends SoakTestOptions, Workload {
   readonly client: StoreClient;
   readonly data: SoakData;
-  readonly members: SoakMembers;
+  readonly members: SoakCluster;
 }
 
 /**
@@ -229,10 +230,10 @@ async function put(
   }
 }
 
-function restartLeader(members: SoakMembers): Promise<void> {
-  const id = ids.find((each) => members.latest.get(each)?.isLeader === true) ?? 'a1';
+function restartLeader(members: SoakCluster): Promise<void> {
+  const id = ids.find((member) => members.latestReports.get(member)?.isLeader === true) ?? 'a1';
   const restarted = members.end(id).then(() => members.start(id));
-  // It is awaited when the writes are over.
+  // The rejection is handled after the last write.
   restarted.catch(() => {});
   return restarted;
 }
@@ -240,28 +241,28 @@ function restartLeader(members: SoakMembers): Promise<void> {
 /**
  * Checks every member's keys and peak memory.
  *
- * @returns one sentence per problem
+ * @returns one message per problem
  */
 async function verify(
-  { latest, observed, tell }: SoakMembers,
+  { latestReports, observed, tell: send }: SoakCluster,
   storedBytes: number,
 ): Promise<readonly string[]> {
-  const waitUntil = (holds: () => boolean): Promise<true | undefined> =>
-    eventually(async () => holds() || undefined, timeoutMs, 200);
+  const waitUntil = (condition: () => boolean): Promise<true | undefined> =>
+    eventually(async () => condition() || undefined, timeoutMs, 200);
   // Reports lag: wait for one from each member that was made after the last write.
-  const before = new Map(latest);
-  await waitUntil(() => ids.every((id) => latest.get(id) !== before.get(id)));
-  const applied = Math.max(...ids.map((id) => latest.get(id)?.applied ?? 0));
-  if (!(await waitUntil(() => ids.every((id) => (latest.get(id)?.applied ?? 0) >= applied))))
+  const staleReports = new Map(latestReports);
+  await waitUntil(() => ids.every((id) => latestReports.get(id) !== staleReports.get(id)));
+  const applied = Math.max(...ids.map((id) => latestReports.get(id)?.applied ?? 0));
+  if (!(await waitUntil(() => ids.every((id) => (latestReports.get(id)?.applied ?? 0) >= applied))))
     return [`the members did not catch up within ${timeoutMs / 1000} s.`];
-  for (const id of ids) tell(id, 'verify');
-  await waitUntil(() => observed.wrongKeys.size === ids.length);
+  for (const id of ids) send(id, 'verify');
+  await waitUntil(() => observed.mismatchedKeys.size === ids.length);
   return ids.flatMap((id) => {
-    const [wrongKeys, rss = 0] = [observed.wrongKeys.get(id), observed.peakRssBytes.get(id)];
+    const [mismatchedKeys, rss = 0] = [observed.mismatchedKeys.get(id), observed.peakRssBytes.get(id)];
     const limit = maxRssBytes(storedBytes);
     return [
-      ...(wrongKeys === undefined ? [`${id} did not verify its keys in time.`] : []),
-      ...((wrongKeys ?? 0) > 0 ? [`${id} lost acknowledged writes to ${wrongKeys} keys.`] : []),
+      ...(mismatchedKeys === undefined ? [`${id} did not verify its keys in time.`] : []),
+      ...((mismatchedKeys ?? 0) > 0 ? [`${id} lost acknowledged writes to ${mismatchedKeys} keys.`] : []),
       ...(rss > limit
         ? [`${id} reached an RSS of ${megabytes(rss)}; the limit is ${megabytes(limit)}.`]
         : []),

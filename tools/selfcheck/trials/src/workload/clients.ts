@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { connectStore, type StoreClient } from '@synod/services';
 import { randomNumbers } from '@synod/spec';
 import { type Caller, checkHistories, createHistory, type History } from '../checks/history.js';
-import type { Members } from '../cluster.js';
+import type { TestCluster } from '../cluster.js';
 import { type Workload } from '../faults/scenarios.js';
 import { eventually } from '../processes.js';
 import { pickRandom } from '../random.js';
@@ -37,7 +37,7 @@ const [maxThinkTimeMs, progressTimeoutMs] = [20, 30_000];
 const serviceNames = Object.keys(services) as ServiceName[];
 
 /** Connects clients to all members. */
-export async function openClients({ addresses }: Pick<Members, 'addresses'>): Promise<Clients> {
+export async function openClients({ addresses }: Pick<TestCluster, 'addresses'>): Promise<Clients> {
   const open = async (name: ServiceName, callerName: string, timeout: number): Promise<ServiceClient> => {
     const connect = (): Promise<StoreClient> =>
       connectStore(Object.values(addresses), { ttl: 5000, timeout });
@@ -60,7 +60,7 @@ export async function openClients({ addresses }: Pick<Members, 'addresses'>): Pr
 
 export interface WorkloadOptions {
   readonly clients: Clients;
-  readonly members: Pick<Members, 'ask'>;
+  readonly members: Pick<TestCluster, 'ask'>;
   readonly seed: number;
   /** Where the histories are saved if a check fails. */
   readonly folder: string;
@@ -69,7 +69,7 @@ export interface WorkloadOptions {
 /** Runs all clients and a watcher while `nemesis` injects faults, then checks what they observed. */
 export async function runWorkload(
   { clients: { serviceClients, writer }, members, seed, folder }: WorkloadOptions,
-  nemesis: (load: Workload) => Promise<void>,
+  nemesis: (workload: Workload) => Promise<void>,
   findings: Findings,
 ): Promise<void> {
   // Prefixes all keys of this round.
@@ -77,7 +77,7 @@ export async function runWorkload(
   const histories = new Map(serviceNames.map((name) => [name, createHistory(name, services[name].model)]));
   const historyOf = (name: ServiceName): History => histories.get(name) as History;
   const stop = new AbortController();
-  const work = async (client: ServiceClient, i: number): Promise<void> => {
+  const runClient = async (client: ServiceClient, i: number): Promise<void> => {
     const random = randomNumbers(seed * 100 + i);
     const { randomOperation, keys } = services[client.name];
     while (!stop.signal.aborted) {
@@ -91,31 +91,31 @@ export async function runWorkload(
       await delay(random() * maxThinkTimeMs);
     }
   };
-  const working = Promise.all(serviceClients.map(work));
-  // The rejection is handled where `working` is awaited.
-  working.catch(() => {});
-  const watching = watchChanges(writer.client, keyPrefix);
+  const clientsDone = Promise.all(serviceClients.map(runClient));
+  // The rejection is handled where `clientsDone` is awaited.
+  clientsDone.catch(() => {});
+  const watcher = watchChanges(writer.client, keyPrefix);
   const retryUntilSuccess = async (client: ServiceClient, key: string, call: typeof write): Promise<void> => {
     const worker = createWorker(client, historyOf(client.name), { random: Math.random, keyPrefix, key });
     if ((await eventually(() => call(worker), progressTimeoutMs, maxThinkTimeMs)) === undefined)
       throw noProgressError(client.name, key);
   };
-  const load: Workload = {
+  const workload: Workload = {
     awaitWrite: () => retryUntilSuccess(writer, 's1', write),
     async readFrom(member, durationMs) {
       const deadline = performance.now() + durationMs;
       const readRepeatedly = async (key: string): Promise<void> => {
         const caller = { name: `${member}-${key}`, incarnation: 0 };
-        const call = { f: 'get', key, work: () => members.ask(member, keyPrefix + key) };
+        const call = { f: 'get', key, invoke: () => members.ask(member, keyPrefix + key) };
         for (; performance.now() < deadline; await delay(1)) await historyOf('store').call(caller, call);
       };
       await Promise.all(services.store.keys.map(readRepeatedly));
     },
   };
   try {
-    await nemesis(load);
+    await nemesis(workload);
     stop.abort();
-    await working;
+    await clientsDone;
     // Finish by reading every key.
     const readAll = async (client: ServiceClient): Promise<void> => {
       const { keys, read } = services[client.name];
@@ -124,7 +124,7 @@ export async function runWorkload(
     await Promise.all(
       Array.from(new Map(serviceClients.map((client) => [client.name, client])).values(), readAll),
     );
-    findings.failures.push(...(await watching.end()));
+    findings.failures.push(...(await watcher.end()));
   } catch (error) {
     // A call timed out, a member failed to restart, or a client received an unexpected error.
     findings.failures.push(error instanceof Error ? error.message : String(error));
@@ -132,7 +132,7 @@ export async function runWorkload(
     stop.abort();
   }
   const earlierChanges = findings.services.get('watches')?.operations ?? 0;
-  findings.services.set('watches', { operations: earlierChanges + watching.changes, unknown: 0 });
+  findings.services.set('watches', { operations: earlierChanges + watcher.changes, unknown: 0 });
   checkHistories([...histories.values()], folder, findings);
 }
 
@@ -141,8 +141,8 @@ function createWorker(
   history: History,
   context: Pick<Worker, 'random' | 'keyPrefix' | 'key'>,
 ): Worker {
-  const call: Worker['call'] = (f, work, more) =>
-    history.call(caller, { f, key: context.key, work, ...more });
+  const call: Worker['call'] = (f, invoke, overrides) =>
+    history.call(caller, { f, key: context.key, invoke, ...overrides });
   return { client, connect, caller, call, ...context };
 }
 
@@ -160,7 +160,7 @@ interface Watcher {
   /**
    * Writes a sentinel key and waits for its event.
    *
-   * @returns one sentence per problem
+   * @returns one message per problem
    * @throws if the event does not arrive in time
    */
   end(): Promise<readonly string[]>;
@@ -181,18 +181,18 @@ export function watchChanges(client: Pick<StoreClient, 'watch' | 'put'>, keyPref
       for (const { type, kv } of events) {
         changes += 1;
         const key = kv.key.toString();
-        const before = versions.get(key);
+        const previous = versions.get(key);
         // Changes from before the watch started do not count as missing.
-        if (type === 'put' && before !== undefined && kv.version !== before + 1)
-          problems.push(`a watcher received version ${kv.version} of ${key} after version ${before}`);
+        if (type === 'put' && previous !== undefined && kv.version !== previous + 1)
+          problems.push(`a watcher received version ${kv.version} of ${key} after version ${previous}`);
         versions.set(key, type === 'put' ? kv.version : 0);
       }
       if (versions.has(sentinel)) return;
     }
   };
-  const watching = watch();
+  const watchDone = watch();
   // The rejection is handled in `end`.
-  watching.catch(() => {});
+  watchDone.catch(() => {});
   return {
     get changes() {
       return changes;
@@ -200,7 +200,7 @@ export function watchChanges(client: Pick<StoreClient, 'watch' | 'put'>, keyPref
     async end() {
       // If the write's outcome is unknown, the wait below decides: the event arrives or times out.
       await client.put(sentinel, '').catch(() => {});
-      const timedOut = await Promise.race([watching, delay(progressTimeoutMs, true, { ref: false })]);
+      const timedOut = await Promise.race([watchDone, delay(progressTimeoutMs, true, { ref: false })]);
       stop.abort();
       if (timedOut === true) throw noProgressError('the store', sentinel);
       return problems;

@@ -1,5 +1,5 @@
-import { readLogsIn } from '@synod/log';
-import { readLedgerIn } from '@synod/runtime';
+import { inspectLogs } from '@synod/log';
+import { inspectLedger } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import { doneJson, resultJson } from '../../terminal/json-result.js';
@@ -16,11 +16,11 @@ import { isFile, verify } from './verify.js';
  * @throws InputError if there is no ledger
  */
 export async function ledgerCommand(folder: string | undefined, options: LedgerOptions): Promise<number> {
-  const { trial = false, everyValue = false, check: shouldVerify = false, json = false } = options;
-  if ((folder === undefined) !== trial) {
+  const { crashTest = false, everyValue = false, verify: shouldVerify = false, json = false } = options;
+  if ((folder === undefined) !== crashTest) {
     throw new InputError('options', 'specify either a data directory or --crash-test, but not both');
   }
-  if (everyValue && !trial) throw new InputError('options', '--every-value requires --crash-test');
+  if (everyValue && !crashTest) throw new InputError('options', '--every-value requires --crash-test');
   if (folder === undefined) {
     if (shouldVerify)
       throw new InputError(
@@ -35,23 +35,23 @@ export async function ledgerCommand(folder: string | undefined, options: LedgerO
 }
 
 async function printRecords(folder: string, { json = false }: LedgerOptions): Promise<number> {
-  const { logs, damage } = await readLogsIn(folder);
-  if (damage[0] !== undefined) throw damage[0];
-  const [log, ...earlier] = logs.toReversed();
+  const { logs, damage: corruptions } = await inspectLogs(folder);
+  if (corruptions[0] !== undefined) throw corruptions[0];
+  const [log, ...earlierLogs] = logs.toReversed();
   if (log !== undefined) {
-    const earlierField = earlier.length === 0 ? {} : { earlier: earlier.map(logJson) };
+    const earlierField = earlierLogs.length === 0 ? {} : { earlier: earlierLogs.map(logJson) };
     console.log(
       json
         ? doneJson({ ...logJson(log), ...earlierField })
-        : logs.map((each) => logText(folder, each)).join('\n\n'),
+        : logs.map((storedLog) => logText(folder, storedLog)).join('\n\n'),
     );
     return 0;
   }
-  const ledger = await readLedgerIn(folder);
-  const { file, length, reading } = ledger;
+  const ledger = await inspectLedger(folder);
+  const { file, length, reading: contents } = ledger;
   // A ledger is renamed into place only after its header is durable, so a crash cannot explain a missing header.
-  const isIntact = reading.rest !== 'damaged' && reading.head !== undefined;
-  const fields = { file, length, ...reading };
+  const isIntact = contents.rest !== 'damaged' && contents.head !== undefined;
+  const fields = { file, length, ...contents };
   console.log(
     json
       ? isIntact
@@ -60,19 +60,22 @@ async function printRecords(folder: string, { json = false }: LedgerOptions): Pr
       : ledgerText(ledger),
   );
   if (isIntact) return 0;
-  const reason = reading.reason ?? 'the header is incomplete';
-  console.error(`synod: ${file} is corrupt at byte ${reading.at}: ${reason}. The node will refuse to start.`);
+  const reason = contents.reason ?? 'the header is incomplete';
+  console.error(
+    `synod: ${file} is corrupt at byte ${contents.at}: ${reason}. The node will refuse to start.`,
+  );
   return 2;
 }
 
 async function runCrashTest({ json = false, everyValue = false, color }: LedgerOptions): Promise<number> {
-  const { storageText, tryStorage } = await import('@synod/trials');
+  const { storageText, runStorageTests } = await import('@synod/trials');
   const progress = terminalProgress();
-  const trials = await tryStorage({ everyValue, progress });
+  const results = await runStorageTests({ everyValue, progress });
   progress.done();
-  const exitCode = trials.some(({ wrong }) => wrong > 0) ? 1 : 0;
+  const exitCode = results.some(({ wrong: failures }) => failures > 0) ? 1 : 0;
   const paint = colours(color);
-  const text = (): string => storageText(trials, (heads, rows) => plainTable(heads, rows, paint), paint.red);
-  console.log(json ? resultJson(exitCode, { trials }) : text());
+  const text = (): string =>
+    storageText(results, (headings, rows) => plainTable(headings, rows, paint), paint.red);
+  console.log(json ? resultJson(exitCode, { trials: results }) : text());
   return exitCode;
 }

@@ -6,13 +6,13 @@ import { headline } from '@synod/conformance/text';
 import { openProject, validateLog } from '@synod/models/internal';
 import {
   type CheckedTrace,
-  type TrialHost,
-  type TrialResult,
-  tryLife,
-  tryLog,
-  tryServices,
-  trySoak,
-  tryValues,
+  type FaultTestHost,
+  type FaultTestResult,
+  runLifecycleTest,
+  runLogTest,
+  runServicesTest,
+  runSingleDecreeTest,
+  runSoakTest,
 } from '@synod/trials';
 import { typeScriptTarget } from '../../checker/open/typescript-target.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
@@ -30,15 +30,17 @@ export async function runFaultInjection(
   signal: AbortSignal,
 ): Promise<0 | 1 | 2> {
   const progress = terminalProgress();
-  const { data, nodes, rounds, bound, commands = 10_000, life, earlier, seed = randomInt(2 ** 31) } = options;
-  const common = { host: trialHost(progress), folder, seed, signal, progress };
-  const run = (): Promise<TrialResult> => {
-    if (options.soak !== undefined) return trySoak({ ...common, quotaBytes: options.soak * 2 ** 20 });
-    if (life !== undefined) return tryLife({ ...common, minutes: life, earlier });
+  const { data, nodes, rounds, decisionTimeout, commands = 10_000, lifecycle, upgradeFrom } = options;
+  const { seed = randomInt(2 ** 31) } = options;
+  const common = { host: faultTestHost(progress), folder, seed, signal, progress };
+  const run = (): Promise<FaultTestResult> => {
+    if (options.soak !== undefined) return runSoakTest({ ...common, quotaBytes: options.soak * 2 ** 20 });
+    if (lifecycle !== undefined)
+      return runLifecycleTest({ ...common, minutes: lifecycle, earlier: upgradeFrom });
     if (options.services === true)
-      return tryServices({ ...common, rounds: rounds ?? 20, keep: data !== undefined });
-    if (options.log === true) return tryLog({ ...common, nodes, commands });
-    return tryValues({ ...common, nodes, rounds: rounds ?? 1, bound: bound * 1000 });
+      return runServicesTest({ ...common, rounds: rounds ?? 20, keep: data !== undefined });
+    if (options.log === true) return runLogTest({ ...common, nodes, commands });
+    return runSingleDecreeTest({ ...common, nodes, rounds: rounds ?? 1, bound: decisionTimeout * 1000 });
   };
   try {
     const { text, exitCode } = await run();
@@ -51,15 +53,15 @@ export async function runFaultInjection(
 }
 
 /** Provides the CLI functions that the fault-injection tests need. */
-export function trialHost(progress: Progress): TrialHost {
+export function faultTestHost(progress: Progress): FaultTestHost {
   return {
     freePorts,
     startProcess,
     stopChildren,
     async valueNodes(folder, nodes, timing) {
       const { start, ...cluster } = await createLocalCluster(folder, { nodes, timing });
-      const quiet = { logLevel: 'silent' } as const;
-      return { ...cluster, start: (id, dieAfter) => start(id, { ...quiet, ...(dieAfter && { dieAfter }) }) };
+      const silent = { logLevel: 'silent' } as const;
+      return { ...cluster, start: (id, dieAfter) => start(id, { ...silent, ...(dieAfter && { dieAfter }) }) };
     },
     async replaceMember(addresses, id, timeout) {
       const result = await changeMembers({ addresses }, { type: 'replace', id }, timeout);
@@ -77,7 +79,7 @@ export function trialHost(progress: Progress): TrialHost {
       const context = { expired: () => false, progress };
       return toCheckedTrace(await validateLog(() => openProject(undefined), files, {}, context));
     },
-    table: (heads, rows) => plainTable(heads, rows, colours(false)),
+    table: (headings, rows) => plainTable(headings, rows, colours(false)),
   };
 }
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { deployedLog, type LogProtocol } from '@synod/simulator';
+import { type LogProtocol, productionLogProtocol } from '@synod/simulator';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { simulateLogCommand } from './log/handler.js';
 import type { SimulateOptions } from './options.js';
@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 /** Runs the command and returns its exit code and output. */
 async function runSimulate(
   options: Partial<SimulateOptions>,
-  protocol: LogProtocol = deployedLog,
+  protocol: LogProtocol = productionLogProtocol,
 ): Promise<readonly [number, string]> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   try {
@@ -25,9 +25,9 @@ async function runSimulate(
 
 /** A faulty protocol whose members lose their promises on restart. */
 const losesPromises: LogProtocol = {
-  ...deployedLog,
+  ...productionLogProtocol,
   readRecords(bytes) {
-    const { records, rest } = deployedLog.readRecords(bytes);
+    const { records, rest } = productionLogProtocol.readRecords(bytes);
     return { records: records.filter(({ type }) => type !== 'promise'), rest };
   },
 };

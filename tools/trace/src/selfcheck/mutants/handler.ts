@@ -1,5 +1,5 @@
 import type { Project } from '@synod/models/internal';
-import type { Catch, Mutant, Report, Result } from '@synod/mutants';
+import type { Kill, Mutant, Report, Result } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
 import { type Colours, colours, terminalProgress } from '../../terminal/display.js';
 import { printResult, resultJson } from '../../terminal/json-result.js';
@@ -27,9 +27,9 @@ export async function mutantsCommand(project: Project, options: MutantsOptions):
   const selectedSet = new Set(only === undefined ? all : only.flatMap((text) => matchMutants(all, text)));
   const selected = all.filter((mutant) => selectedSet.has(mutant));
   if (options.list === true) {
-    const rows = selected.map(({ id, damage, source }) => [
+    const rows = selected.map(({ id, damage: operator, source }) => [
       id,
-      operatorLabel(damage),
+      operatorLabel(operator),
       `${source.file}:${source.line}`,
     ]);
     const text = plainList(rows, colours(options.color));
@@ -73,8 +73,16 @@ function reportJson(report: Report): object {
 }
 
 /** A mutant for JSON output, without its internal fields. */
-function mutantJson({ id, definition, damage, source, conjunct, original, mutated }: Mutant): object {
-  return { id, definition, damage, ...source, conjunct, original, mutated };
+function mutantJson({
+  id,
+  definition,
+  damage: operator,
+  source,
+  conjunct,
+  original,
+  mutated,
+}: Mutant): object {
+  return { id, definition, damage: operator, ...source, conjunct, original, mutated };
 }
 
 /** Longer states are truncated. The deciding conjunct is printed next to them, and `--json` has the full state. */
@@ -92,9 +100,9 @@ function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): read
     case 'caught':
       return killText(outcome.by);
     case 'equivalent': {
-      const { call, why, test } = witness ?? { call: '', why: '', test: undefined };
+      const { call, why: rationale, test } = witness ?? { call: '', why: '', test: undefined };
       return [
-        `  survives every model: ${why}`,
+        `  survives every model: ${rationale}`,
         `  killed by ${call} in a witness state: expected ${truncate(outcome.specified)}, got ${truncate(outcome.damaged)}`,
         ...(test === undefined ? [] : [`  test: ${test.title} (${test.file})`]),
       ];
@@ -108,15 +116,15 @@ function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): read
   }
 }
 
-function killText(caught: Catch): readonly string[] {
-  const { model, kind, what, onlyIn, depth, state, decides } = caught;
+function killText(kill: Kill): readonly string[] {
+  const { model, kind, what: subject, onlyIn, depth, state, decides: conjuncts } = kill;
   const side = onlyIn === undefined ? '' : ` only in ${onlyIn === 'the code' ? 'the TypeScript' : onlyIn}`;
   const depthNote = depth === undefined ? '' : ` after ${counted(depth, 'step')}`;
   const values = Object.entries(state ?? {}).map(([variable, value]) => `${variable} = ${value}`);
   return [
-    `  ${model}: ${kind} ${what}${side}${depthNote}`,
+    `  ${model}: ${kind} ${subject}${side}${depthNote}`,
     ...(values.length === 0 ? [] : [`  state: ${truncate(values.join(', '))}`]),
-    ...decides.map(({ text, file, line }) => `  conjunct: ${text} (${file}:${line})`),
+    ...conjuncts.map(({ text, file, line }) => `  conjunct: ${text} (${file}:${line})`),
   ];
 }
 

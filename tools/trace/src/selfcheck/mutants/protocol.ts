@@ -1,5 +1,12 @@
 import type { Project } from '@synod/models/internal';
-import type { Found, HiddenMistake, Mistake, ProtocolReport, ProtocolResult, Trial } from '@synod/mutants';
+import type {
+  Detection,
+  ProtocolReport,
+  ProtocolResult,
+  SeededBug,
+  SimulationResult,
+  UndetectableBug,
+} from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
 import { type Colours, colours, terminalProgress } from '../../terminal/display.js';
 import { printResult, resultJson } from '../../terminal/json-result.js';
@@ -13,13 +20,12 @@ import type { MutantsOptions } from './command.js';
  * @returns the exit code: 1 if a mutant survives, or the unmodified protocol fails a check
  */
 export async function protocolMutantsCommand(project: Project, options: MutantsOptions): Promise<number> {
-  const { hiddenMistakes, mistakes, protocolExitCode, protocolMarkdown, runProtocolMutants } = await import(
-    '@synod/mutants'
-  );
+  const { undetectableBugs, seededBugs, protocolExitCode, protocolMarkdown, runProtocolMutants } =
+    await import('@synod/mutants');
   const seeds = parseSeedCount(options.seeds);
   const filters = options.only ?? [''];
-  const isSelected = ({ id }: Mistake): boolean => filters.some((text) => id.includes(text));
-  const selected = { mistakes: mistakes.filter(isSelected), hidden: hiddenMistakes.filter(isSelected) };
+  const isSelected = ({ id }: SeededBug): boolean => filters.some((text) => id.includes(text));
+  const selected = { mistakes: seededBugs.filter(isSelected), hidden: undetectableBugs.filter(isSelected) };
   const all = [...selected.mistakes, ...selected.hidden];
   const unknown = filters.find((text) => !all.some(({ id }) => id.includes(text)));
   if (unknown !== undefined) {
@@ -27,7 +33,7 @@ export async function protocolMutantsCommand(project: Project, options: MutantsO
     throw new InputError('no-mutant', message);
   }
   if (options.list === true) {
-    const rows = all.map(({ id, mistake }) => [id, mistake]);
+    const rows = all.map(({ id, mistake: description }) => [id, description]);
     const text =
       options.markdown === true ? protocolMarkdown().trimEnd() : plainList(rows, colours(options.color));
     return printResult(
@@ -43,7 +49,7 @@ export async function protocolMutantsCommand(project: Project, options: MutantsO
     seeds,
     host: new URL('./protocol-host.js', import.meta.url).href,
     project: project.root,
-    onResult: ({ mistake }, done) => progress(`${done} of ${all.length} seeded bugs: ${mistake.id}`),
+    onResult: ({ mistake: bug }, done) => progress(`${done} of ${all.length} seeded bugs: ${bug.id}`),
   }).finally(() => progress.done());
   const exitCode = protocolExitCode(report);
   if (options.json === true) console.log(resultJson(exitCode, reportJson(report)));
@@ -62,22 +68,22 @@ function parseSeedCount(text: string | undefined): number | undefined {
   throw new InputError('seeds', `--seeds: expected an integer from 1 to 1,000,000, got "${text}"`);
 }
 
-function mutantJson(mistake: Mistake | HiddenMistake): object {
-  const { id, scenario, patches } = mistake;
-  const proof = 'proof' in mistake ? { proof: mistake.proof } : {};
-  return { id, mistake: mistake.mistake, scenario: scenario.name, patches, ...proof };
+function mutantJson(bug: SeededBug | UndetectableBug): object {
+  const { id, scenario, patches } = bug;
+  const proof = 'proof' in bug ? { proof: bug.proof } : {};
+  return { id, mistake: bug.mistake, scenario: scenario.name, patches, ...proof };
 }
 
-function reportJson({ results, deployed, seconds }: ProtocolReport): object {
+function reportJson({ results, deployed: baselines, seconds }: ProtocolReport): object {
   return {
     seconds,
-    mutants: results.map(({ mistake, ...result }) => ({ ...mutantJson(mistake), ...result })),
-    deployed: deployed.map(({ scenario, ...result }) => ({ scenario: scenario.name, ...result })),
+    mutants: results.map(({ mistake: bug, ...result }) => ({ ...mutantJson(bug), ...result })),
+    deployed: baselines.map(({ scenario, ...result }) => ({ scenario: scenario.name, ...result })),
   };
 }
 
 /** A label for each way in which an event can fail to match. */
-const mismatchLabels: Readonly<Record<NonNullable<Trial['validation']>['kind'], string>> = {
+const mismatchLabels: Readonly<Record<NonNullable<SimulationResult['validation']>['kind'], string>> = {
   init: 'invalid initial state',
   action: 'action not enabled',
   parameters: 'parameter mismatch',
@@ -86,42 +92,45 @@ const mismatchLabels: Readonly<Record<NonNullable<Trial['validation']>['kind'], 
 
 /** Formats one seeded bug: its description, the checks that detected it, and after how many runs. */
 function protocolMutantText(result: ProtocolResult, paint: Colours): string {
-  const { id, scenario, mistake } = result.mistake;
-  const head = [`${paint.bold(id)}  ${scenario.label ?? scenario.name}`, `  ${mistake}`];
+  const { id, scenario, mistake: description } = result.mistake;
+  const head = [`${paint.bold(id)}  ${scenario.label ?? scenario.name}`, `  ${description}`];
   return [...head, ...outcomeText(result, paint)].join('\n');
 }
 
 function outcomeText(
-  { mistake, outcome, trial, witness }: ProtocolResult,
+  { mistake: bug, outcome, trial: simulation, witness }: ProtocolResult,
   paint: Colours,
 ): readonly string[] {
   switch (outcome) {
     case 'caught':
       // A check of the services runs once and has no trace.
-      return mistake.scenario.check === undefined
-        ? checksText(trial)
-        : visibleViolations(trial).map(([, { sentence }]) => `  detected: ${sentence}`);
+      return bug.scenario.check === undefined
+        ? checksText(simulation)
+        : visibleViolations(simulation).map(([, { sentence: message }]) => `  detected: ${message}`);
     case 'survived':
-      return [`  ${paint.red('survived')} ${runsText(trial.runs)}`];
+      return [`  ${paint.red('survived')} ${runsText(simulation.runs)}`];
     case 'stale':
-      return [`  ${paint.red('detected, despite a proof that it is undetectable')}:`, ...checksText(trial)];
+      return [
+        `  ${paint.red('detected, despite a proof that it is undetectable')}:`,
+        ...checksText(simulation),
+      ];
     case 'refuted':
       return [`  ${paint.red('its witness refutes its proof')}: ${witness?.difference ?? ''}`];
     case 'hidden': {
       const compared =
         witness === undefined ? '' : `; matches the unmodified code in ${thousands(witness.tried)} cases`;
-      const proof = 'proof' in mistake ? mistake.proof : '';
+      const proof = 'proof' in bug ? bug.proof : '';
       return [
         `  undetectable: ${proof}`,
-        `  passed ${runsText(trial.runs)}${compared}`,
-        ...simulatorCheckLines(trial),
+        `  passed ${runsText(simulation.runs)}${compared}`,
+        ...simulatorCheckLines(simulation),
       ];
     }
   }
 }
 
-function checksText(trial: Trial): readonly string[] {
-  const { validation, runs } = trial;
+function checksText(simulation: SimulationResult): readonly string[] {
+  const { validation, runs } = simulation;
   const byTrace =
     validation === undefined
       ? [`  validation: no divergence in ${runsText(runs)}`]
@@ -129,14 +138,14 @@ function checksText(trial: Trial): readonly string[] {
           `  validation, run ${validation.seed}: ${mismatchLabels[validation.kind]}: ${validation.sentence}`,
           ...validation.decides.map(({ text, file, line }) => `    false: ${text} (${file}:${line})`),
         ];
-  const visible = visibleViolations(trial);
+  const visible = visibleViolations(simulation);
   const noViolationLines =
     visible.length === 0 ? [`  agreement check alone: no violation in ${runsText(runs)}`] : [];
   return [
     ...byTrace,
-    ...visible.map(([name, { seed, sentence }]) => `  ${name}, run ${seed}: ${sentence}`),
+    ...visible.map(([name, { seed, sentence: message }]) => `  ${name}, run ${seed}: ${message}`),
     ...noViolationLines,
-    ...simulatorCheckLines(trial),
+    ...simulatorCheckLines(simulation),
   ];
 }
 
@@ -145,7 +154,9 @@ const runsText = (runs: number): string => counted(runs, 'run');
 /**
  * The violations visible to clients and applications. For a log, they include command order, responses and progress.
  */
-function visibleViolations({ violations }: Trial): readonly (readonly [name: string, violation: Found])[] {
+function visibleViolations({
+  violations,
+}: SimulationResult): readonly (readonly [name: string, violation: Detection])[] {
   const { agreement, validity, execution, answer, progress } = violations;
   return Object.entries({ agreement, validity, execution, answer, progress }).flatMap(([name, violation]) =>
     violation === undefined ? [] : [[name, violation] as const],
@@ -153,7 +164,7 @@ function visibleViolations({ violations }: Trial): readonly (readonly [name: str
 }
 
 /** The violations that the simulator finds in the nodes' memory and ledgers, which no trace shows. */
-function simulatorCheckLines({ violations }: Trial): readonly string[] {
+function simulatorCheckLines({ violations }: SimulationResult): readonly string[] {
   const { durability, refinement, crash } = violations;
   return Object.entries({ durability, refinement, crash }).flatMap(([name, violation]) =>
     violation === undefined ? [] : [`  simulator, ${name}, run ${violation.seed}: ${violation.sentence}`],
@@ -161,23 +172,28 @@ function simulatorCheckLines({ violations }: Trial): readonly string[] {
 }
 
 /** Formats the number of seeded bugs that each check detected, and a summary line. */
-function protocolSummary({ results, deployed, seconds }: ProtocolReport, paint: Colours): string {
+function protocolSummary({ results, deployed: baselines, seconds }: ProtocolReport, paint: Colours): string {
   const counts = new Map<string, number>();
   for (const result of results) counts.set(killedBy(result), (counts.get(killedBy(result)) ?? 0) + 1);
   const rows = [...counts].map(([by, count]) => [by, thousands(count)]);
-  const caught = results.filter(({ outcome }) => outcome === 'caught');
-  const maxRuns = Math.max(0, ...caught.map(({ trial }) => trial.validation?.seed ?? trial.runs));
-  const visibleToClients = caught.filter(({ trial }) => visibleViolations(trial).length > 0);
+  const detected = results.filter(({ outcome }) => outcome === 'caught');
+  const maxRuns = Math.max(
+    0,
+    ...detected.map(({ trial: simulation }) => simulation.validation?.seed ?? simulation.runs),
+  );
+  const visibleToClients = detected.filter(
+    ({ trial: simulation }) => visibleViolations(simulation).length > 0,
+  );
   const failures = results.filter(({ outcome }) => outcome !== 'caught' && outcome !== 'hidden');
-  const runs = deployed.reduce((sum, { trial }) => sum + trial.runs, 0);
-  const rejected = deployed.filter(({ isAccepted }) => !isAccepted);
+  const runs = baselines.reduce((sum, { trial: simulation }) => sum + simulation.runs, 0);
+  const rejected = baselines.filter(({ isAccepted }) => !isAccepted);
   return [
     plainTable(['detected by', 'seeded bugs'], rows, paint),
-    `client-visible failures alone, such as two chosen values, detected ${thousands(visibleToClients.length)} of ${thousands(caught.length)} within the runs shown`,
-    `unmodified protocol: ${runsText(runs)} in ${counted(deployed.length, 'cluster')}, ${rejected.length === 0 ? 'all passed' : 'some failed'}`,
-    ...rejected.flatMap(({ scenario, trial }) => [
+    `client-visible failures alone, such as two chosen values, detected ${thousands(visibleToClients.length)} of ${thousands(detected.length)} within the runs shown`,
+    `unmodified protocol: ${runsText(runs)} in ${counted(baselines.length, 'cluster')}, ${rejected.length === 0 ? 'all passed' : 'some failed'}`,
+    ...rejected.flatMap(({ scenario, trial: simulation }) => [
       `  ${paint.red(scenario.label ?? scenario.name)}:`,
-      ...checksText(trial),
+      ...checksText(simulation),
     ]),
     `${counted(results.length, 'seeded bug')}, ${thousands(failures.length)} missed, the rest detected within ${runsText(maxRuns)}, in ${seconds.toFixed(0)} s`,
   ].join('\n');

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import {
-  hiddenMistakes,
-  mistakes,
   protocolExitCode,
   protocolMarkdown,
   runProtocolMutants,
+  seededBugs,
+  undetectableBugs,
 } from '@synod/mutants';
 import { describe, expect, it } from 'vitest';
 import { type Run, synod } from '../../synod.js';
@@ -16,15 +16,15 @@ const project = fileURLToPath(new URL('../../../../..', import.meta.url));
 
 const command = (...args: string[]): Promise<Run> => synod(['mutants', '--protocol', ...args]);
 
-const bug = mistakes.find(({ id }) => id === 'acceptor/promise-lower');
-const [hidden] = hiddenMistakes;
+const bug = seededBugs.find(({ id }) => id === 'acceptor/promise-lower');
+const [hidden] = undetectableBugs;
 if (bug === undefined || hidden === undefined) throw new Error('the catalogue has changed');
 
 describe('a run of protocol mutants', { timeout: 120_000 }, () => {
   const options = { host, project, seeds: 30, hidden: [] };
 
   it('does not depend on the number of workers', async () => {
-    const chosen = mistakes.filter(({ id }) => id.startsWith('quorum/')).slice(0, 2);
+    const chosen = seededBugs.filter(({ id }) => id.startsWith('quorum/')).slice(0, 2);
     const [one, two] = await Promise.all(
       [1, 2].map((workers) => runProtocolMutants({ ...options, mistakes: chosen, workers })),
     );
@@ -101,7 +101,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
 
   it('lists the bugs without running them', async () => {
     const { status, stdout } = await command('--list');
-    expect(stdout.trimEnd().split('\n')).toHaveLength(mistakes.length + hiddenMistakes.length);
+    expect(stdout.trimEnd().split('\n')).toHaveLength(seededBugs.length + undetectableBugs.length);
     expect(status).toBe(0);
   });
 

@@ -26,8 +26,8 @@ export const chosenBeforeKnown: Story = {
     { type: 'holdings' },
     claim(
       'K is chosen, although no node has learned it. A value is chosen as soon as a quorum has voted for it in one ballot.',
-      ({ chosen, knows }) =>
-        chosen.join() === 'K' && ['l', 'p2', 'p4'].every((node) => knows(node) === undefined),
+      ({ chosen, knows: learned }) =>
+        chosen.join() === 'K' && ['l', 'p2', 'p4'].every((node) => learned(node) === undefined),
     ),
     prose('Now a client submits M to p2. Its first ballot, 2, is too low:'),
     moves(propose('p2', 'M'), deliver('1a', 2, 'p2', 'a2'), deliver('rejected', 2, 'a2', 'p2')),
@@ -41,7 +41,7 @@ export const chosenBeforeKnown: Story = {
     ),
     claim(
       'Ballot 7 started with M but chose K. The votes of ballot 4 were not wasted: once a majority has voted for a value, every later majority reports it.',
-      ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K' && knows('p2') === 'K',
+      ({ chosen, knows: learned }) => chosen.join() === 'K' && learned('l') === 'K' && learned('p2') === 'K',
     ),
   ],
 };

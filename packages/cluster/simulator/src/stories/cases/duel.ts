@@ -15,15 +15,15 @@ import { claim, moves, prose, type Story } from '../story.js';
 const quorum = ['a1', 'a2'];
 
 /** A proposer's 2a messages are rejected. It backs off, and its next ballot preempts the other proposer's. */
-function preempt(proposer: string, old: number, next: number, chance = 0): readonly Move[] {
+function preempt(proposer: string, rejectedBallot: number, nextBallot: number, chance = 0): readonly Move[] {
   const rejected = [
-    ...deliverRequests('2a', old, proposer, quorum),
-    ...deliverResponses('rejected', old, quorum, proposer),
+    ...deliverRequests('2a', rejectedBallot, proposer, quorum),
+    ...deliverResponses('rejected', rejectedBallot, quorum, proposer),
   ];
   const withChance = rejected.map(
     (move): Move => (move.move === 'deliver' && chance > 0 ? { ...move, chance } : move),
   );
-  return [...withChance, ...fireTimer(proposer), ...prepare(next, proposer, quorum)];
+  return [...withChance, ...fireTimer(proposer), ...prepare(nextBallot, proposer, quorum)];
 }
 
 /** Both proposers have started, and p1's ballot 1 has preempted p0's ballot 0. */
@@ -54,7 +54,7 @@ export const duel: Story = {
     moves(preempt('p1', 3, 5), preempt('p0', 4, 6)),
     claim(
       'The state has repeated: a1, a2, p0, p1 and the messages in flight between them are the same as before this round, except that every ballot number is higher by 2. Each failure count is also higher by 1, which has no effect because the backoff is constant.',
-      ({ everything, remembered }) => everything(2) === remembered('round'),
+      ({ everything: serialize, remembered: saved }) => serialize(2) === saved('round'),
     ),
     claim(
       'The same steps can therefore repeat forever. Every step follows the protocol, but no acceptor votes and no value is ever chosen. Paxos never chooses two values, but it may choose none: with unbounded message delays, no algorithm can guarantee both safety and termination.',
@@ -79,8 +79,8 @@ export const backOff: Story = {
     moves(deliverRequests('2a', 3, 'p1', ['a1', 'a2']), deliver('rejected', 3, 'a1', 'p1', 0.9)),
     claim(
       "p0's 2a messages take 60 ms. p1's next 1a would arrive only after its backoff and 10 ms of message delays, too late to preempt them.",
-      ({ facts }) => {
-        const last = facts.findLast((fact) => fact.type === 'waits');
+      ({ facts: events }) => {
+        const last = events.findLast((event) => event.type === 'waits');
         return last?.type === 'waits' && last.who === 'p1' && last.delay + 10 > 65;
       },
     ),
@@ -88,7 +88,7 @@ export const backOff: Story = {
     moves(deliver('chosen', 4, 'l', 'p1')),
     claim(
       'A is chosen in ballot 4. p1 learns this before its backoff expires, so it does not start another ballot. The backoff range grows with every failure, up to 2 s, so one proposer eventually succeeds as long as message delays are shorter than that.',
-      ({ chosen, knows }) => chosen.join() === 'A' && knows('p1') === 'A',
+      ({ chosen, knows: learned }) => chosen.join() === 'A' && learned('p1') === 'A',
     ),
   ],
 };

@@ -25,7 +25,7 @@ export const freeChoice: Story = {
     { type: 'holdings' },
     claim(
       'K is chosen, and A never was.',
-      ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K',
+      ({ chosen, knows: learned }) => chosen.join() === 'K' && learned('l') === 'K',
     ),
   ],
 };

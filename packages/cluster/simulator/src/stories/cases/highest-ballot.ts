@@ -3,13 +3,13 @@ import { claim, moves, prose, type Story } from '../story.js';
 
 const proposesK = claim(
   'p3 proposes K, although A has two votes and K only one. The number of votes does not matter.',
-  ({ facts }) =>
-    facts.some(
-      (fact) =>
-        fact.type === 'proposes' &&
-        fact.who === 'p3' &&
-        fact.val === 'K' &&
-        fact.answers.filter(({ vote }) => vote?.val === 'A').length === 2,
+  ({ facts: events }) =>
+    events.some(
+      (event) =>
+        event.type === 'proposes' &&
+        event.who === 'p3' &&
+        event.val === 'K' &&
+        event.answers.filter(({ vote }) => vote?.val === 'A').length === 2,
     ),
 );
 

@@ -27,7 +27,7 @@ function crashBranch(
       moves(deliverRequests('2a', 1, 'p1', quorum), deliverResponses('2b', 1, quorum, 'l')),
       claim(
         `${explanation} Only ${val} is chosen.`,
-        ({ chosen, knows }) => chosen.join() === val && knows('l') === val,
+        ({ chosen, knows: learned }) => chosen.join() === val && learned('l') === val,
       ),
     ],
   };
@@ -99,9 +99,9 @@ export const leaderDies: Story = {
         ),
         claim(
           'K is chosen, but no node has learned it. Any three acceptors that respond to p1 include at least one that voted for K.',
-          ({ chosen, quorums, vote, knows }) =>
+          ({ chosen, quorums, vote, knows: learned }) =>
             chosen.join() === 'K' &&
-            knows('l') === undefined &&
+            learned('l') === undefined &&
             quorums.length === 10 &&
             quorums.every(
               (quorum) =>
@@ -118,7 +118,7 @@ export const leaderDies: Story = {
         ),
         claim(
           'K remains chosen, and has now been learned.',
-          ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K',
+          ({ chosen, knows: learned }) => chosen.join() === 'K' && learned('l') === 'K',
         ),
       ],
     },

@@ -1,5 +1,5 @@
 import type { Cluster } from '@synod/roles';
-import { deployed, type Protocol } from '../../simulation/protocols.js';
+import { type Protocol, productionProtocol } from '../../simulation/protocols.js';
 import {
   crash,
   deliverRequests,
@@ -42,12 +42,12 @@ export const oneProposer: Story = {
     moves(deliverResponses('1b', 0, ['a1', 'a2'], 'p0'), deliverRequests('2a', 0, 'p0', ['a1', 'a2'])),
     claim(
       'A value is chosen when a quorum has voted for it in the same ballot. So A is now chosen, although p0 does not know it until the votes arrive.',
-      ({ chosen, knows }) => chosen.join() === 'A' && knows('p0') === undefined,
+      ({ chosen, knows: learned }) => chosen.join() === 'A' && learned('p0') === undefined,
     ),
     moves(deliverResponses('2b', 0, ['a1', 'a2'], 'p0')),
     claim(
       'p0 has learned that A is chosen, without any help from a3. With one proposer, the promises made no difference. They matter when a second proposer competes.',
-      ({ knows, maxBal }) => knows('p0') === 'A' && maxBal('a3') === -1,
+      ({ knows: learned, maxBal }) => learned('p0') === 'A' && maxBal('a3') === -1,
     ),
   ],
 };
@@ -78,7 +78,7 @@ export const twoProposers: Story = {
     moves(deliverRequests('2a', 1, 'p1', ['a2', 'a3'])),
     claim(
       "B is chosen, but p0 does not know that, and tries again with ballot 2. One more rule protects B: a promise reports the acceptor's last vote, and the proposer must adopt the reported value with the highest ballot.",
-      ({ chosen, knows }) => chosen.join() === 'B' && knows('p0') === undefined,
+      ({ chosen, knows: learned }) => chosen.join() === 'B' && learned('p0') === undefined,
     ),
     moves(
       [{ move: 'deliver', from: 'a2', to: 'p0', type: 'rejected' }],
@@ -95,9 +95,9 @@ export const twoProposers: Story = {
 
 /** The production code with one seeded bug: an acceptor does not write its promises to disk. */
 const volatilePromises: Protocol = {
-  ...deployed,
+  ...productionProtocol,
   node(id, cluster) {
-    const role = deployed.node(id, cluster);
+    const role = productionProtocol.node(id, cluster);
     return {
       ...role,
       step(before, input) {
@@ -142,7 +142,7 @@ export const forgottenPromise: Story = {
     moves(deliverRequests('2a', 1, 'p1', ['a2', 'a3']), deliverResponses('2b', 1, ['a2', 'a3'], 'p1')),
     claim(
       "Two values are chosen: p0 has learned A, and p1 has learned B. This is why an acceptor must write its promise to disk before it replies. Checking a trace against the specification finds this bug at a2's vote in ballot 0, even in runs where it does no harm.",
-      ({ chosen, knows }) => chosen.length === 2 && knows('p0') === 'A' && knows('p1') === 'B',
+      ({ chosen, knows: learned }) => chosen.length === 2 && learned('p0') === 'A' && learned('p1') === 'B',
     ),
   ],
 };

@@ -36,7 +36,7 @@ function tick(world: LogWorld, node: string, times: number, chance: number): voi
 /** Ticks p until it is the leader (or, if `isLeader` is false, until it is not). */
 function tickUntil(world: LogWorld, isLeader: boolean, options: DeliveryOptions = {}): void {
   const isDone = (): boolean => (world.node('p').replica.status.role === 'leading') === isLeader;
-  for (let time = 0; time < 50 && !isDone(); time += 1) {
+  for (let ticks = 0; ticks < 50 && !isDone(); ticks += 1) {
     tick(world, 'p', 1, 0);
     deliverAll(world, options);
   }
@@ -48,7 +48,7 @@ function propose(world: LogWorld, from: number, to: number): void {
   }
 }
 
-const executed = ({ world }: LogStoryState, slot: number): boolean =>
+const allExecuted = ({ world }: LogStoryState, slot: number): boolean =>
   world.cluster.acceptors.every((node) => world.node(node).program.slot === slot);
 
 /** The example in section 3 of "Paxos Made Simple" (Lamport, 2001), with smaller slot numbers. */
@@ -76,7 +76,9 @@ const newLeader: LogStory = {
     claim(
       'p has run phase 1 of ballot 0 once for all slots, so each command needs only phase 2. Commands c1 to c10 are chosen in slots 1 to 10, and every member has executed them.',
       (state) =>
-        sameList(state.chosen(0), slots(1, 10)) && executed(state, 10) && state.reported('p', 0).length === 0,
+        sameList(state.chosen(0), slots(1, 10)) &&
+        allExecuted(state, 10) &&
+        state.reported('p', 0).length === 0,
     ),
     scene((world) => {
       propose(world, 11, 16);
@@ -92,7 +94,7 @@ const newLeader: LogStory = {
     { type: 'table', rows: (state) => votesTable(state, 0) },
     claim(
       'p has received a quorum of votes for slots 13 and 15. It has learned commands 1 to 10, 13 and 15, but cannot execute the last two because of the gaps before them.',
-      (state) => sameList(state.knows('p', 0), [...slots(1, 10), 13, 15]) && executed(state, 10),
+      (state) => sameList(state.knows('p', 0), [...slots(1, 10), 13, 15]) && allExecuted(state, 10),
     ),
     scene((world) => {
       tickUntil(world, false, { outcome: () => 'drop' });
@@ -129,7 +131,7 @@ const newLeader: LogStory = {
     { type: 'table', rows: (state) => votesTable(state, 4) },
     claim(
       'All slots are now chosen, and every member executes the log up to slot 16.',
-      (state) => sameList(state.chosen(4), slots(11, 16)) && executed(state, 16),
+      (state) => sameList(state.chosen(4), slots(11, 16)) && allExecuted(state, 16),
     ),
     claim(
       'The clients of c11 and c12 are notified that their commands were not executed and never will be, so it is safe to retry them.',

@@ -27,9 +27,9 @@ export const parliament: Story = {
     moves(deliverRequests('2a', 1, 'Ben', ['Ben', 'Ada'])),
     claim(
       'The bill is now law, because it is recorded in a majority of the ledgers, although no legislator knows this yet.',
-      ({ chosen, knows }) =>
+      ({ chosen, knows: learned }) =>
         chosen.join() === bridge &&
-        ['Ada', 'Ben', 'Cleo'].every((legislator) => knows(legislator) === undefined),
+        ['Ada', 'Ben', 'Cleo'].every((legislator) => learned(legislator) === undefined),
     ),
     prose('Finally, the law. The voters announce their votes.'),
     moves(deliverResponses('2b', 1, ['Ben', 'Ada'], 'Ben')),
@@ -54,9 +54,9 @@ export const parliament: Story = {
     ),
     claim(
       'All three now know the same law: the first one that was passed.',
-      ({ chosen, knows }) =>
+      ({ chosen, knows: learned }) =>
         chosen.join() === bridge &&
-        ['Ada', 'Ben', 'Cleo'].every((legislator) => knows(legislator) === bridge),
+        ['Ada', 'Ben', 'Cleo'].every((legislator) => learned(legislator) === bridge),
     ),
     prose('These are the ledgers, with the step in which each entry was written:'),
     { type: 'ledgers' },

@@ -37,8 +37,8 @@ export const sixAcceptors: Story = {
     moves(propose('p4', 'M'), prepare(4, 'p4', ['a1', 'a2', 'a3', 'a4'])),
     claim(
       "p4 proposes K, which is safe although it missed a6's vote. To choose A, ballot 3 needs three more votes, but only a5 can still vote in it. The other four have promised ballot 4, and will never vote in ballot 3.",
-      ({ facts, maxBal }) =>
-        facts.some((fact) => fact.type === 'proposes' && fact.who === 'p4' && fact.val === 'K') &&
+      ({ facts: events, maxBal }) =>
+        events.some((event) => event.type === 'proposes' && event.who === 'p4' && event.val === 'K') &&
         ['a1', 'a2', 'a3', 'a4'].every((acceptor) => maxBal(acceptor) === 4) &&
         maxBal('a5') === 3,
     ),
@@ -48,6 +48,6 @@ export const sixAcceptors: Story = {
       deliverRequests('2a', 4, 'p4', acceptors),
       deliverResponses('2b', 4, ['a1', 'a2', 'a3', 'a4'], 'l'),
     ),
-    claim('K is chosen.', ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K'),
+    claim('K is chosen.', ({ chosen, knows: learned }) => chosen.join() === 'K' && learned('l') === 'K'),
   ],
 };

@@ -15,7 +15,7 @@ function quorumBranch(quorum: readonly [NodeId, NodeId], val: string, explanatio
       moves(deliverRequests('2a', 3, 'p3', quorum), deliverResponses('2b', 3, quorum, 'l')),
       claim(
         `${val} is the only chosen value.`,
-        ({ chosen, knows }) => chosen.join() === val && knows('l') === val,
+        ({ chosen, knows: learned }) => chosen.join() === val && learned('l') === val,
       ),
     ],
   };
@@ -37,8 +37,8 @@ const samePromisesBranch: Part = {
     moves(propose('p3', 'M'), prepare(3, 'p3', ['a1', 'a2'])),
     claim(
       'a1 and a2 sent p3 exactly the same promises as in the earlier case, where no value had been chosen, so p3 cannot distinguish the two cases. In this one, any value other than K would become a second chosen value. p3 must therefore propose K in both.',
-      ({ facts, chosen }) => {
-        const proposal = facts.find((fact) => fact.type === 'proposes' && fact.who === 'p3');
+      ({ facts: events, chosen }) => {
+        const proposal = events.find((event) => event.type === 'proposes' && event.who === 'p3');
         return (
           proposal?.type === 'proposes' &&
           proposal.val === 'K' &&
@@ -107,8 +107,8 @@ export const threeAcceptors: Story = {
         moves(crash('a3'), deliverResponses('1b', 3, ['a1', 'a2'], 'p3')),
         claim(
           'p3 proceeds with two promises and proposes K, which is more conservative than necessary in this case.',
-          ({ facts }) =>
-            facts.some((fact) => fact.type === 'proposes' && fact.who === 'p3' && fact.val === 'K'),
+          ({ facts: events }) =>
+            events.some((event) => event.type === 'proposes' && event.who === 'p3' && event.val === 'K'),
         ),
       ],
     },

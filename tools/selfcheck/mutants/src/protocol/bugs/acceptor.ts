@@ -1,7 +1,7 @@
-import { type Mistake, parseBugs } from '../bug.js';
+import { parseBugs, type SeededBug } from '../bug.js';
 
 /** Seeded bugs in a running acceptor. */
-export const acceptorBugs: readonly Mistake[] = parseBugs(`
+export const acceptorBugs: readonly SeededBug[] = parseBugs(`
 acceptor/vote-below-promise (three nodes): Ignores its promise, and votes in any ballot above that of its last vote.
 @ acceptor.js vote
 - bal < state.maxBal

@@ -1,7 +1,7 @@
-import { type Mistake, parseBugs } from '../bug.js';
+import { parseBugs, type SeededBug } from '../bug.js';
 
 /** Seeded bugs that make a learner learn the wrong value, and bugs in the host that runs the roles. */
-export const learnerBugs: readonly Mistake[] = parseBugs(`
+export const learnerBugs: readonly SeededBug[] = parseBugs(`
 learner/counts-messages (three nodes): Counts messages instead of acceptors, so a duplicated vote counts twice.
 @ learner.js
 - new Set(state.votes.get(bal)?.voters).add(acc)

@@ -1,7 +1,7 @@
-import { type Mistake, parseBugs } from '../bug.js';
+import { parseBugs, type SeededBug } from '../bug.js';
 
 /** Seeded bugs in persistence: what is written to the ledger, when it is written, and what a restart recovers. */
-export const ledgerBugs: readonly Mistake[] = parseBugs(String.raw`
+export const ledgerBugs: readonly SeededBug[] = parseBugs(String.raw`
 # Missing and late WAL records
 
 ledger/promise-not-written (three nodes): Does not persist its promises.
@@ -144,14 +144,14 @@ acquaintance/emptied-votes (three nodes, one without its ledger): A node that ha
 - if (input.type === 'propose')
 + return false; if (input.type === 'propose')
 @ identity/handshake.js
-- !present.has(from) ||
+- !presentedIdentities.has(from) ||
 + true ||
 @ identity/handshake.js
-- refuses === identity && isTrusted
+- rejectedIdentity === identity && isTrusted
 + false
 
 acquaintance/newest-confirmed (three nodes, one without its ledger): When a node has lost its WAL, its peers confirm the identity of the new WAL instead of rejecting it.
 @ identity/handshake.js
-- (known !== undefined && known !== identity)
+- (recordedIdentity !== undefined && recordedIdentity !== identity)
 + false
 `);

@@ -1,7 +1,7 @@
-import { type Mistake, parseBugs } from '../bug.js';
+import { parseBugs, type SeededBug } from '../bug.js';
 
 /** Seeded bugs in the members of a replicated log. */
-export const logBugs: readonly Mistake[] = parseBugs(`
+export const logBugs: readonly SeededBug[] = parseBugs(`
 # Voting and recovery
 
 log-acceptor/votes-below-promise (a log on three nodes): Ignores its promise, and votes in any ballot above that of its last vote in the slot.
@@ -12,7 +12,7 @@ log-acceptor/votes-below-promise (a log on three nodes): Ignores its promise, an
 log-acceptor/promise-before-disk (a log on three nodes): Sends a promise before it is durable.
 @ acceptor.js promise
 - sendDurably(core, from,
-+ core.atOnce.push({ type: "send", to: from, message: promiseMessage(core, bal, first) }); void (
++ core.immediate.push({ type: "send", to: from, message: promiseMessage(core, bal, firstSlot) }); void (
 
 log-acceptor/vote-before-disk (a log on three nodes): Sends a vote before it is durable.
 @ acceptor.js vote
@@ -21,13 +21,13 @@ log-acceptor/vote-before-disk (a log on three nodes): Sends a vote before it is 
 
 log-acceptor/reports-no-votes (a log on three nodes): Omits all votes from a promise.
 @ acceptor.js promiseMessage
-- slot >= first ?
+- slot >= firstSlot ?
 + false ?
 
 log-acceptor/reports-one-slot (a log on three nodes): Applies phase 1 to one slot instead of all: a promise reports only the vote in the first requested slot.
 @ acceptor.js promiseMessage
-- slot >= first ?
-+ slot === first ?
+- slot >= firstSlot ?
++ slot === firstSlot ?
 
 log-acceptor/forgotten-is-free (a log on three nodes that are cut off and crash): Does not report in a promise which slots it has compacted.
 @ acceptor.js promiseMessage
@@ -36,12 +36,12 @@ log-acceptor/forgotten-is-free (a log on three nodes that are cut off and crash)
 
 log-acceptor/votes-wiped (a log on three nodes): Also discards its votes for slots after the snapshot.
 @ snapshots.js compactVotes
-- if (slot <= last)
+- if (slot <= lastSlot)
 + if (true)
 
 log-acceptor/base-not-raised (a log on three nodes): Discards the votes that a snapshot covers without recording that those slots are compacted.
 @ snapshots.js compactVotes
-- state.base = last;
+- state.base = lastSlot;
 
 log-restart/promise-forgotten (a log on three nodes): Loses its last promise on restart.
 @ recovery.js
@@ -137,7 +137,7 @@ log-client/not-executed-for-certain (a log on three nodes): Reports a command as
 
 log-client/repeated-request (a log on three nodes): Treats a duplicate request as new.
 @ requests.js handleForwardedRequest
-- if (id <= (lastIds.get(life) ?? -1))
+- if (id <= (lastIds.get(incarnation) ?? -1))
 + if (false)
 
 # Execution and snapshot installation

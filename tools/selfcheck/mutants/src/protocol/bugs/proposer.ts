@@ -1,13 +1,13 @@
-import { type Mistake, parseBugs } from '../bug.js';
+import { parseBugs, type SeededBug } from '../bug.js';
 
 /** Seeded bugs in the proposer, in ballot numbering and in quorum systems. */
-export const proposerBugs: readonly Mistake[] = parseBugs(`
+export const proposerBugs: readonly SeededBug[] = parseBugs(`
 # Selecting the wrong value from the reported votes
 
 proposer/own-value (three nodes): Proposes its client's value although votes were reported.
 @ proposer/proposer.js
-- highest.mbal >= 0 ? highest.mval : own
-+ own ?? highest.mval
+- highest.mbal >= 0 ? highest.mval : ownValue
++ ownValue ?? highest.mval
 
 proposer/lowest-ballot (five nodes that duel): Selects the reported vote with the lowest ballot.
 @ proposer/proposer.js
@@ -119,7 +119,7 @@ ballot/shared-slice (three nodes): The first two proposers share the same ballot
 ballot/next-number (three nodes): Uses the next number above the highest ballot it has seen, even if another proposer owns that ballot.
 @ ballot.js
 - offset + rounds * proposers.length
-+ Math.max(offset, above + 1)
++ Math.max(offset, floor + 1)
 
 ballot/begun-again (three nodes): Picks its next ballot above those of other proposers only, so it reuses its own last ballot.
 @ proposer/ballots.js startBallot

@@ -1,4 +1,4 @@
-import { type HiddenMistake, parseBugs } from '../bug.js';
+import { parseBugs, type UndetectableBug } from '../bug.js';
 
 /** Bugs that another rule of the protocol masks. */
 const masked = parseBugs(`
@@ -43,7 +43,7 @@ Proof: Each effect waits for all records appended before it, so no effect waits 
 @ effect-queue.js
 - first === -1 ? [] : waiting.slice(first)
 + waiting.filter(({ requiredRecords }) => requiredRecords > durable)
-`) as readonly HiddenMistake[];
+`) as readonly UndetectableBug[];
 
 /** Bugs that affect only liveness. Whatever they omit, the steps that remain are a behaviour of Paxos.tla. */
 const livenessOnly = parseBugs(`
@@ -74,7 +74,7 @@ Proof: It still uses only its own ballots, in increasing order, and the acceptor
 proposer/no-back-off (three nodes): Retries without backoff, so two proposers can duel forever.
 Proof: The specification does not constrain when a ballot starts.
 @ proposer/ballots.js
-- return least +
+- return min +
 + return 0 *
 
 learner/asks-nobody (three nodes): Does not request the votes that it missed.
@@ -88,13 +88,13 @@ Proof: Messages are sent later, but in the same order.
 @ effect-queue.js
 - requiredRecords > durable
 + requiredRecords > durable || appended > durable
-`) as readonly HiddenMistake[];
+`) as readonly UndetectableBug[];
 
 const livenessNote =
   'Paxos.tla does not require progress (LiveSpec does, but no finite trace can violate it)';
 
 /** The seeded bugs that no execution can expose (equivalent mutants), each with a proof. */
-export const hiddenMistakes: readonly HiddenMistake[] = [
+export const undetectableBugs: readonly UndetectableBug[] = [
   ...masked,
   ...livenessOnly.map((bug) => ({ ...bug, proof: `${bug.proof} ${livenessNote}.` })),
 ];

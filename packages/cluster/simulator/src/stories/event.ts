@@ -7,14 +7,14 @@ export interface Vote {
 }
 
 /** An acceptor's promise (1b) to a proposer. */
-export interface Answer {
+export interface AcceptorPromise {
   readonly acceptor: NodeId;
   /** The last vote, if the acceptor has voted. */
   readonly vote: Vote | undefined;
 }
 
-/** The fields of each kind of fact, apart from `type` and `who`. */
-interface FactFields {
+/** The fields of each kind of event, apart from `type` and `who`. The keys are the values of `type`. */
+interface EventFields {
   /**
    * A proposer starts a ballot, because a client proposed `value`, its backoff expired, or a learner requested it
    * (`asker`).
@@ -24,19 +24,24 @@ interface FactFields {
   readonly 'is at it': From;
   /** A client proposes a value, and the proposer does not start a ballot for it. */
   readonly notes: { readonly value: string; readonly decided: boolean };
+  /** An acceptor promises a ballot and reports its last vote. `again` is set for a duplicate request. */
   readonly promises: Ballot & { readonly vote: Vote | undefined; readonly again: boolean };
+  /** An acceptor rejects a ballot below its promise. */
   readonly refuses: Ballot & { readonly maxBal: number };
   /** A promise arrives, but there is no quorum yet. */
   readonly hears: From & Ballot;
   /** A promise completes a quorum. `highest` is the reported vote with the highest ballot, if any. */
   readonly proposes: From &
     Vote & {
+      /** The value that the proposer's client submitted. */
       readonly wanted: string | undefined;
-      readonly answers: readonly Answer[];
+      /** The promises of the quorum. */
+      readonly answers: readonly AcceptorPromise[];
       readonly highest: Vote | undefined;
     };
   /** A promise completes a quorum, and there is nothing to propose. */
   readonly 'finds nothing': Ballot;
+  /** An acceptor votes. `again` is set for a duplicate request. */
   readonly votes: Vote & { readonly again: boolean };
   /** A vote arrives, but there is no quorum yet. */
   readonly counts: From & Vote;
@@ -47,6 +52,7 @@ interface FactFields {
    * (`higher` is undefined).
    */
   readonly waits: Ballot & { readonly higher: number | undefined; readonly delay: number };
+  /** A proposer times out and retransmits its 1a or 2a. */
   readonly 'asks again': Ballot & { readonly for: 'promises' | 'votes' };
   /** A learner queries all nodes, and may request a proposal from the proposer `helper`. */
   readonly inquires: { readonly client: boolean; readonly helper: NodeId | undefined };
@@ -58,14 +64,17 @@ interface FactFields {
     readonly vote: Vote | undefined;
     readonly chosen: string | undefined;
   };
+  /** A learner is notified that no value was or will be chosen below this ballot. */
   readonly 'hears of nothing': Ballot;
   /** A message arrives and has no effect. */
   readonly ignores: From & { readonly message: Message };
   /** A stale timer fires. */
   readonly idles: object;
+  /** The network drops a message. */
   readonly lost: From & { readonly message: Message };
+  /** The network duplicates a message. */
   readonly doubled: From & { readonly message: Message };
-  /** `forgotten` lists the unsynced records. */
+  /** The node crashes. `forgotten` lists its unsynced records; the other fields are those of the `crash` move. */
   readonly crashes: {
     readonly forgotten: readonly LedgerRecord[];
     readonly kept: number;
@@ -78,6 +87,7 @@ interface FactFields {
   readonly 'is outcast': object;
   /** The node ignores an input, because it is not a voter until its peers know its new ledger. */
   readonly 'stands by': object;
+  /** The node restarts and recovers these records. */
   readonly restarts: { readonly records: readonly LedgerRecord[] };
 }
 
@@ -89,19 +99,16 @@ interface From {
   readonly from: NodeId;
 }
 
-/** A narratable description of what a move did. `who` is the affected node. */
-export type Fact = {
-  [T in keyof FactFields]: { readonly type: T; readonly who: NodeId } & FactFields[T];
-}[keyof FactFields];
+/** What a move did, in a form that can be narrated. `who` is the affected node. */
+export type StoryEvent = {
+  [T in keyof EventFields]: { readonly type: T; readonly who: NodeId } & EventFields[T];
+}[keyof EventFields];
 
-/** A fact with its ledger records and their sync status. */
-export interface TimedFact {
-  readonly fact: Fact;
+/** An event with its ledger records and their sync status. */
+export interface TimedEvent {
+  readonly event: StoryEvent;
   /** The records that the move wrote. */
   readonly records: readonly LedgerRecord[];
-  /**
-   * `now`: it takes effect immediately. `waiting`: it is not visible to others until the records are synced. `late`:
-   * they have just been synced.
-   */
-  readonly when: 'now' | 'waiting' | 'late';
+  /** When other nodes can observe the event. */
+  readonly visibility: 'immediate' | 'after sync';
 }
